@@ -12,7 +12,16 @@ import assert from "node:assert/strict";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
-  BINARY, DESKTOP, OPERATOR_KEY, Service, Subprocess, closeContexts, forward, launchBrowser, listen, newContext,
+  BINARY,
+  DESKTOP,
+  OPERATOR_KEY,
+  Service,
+  Subprocess,
+  closeContexts,
+  forward,
+  launchBrowser,
+  listen,
+  newContext,
   waitForScene,
 } from "../web/tests/support/index.mjs";
 
@@ -87,41 +96,75 @@ const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.
  * because visitors spend different times in the lobby.
  * @param {{requestLines: string[]}} proxy @param {number} openedIndex @param {string} kind
  */
-const countRequests = ({ requestLines }, openedIndex, kind) => requestLines.slice(PERIODIC_KINDS.includes(kind) ? openedIndex : 0).filter((requestLine) => REQUEST_KINDS[kind].test(requestLine)).length;
+const countRequests = ({ requestLines }, openedIndex, kind) =>
+  requestLines
+    .slice(PERIODIC_KINDS.includes(kind) ? openedIndex : 0)
+    .filter((requestLine) => REQUEST_KINDS[kind].test(requestLine)).length;
 
 const service = await Service.start();
 const [browser, rehearsalProxy] = [await launchBrowser(), await countingProxy(service.base, withLongLobby)];
-const disabledBehaviours = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map((behaviour) => `--${behaviour}=0`);
-const flags = [`--url=${rehearsalProxy.base}`, `--opening=${OPENING}`, `--visitors=${SIMULATED_VISITORS}`, "--seats=20", "--over=4", ...disabledBehaviours];
+const disabledBehaviours = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map(
+  (behaviour) => `--${behaviour}=0`,
+);
+const flags = [
+  `--url=${rehearsalProxy.base}`,
+  `--opening=${OPENING}`,
+  `--visitors=${SIMULATED_VISITORS}`,
+  "--seats=20",
+  "--over=4",
+  ...disabledBehaviours,
+];
 const rehearsal = new Subprocess(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY } });
 try {
-  await rehearsal.waitUntil("the simulated visitors have joined", () => countRequests(rehearsalProxy, 0, "draw") >= SIMULATED_VISITORS);
-  const pages = await Promise.all(Array.from({ length: PAGE_COUNT }, async () => {
-    const [proxy, context] = [await countingProxy(service.base), await newContext(browser, DESKTOP)];
-    const page = await context.newPage();
-    const drawResponse = page.waitForResponse(/\/draw$/);
-    await page.goto(`${proxy.base}/openings/${OPENING}`);
-    await page.waitForSelector("#hall");
-    await page.click("#main-action");
-    await Promise.all([waitForScene(page, "lobby"), drawResponse]);
-    return { ...proxy, context };
-  }));
+  await rehearsal.waitUntil(
+    "the simulated visitors have joined",
+    () => countRequests(rehearsalProxy, 0, "draw") >= SIMULATED_VISITORS,
+  );
+  const pages = await Promise.all(
+    Array.from({ length: PAGE_COUNT }, async () => {
+      const [proxy, context] = [await countingProxy(service.base), await newContext(browser, DESKTOP)];
+      const page = await context.newPage();
+      const drawResponse = page.waitForResponse(/\/draw$/);
+      await page.goto(`${proxy.base}/openings/${OPENING}`);
+      await page.waitForSelector("#hall");
+      await page.click("#main-action");
+      await Promise.all([waitForScene(page, "lobby"), drawResponse]);
+      return { ...proxy, context };
+    }),
+  );
   await service.openNow(OPENING);
-  const [rehearsalOpenedIndex, pageOpenedIndexes] = [rehearsalProxy.requestLines.length, pages.map(({ requestLines }) => requestLines.length)];
+  const [rehearsalOpenedIndex, pageOpenedIndexes] = [
+    rehearsalProxy.requestLines.length,
+    pages.map(({ requestLines }) => requestLines.length),
+  ];
   await sleep(AFTER_DRAW_MS);
 
   console.log("| Requests per visitor | Chromium | Rehearsal | Agree |\n|---|--:|--:|---|");
   for (const kind of Object.keys(REQUEST_KINDS)) {
     const counts = pages.map((page, index) => countRequests(page, pageOpenedIndexes[index], kind));
-    const [browserMean, simulatedMean] = [mean(counts), countRequests(rehearsalProxy, rehearsalOpenedIndex, kind) / SIMULATED_VISITORS];
+    const [browserMean, simulatedMean] = [
+      mean(counts),
+      countRequests(rehearsalProxy, rehearsalOpenedIndex, kind) / SIMULATED_VISITORS,
+    ];
     const standardError = Math.sqrt(mean(counts.map((count) => (count - browserMean) ** 2)) / (PAGE_COUNT - 1));
-    const isWithinTolerance = Math.abs(browserMean - simulatedMean) <= TOLERANCE * simulatedMean + STANDARD_ERRORS * standardError;
-    console.log(`| ${kind} | ${browserMean.toFixed(2)} ± ${standardError.toFixed(2)} | ${simulatedMean.toFixed(2)} | ${isWithinTolerance ? "yes" : "**no**"} |`);
+    const isWithinTolerance =
+      Math.abs(browserMean - simulatedMean) <= TOLERANCE * simulatedMean + STANDARD_ERRORS * standardError;
+    console.log(
+      `| ${kind} | ${browserMean.toFixed(2)} ± ${standardError.toFixed(2)} | ${simulatedMean.toFixed(2)} | ${isWithinTolerance ? "yes" : "**no**"} |`,
+    );
     if (!isWithinTolerance) process.exitCode = 1;
   }
-  const otherRequests = pages.flatMap(({ requestLines }) => requestLines).filter((requestLine) => !Object.values(REQUEST_KINDS).some((kind) => kind.test(requestLine)));
-  console.log(`| files, hall and receipt keys | ${(otherRequests.length / PAGE_COUNT).toFixed(2)} | 0 | not simulated |`);
-  assert.deepEqual(otherRequests.filter((requestLine) => !NOT_SIMULATED.test(requestLine)), [], "the page sends requests that the rehearsal lacks");
+  const otherRequests = pages
+    .flatMap(({ requestLines }) => requestLines)
+    .filter((requestLine) => !Object.values(REQUEST_KINDS).some((kind) => kind.test(requestLine)));
+  console.log(
+    `| files, hall and receipt keys | ${(otherRequests.length / PAGE_COUNT).toFixed(2)} | 0 | not simulated |`,
+  );
+  assert.deepEqual(
+    otherRequests.filter((requestLine) => !NOT_SIMULATED.test(requestLine)),
+    [],
+    "the page sends requests that the rehearsal lacks",
+  );
   await closeContexts(...pages.map(({ context }) => context));
   pages.forEach((page) => page.close());
 } finally {

@@ -14,7 +14,17 @@
 import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
 import {
-  DESKTOP, HOUR_S, Service, closeContexts, forward, getJson, joinQueue, launchBrowser, listen, newContext, pollOpening,
+  DESKTOP,
+  HOUR_S,
+  Service,
+  closeContexts,
+  forward,
+  getJson,
+  joinQueue,
+  launchBrowser,
+  listen,
+  newContext,
+  pollOpening,
   waitForScene,
 } from "../web/tests/support/index.mjs";
 import { SimulatedCrowd, UNCACHEABLE_KINDS, intervals } from "../web/tests/waiting-room/simulated-crowd.mjs";
@@ -51,24 +61,28 @@ function installClock() {
     return lastTimerId;
   };
   const clearTimer = (/** @type {number} */ id) => timers.delete(id);
-  const nextTask = () => new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = resolve;
-    port2.postMessage(null);
-  });
+  const nextTask = () =>
+    new Promise((resolve) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = resolve;
+      port2.postMessage(null);
+    });
   Date.now = () => now;
   Object.assign(globalThis, {
     // The page's startup waits for a 50 ms timer, so that timer runs in real time.
-    setTimeout: (/** @type {() => void} */ callback, ms = 0) => (ms === 50 ? -realTimeout(callback, ms) : addTimer(callback, ms)),
+    setTimeout: (/** @type {() => void} */ callback, ms = 0) =>
+      ms === 50 ? -realTimeout(callback, ms) : addTimer(callback, ms),
     setInterval: (/** @type {() => void} */ callback, /** @type {number} */ ms) => addTimer(callback, ms, true),
     clearTimeout: clearTimer,
     clearInterval: clearTimer,
     fetch(/** @type {string} */ url, /** @type {RequestInit} */ options) {
       requestCount += 1;
-      const responsePromise = realFetch(url, options).then(async (response) => {
-        const body = await response.json();
-        return Object.assign(response, { json: async () => body });
-      }).finally(() => pending.delete(responsePromise));
+      const responsePromise = realFetch(url, options)
+        .then(async (response) => {
+          const body = await response.json();
+          return Object.assign(response, { json: async () => body });
+        })
+        .finally(() => pending.delete(responsePromise));
       pending.add(responsePromise);
       return responsePromise;
     },
@@ -79,8 +93,11 @@ function installClock() {
     async advance(/** @type {number} */ seconds, maxRequests = Infinity) {
       const [start, initialRequestCount] = [now, requestCount];
       for (;;) {
-        do await Promise.allSettled(pending).then(nextTask); while (pending.size > 0);
-        const [id, timer] = [...timers].reduce((earliest, other) => (other[1].dueAt < earliest[1].dueAt ? other : earliest));
+        do await Promise.allSettled(pending).then(nextTask);
+        while (pending.size > 0);
+        const [id, timer] = [...timers].reduce((earliest, other) =>
+          other[1].dueAt < earliest[1].dueAt ? other : earliest,
+        );
         if (timer.dueAt > start + seconds * 1_000) return seconds;
         if (requestCount - initialRequestCount >= maxRequests) return (now - start) / 1_000;
         now = timer.dueAt;
@@ -94,13 +111,14 @@ function installClock() {
 
 /** Rewrites a response to an opening's only visitor as if `ahead` visitors were before them in a queue of a million.
  * @param {string} body @param {number} ahead */
-const rewriteForLargeQueue = (body, ahead) => body
-  .replaceAll(/"poll_after_ms":\d+(?=,"poll_jitter")/g, `"poll_after_ms":${intervals.statusMs(QUEUE_SIZE)}`)
-  .replaceAll(/"serving_number":\d+/g, '"serving_number":0')
-  .replace(/"poll_after_ms":\d+(?=,"as_of")/, `"poll_after_ms":${intervals.ticketMs(ahead)}`)
-  .replace(/"next_in_s":\d+/, `"next_in_s":${(intervals.heartbeatS(ahead) * 15) / 16}`)
-  .replace('"state":"admitted"', '"state":"waiting"')
-  .replace('"number":1,"position":null,"ahead":null', `"number":1,"position":${ahead + 1},"ahead":${ahead}`);
+const rewriteForLargeQueue = (body, ahead) =>
+  body
+    .replaceAll(/"poll_after_ms":\d+(?=,"poll_jitter")/g, `"poll_after_ms":${intervals.statusMs(QUEUE_SIZE)}`)
+    .replaceAll(/"serving_number":\d+/g, '"serving_number":0')
+    .replace(/"poll_after_ms":\d+(?=,"as_of")/, `"poll_after_ms":${intervals.ticketMs(ahead)}`)
+    .replace(/"next_in_s":\d+/, `"next_in_s":${(intervals.heartbeatS(ahead) * 15) / 16}`)
+    .replace('"state":"admitted"', '"state":"waiting"')
+    .replace('"number":1,"position":null,"ahead":null', `"number":1,"position":${ahead + 1},"ahead":${ahead}`);
 
 /** Starts a proxy that records every request, as a CDN would for billing, and whether it is cacheable.
  * @param {string} origin @param {number} ahead @param {boolean} allowsStreams */
@@ -149,7 +167,10 @@ async function checkIntervals(service) {
  * @param {number} ahead @param {boolean} allowsStreams */
 async function visitorHour(service, browser, ahead, allowsStreams) {
   const opening = await service.schedule({ opensInS: HOUR_S / 2 });
-  const [proxy, context] = [await countingProxy(service.base, ahead, allowsStreams), await newContext(browser, DESKTOP)];
+  const [proxy, context] = [
+    await countingProxy(service.base, ahead, allowsStreams),
+    await newContext(browser, DESKTOP),
+  ];
   await context.addInitScript(installClock);
   const page = await context.newPage();
   await page.goto(`${proxy.base}/openings/${opening}`);
@@ -158,7 +179,7 @@ async function visitorHour(service, browser, ahead, allowsStreams) {
   await waitForScene(page, "lobby");
   await runDraw(service, opening);
   // The page computes hashes in real time, so the virtual clock stays frozen until the page shows its queue number.
-  const pollS = intervals.statusMs(QUEUE_SIZE) * 1.25 / 1_000;
+  const pollS = (intervals.statusMs(QUEUE_SIZE) * 1.25) / 1_000;
   if (!allowsStreams) await page.evaluate(`advance(${pollS})`);
   await page.waitForFunction(() => ["drawn", "waiting"].includes(document.body.dataset.scene ?? ""));
   await page.evaluate(`advance(${ONE_TIME_REQUESTS_S})`);
@@ -170,8 +191,12 @@ async function visitorHour(service, browser, ahead, allowsStreams) {
   proxy.close();
   const { requests } = proxy;
   if (process.env.USHER_BENCH_PATHS) console.error(`${requests.map(({ url }) => url).join("\n")}\n`);
-  for (const path of ["/proof", "/receipt"]) assert.equal(requests.filter(({ url }) => url.includes(path)).length, 1, path);
-  const weighted = requests.map(({ isCacheable }, index) => ({ isCacheable, weight: index < initialCount ? 1 : remainingS / measuredS }));
+  for (const path of ["/proof", "/receipt"])
+    assert.equal(requests.filter(({ url }) => url.includes(path)).length, 1, path);
+  const weighted = requests.map(({ isCacheable }, index) => ({
+    isCacheable,
+    weight: index < initialCount ? 1 : remainingS / measuredS,
+  }));
   const sum = (/** @type {typeof weighted} */ entries) => entries.reduce((total, { weight }) => total + weight, 0);
   // Headless Chromium does not request the favicon, so one request is added for it.
   const iconRequests = requests.some(({ url }) => url.endsWith("/icon.svg")) ? 0 : 1;
@@ -195,11 +220,18 @@ async function measureVisitorHours() {
   const rows = [];
   try {
     await checkIntervals(service);
-    console.log("| Ahead | Requests with events | uncacheable | Requests without | uncacheable |\n|---|---|---|---|---|");
+    console.log(
+      "| Ahead | Requests with events | uncacheable | Requests without | uncacheable |\n|---|---|---|---|---|",
+    );
     for (const ahead of POSITIONS) {
-      const [streaming, polling] = await Promise.all([true, false].map((allowsStreams) => visitorHour(service, browser, ahead, allowsStreams)));
-      console.log(`| ${[ahead, streaming.all, streaming.uncacheable, polling.all, polling.uncacheable].map(formatInteger).join(" | ")} |`);
-      const blendedRate = (/** @type {"all" | "uncacheable"} */ kind) => STREAMING_SHARE * streaming[kind] + (1 - STREAMING_SHARE) * polling[kind];
+      const [streaming, polling] = await Promise.all(
+        [true, false].map((allowsStreams) => visitorHour(service, browser, ahead, allowsStreams)),
+      );
+      console.log(
+        `| ${[ahead, streaming.all, streaming.uncacheable, polling.all, polling.uncacheable].map(formatInteger).join(" | ")} |`,
+      );
+      const blendedRate = (/** @type {"all" | "uncacheable"} */ kind) =>
+        STREAMING_SHARE * streaming[kind] + (1 - STREAMING_SHARE) * polling[kind];
       rows.push({ ahead, all: blendedRate("all"), uncacheable: blendedRate("uncacheable") });
     }
   } finally {
@@ -211,10 +243,11 @@ async function measureVisitorHours() {
    * falls fastest near the front.
    * @param {"all" | "uncacheable"} kind
    */
-  const mean = (kind) => rows.reduce((sum, row, index) => {
-    const next = rows[index + 1] ?? { ...row, ahead: QUEUE_SIZE };
-    return sum + ((row[kind] + next[kind]) / 2) * ((next.ahead - row.ahead) / QUEUE_SIZE);
-  }, 0);
+  const mean = (kind) =>
+    rows.reduce((sum, row, index) => {
+      const next = rows[index + 1] ?? { ...row, ahead: QUEUE_SIZE };
+      return sum + ((row[kind] + next[kind]) / 2) * ((next.ahead - row.ahead) / QUEUE_SIZE);
+    }, 0);
   console.log();
   report("Requests per visitor-hour in a queue of a million, uncacheable", mean("uncacheable"), "requests");
   report("Requests per visitor-hour in a queue of a million, in all", mean("all"), "requests");
@@ -229,7 +262,8 @@ async function crowdRates(size, sample, oneTimeRequestsS) {
     await crowd.run(61);
     const drawnAt = crowd.updateOpening({ state: "open" });
     await crowd.run(oneTimeRequestsS + 300);
-    const steadyRate = (/** @type {string[]} */ kinds) => crowd.rates(kinds, drawnAt + oneTimeRequestsS * 1_000, 300)[0];
+    const steadyRate = (/** @type {string[]} */ kinds) =>
+      crowd.rates(kinds, drawnAt + oneTimeRequestsS * 1_000, 300)[0];
     const peak = Math.max(...crowd.rates(UNCACHEABLE_KINDS, drawnAt, PEAK_WINDOW_S));
     const cells = [size, peak, steadyRate(["heartbeat"]), steadyRate(["ticket"]), steadyRate(["status", "seats"])];
     console.log(`| ${cells.map(formatInteger).join(" | ")} |`);
@@ -240,7 +274,9 @@ async function crowdRates(size, sample, oneTimeRequestsS) {
 }
 
 await measureVisitorHours();
-console.log("\n| Visitors | Peak of uncacheable requests a second | Later: heartbeats | tickets | cacheable |\n|---|---|---|---|---|");
+console.log(
+  "\n| Visitors | Peak of uncacheable requests a second | Later: heartbeats | tickets | cacheable |\n|---|---|---|---|---|",
+);
 await crowdRates(10_000, SAMPLE_SIZE / 10, 80);
 await crowdRates(100_000, SAMPLE_SIZE / 5, 130);
 const peak = await crowdRates(QUEUE_SIZE, SAMPLE_SIZE, 620);

@@ -37,32 +37,38 @@ export function parseFields({ text }, rules) {
   }
   const entries = Object.entries(rules).map(([name, rule]) => {
     const value = body?.[name] ?? "";
-    if (typeof value === "string" && (Array.isArray(rule) ? rule.includes(value) : rule.test(value))) return [name, value];
+    if (typeof value === "string" && (Array.isArray(rule) ? rule.includes(value) : rule.test(value)))
+      return [name, value];
     throw new HttpError(422, `Invalid ${name}`);
   });
   return Object.fromEntries(entries);
 }
 
 /** @param {Record<string, Handler>} routes Handlers keyed by method and path, such as `GET /pay`. */
-export const serve = (routes) => createServer(async (request, response) => {
-  const send = (/** @type {number} */ status, /** @type {unknown} */ body) => {
-    const isPage = Buffer.isBuffer(body);
-    const type = isPage ? "text/html; charset=utf-8" : "application/json";
-    response.writeHead(status, { "content-type": type, "cache-control": "no-store", "referrer-policy": "no-referrer" });
-    response.end(isPage ? body : JSON.stringify(body ?? {}));
-  };
-  try {
-    const handler = routes[`${request.method} ${request.url?.split("?")[0]}`];
-    if (!handler) throw new HttpError(404, "There is no such page");
-    const chunks = [];
-    let size = 0;
-    for await (const chunk of request) if ((size += chunk.length) <= MAX_BODY_BYTES) chunks.push(chunk);
-    if (size > MAX_BODY_BYTES) throw new HttpError(413, "The body is too large");
-    const headers = /** @type {Record<string, string>} */ (request.headers);
-    send(200, await handler({ text: Buffer.concat(chunks).toString(), headers }));
-  } catch (error) {
-    if (error instanceof HttpError) return send(error.status, { title: error.message });
-    console.error(`${request.method} ${request.url}: ${error}`);
-    send(503, { title: "The shop is temporarily unavailable" });
-  }
-});
+export const serve = (routes) =>
+  createServer(async (request, response) => {
+    const send = (/** @type {number} */ status, /** @type {unknown} */ body) => {
+      const isPage = Buffer.isBuffer(body);
+      const type = isPage ? "text/html; charset=utf-8" : "application/json";
+      response.writeHead(status, {
+        "content-type": type,
+        "cache-control": "no-store",
+        "referrer-policy": "no-referrer",
+      });
+      response.end(isPage ? body : JSON.stringify(body ?? {}));
+    };
+    try {
+      const handler = routes[`${request.method} ${request.url?.split("?")[0]}`];
+      if (!handler) throw new HttpError(404, "There is no such page");
+      const chunks = [];
+      let size = 0;
+      for await (const chunk of request) if ((size += chunk.length) <= MAX_BODY_BYTES) chunks.push(chunk);
+      if (size > MAX_BODY_BYTES) throw new HttpError(413, "The body is too large");
+      const headers = /** @type {Record<string, string>} */ (request.headers);
+      send(200, await handler({ text: Buffer.concat(chunks).toString(), headers }));
+    } catch (error) {
+      if (error instanceof HttpError) return send(error.status, { title: error.message });
+      console.error(`${request.method} ${request.url}: ${error}`);
+      send(503, { title: "The shop is temporarily unavailable" });
+    }
+  });

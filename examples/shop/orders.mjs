@@ -58,7 +58,13 @@ export class Orders {
     this.#database.run(
       `INSERT INTO orders (reference, booking, opening, hold, payment, state, details) VALUES (?, ?, ?, ?, ?, 'open', ?)
        ON CONFLICT (opening, hold, payment) DO NOTHING`,
-      randomUUID(), randomUUID(), opening, hold, payment, JSON.stringify(details));
+      randomUUID(),
+      randomUUID(),
+      opening,
+      hold,
+      payment,
+      JSON.stringify(details),
+    );
     return this.#where("opening = ? AND hold = ? AND payment = ?", opening, hold, payment)[0];
   }
 
@@ -71,7 +77,12 @@ export class Orders {
     const { state, charge, items, paid, card, slow } = { ...order, ...changes };
     this.#database.run(
       "UPDATE orders SET state = ?, charge = ?, details = ? WHERE reference = ? AND state = ?",
-      state, charge, JSON.stringify({ items, paid, card, slow }), order.reference, order.state);
+      state,
+      charge,
+      JSON.stringify({ items, paid, card, slow }),
+      order.reference,
+      order.state,
+    );
   }
 
   /**
@@ -80,7 +91,12 @@ export class Orders {
    * @returns {boolean} whether the order's stored error message changed
    */
   setProblem(reference, problem) {
-    return this.#database.run("UPDATE orders SET problem = ? WHERE reference = ? AND problem IS NOT ?", problem, reference, problem);
+    return this.#database.run(
+      "UPDATE orders SET problem = ? WHERE reference = ? AND problem IS NOT ?",
+      problem,
+      reference,
+      problem,
+    );
   }
 
   /** @param {string} reference */
@@ -127,7 +143,11 @@ export class Orders {
    * @param {string} refund
    */
   addRefund(order, refund) {
-    this.#database.run("INSERT INTO refunds (refund, reference, state) VALUES (?, ?, 'due') ON CONFLICT DO NOTHING", refund, order.reference);
+    this.#database.run(
+      "INSERT INTO refunds (refund, reference, state) VALUES (?, ?, 'due') ON CONFLICT DO NOTHING",
+      refund,
+      order.reference,
+    );
   }
 
   /** @param {Refund} refund */
@@ -140,7 +160,10 @@ export class Orders {
    * @returns {Refund[]}
    */
   refundsOf(order) {
-    return this.#database.all("SELECT refund, state, amount FROM refunds WHERE reference = ? ORDER BY rowid", order.reference);
+    return this.#database.all(
+      "SELECT refund, state, amount FROM refunds WHERE reference = ? ORDER BY rowid",
+      order.reference,
+    );
   }
 
   /**

@@ -5,7 +5,10 @@
 /** @typedef {{seat: string, name: string, price: Money}} Item */
 
 /** Maps each discount code to its percentage. */
-export const DISCOUNTS = new Map([["", 0], ["FAN10", 10]]);
+export const DISCOUNTS = new Map([
+  ["", 0],
+  ["FAN10", 10],
+]);
 
 /** The currencies that do not have two decimals in ISO 4217. `Intl` uses different defaults for some of them. */
 const DECIMALS = new Map([
@@ -22,18 +25,25 @@ const DECIMALS = new Map([
  */
 export function discountedAmounts(items, discount) {
   const percent = DISCOUNTS.get(discount) ?? 0;
-  return Object.fromEntries(items.map(({ seat, price: { amount, currency } }) => (
-    [seat, { amount: amount - Math.round(amount * percent / 100), currency }])));
+  return Object.fromEntries(
+    items.map(({ seat, price: { amount, currency } }) => [
+      seat,
+      { amount: amount - Math.round((amount * percent) / 100), currency },
+    ]),
+  );
 }
 
 /**
  * @param {Record<string, Money>} amounts The seat prices of one hold, which all have the same currency.
  * @returns {Money}
  */
-export const totalOf = (amounts) => Object.values(amounts).reduce((sum, next) => ({ ...sum, amount: sum.amount + next.amount }));
+export const totalOf = (amounts) =>
+  Object.values(amounts).reduce((sum, next) => ({ ...sum, amount: sum.amount + next.amount }));
 
 /** @param {Money} money */
 export function formatMoney({ amount, currency }) {
   const decimals = [...DECIMALS].find(([, codes]) => codes.includes(currency))?.[0] ?? 2;
-  return new Intl.NumberFormat("en", { style: "currency", currency, minimumFractionDigits: decimals }).format(amount / 10 ** decimals);
+  return new Intl.NumberFormat("en", { style: "currency", currency, minimumFractionDigits: decimals }).format(
+    amount / 10 ** decimals,
+  );
 }

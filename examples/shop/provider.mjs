@@ -39,9 +39,18 @@ export class Provider {
     const settlesAt = expiresAt ?? (card === "slow" ? Date.now() + SLOW_CARD_DELAY_MS : 0);
     const isNew = this.#database.run(
       "INSERT INTO charges VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (key) DO NOTHING",
-      `ch_${randomUUID()}`, key, amount, currency, card, outcome, settlesAt, card === "twice" ? 2 : 1);
+      `ch_${randomUUID()}`,
+      key,
+      amount,
+      currency,
+      card,
+      outcome,
+      settlesAt,
+      card === "twice" ? 2 : 1,
+    );
     const [charge] = this.#database.all("SELECT * FROM charges WHERE key = ?", key);
-    if (charge.amount !== amount || charge.currency !== currency) throw new Error("provider: the key was used for another charge");
+    if (charge.amount !== amount || charge.currency !== currency)
+      throw new Error("provider: the key was used for another charge");
     if (isNew && card === "timeout") throw new Error("provider: timeout");
     return charge.id;
   }
@@ -61,7 +70,7 @@ export class Provider {
    * @param {number} amount
    */
   async refund(key, id, amount) {
-    if (await this.status(id) !== "succeeded") throw new Error("provider: the charge has not succeeded");
+    if ((await this.status(id)) !== "succeeded") throw new Error("provider: the charge has not succeeded");
     const [existing] = this.#database.all("SELECT * FROM refunds WHERE key = ?", key);
     if (existing?.charge === id && existing.amount === amount) return;
     if (existing) throw new Error("provider: the key was used for another refund");
@@ -80,13 +89,23 @@ export class Provider {
   settleTransfer(id, arrives) {
     this.#database.run(
       "UPDATE charges SET outcome = ?, settles_at = 0 WHERE id = ? AND card = 'transfer' AND settles_at > ?",
-      arrives ? "succeeded" : "failed", id, Date.now());
+      arrives ? "succeeded" : "failed",
+      id,
+      Date.now(),
+    );
   }
 
   /** @param {string} url */
   async sendCallbacks(url) {
-    for (const { id } of this.#database.all("SELECT id FROM charges WHERE callbacks > 0 AND settles_at <= ?", Date.now())) {
-      const response = await fetch(url, { method: "POST", body: JSON.stringify({ charge: id }), signal: AbortSignal.timeout(10_000) });
+    for (const { id } of this.#database.all(
+      "SELECT id FROM charges WHERE callbacks > 0 AND settles_at <= ?",
+      Date.now(),
+    )) {
+      const response = await fetch(url, {
+        method: "POST",
+        body: JSON.stringify({ charge: id }),
+        signal: AbortSignal.timeout(10_000),
+      });
       await response.arrayBuffer();
       if (response.ok) this.#database.run("UPDATE charges SET callbacks = callbacks - 1 WHERE id = ?", id);
     }

@@ -64,7 +64,8 @@ export class Settlement {
     for (const order of this.#orders.pending()) await this.advance(order);
     for (const opening of this.#orders.openingsWithBookings()) {
       try {
-        for await (const dueRefund of this.#usher.refunds(opening, { state: "due" })) this.recordRefund(opening, dueRefund);
+        for await (const dueRefund of this.#usher.refunds(opening, { state: "due" }))
+          this.recordRefund(opening, dueRefund);
       } catch (error) {
         console.error(`refunds of ${opening}: ${error}`);
       }
@@ -75,11 +76,13 @@ export class Settlement {
   async #run(reference) {
     const loadOrder = () => /** @type {Order} */ (this.#orders.get(reference));
     try {
-      for (let order = loadOrder(), changes; (changes = await this.#step(order)); order = loadOrder()) this.#orders.update(order, changes);
+      for (let order = loadOrder(), changes; (changes = await this.#step(order)); order = loadOrder())
+        this.#orders.update(order, changes);
       for (const refund of this.#orders.refundsOf(loadOrder())) await this.#refund(loadOrder(), refund);
       this.#orders.setProblem(reference, null);
     } catch (error) {
-      if (this.#orders.setProblem(reference, String(error))) console.error(`order ${reference} will be retried: ${error}`);
+      if (this.#orders.setProblem(reference, String(error)))
+        console.error(`order ${reference} will be retried: ${error}`);
     }
   }
 
@@ -90,7 +93,7 @@ export class Settlement {
   async #step(order) {
     switch (order.state) {
       case "reserving":
-        return await this.#reserve(order) ? { state: "charging" } : { state: "open", slow: undefined };
+        return (await this.#reserve(order)) ? { state: "charging" } : { state: "open", slow: undefined };
       case "charging": {
         const total = totalOf(order.paid);
         if (total.amount === 0) return { state: "paid" };
@@ -103,7 +106,7 @@ export class Settlement {
         return status === "pending" ? null : { state: status === "succeeded" ? "paid" : "ending" };
       }
       case "paid":
-        return { state: await this.#book(order) ? "booked" : "unbooked" };
+        return { state: (await this.#book(order)) ? "booked" : "unbooked" };
       case "ending":
         if (order.slow) await this.#usher.endPayment(order, order.slow.payment);
         await this.#usher.endPayment(order, order.payment);
@@ -158,7 +161,8 @@ export class Settlement {
       // usher knows the refund amount for every booking that was created with the `paid` field.
       if (!listedRefund.amount) throw new Error(`refund ${refund} has no amount`);
       amount = listedRefund.amount.amount;
-      if (listedRefund.state === "due") await this.#provider.refund(refund, String(order.charge), listedRefund.amount.amount);
+      if (listedRefund.state === "due")
+        await this.#provider.refund(refund, String(order.charge), listedRefund.amount.amount);
       // Save the state before calling usher, which may be down for longer than the provider keeps idempotency keys.
       state = listedRefund.state === "due" ? "sent" : "manual";
       this.#orders.updateRefund({ refund, state, amount });

@@ -17,7 +17,14 @@ import { Waitlist } from "./waitlist.mjs";
 
 /** @typedef {import("./http.mjs").Incoming} Incoming */
 
-const { USHER = "http://127.0.0.1:8080", MERCHANT_KEY, WEBHOOK_SECRET, PORT = "3000", DATA_DIR = "data", RETRY_MS = "2000" } = process.env;
+const {
+  USHER = "http://127.0.0.1:8080",
+  MERCHANT_KEY,
+  WEBHOOK_SECRET,
+  PORT = "3000",
+  DATA_DIR = "data",
+  RETRY_MS = "2000",
+} = process.env;
 const retryMs = Number(RETRY_MS);
 if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryMs > 0)) {
   console.error("Set MERCHANT_KEY and WEBHOOK_SECRET. RETRY_MS, if set, must be a positive number.");
@@ -55,14 +62,24 @@ function requireOrder(reference) {
  * @param {Incoming} request
  */
 async function checkout(request) {
-  const { pass, discount, ...ids } = parseFields(request, { opening: OPENING_ID, hold: UUID, payment: UUID, pass: JWT, discount: DISCOUNT_CODES });
+  const { pass, discount, ...ids } = parseFields(request, {
+    opening: OPENING_ID,
+    hold: UUID,
+    payment: UUID,
+    pass: JWT,
+    discount: DISCOUNT_CODES,
+  });
   const hold = await usher.startPayment(ids, pass).catch((error) => {
-    throw error instanceof UsherError && error.status < 500 ? new HttpError(error.status, error.problem.title ?? "Refused") : error;
+    throw error instanceof UsherError && error.status < 500
+      ? new HttpError(error.status, error.problem.title ?? "Refused")
+      : error;
   });
   if (hold.state !== "live" || !hold.paying) throw new HttpError(409, "This payment is over");
   const items = hold.places.map(({ seat, zone, row, number, row_label, seat_label, ticket_type, price }) => {
     if (!price) throw new HttpError(409, "A seat has no price");
-    const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number || seat}`, ticket_type].filter(Boolean).join(", ");
+    const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number || seat}`, ticket_type]
+      .filter(Boolean)
+      .join(", ");
     return { seat, name, price };
   });
   const order = orders.create({ ...ids, items, paid: discountedAmounts(items, "") });
@@ -75,19 +92,29 @@ async function checkout(request) {
  * @param {Incoming} request
  */
 async function pay(request) {
-  const { reference, card, discount } = parseFields(request, { reference: UUID, card: CARDS, discount: DISCOUNT_CODES });
+  const { reference, card, discount } = parseFields(request, {
+    reference: UUID,
+    card: CARDS,
+    discount: DISCOUNT_CODES,
+  });
   const order = requireOrder(reference);
   if (order.state === "open") {
     // A bank transfer needs a new payment id, because `order.payment` was already started without a deadline.
     const payBy = new Date(Date.now() + TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
     const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
-    orders.update(order, { state: slow ? "reserving" : "charging", card, slow, paid: discountedAmounts(order.items, discount) });
+    orders.update(order, {
+      state: slow ? "reserving" : "charging",
+      card,
+      slow,
+      paid: discountedAmounts(order.items, discount),
+    });
   }
   await settlement.advance(order);
   const updated = requireOrder(reference);
   if (updated.state === "open") throw new HttpError(409, "These seats cannot be kept for a bank transfer");
   // Make the visitor retry, so that they do not leave the page before the bank transfer's details are available.
-  if (updated.slow && ["reserving", "charging"].includes(updated.state)) throw new HttpError(503, "Try again in a moment");
+  if (updated.slow && ["reserving", "charging"].includes(updated.state))
+    throw new HttpError(503, "Try again in a moment");
   return publicOrderView(updated);
 }
 
@@ -115,10 +142,13 @@ function handleProviderCallback(request) {
 async function addContact(request) {
   const { email, ...visitor } = parseFields(request, { opening: OPENING_ID, ticket: TICKET_ID, email: EMAIL });
   const { state } = await usher.ticket(visitor).catch((error) => {
-    throw error instanceof UsherError && error.status === 404 ? new HttpError(404, "There is no such queue ticket") : error;
+    throw error instanceof UsherError && error.status === 404
+      ? new HttpError(404, "There is no such queue ticket")
+      : error;
   });
   // If the visitor is no longer waiting, no address is stored: usher's page shows their current state.
-  if (state === "waiting" && !waitlist.add({ ...visitor, email })) throw new HttpError(409, "This queue ticket has too many addresses");
+  if (state === "waiting" && !waitlist.add({ ...visitor, email }))
+    throw new HttpError(409, "This queue ticket has too many addresses");
   return { back: `${USHER}/openings/${visitor.opening}` };
 }
 
@@ -127,9 +157,12 @@ async function addContact(request) {
  * works only in the browser that joined the queue.
  * @param {{opening: string, ticket: string, enter_by: string}} admitted
  */
-const notifyAdmitted = (admitted) => waitlist.notify(admitted, async (email) => {
-  console.log(`mail to ${email}: It is your turn. Open ${USHER}/openings/${admitted.opening} in the browser that you queued with, by ${admitted.enter_by}.`);
-});
+const notifyAdmitted = (admitted) =>
+  waitlist.notify(admitted, async (email) => {
+    console.log(
+      `mail to ${email}: It is your turn. Open ${USHER}/openings/${admitted.opening} in the browser that you queued with, by ${admitted.enter_by}.`,
+    );
+  });
 
 /**
  * Handles usher's webhooks. A refund is stored before responding and paid afterwards, because a slow response would
@@ -152,12 +185,13 @@ async function handleUsherWebhook({ text, headers }) {
 
 /** These routes have no authentication. Remove them, or put your staff login in front. */
 const demoRoutes = {
-  "GET /orders": () => orders.all().map((order) => {
-    const [total, refunds] = [totalOf(order.paid), orders.refundsOf(order)];
-    const refunded = refunds.reduce((sum, { amount }) => sum + (amount ?? 0), 0);
-    const state = refunded > 0 && refunded === total.amount ? "paid back" : order.state;
-    return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
-  }),
+  "GET /orders": () =>
+    orders.all().map((order) => {
+      const [total, refunds] = [totalOf(order.paid), orders.refundsOf(order)];
+      const refunded = refunds.reduce((sum, { amount }) => sum + (amount ?? 0), 0);
+      const state = refunded > 0 && refunded === total.amount ? "paid back" : order.state;
+      return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
+    }),
   "POST /bank": (/** @type {Incoming} */ request) => {
     const { reference, transfer } = parseFields(request, { reference: UUID, transfer: ["arrives", "fails"] });
     const { charge } = requireOrder(reference);

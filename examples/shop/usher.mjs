@@ -45,7 +45,8 @@ export class Usher {
   constructor(baseUrl, merchantKey) {
     this.#baseUrl = baseUrl;
     // Disables the client's built-in retries. The shop retries by itself, which also works across restarts.
-    const fetchWithoutRetry = (/** @type {Request} */ request) => fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const fetchWithoutRetry = (/** @type {Request} */ request) =>
+      fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     this.#merchantClient = createClient({ baseUrl, credential: merchantKey, fetch: fetchWithoutRetry });
   }
 
@@ -57,7 +58,9 @@ export class Usher {
    */
   startPayment(path, pass) {
     const visitorClient = createClient({ baseUrl: this.#baseUrl, credential: pass });
-    return unwrapResponse(visitorClient.PUT(PAYMENT_PATH, { params: { path }, body: {}, signal: AbortSignal.timeout(TIMEOUT_MS) }));
+    return unwrapResponse(
+      visitorClient.PUT(PAYMENT_PATH, { params: { path }, body: {}, signal: AbortSignal.timeout(TIMEOUT_MS) }),
+    );
   }
 
   /**
@@ -65,7 +68,9 @@ export class Usher {
    * @param {NonNullable<Order["slow"]>} slow
    */
   startSlowPayment({ opening, hold }, { payment, pay_by }) {
-    return unwrapResponse(this.#merchantClient.PUT(PAYMENT_PATH, { params: { path: { opening, hold, payment } }, body: { pay_by } }));
+    return unwrapResponse(
+      this.#merchantClient.PUT(PAYMENT_PATH, { params: { path: { opening, hold, payment } }, body: { pay_by } }),
+    );
   }
 
   /**
@@ -84,7 +89,12 @@ export class Usher {
   /** @param {Order} order */
   book({ opening, booking, hold, charge, reference, paid }) {
     const body = { hold, payment_reference: charge ?? reference, paid };
-    return unwrapResponse(this.#merchantClient.PUT("/v1/openings/{opening}/bookings/{booking}", { params: { path: { opening, booking } }, body }));
+    return unwrapResponse(
+      this.#merchantClient.PUT("/v1/openings/{opening}/bookings/{booking}", {
+        params: { path: { opening, booking } },
+        body,
+      }),
+    );
   }
 
   /**
@@ -96,7 +106,9 @@ export class Usher {
     let cursor;
     do {
       const query = { ...filter, cursor };
-      const page = await unwrapResponse(this.#merchantClient.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }));
+      const page = await unwrapResponse(
+        this.#merchantClient.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }),
+      );
       // The response type includes string because this route can also return CSV.
       if (typeof page === "string") throw new Error("usher: the list is not JSON");
       yield* page.refunds;
@@ -109,6 +121,10 @@ export class Usher {
    * @param {string} refund
    */
   markRefundPaid(opening, refund) {
-    return unwrapResponse(this.#merchantClient.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path: { opening, refund } } }));
+    return unwrapResponse(
+      this.#merchantClient.PUT("/v1/openings/{opening}/refunds/{refund}/payment", {
+        params: { path: { opening, refund } },
+      }),
+    );
   }
 }

@@ -26,7 +26,10 @@ export class Waitlist {
   add({ opening, ticket, email }) {
     const existing = this.#emails(opening, ticket);
     if (existing.includes(email)) return true;
-    return existing.length < MAX_CONTACTS && this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email);
+    return (
+      existing.length < MAX_CONTACTS &&
+      this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email)
+    );
   }
 
   /**
@@ -52,6 +55,8 @@ export class Waitlist {
    * @returns {string[]}
    */
   #emails(opening, ticket) {
-    return this.#database.all("SELECT email FROM contacts WHERE opening = ? AND ticket = ?", opening, ticket).map(({ email }) => email);
+    return this.#database
+      .all("SELECT email FROM contacts WHERE opening = ? AND ticket = ?", opening, ticket)
+      .map(({ email }) => email);
   }
 }

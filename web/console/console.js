@@ -13,7 +13,8 @@ const root = document.documentElement;
 /** @type {Shell | null} */
 let shell = null;
 
-const isDark = () => (root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches);
+const isDark = () =>
+  root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
 
 /** @param {string | null | undefined} name */
 function showTheme(name) {
@@ -39,14 +40,30 @@ async function signIn(input) {
 }
 
 function askForKey() {
-  const key = html("input", { id: "key", type: "password", autocomplete: "current-password", required: true, spellcheck: "false" });
-  byId("main").replaceChildren(form({ id: "sign-in" }, () => signIn(key),
-    html("h2", {}, localize("The console, for staff", "운영 콘솔")),
-    field(localize("Your key", "키"), key, "wide"),
-    html("p", {}, html("button", { class: "main" }, localize("Sign in", "로그인"))),
-    html("p", { class: "soft" }, localize(
-      "The key is gone when you close or reload this page. A door's key outlasts a reload.",
-      "키는 페이지를 닫거나 새로고침하면 사라집니다. 입장 확인용 키는 새로고침해도 유지됩니다."))));
+  const key = html("input", {
+    id: "key",
+    type: "password",
+    autocomplete: "current-password",
+    required: true,
+    spellcheck: "false",
+  });
+  byId("main").replaceChildren(
+    form(
+      { id: "sign-in" },
+      () => signIn(key),
+      html("h2", {}, localize("The console, for staff", "운영 콘솔")),
+      field(localize("Your key", "키"), key, "wide"),
+      html("p", {}, html("button", { class: "main" }, localize("Sign in", "로그인"))),
+      html(
+        "p",
+        { class: "soft" },
+        localize(
+          "The key is gone when you close or reload this page. A door's key outlasts a reload.",
+          "키는 페이지를 닫거나 새로고침하면 사라집니다. 입장 확인용 키는 새로고침해도 유지됩니다.",
+        ),
+      ),
+    ),
+  );
   key.focus();
 }
 

@@ -3,15 +3,18 @@
 const page = {
   joinEarly: "In die Lobby",
   opensIn: "Vorverkauf startet in",
-  beforeText: "Wer vor dem Start in die Lobby geht, bekommt eine Nummer per Los. Ob jetzt oder eine Minute vorher: Die Chance ist gleich.",
+  beforeText:
+    "Wer vor dem Start in die Lobby geht, bekommt eine Nummer per Los. Ob jetzt oder eine Minute vorher: Die Chance ist gleich.",
   lobbyTitle: "Sie sind in der Lobby",
   lobbyDraw: (at) => `${at}: Das Los gibt allen in der Lobby eine Nummer.`,
-  lobbyText: "Seite geschlossen oder kein Netz? Ihr Platz bleibt. Öffnen Sie die Seite vor dem Start wieder auf diesem Gerät.",
+  lobbyText:
+    "Seite geschlossen oder kein Netz? Ihr Platz bleibt. Öffnen Sie die Seite vor dem Start wieder auf diesem Gerät.",
   lobbyCount: (count) => `${count} in der Lobby`,
   drawingTitle: "Die Nummern werden ausgelost",
   drawingText: "Einen Moment. Lassen Sie die Seite offen.",
   estimatedTitle: "Ihre ungefähre Nummer",
-  estimatedText: "Ihr Platz in der Schlange steht fest. Die genaue Nummer folgt in wenigen Minuten, rechtzeitig für Ihren Aufruf. Lassen Sie die Seite offen.",
+  estimatedText:
+    "Ihr Platz in der Schlange steht fest. Die genaue Nummer folgt in wenigen Minuten, rechtzeitig für Ihren Aufruf. Lassen Sie die Seite offen.",
   drawnTitle: "Ihre Nummer ist da",
   drawnText: "Aufgerufen wird in der Reihenfolge der Nummern.",
   drawnGoOn: "Freie Plätze ansehen",
@@ -31,7 +34,8 @@ const page = {
   noEstimate: "Wie lange es dauert, ist noch nicht bekannt.",
   closesFirst: (at) => `Der Verkauf endet voraussichtlich, bevor Sie an der Reihe sind: ${at}.`,
   soldOutTitle: "Ausverkauft",
-  soldOutHeld: (count) => `${count} Plätze sind noch nicht bezahlt. Werden sie frei, rufen wir in der Reihenfolge der Schlange auf.`,
+  soldOutHeld: (count) =>
+    `${count} Plätze sind noch nicht bezahlt. Werden sie frei, rufen wir in der Reihenfolge der Schlange auf.`,
   soldOutAll: "Ein Platz wird nur frei, wenn jemand storniert. Dann rufen wir in der Reihenfolge der Schlange auf.",
   joinSoldOut: "Auf freie Plätze warten",
   pausedTitle: "Kurze Pause",
@@ -45,9 +49,11 @@ const page = {
   toEnter: "Treten Sie ein, bevor die Zeit um ist.",
   enter: "Jetzt eintreten",
   entering: "Die Tür geht auf…",
-  enterAndHold: (count) => (count === 1 ? "Eintreten und einen Platz sichern" : `Eintreten und ${count} Plätze sichern`),
+  enterAndHold: (count) =>
+    count === 1 ? "Eintreten und einen Platz sichern" : `Eintreten und ${count} Plätze sichern`,
   enterToChoose: "Eintreten und selbst wählen",
-  turnText: "Treten Sie nicht rechtzeitig ein, ist der Nächste zuerst dran. Sie behalten Ihre Nummer, und wir rufen sie noch einmal auf.",
+  turnText:
+    "Treten Sie nicht rechtzeitig ein, ist der Nächste zuerst dran. Sie behalten Ihre Nummer, und wir rufen sie noch einmal auf.",
   turnLast: "Treten Sie nicht rechtzeitig ein, verfällt Ihr Platz.",
   insideTitle: "Plätze wählen",
   timeLeft: "Restzeit",
@@ -78,16 +84,20 @@ const page = {
   fullTitle: "Die Schlange ist voll",
   fullText: "Mehr Menschen können nicht anstehen.",
   claimNeededTitle: "Bitte kommen Sie über die Seite des Veranstalters",
-  claimNeededText: "Jede Person hat hier einen Platz. Melden Sie sich beim Veranstalter an und folgen Sie dem Link dort.",
+  claimNeededText:
+    "Jede Person hat hier einen Platz. Melden Sie sich beim Veranstalter an und folgen Sie dem Link dort.",
   claimRefusedTitle: "Dieser Link gilt nicht mehr",
-  claimRefusedText: "Die Links des Veranstalters gelten nur kurz. Gehen Sie zurück auf seine Seite und folgen Sie dem Link noch einmal.",
+  claimRefusedText:
+    "Die Links des Veranstalters gelten nur kurz. Gehen Sie zurück auf seine Seite und folgen Sie dem Link noch einmal.",
   presaleTitle: "Das ist ein Vorverkauf",
   presaleText: "Zurzeit können sich nur angemeldete Kunden mit Zugang zum Vorverkauf anstellen.",
   nextPhase: (at) => `Die nächste Verkaufsphase beginnt am ${at}. Dann können Sie es hier erneut versuchen.`,
   sourceLimitTitle: "Ihr Netzwerk hat sein Limit erreicht",
-  sourceLimitText: "Zum Schutz vor Bots gibt es je Internetadresse nur eine begrenzte Zahl von Plätzen. In Schulen, Büros und Mobilfunknetzen teilen sich viele eine Adresse.",
+  sourceLimitText:
+    "Zum Schutz vor Bots gibt es je Internetadresse nur eine begrenzte Zahl von Plätzen. In Schulen, Büros und Mobilfunknetzen teilen sich viele eine Adresse.",
   sourceBlockedTitle: "Ihr Netzwerk ist gesperrt",
-  sourceBlockedText: "Der Veranstalter hat Ihre Internetadresse für diesen Verkauf gesperrt. Das kann an anderen liegen, die sie mitbenutzen.",
+  sourceBlockedText:
+    "Der Veranstalter hat Ihre Internetadresse für diesen Verkauf gesperrt. Das kann an anderen liegen, die sie mitbenutzen.",
   sourceSignIn: "Wenn Sie sich anmelden, gilt das nicht.",
   signIn: "Anmelden",
   signInAgain: "Anmelden und wieder anstellen",
@@ -96,15 +106,19 @@ const page = {
   deferOffer: "Sie können sich zum Verkaufsstart anstellen, hinter allen aus der Verlosung.",
   defer: "Nach der Verlosung anstellen",
   deferredTitle: "Sie stellen sich nach der Verlosung an",
-  deferredText: "Lassen Sie diese Seite offen. Noch haben Sie keinen Platz: Die Seite fordert ihn zum Verkaufsstart an.",
+  deferredText:
+    "Lassen Sie diese Seite offen. Noch haben Sie keinen Platz: Die Seite fordert ihn zum Verkaufsstart an.",
   removedTitle: "Der Veranstalter hat Sie aus der Schlange entfernt",
   removedReason: (reason) => `Grund: ${reason}`,
-  removedBooked: (reason) => `Der Veranstalter hat Sie aus der Schlange entfernt. Eine Buchung wird dadurch nicht storniert. Grund: ${reason}`,
+  removedBooked: (reason) =>
+    `Der Veranstalter hat Sie aus der Schlange entfernt. Eine Buchung wird dadurch nicht storniert. Grund: ${reason}`,
   waitlist: "Auf die Warteliste",
-  waitlistOffer: "Auf der Warteliste behalten Sie Ihren Platz auch bei geschlossener Seite, und der Veranstalter meldet sich, wenn Sie an der Reihe sind.",
+  waitlistOffer:
+    "Auf der Warteliste behalten Sie Ihren Platz auch bei geschlossener Seite, und der Veranstalter meldet sich, wenn Sie an der Reihe sind.",
   waitlistRefused: "Die Warteliste ist gerade nicht verfügbar. Lassen Sie diese Seite offen.",
   waitlistedTitle: "Sie stehen auf der Warteliste",
-  waitlistedText: "Wenn Sie Ihre Kontaktdaten hinterlassen haben, können Sie diese Seite schließen. Der Veranstalter meldet sich, wenn Sie an der Reihe sind. Öffnen Sie sie dann wieder in diesem Browser.",
+  waitlistedText:
+    "Wenn Sie Ihre Kontaktdaten hinterlassen haben, können Sie diese Seite schließen. Der Veranstalter meldet sich, wenn Sie an der Reihe sind. Öffnen Sie sie dann wieder in diesem Browser.",
   waitlistContact: "Kontaktdaten eingeben",
   bookMore: "Für weitere Plätze anstellen",
   signInForMore: "Anmelden und weitere Plätze buchen",
@@ -113,11 +127,13 @@ const page = {
   servedTitle: "Sie waren schon an der Reihe",
   servedText: "Jede Person ist hier einmal an der Reihe.",
   elsewhereTitle: "Sie wählen gerade woanders Plätze",
-  elsewhereText: "Sie sind mit einem anderen Gerät oder Browser drin. Machen Sie dort weiter, oder verlassen Sie es dort und stellen Sie sich hier an.",
+  elsewhereText:
+    "Sie sind mit einem anderen Gerät oder Browser drin. Machen Sie dort weiter, oder verlassen Sie es dort und stellen Sie sich hier an.",
   manyTicketsTitle: "Sie haben zu oft das Gerät gewechselt",
   manyTicketsText: "Machen Sie mit dem Gerät oder Browser weiter, den Sie zuletzt benutzt haben.",
   movedTitle: "Ihr Platz ist umgezogen",
-  movedText: "Sie sind mit einem anderen Gerät oder Browser gekommen, und Ihr Platz ist mitgegangen. Um hier weiterzumachen, kommen Sie noch einmal über die Seite des Veranstalters.",
+  movedText:
+    "Sie sind mit einem anderen Gerät oder Browser gekommen, und Ihr Platz ist mitgegangen. Um hier weiterzumachen, kommen Sie noch einmal über die Seite des Veranstalters.",
   movedHere: "Hier weitermachen",
   missingTitle: "Diesen Vorverkauf gibt es nicht",
   missingText: "Prüfen Sie die Adresse.",
@@ -130,8 +146,10 @@ const page = {
   soundOn: "Ton ist an",
   soundOff: "Ton abspielen, wenn ich dran bin",
   notify: "Benachrichtigen, wenn ich dran bin",
-  reload: "Neu laden oder doppelt öffnen schadet nicht: Ihr Platz bleibt. Falls Sie die Seite schließen, kommen Sie bald auf diesem Gerät zurück.",
-  notSaved: "Laden Sie diese Seite nicht neu und schließen Sie sie nicht: Dieser Browser blockiert Websitedaten, Ihr Platz ginge verloren.",
+  reload:
+    "Neu laden oder doppelt öffnen schadet nicht: Ihr Platz bleibt. Falls Sie die Seite schließen, kommen Sie bald auf diesem Gerät zurück.",
+  notSaved:
+    "Laden Sie diese Seite nicht neu und schließen Sie sie nicht: Dieser Browser blockiert Websitedaten, Ihr Platz ginge verloren.",
   message: "Vom Veranstalter",
   leave: "Schlange verlassen",
   leaveSure: "Die Schlange verlassen?",
@@ -140,7 +158,8 @@ const page = {
   go: "Verlassen",
   drawChecking: "Die Auslosung wird geprüft…",
   drawFair: "Dieses Gerät hat die Auslosung geprüft: Ihre Nummer folgt aus den veröffentlichten Daten.",
-  drawFairAlone: "Dieses Gerät hat die Auslosung geprüft: Ihre Nummer folgt aus den veröffentlichten Daten. Es war keine öffentliche Zufallszahl dabei; gegenüber dem Veranstalter beweist das also nichts.",
+  drawFairAlone:
+    "Dieses Gerät hat die Auslosung geprüft: Ihre Nummer folgt aus den veröffentlichten Daten. Es war keine öffentliche Zufallszahl dabei; gegenüber dem Veranstalter beweist das also nichts.",
   drawBroken: "Die Auslosung lässt sich auf diesem Gerät nicht bestätigen. Bitte sagen Sie es dem Veranstalter.",
   drawLate: "Sie kamen nach der Auslosung: Ihre Nummer folgt der Ankunft.",
   waitingTab: (ahead) => `${ahead} vor Ihnen`,
@@ -158,7 +177,14 @@ const list = {
   mineNote: "Öffnen Sie ein Ticket, um Änderungen zu sehen.",
   opens: (at) => `Verkaufsstart: ${at}`,
   closes: (at) => `Verkaufsende: ${at}`,
-  states: { scheduled: "Demnächst", open: "Im Verkauf", paused: "Pausiert", draining: "Warteschlange geschlossen", soldOut: "Ausverkauft", cancelled: "Abgesagt" },
+  states: {
+    scheduled: "Demnächst",
+    open: "Im Verkauf",
+    paused: "Pausiert",
+    draining: "Warteschlange geschlossen",
+    soldOut: "Ausverkauft",
+    cancelled: "Abgesagt",
+  },
 };
 
 const seats = {
@@ -188,7 +214,13 @@ const seats = {
   whole: "Ganzer Saal",
   legend: "So sehen die Plätze aus",
   states: {
-    free: "frei", chosen: "von Ihnen gewählt", mine: "für Sie gesichert", held: "von jemandem gesichert", booked: "verkauft", blocked: "nicht im Verkauf", lost: "gerade vergeben",
+    free: "frei",
+    chosen: "von Ihnen gewählt",
+    mine: "für Sie gesichert",
+    held: "von jemandem gesichert",
+    booked: "verkauft",
+    blocked: "nicht im Verkauf",
+    lost: "gerade vergeben",
   },
   from: (time) => `im Verkauf ab ${time}`,
   kinds: { wheelchair: "Rollstuhlplatz", companion: "Begleitplatz", restricted_view: "eingeschränkte Sicht" },
@@ -253,19 +285,23 @@ const seats = {
   pay: "Zur Zahlung",
   payAgain: "Zurück zur Zahlung",
   payingScreen: "Wir prüfen Ihre Zahlung",
-  payingNote: "Bitte zahlen Sie nicht noch einmal. Sie können diese Seite schließen: Ihr Ticket erscheint hier, sobald die Zahlung bestätigt ist.",
+  payingNote:
+    "Bitte zahlen Sie nicht noch einmal. Sie können diese Seite schließen: Ihr Ticket erscheint hier, sobald die Zahlung bestätigt ist.",
   payingLate: "Kommt die Zahlung zu spät und sind die Plätze weg, erhalten Sie Ihr Geld zurück.",
   payBy: (at) => `Bitte zahlen Sie bis ${at}.`,
   payByLabel: "Zahlbar bis",
-  payByText: "Sie können gehen: Ihre Plätze bleiben bis zur Zahlungsfrist gesichert. Sobald die Zahlung eingeht, finden Sie Ihr Ticket auf dieser Seite, auf diesem Gerät.",
+  payByText:
+    "Sie können gehen: Ihre Plätze bleiben bis zur Zahlungsfrist gesichert. Sobald die Zahlung eingeht, finden Sie Ihr Ticket auf dieser Seite, auf diesem Gerät.",
   paymentUnderWay: "Während einer laufenden Zahlung lässt sich das nicht ändern.",
   payFailed: {
     cancelled: "Sie kamen ohne Zahlung zurück. Ihre Plätze bleiben gesichert, solange Zeit ist.",
-    declined: "Die Zahlung wurde abgelehnt. Ihre Plätze bleiben gesichert, solange Zeit ist: Versuchen Sie es noch einmal oder anders.",
+    declined:
+      "Die Zahlung wurde abgelehnt. Ihre Plätze bleiben gesichert, solange Zeit ist: Versuchen Sie es noch einmal oder anders.",
     failed: "Die Zahlung hat nicht geklappt. Ihre Plätze bleiben gesichert, solange Zeit ist.",
   },
   shop: "Für den Shop des Veranstalters",
-  shopText: "Der Shop bestätigt mit seinem eigenen Schlüssel. Er braucht die Nummer, und der Pass zeigt, dass Sie drin sind; er gilt eine Minute.",
+  shopText:
+    "Der Shop bestätigt mit seinem eigenen Schlüssel. Er braucht die Nummer, und der Pass zeigt, dass Sie drin sind; er gilt eine Minute.",
   shopHold: "Nummer",
   copy: "Nummer und Pass kopieren",
   copied: "Kopiert",
@@ -279,15 +315,18 @@ const seats = {
   venue: "Ort",
   hall: "Saal",
   door: "Zeigen Sie das am Einlass.",
-  savedCopy: (at) => `Diese Kopie wurde am ${at} gespeichert und ist möglicherweise veraltet. Sie wird aktualisiert, sobald wieder eine Verbindung besteht.`,
+  savedCopy: (at) =>
+    `Diese Kopie wurde am ${at} gespeichert und ist möglicherweise veraltet. Sie wird aktualisiert, sobald wieder eine Verbindung besteht.`,
   code: "Code für den Einlass",
   calendar: "In den Kalender",
   save: "Ticket speichern",
   send: "An ein anderes Gerät senden",
   sent: "Der Link zu diesem Ticket ist kopiert. Wer ihn hat, kommt hinein.",
   codeUnknown: "Zu diesem Link gibt es kein Ticket.",
-  codeReplaced: "Der Code dieses Tickets wurde ersetzt und gilt nicht mehr. Den neuen erhalten Sie von der Person, die gebucht hat, oder vom Veranstalter.",
-  newCode: "Dieses Ticket hat einen neuen Code und eine neue Buchungsnummer. Früher gespeicherte oder gesendete Kopien gelten nicht mehr.",
+  codeReplaced:
+    "Der Code dieses Tickets wurde ersetzt und gilt nicht mehr. Den neuen erhalten Sie von der Person, die gebucht hat, oder vom Veranstalter.",
+  newCode:
+    "Dieses Ticket hat einen neuen Code und eine neue Buchungsnummer. Früher gespeicherte oder gesendete Kopien gelten nicht mehr.",
   cancelBooking: "Buchung stornieren",
   cancelSure: "Diese Buchung stornieren?",
   cancelText: "Ihre Plätze werden frei für andere. Das lässt sich nicht zurücknehmen.",
@@ -295,7 +334,8 @@ const seats = {
   cancelStay: "Behalten",
   cancelGo: "Stornieren",
   cancelled: "Diese Buchung ist storniert.",
-  alreadyIn: "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",
+  alreadyIn:
+    "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",
   refundDue: "Der Veranstalter erstattet, was Sie bezahlt haben.",
   refund: "Die Buchung kam nicht zustande. Was bezahlt ist, muss zurückgezahlt werden.",
   refused: "Das ging nicht.",
@@ -315,17 +355,25 @@ const story = {
   close: "Schließen",
   loading: "Einen Moment…",
   unavailable: "Das lässt sich gerade nicht lesen. Ihr Platz bleibt; versuchen Sie es gleich noch einmal.",
-  notYet: (serving, own) => `Sie wurden noch nicht aufgerufen: Zuletzt war es die Nummer ${serving}, Ihre ist ${own}. Niemand ist vor jemandem dran, der mit einer kleineren Nummer da ist.`,
+  notYet: (serving, own) =>
+    `Sie wurden noch nicht aufgerufen: Zuletzt war es die Nummer ${serving}, Ihre ist ${own}. Niemand ist vor jemandem dran, der mit einer kleineren Nummer da ist.`,
   receipt: {
-    checked: "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät, und die Unterschrift stimmt. Damit kann jeder später zeigen, falls der Verlauf geändert wurde.",
-    unchecked: "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät. Dieser Browser kann die Unterschrift nicht prüfen.",
-    broken: "Der Beleg für Ihren Platz hat eine falsche Unterschrift. Speichern Sie ihn und sagen Sie es dem Veranstalter.",
+    checked:
+      "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät, und die Unterschrift stimmt. Damit kann jeder später zeigen, falls der Verlauf geändert wurde.",
+    unchecked:
+      "Ein unterschriebener Beleg für Ihren Platz liegt auf diesem Gerät. Dieser Browser kann die Unterschrift nicht prüfen.",
+    broken:
+      "Der Beleg für Ihren Platz hat eine falsche Unterschrift. Speichern Sie ihn und sagen Sie es dem Veranstalter.",
   },
   noReceipt: "Bald nachdem Sie eine Nummer haben, liegt hier ein unterschriebener Beleg.",
   save: "Beleg speichern",
   events: {
-    VisitorJoined: ({ number }) => (number ? `Sie haben sich mit der Nummer ${number} angestellt.` : "Sie kamen in die Lobby. Früher zu kommen bringt dort nichts."),
-    TicketMoved: ({ state }) => (state === "left" ? null : "Sie machten mit einem anderen Gerät weiter, am selben Platz."),
+    VisitorJoined: ({ number }) =>
+      number
+        ? `Sie haben sich mit der Nummer ${number} angestellt.`
+        : "Sie kamen in die Lobby. Früher zu kommen bringt dort nichts.",
+    TicketMoved: ({ state }) =>
+      state === "left" ? null : "Sie machten mit einem anderen Gerät weiter, am selben Platz.",
     DrawHeld: ({ number, of }) => number && `Das Los gab Ihnen die Nummer ${number} von ${of}.`,
     OpeningOpened: () => "Der Vorverkauf begann.",
     OpeningPaused: () => "Der Veranstalter machte eine Pause: Niemand wurde aufgerufen.",
@@ -334,8 +382,12 @@ const story = {
     OpeningClosed: () => "Der Vorverkauf endete.",
     VisitorsWentAway: () => "Von dieser Seite kam zu lange nichts. Sie wurden übersprungen, Ihr Platz blieb.",
     VisitorsReturned: () => "Sie waren zurück an Ihrem alten Platz.",
-    VisitorsAdmitted: ({ until }) => `Sie waren an der Reihe und konnten bis ${until} eintreten. Wer mit einer kleineren Nummer da war, war vorher dran.`,
-    AdmissionsExpired: ({ state }) => (state === "spent" ? "Sie traten wieder nicht rechtzeitig ein, und Ihre Reihe war vorbei." : "Sie traten nicht rechtzeitig ein. Ihr Platz wurde aufgehoben."),
+    VisitorsAdmitted: ({ until }) =>
+      `Sie waren an der Reihe und konnten bis ${until} eintreten. Wer mit einer kleineren Nummer da war, war vorher dran.`,
+    AdmissionsExpired: ({ state }) =>
+      state === "spent"
+        ? "Sie traten wieder nicht rechtzeitig ein, und Ihre Reihe war vorbei."
+        : "Sie traten nicht rechtzeitig ein. Ihr Platz wurde aufgehoben.",
     VisitorEntered: ({ until }) => `Sie traten ein, um bis ${until} Plätze zu wählen.`,
     VisitsEnded: ({ state }) => (state === "done" ? "Ihr Besuch endete." : "Ihre Zeit zum Wählen endete."),
     VisitorWaitlisted: () => "Sie kamen auf die Warteliste.",
@@ -348,7 +400,8 @@ const story = {
     PaymentEnded: () => "Die Zahlung endete ohne Geld.",
     HoldReleased: ({ seats }) => `Sie gaben ${seats} frei.`,
     HoldsExpired: ({ seats }) => `Die Zeit zum Bezahlen war um, und ${seats} waren wieder frei.`,
-    BookingConfirmed: ({ seats, reference }) => `Die Plätze ${seats} sind gebucht${reference && `, unter der Nummer ${reference}`}.`,
+    BookingConfirmed: ({ seats, reference }) =>
+      `Die Plätze ${seats} sind gebucht${reference && `, unter der Nummer ${reference}`}.`,
     BookingMoved: ({ seats }) => `Die Buchung wurde auf die Plätze ${seats} verlegt.`,
     CheckedIn: () => "Das Ticket wurde am Einlass benutzt.",
     CheckInUndone: () => "Das Personal hat einen Einlass rückgängig gemacht.",

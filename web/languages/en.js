@@ -3,7 +3,8 @@
 const page = {
   joinEarly: "Get in line",
   opensIn: "Tickets open in",
-  beforeText: "Get in line before tickets open, and a draw gives you a number. Now or a minute before: your chance is the same.",
+  beforeText:
+    "Get in line before tickets open, and a draw gives you a number. Now or a minute before: your chance is the same.",
   lobbyTitle: "You are in the lobby",
   lobbyDraw: (at) => `A draw on ${at} gives everyone in the lobby a number.`,
   lobbyText: "Close the page or lose the signal: your place is kept. Open it again on this device before tickets open.",
@@ -11,7 +12,8 @@ const page = {
   drawingTitle: "The draw is on",
   drawingText: "This takes a moment. Keep this page open.",
   estimatedTitle: "Your approximate number",
-  estimatedText: "Your place is fixed. The exact number follows in a few minutes, and in time for your turn. Keep this page open.",
+  estimatedText:
+    "Your place is fixed. The exact number follows in a few minutes, and in time for your turn. Keep this page open.",
   drawnTitle: "Your number is here",
   drawnText: "People are called in the order of their numbers.",
   drawnGoOn: "See what is left",
@@ -31,7 +33,8 @@ const page = {
   noEstimate: "How long it takes is not known yet.",
   closesFirst: (at) => `Sales end on ${at}, probably before your turn.`,
   soldOutTitle: "Sold out",
-  soldOutHeld: (count) => `Nobody has paid yet for ${count} of the seats. If they come back, people are called in the order of the line.`,
+  soldOutHeld: (count) =>
+    `Nobody has paid yet for ${count} of the seats. If they come back, people are called in the order of the line.`,
   soldOutAll: "A seat comes back only if somebody cancels. Then people are called in the order of the line.",
   joinSoldOut: "Wait for seats that come back",
   pausedTitle: "The line is paused",
@@ -47,7 +50,8 @@ const page = {
   entering: "Opening the door…",
   enterAndHold: (count) => (count === 1 ? "Go in and hold a seat" : `Go in and hold ${count} seats`),
   enterToChoose: "Go in and choose myself",
-  turnText: "If you do not enter in time, the next visitor is let in first. You keep your number, and it is called once more.",
+  turnText:
+    "If you do not enter in time, the next visitor is let in first. You keep your number, and it is called once more.",
   turnLast: "If you do not enter in time, your place is gone.",
   insideTitle: "Choose your seats",
   timeLeft: "Time left",
@@ -80,14 +84,17 @@ const page = {
   claimNeededTitle: "Come in from the organiser's site",
   claimNeededText: "Each person has one place here. Sign in at the organiser's site and follow its link to this page.",
   claimRefusedTitle: "This link is no longer valid",
-  claimRefusedText: "The organiser's links are good for a short time. Go back to the organiser's site and follow its link again.",
+  claimRefusedText:
+    "The organiser's links are good for a short time. Go back to the organiser's site and follow its link again.",
   presaleTitle: "This is a presale",
   presaleText: "For now, only signed-in customers with presale access can get in line.",
   nextPhase: (at) => `The next sales phase starts on ${at}. You can try again here then.`,
   sourceLimitTitle: "Your network has reached its limit",
-  sourceLimitText: "To keep bots out, each internet address gets a limited number of places. Schools, offices and mobile networks share one address among many people.",
+  sourceLimitText:
+    "To keep bots out, each internet address gets a limited number of places. Schools, offices and mobile networks share one address among many people.",
   sourceBlockedTitle: "Your network is blocked",
-  sourceBlockedText: "The organiser has blocked your internet address for this sale. Others who share it may have caused this.",
+  sourceBlockedText:
+    "The organiser has blocked your internet address for this sale. Others who share it may have caused this.",
   sourceSignIn: "This does not apply if you sign in.",
   signIn: "Sign in",
   signInAgain: "Sign in to get in line again",
@@ -99,12 +106,15 @@ const page = {
   deferredText: "Keep this page open. You have no place yet: the page asks for one when tickets open.",
   removedTitle: "The organiser removed you from the line",
   removedReason: (reason) => `Reason: ${reason}`,
-  removedBooked: (reason) => `The organiser removed you from the line. This does not cancel a booking. Reason: ${reason}`,
+  removedBooked: (reason) =>
+    `The organiser removed you from the line. This does not cancel a booking. Reason: ${reason}`,
   waitlist: "Join the waitlist",
-  waitlistOffer: "On the waitlist you keep your place with this page closed, and the organiser tells you when it is your turn.",
+  waitlistOffer:
+    "On the waitlist you keep your place with this page closed, and the organiser tells you when it is your turn.",
   waitlistRefused: "The waitlist is not available right now. Keep this page open.",
   waitlistedTitle: "You are on the waitlist",
-  waitlistedText: "If you have left your contact details, you can close this page. The organiser tells you when it is your turn. Then open it again in this browser.",
+  waitlistedText:
+    "If you have left your contact details, you can close this page. The organiser tells you when it is your turn. Then open it again in this browser.",
   waitlistContact: "Enter contact details",
   bookMore: "Get in line for more seats",
   signInForMore: "Sign in to book more seats",
@@ -113,11 +123,13 @@ const page = {
   servedTitle: "You have had your turn",
   servedText: "Each person has one turn here.",
   elsewhereTitle: "You are choosing seats elsewhere",
-  elsewhereText: "You are in the seat window with another device or browser. Go on there, or leave there and get in line here.",
+  elsewhereText:
+    "You are in the seat window with another device or browser. Go on there, or leave there and get in line here.",
   manyTicketsTitle: "You have changed devices too often",
   manyTicketsText: "Go on with the device or browser that you used last.",
   movedTitle: "Your place has moved",
-  movedText: "You came with another device or browser, and your place went along. To go on here, come in from the organiser's site again.",
+  movedText:
+    "You came with another device or browser, and your place went along. To go on here, come in from the organiser's site again.",
   movedHere: "Go on here",
   missingTitle: "There is no such opening",
   missingText: "Check the address.",
@@ -130,7 +142,8 @@ const page = {
   soundOn: "Sound is on",
   soundOff: "Play a sound on my turn",
   notify: "Notify me on my turn",
-  reload: "You may reload this page or open it twice: you keep your place. If you close it, come back on this device soon.",
+  reload:
+    "You may reload this page or open it twice: you keep your place. If you close it, come back on this device soon.",
   notSaved: "Do not reload or close this page: this browser blocks site data, so you would lose your place.",
   message: "From the organiser",
   leave: "Leave the line",
@@ -140,7 +153,8 @@ const page = {
   go: "Leave",
   drawChecking: "Checking the draw…",
   drawFair: "This device checked the draw: your place follows from the published data.",
-  drawFairAlone: "This device checked the draw: your place follows from the published data. No public random value took part, so this is no proof against the organiser.",
+  drawFairAlone:
+    "This device checked the draw: your place follows from the published data. No public random value took part, so this is no proof against the organiser.",
   drawBroken: "The draw does not check out on this device. Please tell the organiser.",
   drawLate: "You came after the draw: your number follows the order of arrival.",
   waitingTab: (ahead) => `${ahead} ahead`,
@@ -158,7 +172,14 @@ const list = {
   mineNote: "Open a ticket to see whether anything has changed.",
   opens: (at) => `Opens ${at}`,
   closes: (at) => `Sales end ${at}`,
-  states: { scheduled: "Coming up", open: "On sale", paused: "Paused", draining: "Line closed", soldOut: "Sold out", cancelled: "Cancelled" },
+  states: {
+    scheduled: "Coming up",
+    open: "On sale",
+    paused: "Paused",
+    draining: "Line closed",
+    soldOut: "Sold out",
+    cancelled: "Cancelled",
+  },
 };
 
 const seats = {
@@ -188,7 +209,13 @@ const seats = {
   whole: "Whole hall",
   legend: "What the seats look like",
   states: {
-    free: "free", chosen: "chosen by you", mine: "held for you", held: "held by someone", booked: "sold", blocked: "not for sale", lost: "just taken",
+    free: "free",
+    chosen: "chosen by you",
+    mine: "held for you",
+    held: "held by someone",
+    booked: "sold",
+    blocked: "not for sale",
+    lost: "just taken",
   },
   from: (time) => `on sale from ${time}`,
   kinds: { wheelchair: "wheelchair place", companion: "companion seat", restricted_view: "restricted view" },
@@ -253,11 +280,13 @@ const seats = {
   pay: "Go to payment",
   payAgain: "Back to payment",
   payingScreen: "We are checking your payment",
-  payingNote: "Please do not pay again. You may close this page: your ticket appears here as soon as the payment is confirmed.",
+  payingNote:
+    "Please do not pay again. You may close this page: your ticket appears here as soon as the payment is confirmed.",
   payingLate: "If your payment arrives too late and the seats are gone, you get your money back.",
   payBy: (at) => `Pay by ${at}.`,
   payByLabel: "Pay by",
-  payByText: "You can leave: your seats stay held until the payment deadline. Once the payment arrives, your ticket is on this page, on this device.",
+  payByText:
+    "You can leave: your seats stay held until the payment deadline. Once the payment arrives, your ticket is on this page, on this device.",
   paymentUnderWay: "This cannot be changed while a payment is in progress.",
   payFailed: {
     cancelled: "You came back without paying. Your seats are held as long as there is time.",
@@ -265,7 +294,8 @@ const seats = {
     failed: "The payment did not work. Your seats are held as long as there is time.",
   },
   shop: "For the organiser's shop",
-  shopText: "The shop confirms this hold with its own key. It takes the hold's number, and the pass shows that you are inside; the pass is good for a minute.",
+  shopText:
+    "The shop confirms this hold with its own key. It takes the hold's number, and the pass shows that you are inside; the pass is good for a minute.",
   shopHold: "Hold",
   copy: "Copy hold and pass",
   copied: "Copied",
@@ -286,7 +316,8 @@ const seats = {
   send: "Send to another device",
   sent: "The link to this ticket is copied. Whoever has it can come in.",
   codeUnknown: "This link belongs to no ticket.",
-  codeReplaced: "This ticket's code was replaced and is no longer valid. Get the new one from the person who booked, or from the organiser.",
+  codeReplaced:
+    "This ticket's code was replaced and is no longer valid. Get the new one from the person who booked, or from the organiser.",
   newCode: "This ticket has a new code and reference. Copies that you saved or sent earlier are no longer valid.",
   cancelBooking: "Cancel the booking",
   cancelSure: "Cancel this booking?",
@@ -295,12 +326,14 @@ const seats = {
   cancelStay: "Keep it",
   cancelGo: "Cancel it",
   cancelled: "This booking was cancelled.",
-  alreadyIn: "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",
+  alreadyIn:
+    "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",
   refundDue: "The organiser refunds what you paid.",
   refund: "The booking did not come about. What was paid must be paid back.",
   refused: "This could not be done.",
   tooLate: "You may still book the seats that are held for you, but choose no others.",
-  tooOften: "You have chosen seats so often that no others can be held for you. Those that are held for you stay yours.",
+  tooOften:
+    "You have chosen seats so often that no others can be held for you. Those that are held for you stay yours.",
   noMoreTime: "There is no more time to be had for these seats.",
   over: "The time for these seats is over; they are free for others.",
   loading: "The hall is being drawn…",
@@ -318,14 +351,16 @@ const story = {
   notYet: (serving, own) =>
     `You have not been called yet: the last number that was called is ${serving}, and yours is ${own}. Nobody is called before somebody with a smaller number who is there.`,
   receipt: {
-    checked: "A signed receipt of your place is kept on this device, and its signature is right. With it anybody can show later that the record was changed.",
+    checked:
+      "A signed receipt of your place is kept on this device, and its signature is right. With it anybody can show later that the record was changed.",
     unchecked: "A signed receipt of your place is kept on this device. This browser cannot check its signature.",
     broken: "The receipt of your place has a wrong signature. Save it, and tell the organiser.",
   },
   noReceipt: "A signed receipt of your place will be kept here soon after you have a number.",
   save: "Save the receipt",
   events: {
-    VisitorJoined: ({ number }) => (number ? `You got in line as number ${number}.` : "You came to the lobby, where coming early gains nothing."),
+    VisitorJoined: ({ number }) =>
+      number ? `You got in line as number ${number}.` : "You came to the lobby, where coming early gains nothing.",
     TicketMoved: ({ state }) => (state === "left" ? null : "You went on with another device, in the same place."),
     DrawHeld: ({ number, of }) => number && `The draw made you number ${number} of ${of}.`,
     OpeningOpened: () => "Tickets opened.",
@@ -335,8 +370,12 @@ const story = {
     OpeningClosed: () => "The sale ended.",
     VisitorsWentAway: () => "This page had not been heard of for too long. You were skipped, and your place was kept.",
     VisitorsReturned: () => "You were back in your old place.",
-    VisitorsAdmitted: ({ until }) => `It was your turn, with time to enter until ${until}. Everybody with a smaller number who was there had been called before.`,
-    AdmissionsExpired: ({ state }) => (state === "spent" ? "You did not enter in time again, and your turn was used up." : "You did not enter in time. Your place was kept for when you are back."),
+    VisitorsAdmitted: ({ until }) =>
+      `It was your turn, with time to enter until ${until}. Everybody with a smaller number who was there had been called before.`,
+    AdmissionsExpired: ({ state }) =>
+      state === "spent"
+        ? "You did not enter in time again, and your turn was used up."
+        : "You did not enter in time. Your place was kept for when you are back.",
     VisitorEntered: ({ until }) => `You came in to choose seats, until ${until}.`,
     VisitsEnded: ({ state }) => (state === "done" ? "Your visit ended." : "Your time to choose seats ended."),
     VisitorWaitlisted: () => "You joined the waitlist.",
@@ -349,7 +388,8 @@ const story = {
     PaymentEnded: () => "The payment ended without money.",
     HoldReleased: ({ seats }) => `You released ${seats}.`,
     HoldsExpired: ({ seats }) => `The time to pay was over, and ${seats} were free again.`,
-    BookingConfirmed: ({ seats, reference }) => `Seats ${seats} are booked${reference && `, with the reference ${reference}`}.`,
+    BookingConfirmed: ({ seats, reference }) =>
+      `Seats ${seats} are booked${reference && `, with the reference ${reference}`}.`,
     BookingMoved: ({ seats }) => `The booking was moved to seats ${seats}.`,
     CheckedIn: () => "The ticket was used at the door.",
     CheckInUndone: () => "Staff undid a check-in.",

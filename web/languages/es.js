@@ -3,15 +3,18 @@
 const page = {
   joinEarly: "Entrar en la sala de espera",
   opensIn: "La venta empieza en",
-  beforeText: "Entra en la sala de espera antes de que empiece la venta y un sorteo te dará un número. Da igual entrar ahora o un minuto antes: la probabilidad es la misma.",
+  beforeText:
+    "Entra en la sala de espera antes de que empiece la venta y un sorteo te dará un número. Da igual entrar ahora o un minuto antes: la probabilidad es la misma.",
   lobbyTitle: "Estás en la sala de espera",
   lobbyDraw: (at) => `${at}: un sorteo da un número a quienes han entrado en la sala de espera.`,
-  lobbyText: "Aunque cierres la página o pierdas la conexión, conservas tu sitio. Vuelve a abrirla en este dispositivo antes de que empiece la venta.",
+  lobbyText:
+    "Aunque cierres la página o pierdas la conexión, conservas tu sitio. Vuelve a abrirla en este dispositivo antes de que empiece la venta.",
   lobbyCount: (count) => `${count} en la sala`,
   drawingTitle: "Se está sorteando el orden",
   drawingText: "Un momento. No cierres esta página.",
   estimatedTitle: "Tu número aproximado",
-  estimatedText: "Tu puesto ya está fijado. El número exacto llegará en unos minutos, a tiempo para tu turno. No cierres esta página.",
+  estimatedText:
+    "Tu puesto ya está fijado. El número exacto llegará en unos minutos, a tiempo para tu turno. No cierres esta página.",
   drawnTitle: "Ya tienes tu número",
   drawnText: "Se llama por orden de número.",
   drawnGoOn: "Ver qué queda",
@@ -82,12 +85,15 @@ const page = {
   claimRefusedTitle: "Este enlace ya no vale",
   claimRefusedText: "Los enlaces del organizador valen poco tiempo. Vuelve a su web y sigue el enlace otra vez.",
   presaleTitle: "Esto es una preventa",
-  presaleText: "Por ahora solo pueden ponerse en la cola los clientes con acceso a la preventa que hayan iniciado sesión.",
+  presaleText:
+    "Por ahora solo pueden ponerse en la cola los clientes con acceso a la preventa que hayan iniciado sesión.",
   nextPhase: (at) => `La siguiente fase de venta empieza el ${at}. Entonces podrás volver a intentarlo aquí.`,
   sourceLimitTitle: "Tu red ha alcanzado su límite",
-  sourceLimitText: "Para evitar bots, cada dirección de internet tiene un número limitado de sitios. En escuelas, oficinas y redes móviles, muchas personas comparten una dirección.",
+  sourceLimitText:
+    "Para evitar bots, cada dirección de internet tiene un número limitado de sitios. En escuelas, oficinas y redes móviles, muchas personas comparten una dirección.",
   sourceBlockedTitle: "Tu red está bloqueada",
-  sourceBlockedText: "El organizador ha bloqueado tu dirección de internet para esta venta. Puede deberse a otras personas que la comparten.",
+  sourceBlockedText:
+    "El organizador ha bloqueado tu dirección de internet para esta venta. Puede deberse a otras personas que la comparten.",
   sourceSignIn: "Esto no se aplica si inicias sesión.",
   signIn: "Iniciar sesión",
   signInAgain: "Iniciar sesión y volver a la cola",
@@ -99,12 +105,15 @@ const page = {
   deferredText: "Deja esta página abierta. Aún no tienes sitio: la página lo pedirá cuando empiece la venta.",
   removedTitle: "El organizador te ha retirado de la cola",
   removedReason: (reason) => `Motivo: ${reason}`,
-  removedBooked: (reason) => `El organizador te ha retirado de la cola. Esto no cancela ninguna compra. Motivo: ${reason}`,
+  removedBooked: (reason) =>
+    `El organizador te ha retirado de la cola. Esto no cancela ninguna compra. Motivo: ${reason}`,
   waitlist: "Apuntarme a la lista de espera",
-  waitlistOffer: "En la lista de espera conservas tu sitio con la página cerrada, y el organizador te avisa cuando sea tu turno.",
+  waitlistOffer:
+    "En la lista de espera conservas tu sitio con la página cerrada, y el organizador te avisa cuando sea tu turno.",
   waitlistRefused: "La lista de espera no está disponible ahora. Deja esta página abierta.",
   waitlistedTitle: "Estás en la lista de espera",
-  waitlistedText: "Si has dejado tus datos de contacto, puedes cerrar esta página. El organizador te avisará cuando sea tu turno. Entonces vuelve a abrirla en este navegador.",
+  waitlistedText:
+    "Si has dejado tus datos de contacto, puedes cerrar esta página. El organizador te avisará cuando sea tu turno. Entonces vuelve a abrirla en este navegador.",
   waitlistContact: "Indicar datos de contacto",
   bookMore: "Hacer cola para más asientos",
   signInForMore: "Iniciar sesión para comprar más asientos",
@@ -117,7 +126,8 @@ const page = {
   manyTicketsTitle: "Has cambiado de dispositivo demasiadas veces",
   manyTicketsText: "Sigue con el último dispositivo o navegador que usaste.",
   movedTitle: "Tu sitio se ha movido",
-  movedText: "Has venido con otro dispositivo o navegador, y tu sitio ha ido contigo. Para seguir aquí, entra otra vez desde la web del organizador.",
+  movedText:
+    "Has venido con otro dispositivo o navegador, y tu sitio ha ido contigo. Para seguir aquí, entra otra vez desde la web del organizador.",
   movedHere: "Seguir aquí",
   missingTitle: "Esta venta no existe",
   missingText: "Comprueba la dirección.",
@@ -130,7 +140,8 @@ const page = {
   soundOn: "El sonido está activado",
   soundOff: "Avisar con un sonido",
   notify: "Avisarme cuando me toque",
-  reload: "Puedes recargar la página o abrirla dos veces: conservas tu sitio. Si la cierras, vuelve pronto en este dispositivo.",
+  reload:
+    "Puedes recargar la página o abrirla dos veces: conservas tu sitio. Si la cierras, vuelve pronto en este dispositivo.",
   notSaved: "No recargues ni cierres esta página: este navegador bloquea los datos de sitios y perderías tu lugar.",
   message: "Del organizador",
   leave: "Salir de la cola",
@@ -140,7 +151,8 @@ const page = {
   go: "Salir",
   drawChecking: "Comprobando el sorteo…",
   drawFair: "Este dispositivo ha comprobado el sorteo: tu número sale de los datos publicados.",
-  drawFairAlone: "Este dispositivo ha comprobado el sorteo: tu número sale de los datos publicados. No hubo un número aleatorio público, así que no prueba nada frente al organizador.",
+  drawFairAlone:
+    "Este dispositivo ha comprobado el sorteo: tu número sale de los datos publicados. No hubo un número aleatorio público, así que no prueba nada frente al organizador.",
   drawBroken: "El sorteo no se puede confirmar en este dispositivo. Díselo al organizador.",
   drawLate: "Llegaste después del sorteo: tu número sigue el orden de llegada.",
   waitingTab: (ahead) => `${ahead} delante`,
@@ -158,7 +170,14 @@ const list = {
   mineNote: "Abre una entrada para ver si ha cambiado algo.",
   opens: (at) => `Inicio de la venta: ${at}`,
   closes: (at) => `Fin de la venta: ${at}`,
-  states: { scheduled: "Próximamente", open: "A la venta", paused: "En pausa", draining: "Cola cerrada", soldOut: "Agotado", cancelled: "Cancelado" },
+  states: {
+    scheduled: "Próximamente",
+    open: "A la venta",
+    paused: "En pausa",
+    draining: "Cola cerrada",
+    soldOut: "Agotado",
+    cancelled: "Cancelado",
+  },
 };
 
 const seats = {
@@ -188,10 +207,20 @@ const seats = {
   whole: "Toda la sala",
   legend: "Cómo se ven los asientos",
   states: {
-    free: "libre", chosen: "elegido por ti", mine: "reservado para ti", held: "reservado por otra persona", booked: "vendido", blocked: "no está a la venta", lost: "acaba de irse",
+    free: "libre",
+    chosen: "elegido por ti",
+    mine: "reservado para ti",
+    held: "reservado por otra persona",
+    booked: "vendido",
+    blocked: "no está a la venta",
+    lost: "acaba de irse",
   },
   from: (time) => `a la venta desde ${time}`,
-  kinds: { wheelchair: "plaza para silla de ruedas", companion: "asiento de acompañante", restricted_view: "visibilidad reducida" },
+  kinds: {
+    wheelchair: "plaza para silla de ruedas",
+    companion: "asiento de acompañante",
+    restricted_view: "visibilidad reducida",
+  },
   seat: (zone, row, number) => `${zone ? `${zone}, ` : ""}${row ? `fila ${row}, ` : ""}asiento ${number}`,
   row: (zone, row) => `${zone ? `${zone}, ` : ""}fila ${row}`,
   category: (nth) => `Categoría ${nth}`,
@@ -257,15 +286,18 @@ const seats = {
   payingLate: "Si el pago llega demasiado tarde y los asientos ya no están, recuperas tu dinero.",
   payBy: (at) => `Paga antes del ${at}.`,
   payByLabel: "Plazo de pago",
-  payByText: "Puedes salir: tus asientos siguen reservados hasta el plazo de pago. Cuando llegue el pago, tu entrada estará en esta página, en este dispositivo.",
+  payByText:
+    "Puedes salir: tus asientos siguen reservados hasta el plazo de pago. Cuando llegue el pago, tu entrada estará en esta página, en este dispositivo.",
   paymentUnderWay: "No se puede cambiar mientras hay un pago en curso.",
   payFailed: {
     cancelled: "Has vuelto sin pagar. Tus asientos siguen reservados mientras quede tiempo.",
-    declined: "El pago fue rechazado. Tus asientos siguen reservados mientras quede tiempo: inténtalo otra vez o paga de otra forma.",
+    declined:
+      "El pago fue rechazado. Tus asientos siguen reservados mientras quede tiempo: inténtalo otra vez o paga de otra forma.",
     failed: "El pago no funcionó. Tus asientos siguen reservados mientras quede tiempo.",
   },
   shop: "Para la web del organizador",
-  shopText: "La web confirma esta reserva con su propia clave. Necesita el número, y el pase muestra que estás dentro; vale un minuto.",
+  shopText:
+    "La web confirma esta reserva con su propia clave. Necesita el número, y el pase muestra que estás dentro; vale un minuto.",
   shopHold: "Número",
   copy: "Copiar número y pase",
   copied: "Copiado",
@@ -279,15 +311,18 @@ const seats = {
   venue: "Lugar",
   hall: "Sala",
   door: "Enséñalo en la puerta.",
-  savedCopy: (at) => `Esta copia se guardó el ${at} y puede estar desactualizada. Se actualizará cuando vuelva la conexión.`,
+  savedCopy: (at) =>
+    `Esta copia se guardó el ${at} y puede estar desactualizada. Se actualizará cuando vuelva la conexión.`,
   code: "Código para la puerta",
   calendar: "Añadir al calendario",
   save: "Guardar la entrada",
   send: "Enviar a otro dispositivo",
   sent: "El enlace a esta entrada está copiado. Quien lo tenga puede entrar.",
   codeUnknown: "Este enlace no corresponde a ninguna entrada.",
-  codeReplaced: "El código de esta entrada se ha sustituido y ya no es válido. Pide el nuevo a quien hizo la reserva o al organizador.",
-  newCode: "Esta entrada tiene un código y un número de reserva nuevos. Las copias guardadas o enviadas antes ya no son válidas.",
+  codeReplaced:
+    "El código de esta entrada se ha sustituido y ya no es válido. Pide el nuevo a quien hizo la reserva o al organizador.",
+  newCode:
+    "Esta entrada tiene un código y un número de reserva nuevos. Las copias guardadas o enviadas antes ya no son válidas.",
   cancelBooking: "Cancelar la reserva",
   cancelSure: "¿Cancelar esta reserva?",
   cancelText: "Tus asientos quedan libres para otros. No se puede deshacer.",
@@ -315,16 +350,21 @@ const story = {
   close: "Cerrar",
   loading: "Un momento…",
   unavailable: "Ahora no se puede leer. Conservas tu sitio; inténtalo en un momento.",
-  notYet: (serving, own) => `Todavía no te hemos llamado: el último número fue el ${serving}, y el tuyo es el ${own}. Nadie pasa antes que alguien con un número menor que esté presente.`,
+  notYet: (serving, own) =>
+    `Todavía no te hemos llamado: el último número fue el ${serving}, y el tuyo es el ${own}. Nadie pasa antes que alguien con un número menor que esté presente.`,
   receipt: {
-    checked: "Este dispositivo guarda un recibo firmado de tu sitio, y la firma es correcta. Con él cualquiera puede demostrar más tarde que el registro se cambió.",
+    checked:
+      "Este dispositivo guarda un recibo firmado de tu sitio, y la firma es correcta. Con él cualquiera puede demostrar más tarde que el registro se cambió.",
     unchecked: "Este dispositivo guarda un recibo firmado de tu sitio. Este navegador no puede comprobar la firma.",
     broken: "El recibo de tu sitio tiene una firma incorrecta. Guárdalo y díselo al organizador.",
   },
   noReceipt: "Poco después de que tengas un número, aquí habrá un recibo firmado de tu sitio.",
   save: "Guardar el recibo",
   events: {
-    VisitorJoined: ({ number }) => (number ? `Entraste en la cola con el número ${number}.` : "Llegaste a la sala de espera, donde llegar antes no da ventaja."),
+    VisitorJoined: ({ number }) =>
+      number
+        ? `Entraste en la cola con el número ${number}.`
+        : "Llegaste a la sala de espera, donde llegar antes no da ventaja.",
     TicketMoved: ({ state }) => (state === "left" ? null : "Seguiste con otro dispositivo, en el mismo sitio."),
     DrawHeld: ({ number, of }) => number && `El sorteo te dio el número ${number} de ${of}.`,
     OpeningOpened: () => "Empezó la venta.",
@@ -334,8 +374,12 @@ const story = {
     OpeningClosed: () => "Terminó la venta.",
     VisitorsWentAway: () => "Esta página llevaba demasiado sin dar señales. Pasamos tu turno y guardamos tu sitio.",
     VisitorsReturned: () => "Volviste a tu sitio de antes.",
-    VisitorsAdmitted: ({ until }) => `Te tocó, con tiempo para entrar hasta ${until}. Todos los presentes con un número menor habían pasado antes.`,
-    AdmissionsExpired: ({ state }) => (state === "spent" ? "Otra vez no entraste a tiempo, y tu turno se acabó." : "No entraste a tiempo. Guardamos tu sitio para cuando volvieras."),
+    VisitorsAdmitted: ({ until }) =>
+      `Te tocó, con tiempo para entrar hasta ${until}. Todos los presentes con un número menor habían pasado antes.`,
+    AdmissionsExpired: ({ state }) =>
+      state === "spent"
+        ? "Otra vez no entraste a tiempo, y tu turno se acabó."
+        : "No entraste a tiempo. Guardamos tu sitio para cuando volvieras.",
     VisitorEntered: ({ until }) => `Entraste a elegir asientos, hasta ${until}.`,
     VisitsEnded: ({ state }) => (state === "done" ? "Tu visita terminó." : "Se acabó tu tiempo para elegir."),
     VisitorWaitlisted: () => "Te apuntaste a la lista de espera.",
@@ -348,7 +392,8 @@ const story = {
     PaymentEnded: () => "El pago terminó sin dinero.",
     HoldReleased: ({ seats }) => `Liberaste ${seats}.`,
     HoldsExpired: ({ seats }) => `Se acabó el tiempo para pagar, y ${seats} quedaron libres otra vez.`,
-    BookingConfirmed: ({ seats, reference }) => `Los asientos ${seats} están reservados${reference && `, con el número ${reference}`}.`,
+    BookingConfirmed: ({ seats, reference }) =>
+      `Los asientos ${seats} están reservados${reference && `, con el número ${reference}`}.`,
     BookingMoved: ({ seats }) => `La reserva se cambió a los asientos ${seats}.`,
     CheckedIn: () => "La entrada se usó en la puerta.",
     CheckInUndone: () => "El personal anuló un registro de entrada.",

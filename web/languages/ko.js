@@ -3,7 +3,8 @@
 const page = {
   joinEarly: "대기실 입장",
   opensIn: "티켓 오픈까지",
-  beforeText: "티켓 오픈 전에 대기실에 입장한 분들의 순서를 추첨합니다. 지금 입장해도 1분 전에 입장해도 기회는 같습니다.",
+  beforeText:
+    "티켓 오픈 전에 대기실에 입장한 분들의 순서를 추첨합니다. 지금 입장해도 1분 전에 입장해도 기회는 같습니다.",
   lobbyTitle: "대기실에 입장했습니다",
   lobbyDraw: (at) => `${at}에 대기실에 입장한 분들의 순서를 추첨합니다.`,
   lobbyText: "창을 닫거나 연결이 끊겨도 자리는 그대로입니다. 티켓 오픈 전에 이 기기에서 다시 열어 주세요.",
@@ -11,7 +12,8 @@ const page = {
   drawingTitle: "순서를 추첨하고 있습니다",
   drawingText: "잠시만 기다려 주세요. 이 페이지를 열어 두세요.",
   estimatedTitle: "내 예상 번호",
-  estimatedText: "순서는 이미 확정되었습니다. 정확한 번호는 몇 분 안에, 차례에 늦지 않게 표시됩니다. 이 페이지를 열어 두세요.",
+  estimatedText:
+    "순서는 이미 확정되었습니다. 정확한 번호는 몇 분 안에, 차례에 늦지 않게 표시됩니다. 이 페이지를 열어 두세요.",
   drawnTitle: "내 번호가 나왔습니다",
   drawnText: "번호 순서대로 입장합니다.",
   drawnGoOn: "남은 좌석 보기",
@@ -85,9 +87,11 @@ const page = {
   presaleText: "지금은 선예매 대상자만 로그인 후 대기열에 들어갈 수 있습니다.",
   nextPhase: (at) => `다음 판매는 ${at}에 시작됩니다. 그때 이 페이지에서 다시 시도할 수 있습니다.`,
   sourceLimitTitle: "이 네트워크의 대기 인원이 가득 찼습니다",
-  sourceLimitText: "매크로를 막기 위해 IP 주소당 대기 인원을 제한합니다. 학교, 회사, 이동통신망에서는 여러 사람이 한 주소를 함께 씁니다.",
+  sourceLimitText:
+    "매크로를 막기 위해 IP 주소당 대기 인원을 제한합니다. 학교, 회사, 이동통신망에서는 여러 사람이 한 주소를 함께 씁니다.",
   sourceBlockedTitle: "이 네트워크는 차단되었습니다",
-  sourceBlockedText: "주최 측이 이번 판매에서 이 IP 주소를 차단했습니다. 같은 주소를 쓰는 다른 사람 때문일 수 있습니다.",
+  sourceBlockedText:
+    "주최 측이 이번 판매에서 이 IP 주소를 차단했습니다. 같은 주소를 쓰는 다른 사람 때문일 수 있습니다.",
   sourceSignIn: "로그인하면 이 제한을 받지 않습니다.",
   signIn: "로그인",
   signInAgain: "로그인하고 다시 대기하기",
@@ -104,7 +108,8 @@ const page = {
   waitlistOffer: "취소표 대기를 신청하면 페이지를 닫아도 순서가 유지되고, 차례가 되면 주최 측이 알려 드립니다.",
   waitlistRefused: "지금은 취소표 대기를 신청할 수 없습니다. 이 페이지를 열어 두세요.",
   waitlistedTitle: "취소표 대기 중입니다",
-  waitlistedText: "연락처를 남겼다면 이 페이지를 닫아도 됩니다. 차례가 되면 주최 측이 알려 드립니다. 그때 이 브라우저에서 다시 열어 주세요.",
+  waitlistedText:
+    "연락처를 남겼다면 이 페이지를 닫아도 됩니다. 차례가 되면 주최 측이 알려 드립니다. 그때 이 브라우저에서 다시 열어 주세요.",
   waitlistContact: "연락처 입력",
   bookMore: "추가 예매 대기하기",
   signInForMore: "로그인하고 추가 예매하기",
@@ -113,11 +118,13 @@ const page = {
   servedTitle: "이미 입장 기회를 사용했습니다",
   servedText: "한 사람이 한 번만 입장할 수 있습니다.",
   elsewhereTitle: "다른 곳에서 좌석을 선택하고 있습니다",
-  elsewhereText: "다른 기기나 브라우저로 입장해 있습니다. 그곳에서 계속하거나, 그곳에서 나간 뒤 여기서 대기열에 들어가세요.",
+  elsewhereText:
+    "다른 기기나 브라우저로 입장해 있습니다. 그곳에서 계속하거나, 그곳에서 나간 뒤 여기서 대기열에 들어가세요.",
   manyTicketsTitle: "기기를 너무 자주 바꾸었습니다",
   manyTicketsText: "마지막으로 사용한 기기나 브라우저에서 계속해 주세요.",
   movedTitle: "순서가 다른 곳으로 옮겨졌습니다",
-  movedText: "다른 기기나 브라우저로 들어오셔서 순서가 함께 옮겨졌습니다. 여기서 계속하려면 주최 측 사이트에서 다시 들어와 주세요.",
+  movedText:
+    "다른 기기나 브라우저로 들어오셔서 순서가 함께 옮겨졌습니다. 여기서 계속하려면 주최 측 사이트에서 다시 들어와 주세요.",
   movedHere: "여기서 계속하기",
   missingTitle: "존재하지 않는 예매입니다",
   missingText: "주소를 확인해 주세요.",
@@ -140,7 +147,8 @@ const page = {
   go: "나가기",
   drawChecking: "추첨을 확인하는 중…",
   drawFair: "이 기기에서 추첨을 확인했습니다. 내 순서는 공개된 자료와 일치합니다.",
-  drawFairAlone: "이 기기에서 추첨을 확인했습니다. 내 순서는 공개된 자료와 일치합니다. 공개 난수를 쓰지 않았으므로 주최 측이 순서를 미리 알 수 없었다는 증명은 아닙니다.",
+  drawFairAlone:
+    "이 기기에서 추첨을 확인했습니다. 내 순서는 공개된 자료와 일치합니다. 공개 난수를 쓰지 않았으므로 주최 측이 순서를 미리 알 수 없었다는 증명은 아닙니다.",
   drawBroken: "이 기기에서 추첨을 확인하지 못했습니다. 주최 측에 알려 주세요.",
   drawLate: "추첨 이후에 오셨습니다. 번호는 도착 순서대로입니다.",
   waitingTab: (ahead) => `내 앞 ${ahead}명`,
@@ -158,7 +166,14 @@ const list = {
   mineNote: "변경 사항은 티켓을 열어 확인해 주세요.",
   opens: (at) => `티켓 오픈 ${at}`,
   closes: (at) => `예매 마감 ${at}`,
-  states: { scheduled: "오픈 예정", open: "예매 중", paused: "입장 일시 중지", draining: "대기 접수 마감", soldOut: "매진", cancelled: "취소됨" },
+  states: {
+    scheduled: "오픈 예정",
+    open: "예매 중",
+    paused: "입장 일시 중지",
+    draining: "대기 접수 마감",
+    soldOut: "매진",
+    cancelled: "취소됨",
+  },
 };
 
 const seats = {
@@ -188,7 +203,13 @@ const seats = {
   whole: "전체 보기",
   legend: "좌석 표시 안내",
   states: {
-    free: "선택 가능", chosen: "선택함", mine: "내 선점 좌석", held: "다른 분이 선점한 좌석", booked: "판매 완료", blocked: "판매하지 않음", lost: "방금 판매됨",
+    free: "선택 가능",
+    chosen: "선택함",
+    mine: "내 선점 좌석",
+    held: "다른 분이 선점한 좌석",
+    booked: "판매 완료",
+    blocked: "판매하지 않음",
+    lost: "방금 판매됨",
   },
   from: (time) => `${time}부터 판매`,
   kinds: { wheelchair: "휠체어석", companion: "휠체어 동반석", restricted_view: "시야 제한석" },
@@ -315,16 +336,19 @@ const story = {
   close: "닫기",
   loading: "잠시만 기다려 주세요…",
   unavailable: "지금은 기록을 불러올 수 없습니다. 순서는 그대로 유지되니 잠시 후 다시 시도해 주세요.",
-  notYet: (serving, own) => `아직 호출되지 않았습니다. 마지막으로 호출된 번호는 ${serving}번이고, 내 번호는 ${own}번입니다. 앞 번호에서 기다리는 분보다 먼저 입장하는 사람은 없습니다.`,
+  notYet: (serving, own) =>
+    `아직 호출되지 않았습니다. 마지막으로 호출된 번호는 ${serving}번이고, 내 번호는 ${own}번입니다. 앞 번호에서 기다리는 분보다 먼저 입장하는 사람은 없습니다.`,
   receipt: {
-    checked: "서명된 순서 확인증이 이 기기에 보관되어 있으며 서명이 올바릅니다. 나중에 기록이 바뀌면 이 확인증으로 누구나 밝힐 수 있습니다.",
+    checked:
+      "서명된 순서 확인증이 이 기기에 보관되어 있으며 서명이 올바릅니다. 나중에 기록이 바뀌면 이 확인증으로 누구나 밝힐 수 있습니다.",
     unchecked: "서명된 순서 확인증이 이 기기에 보관되어 있습니다. 이 브라우저에서는 서명을 확인할 수 없습니다.",
     broken: "순서 확인증의 서명이 올바르지 않습니다. 저장한 뒤 주최 측에 알려 주세요.",
   },
   noReceipt: "번호를 받으면 잠시 후 서명된 순서 확인증이 여기에 보관됩니다.",
   save: "확인증 저장",
   events: {
-    VisitorJoined: ({ number }) => (number ? `${number}번으로 대기열에 들어왔습니다.` : "대기실에 들어왔습니다. 먼저 와도 유리하지 않습니다."),
+    VisitorJoined: ({ number }) =>
+      number ? `${number}번으로 대기열에 들어왔습니다.` : "대기실에 들어왔습니다. 먼저 와도 유리하지 않습니다.",
     TicketMoved: ({ state }) => (state === "left" ? null : "다른 기기에서 같은 순서로 이어 갔습니다."),
     DrawHeld: ({ number, of }) => number && `추첨 결과 ${of}명 중 ${number}번이 되었습니다.`,
     OpeningOpened: () => "예매가 시작되었습니다.",
@@ -334,8 +358,12 @@ const story = {
     OpeningClosed: () => "예매가 종료되었습니다.",
     VisitorsWentAway: () => "이 페이지에서 오랫동안 응답이 없어 순서를 건너뛰었습니다. 순서는 유지되었습니다.",
     VisitorsReturned: () => "원래 순서로 돌아왔습니다.",
-    VisitorsAdmitted: ({ until }) => `차례가 되어 ${until}까지 입장할 수 있었습니다. 앞 번호에서 기다리던 분들은 모두 먼저 호출되었습니다.`,
-    AdmissionsExpired: ({ state }) => (state === "spent" ? "이번에도 시간 안에 입장하지 않아 입장 기회가 끝났습니다." : "시간 안에 입장하지 않았습니다. 다시 오실 때까지 순서를 유지했습니다."),
+    VisitorsAdmitted: ({ until }) =>
+      `차례가 되어 ${until}까지 입장할 수 있었습니다. 앞 번호에서 기다리던 분들은 모두 먼저 호출되었습니다.`,
+    AdmissionsExpired: ({ state }) =>
+      state === "spent"
+        ? "이번에도 시간 안에 입장하지 않아 입장 기회가 끝났습니다."
+        : "시간 안에 입장하지 않았습니다. 다시 오실 때까지 순서를 유지했습니다.",
     VisitorEntered: ({ until }) => `좌석 선택을 위해 입장했습니다. ${until}까지 선택할 수 있었습니다.`,
     VisitsEnded: ({ state }) => (state === "done" ? "좌석 선택을 마쳤습니다." : "좌석 선택 시간이 끝났습니다."),
     VisitorWaitlisted: () => "취소표 대기를 신청했습니다.",
@@ -348,7 +376,8 @@ const story = {
     PaymentEnded: () => "결제가 이루어지지 않았습니다.",
     HoldReleased: ({ seats }) => `${seats} 좌석 선택을 취소했습니다.`,
     HoldsExpired: ({ seats }) => `결제 시간이 지나 ${seats} 좌석이 다시 풀렸습니다.`,
-    BookingConfirmed: ({ seats, reference }) => `${seats} 좌석이 예매되었습니다.${reference && ` 예매번호는 ${reference}입니다.`}`,
+    BookingConfirmed: ({ seats, reference }) =>
+      `${seats} 좌석이 예매되었습니다.${reference && ` 예매번호는 ${reference}입니다.`}`,
     BookingMoved: ({ seats }) => `좌석이 변경되었습니다: ${seats}.`,
     CheckedIn: () => "입장이 확인되었습니다.",
     CheckInUndone: () => "직원이 입장 처리를 취소했습니다.",

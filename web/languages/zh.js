@@ -158,7 +158,14 @@ const list = {
   mineNote: "打开票券可查看是否有变动。",
   opens: (at) => `开售时间 ${at}`,
   closes: (at) => `停售时间 ${at}`,
-  states: { scheduled: "即将开售", open: "在售", paused: "暂停入场", draining: "排队已截止", soldOut: "售罄", cancelled: "已取消" },
+  states: {
+    scheduled: "即将开售",
+    open: "在售",
+    paused: "暂停入场",
+    draining: "排队已截止",
+    soldOut: "售罄",
+    cancelled: "已取消",
+  },
 };
 
 const seats = {
@@ -188,7 +195,13 @@ const seats = {
   whole: "查看全场",
   legend: "座位图例",
   states: {
-    free: "可选", chosen: "已选", mine: "已为您锁定", held: "他人已锁定", booked: "已售", blocked: "不出售", lost: "刚被选走",
+    free: "可选",
+    chosen: "已选",
+    mine: "已为您锁定",
+    held: "他人已锁定",
+    booked: "已售",
+    blocked: "不出售",
+    lost: "刚被选走",
   },
   from: (time) => `${time}开售`,
   kinds: { wheelchair: "轮椅席", companion: "轮椅陪同席", restricted_view: "视线受阻席" },
@@ -315,7 +328,8 @@ const story = {
   close: "关闭",
   loading: "请稍候…",
   unavailable: "暂时无法读取。您的位置保留，请稍后再试。",
-  notYet: (serving, own) => `还没有叫到您：最后叫到的号码是${serving}，您的号码是${own}。没有人会先于在场的更小号码被叫到。`,
+  notYet: (serving, own) =>
+    `还没有叫到您：最后叫到的号码是${serving}，您的号码是${own}。没有人会先于在场的更小号码被叫到。`,
   receipt: {
     checked: "本设备保存了您位置的签名凭据，签名正确。日后若记录被更改，任何人都可凭它证明。",
     unchecked: "本设备保存了您位置的签名凭据。此浏览器无法核对签名。",
@@ -335,7 +349,8 @@ const story = {
     VisitorsWentAway: () => "此页面长时间没有响应。您被跳过，但位置保留。",
     VisitorsReturned: () => "您回到了原来的位置。",
     VisitorsAdmitted: ({ until }) => `轮到您，可在${until}前入场。在场的更小号码都已先被叫到。`,
-    AdmissionsExpired: ({ state }) => (state === "spent" ? "您再次未及时入场，机会已用完。" : "您未及时入场。位置为您保留到您回来。"),
+    AdmissionsExpired: ({ state }) =>
+      state === "spent" ? "您再次未及时入场，机会已用完。" : "您未及时入场。位置为您保留到您回来。",
     VisitorEntered: ({ until }) => `您入场选座，时间到${until}。`,
     VisitsEnded: ({ state }) => (state === "done" ? "您的选座已结束。" : "您的选座时间已过。"),
     VisitorWaitlisted: () => "您加入了候补名单。",

@@ -34,31 +34,58 @@ function stateOf({ state, cancelled, sold_out: isSoldOut }) {
 function openingRow(opening) {
   const [words, state] = [messages.list, stateOf(opening)];
   const formatTime = (/** @type {string} */ time) => formatLocalDateTime(tag, Date.parse(time));
-  const timeText = state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
+  const timeText =
+    state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
   // If the poster fails to load, remove it to reveal the default artwork.
-  const poster = opening.poster ? element("img", { alt: "", loading: "lazy", src: opening.poster, onerror: (/** @type {any} */ { target }) => target.remove() }) : null;
-  return element("li", {}, element(
-    "a", { href: pathOf(opening.opening) },
-    element("span", { class: "artwork" }, poster),
+  const poster = opening.poster
+    ? element("img", {
+        alt: "",
+        loading: "lazy",
+        src: opening.poster,
+        onerror: (/** @type {any} */ { target }) => target.remove(),
+      })
+    : null;
+  return element(
+    "li",
+    {},
     element(
-      "span", { class: "lines" },
-      element("b", { textContent: titleInLanguage(tag, opening) }),
-      element("span", { class: "state", "data-state": state, textContent: words.states[state] }),
-      state === "cancelled" ? null : element("span", { class: "soft", textContent: timeText }),
+      "a",
+      { href: pathOf(opening.opening) },
+      element("span", { class: "artwork" }, poster),
+      element(
+        "span",
+        { class: "lines" },
+        element("b", { textContent: titleInLanguage(tag, opening) }),
+        element("span", { class: "state", "data-state": state, textContent: words.states[state] }),
+        state === "cancelled" ? null : element("span", { class: "soft", textContent: timeText }),
+      ),
     ),
-  ));
+  );
 }
 
 /** @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
 function ticketRow(ticket) {
   const { opening, link, showing, seats, reference, isCancelled } = ticket;
-  const details = [showing && formatStart(tag, showing), showing && [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · "), [seats, reference].filter(Boolean).join(" · ")];
-  return element("li", {}, element("a", { href: `${pathOf(opening)}${link ? `#ticket=${link}` : ""}` }, element(
-    "span", { class: "lines" },
-    element("b", { textContent: titleInLanguage(tag, ticket) }),
-    isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
-    ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
-  )));
+  const details = [
+    showing && formatStart(tag, showing),
+    showing && [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · "),
+    [seats, reference].filter(Boolean).join(" · "),
+  ];
+  return element(
+    "li",
+    {},
+    element(
+      "a",
+      { href: `${pathOf(opening)}${link ? `#ticket=${link}` : ""}` },
+      element(
+        "span",
+        { class: "lines" },
+        element("b", { textContent: titleInLanguage(tag, ticket) }),
+        isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
+        ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
+      ),
+    ),
+  );
 }
 
 function render() {
@@ -68,10 +95,25 @@ function render() {
   $("mine").hidden = tickets.length === 0;
   $("list-title").classList.toggle("unseen", tickets.length === 0);
   $("tickets").replaceChildren(...tickets.map(ticketRow));
-  const texts = { title: words.title, "mine-title": words.mine, "mine-note": words.mineNote, "list-title": words.current, retry: openings === "failed" ? words.retry : null };
+  const texts = {
+    title: words.title,
+    "mine-title": words.mine,
+    "mine-note": words.mineNote,
+    "list-title": words.current,
+    retry: openings === "failed" ? words.retry : null,
+  };
   for (const [id, text] of Object.entries(texts)) setText($(id), text);
   const listed = Array.isArray(openings) ? openings : [];
-  setText($("none"), openings === "loading" ? messages.page.loading : openings === "failed" ? words.failed : listed.length === 0 ? words.none : null);
+  setText(
+    $("none"),
+    openings === "loading"
+      ? messages.page.loading
+      : openings === "failed"
+        ? words.failed
+        : listed.length === 0
+          ? words.none
+          : null,
+  );
   $("list").replaceChildren(...listed.map(openingRow));
 }
 
@@ -84,7 +126,10 @@ async function load() {
       if (!response.ok) throw new Error(`${url}: ${response.status}`);
       return response.json();
     });
-    openings = found.sort((a, b) => Number(a.cancelled ?? false) - Number(b.cancelled ?? false) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
+    openings = found.sort(
+      (a, b) =>
+        Number(a.cancelled ?? false) - Number(b.cancelled ?? false) || Date.parse(a.opens_at) - Date.parse(b.opens_at),
+    );
   } catch {
     openings = "failed";
   }

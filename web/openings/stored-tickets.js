@@ -30,7 +30,9 @@ function ticketStorageKeys() {
  * @param {number} now
  */
 export function storedTickets(now) {
-  const all = ticketStorageKeys().flatMap(readTickets).sort((a, b) => a.savedAt - b.savedAt);
+  const all = ticketStorageKeys()
+    .flatMap(readTickets)
+    .sort((a, b) => a.savedAt - b.savedAt);
   const startOf = (/** @type {SavedTicket} */ { showing }) => Date.parse(showing?.starts_at ?? "");
   return [...new Map(all.map((ticket) => [`${ticket.opening} ${ticket.reference}`, ticket])).values()]
     .filter(({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_AFTER_END_MS > now)

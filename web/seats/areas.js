@@ -19,8 +19,10 @@ function shapeOf({ shape, rectangle, circle, ellipse, polygon, color, border_col
   const attributes = { class: "area", fill: safeColor(color), stroke: border ? safeColor(border) : "none" };
   if (shape === "rectangle" && rectangle) return svgElement("rect", { ...attributes, ...rectangle });
   if (shape === "circle" && circle) return svgElement("circle", { ...attributes, r: circle.radius });
-  if (shape === "ellipse" && ellipse) return svgElement("ellipse", { ...attributes, rx: ellipse.radius.x, ry: ellipse.radius.y });
-  if (shape === "polygon" && polygon) return svgElement("polygon", { ...attributes, points: polygon.points.map(({ x, y }) => `${x},${y}`).join(" ") });
+  if (shape === "ellipse" && ellipse)
+    return svgElement("ellipse", { ...attributes, rx: ellipse.radius.x, ry: ellipse.radius.y });
+  if (shape === "polygon" && polygon)
+    return svgElement("polygon", { ...attributes, points: polygon.points.map(({ x, y }) => `${x},${y}`).join(" ") });
   return null;
 }
 
@@ -30,12 +32,27 @@ function shapeOf({ shape, rectangle, circle, ellipse, polygon, color, border_col
  * @returns {Point[]}
  */
 export function corners({ shape, position, rotation, rectangle, circle, ellipse, polygon, text }) {
-  const cornersAround = (/** @type {Point} */ { x, y }) => [{ x: -x, y: -y }, { x, y: -y }, { x, y }, { x: -x, y }];
-  const localCorners = shape === "rectangle" && rectangle
-    ? [{ x: 0, y: 0 }, { x: rectangle.width, y: 0 }, { x: rectangle.width, y: rectangle.height }, { x: 0, y: rectangle.height }]
-    : shape === "circle" && circle ? cornersAround({ x: circle.radius, y: circle.radius })
-      : shape === "ellipse" && ellipse ? cornersAround(ellipse.radius)
-        : shape === "polygon" && polygon ? polygon.points : [text?.position ?? { x: 0, y: 0 }];
+  const cornersAround = (/** @type {Point} */ { x, y }) => [
+    { x: -x, y: -y },
+    { x, y: -y },
+    { x, y },
+    { x: -x, y },
+  ];
+  const localCorners =
+    shape === "rectangle" && rectangle
+      ? [
+          { x: 0, y: 0 },
+          { x: rectangle.width, y: 0 },
+          { x: rectangle.width, y: rectangle.height },
+          { x: 0, y: rectangle.height },
+        ]
+      : shape === "circle" && circle
+        ? cornersAround({ x: circle.radius, y: circle.radius })
+        : shape === "ellipse" && ellipse
+          ? cornersAround(ellipse.radius)
+          : shape === "polygon" && polygon
+            ? polygon.points
+            : [text?.position ?? { x: 0, y: 0 }];
   const [sin, cos] = [Math.sin((rotation * Math.PI) / 180), Math.cos((rotation * Math.PI) / 180)];
   return localCorners.map(({ x, y }) => ({ x: position.x + x * cos - y * sin, y: position.y + x * sin + y * cos }));
 }
@@ -46,8 +63,18 @@ export function corners({ shape, position, rotation, rectangle, circle, ellipse,
  */
 export function drawAreas(areas) {
   const elements = areas.map((area) => {
-    const { position: { x, y }, rotation, text } = area;
-    const label = text?.text ? svgElement("text", { class: "area-text", x: text.position.x, y: text.position.y, "font-size": text.size ?? 16 }, text.text) : null;
+    const {
+      position: { x, y },
+      rotation,
+      text,
+    } = area;
+    const label = text?.text
+      ? svgElement(
+          "text",
+          { class: "area-text", x: text.position.x, y: text.position.y, "font-size": text.size ?? 16 },
+          text.text,
+        )
+      : null;
     const parts = [shapeOf(area), label].filter((part) => part !== null);
     return svgElement("g", { transform: `translate(${x} ${y}) rotate(${rotation})` }, ...parts);
   });

@@ -31,7 +31,14 @@ export class Auditorium {
    * recovery. */
   constructor(session, feed, { onHall, onShowings, onSeats, onTrouble }) {
     Object.assign(this, { session, feed, onHall, onSeats, onTrouble });
-    this.#showings = new Showings(session, { onShowings: () => { this.#applyShowingChanges(); this.#selectShowing(); onShowings(); }, onTrouble });
+    this.#showings = new Showings(session, {
+      onShowings: () => {
+        this.#applyShowingChanges();
+        this.#selectShowing();
+        onShowings();
+      },
+      onTrouble,
+    });
   }
 
   /** Set to true when the visitor enters. That polls the seats at once, since a waiting page's seat states can be
@@ -41,7 +48,9 @@ export class Auditorium {
     this.#isUrgent = isUrgent;
   }
 
-  get showings() { return this.#showings.list; }
+  get showings() {
+    return this.#showings.list;
+  }
 
   /** Applies a new opening status. Reloads the showings if their list has changed, and keeps one selected while
    * `needsHall` is true. */
@@ -61,20 +70,26 @@ export class Auditorium {
       return void this.look(details.showing);
     }
     this.#reprice();
-    const touched = [...this.#released, ...details.released ?? []];
+    const touched = [...this.#released, ...(details.released ?? [])];
     this.#released = new Set(details.released);
     if (touched.length > 0) this.#applySeatChanges(this.#seatFeed, touched);
   }
 
   /** Applies the selected showing's prices to the hall object, which all showings with the same plan share. */
-  #reprice() { this.hall?.reprice(this.showingOf(this.showing).prices); }
+  #reprice() {
+    this.hall?.reprice(this.showingOf(this.showing).prices);
+  }
 
   /** Keeps the previously selected showing even if it is no longer on sale, since only the visitor may switch. Without
    * one, selects the first showing that is on sale. */
   #selectShowing() {
     const { list } = this.#showings;
     const previous = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
-    this.look(this.#needsHall ? previous ?? (list.find((details) => !this.isOver(details)) ?? list[0])?.showing ?? null : null);
+    this.look(
+      this.#needsHall
+        ? (previous ?? (list.find((details) => !this.isOver(details)) ?? list[0])?.showing ?? null)
+        : null,
+    );
   }
 
   /** The number of free seats by showing, for at least `showingIds`. Requests all showings unless there are many,
@@ -83,21 +98,32 @@ export class Auditorium {
    * @returns {Promise<Record<string, number>>} */
   async seatsLeft(showingIds) {
     if (showingIds.length === 0) return {};
-    const only = this.showings.length > MAX_SHOWINGS_PER_REQUEST && showingIds.length <= MAX_SHOWINGS_PER_REQUEST ? `&only=${showingIds.join(",")}` : "";
+    const only =
+      this.showings.length > MAX_SHOWINGS_PER_REQUEST && showingIds.length <= MAX_SHOWINGS_PER_REQUEST
+        ? `&only=${showingIds.join(",")}`
+        : "";
     return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true${only}`)).seats_left;
   }
   /** The shortest polling interval that the server allows a waiting page. */
-  get pollAfterMs() { return this.#status.poll_after_ms; }
+  get pollAfterMs() {
+    return this.#status.poll_after_ms;
+  }
 
-  isOver(details) { return isOver(details, this.#status, this.session.now()); }
+  isOver(details) {
+    return isOver(details, this.#status, this.session.now());
+  }
   /** Whether the selected showing is cancelled or no longer on sale. */
   get isOff() {
     const details = this.showingOf(this.showing);
     return Boolean(details) && this.isOver(details);
   }
-  get isAllCancelled() { return this.showings.length > 0 && this.showings.every(({ cancelled }) => cancelled); }
+  get isAllCancelled() {
+    return this.showings.length > 0 && this.showings.every(({ cancelled }) => cancelled);
+  }
   /** @returns {import("./showings.js").Showing | undefined} */
-  showingOf(name) { return this.showings.find(({ showing }) => showing === name); }
+  showingOf(name) {
+    return this.showings.find(({ showing }) => showing === name);
+  }
 
   /** Selects a showing, loads its hall and subscribes to its seat changes. */
   async look(showing) {
@@ -159,7 +185,9 @@ export class Auditorium {
   }
 
   /** A showing's hall if it has already been loaded, otherwise null. */
-  knownHall(showing) { return this.#halls.get(showing) ?? null; }
+  knownHall(showing) {
+    return this.#halls.get(showing) ?? null;
+  }
 
   stateOf = (seat) => this.#seatFeed?.states.get(seat.id);
   /** Whether a visitor can choose the seat. House seats count only once they are released. */
@@ -174,7 +202,9 @@ export class Auditorium {
     return this.#freeByCategory;
   }
 
-  get free() { return this.left.reduce((sum, left) => sum + left, 0); }
+  get free() {
+    return this.left.reduce((sum, left) => sum + left, 0);
+  }
 
   /** Applies the seat states from a refused hold. They are never older than the displayed ones. */
   correct(seats) {
@@ -183,5 +213,7 @@ export class Auditorium {
   }
 
   /** Fetches the seat changes, up to at least the log position `after`. */
-  async refresh(after) { await this.#seatFeed?.refresh(after).catch(() => {}); }
+  async refresh(after) {
+    await this.#seatFeed?.refresh(after).catch(() => {});
+  }
 }

@@ -11,8 +11,14 @@ const OVERLAP_RATIO = 0.5;
 
 /** @param {Point[]} seats */
 function boundingBox(seats) {
-  const [left, top] = [seats.reduce((min, { x }) => Math.min(min, x), Infinity), seats.reduce((min, { y }) => Math.min(min, y), Infinity)];
-  const [right, bottom] = [seats.reduce((max, { x }) => Math.max(max, x), -Infinity), seats.reduce((max, { y }) => Math.max(max, y), -Infinity)];
+  const [left, top] = [
+    seats.reduce((min, { x }) => Math.min(min, x), Infinity),
+    seats.reduce((min, { y }) => Math.min(min, y), Infinity),
+  ];
+  const [right, bottom] = [
+    seats.reduce((max, { x }) => Math.max(max, x), -Infinity),
+    seats.reduce((max, { y }) => Math.max(max, y), -Infinity),
+  ];
   return { left, top, right, bottom };
 }
 
@@ -27,10 +33,13 @@ export function separateBlocks(blocks, gap) {
   /** @type {SpatialGrid<Point>} */
   const grid = new SpatialGrid(size);
   /** @param {Point} seat */
-  const overlappingSeat = (seat) => grid.near(seat).find((other) => Math.hypot(other.x - seat.x, other.y - seat.y) < size);
+  const overlappingSeat = (seat) =>
+    grid.near(seat).find((other) => Math.hypot(other.x - seat.x, other.y - seat.y) < size);
   /** @type {{seats: Point[], from: ReturnType<typeof boundingBox>}[]} */
   const placed = [];
-  const inOrder = blocks.map((seats) => ({ seats, from: boundingBox(seats) })).sort((a, b) => a.from.left - b.from.left || a.from.top - b.from.top);
+  const inOrder = blocks
+    .map((seats) => ({ seats, from: boundingBox(seats) }))
+    .sort((a, b) => a.from.left - b.from.left || a.from.top - b.from.top);
   for (const { seats, from } of inOrder) {
     // Each move clears one placed block permanently, which bounds the number of moves.
     for (let moves = 0; moves < placed.length; moves += 1) {
@@ -39,7 +48,9 @@ export function separateBlocks(blocks, gap) {
       if (!other) break;
       const [otherBox, ownBox] = [boundingBox(other.seats), boundingBox(seats)];
       const movesRight = Math.abs(from.left - other.from.left) >= Math.abs(from.top - other.from.top);
-      const shift = movesRight ? { x: otherBox.right + 3 * gap - ownBox.left, y: 0 } : { x: 0, y: otherBox.bottom + 3 * gap - ownBox.top };
+      const shift = movesRight
+        ? { x: otherBox.right + 3 * gap - ownBox.left, y: 0 }
+        : { x: 0, y: otherBox.bottom + 3 * gap - ownBox.top };
       for (const seat of seats) Object.assign(seat, { x: seat.x + shift.x, y: seat.y + shift.y });
     }
     placed.push({ seats, from });

@@ -26,10 +26,20 @@ function foldLine(line) {
  */
 export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
   const lines = [
-    "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//usher//booking//EN", "BEGIN:VEVENT", `UID:${id}`, `DTSTAMP:${utc(now)}`,
-    `DTSTART:${utc(startsAt)}`, ...(endsAt ? [`DTEND:${utc(endsAt)}`] : []),
-    `SUMMARY:${escapeText(title)}`, `LOCATION:${escapeText(where)}`, `DESCRIPTION:${escapeText(note)}`,
-    "END:VEVENT", "END:VCALENDAR", "",
+    "BEGIN:VCALENDAR",
+    "VERSION:2.0",
+    "PRODID:-//usher//booking//EN",
+    "BEGIN:VEVENT",
+    `UID:${id}`,
+    `DTSTAMP:${utc(now)}`,
+    `DTSTART:${utc(startsAt)}`,
+    ...(endsAt ? [`DTEND:${utc(endsAt)}`] : []),
+    `SUMMARY:${escapeText(title)}`,
+    `LOCATION:${escapeText(where)}`,
+    `DESCRIPTION:${escapeText(note)}`,
+    "END:VEVENT",
+    "END:VCALENDAR",
+    "",
   ];
   return lines.map(foldLine).join("\r\n");
 }

@@ -38,7 +38,7 @@ export class SpatialGrid {
     /** @type {T[]} */
     const found = [];
     for (let i = 0; i < 9; i += 1) {
-      found.push(...this.#cells.get(cellIndex + (Math.floor(i / 3) - 1) * CELLS_PER_ROW + (i % 3) - 1) ?? []);
+      found.push(...(this.#cells.get(cellIndex + (Math.floor(i / 3) - 1) * CELLS_PER_ROW + (i % 3) - 1) ?? []));
     }
     return found;
   }

@@ -30,7 +30,8 @@ export class Changes {
     if (Object.keys(firstSeen).length > Object.keys(stored).length) this.session.remember(`seen:${id}`, firstSeen);
     this.#firstSeen.set(id, firstSeen);
     return [
-      firstSeen.startsAt !== current.startsAt && words.timeChanged(formatStart(tag, { ...showing, starts_at: firstSeen.startsAt })),
+      firstSeen.startsAt !== current.startsAt &&
+        words.timeChanged(formatStart(tag, { ...showing, starts_at: firstSeen.startsAt })),
       firstSeen.venue && firstSeen.venue !== current.venue && words.venueChanged(firstSeen.venue),
       booking && String([...firstSeen.seats].sort()) !== String([...booking.seats].sort()) && words.seatsChanged,
       booking && firstSeen.reference !== booking.reference && words.newCode,

@@ -27,7 +27,9 @@ export class Checkout {
     this.holds = new Holds(session, page.onTrouble);
   }
 
-  #seatNames(holdRecord) { return new Purchase(this.page, holdRecord, this.page.auditorium).names; }
+  #seatNames(holdRecord) {
+    return new Purchase(this.page, holdRecord, this.page.auditorium).names;
+  }
 
   /** Runs `action` unless another one is in progress. A refusal is shown as a notice, unless `onRefused` handles it. */
   async doing(action, onRefused = () => false) {
@@ -80,7 +82,9 @@ export class Checkout {
     this.page.say(this.page.words.heldNow(this.#seatNames(holdRecord)));
   }
 
-  changeType(holdRecord, seat, type) { return this.doing(() => this.holds.changeType(holdRecord, seat, type)); }
+  changeType(holdRecord, seat, type) {
+    return this.doing(() => this.holds.changeType(holdRecord, seat, type));
+  }
 
   confirm(holdRecord) {
     return this.doing(async () => {
@@ -92,7 +96,7 @@ export class Checkout {
   async cancel(holdRecord) {
     const { words, status } = this.page;
     const text = status.rules.payment === "merchant" ? `${words.cancelText} ${words.cancelMoney}` : words.cancelText;
-    if (!await this.page.sure(words.cancelSure, text, words.cancelStay, words.cancelGo)) return;
+    if (!(await this.page.sure(words.cancelSure, text, words.cancelStay, words.cancelGo))) return;
     await this.doing(async () => {
       await this.holds.cancel(holdRecord);
       await this.page.onTicket(holdRecord.asOf);
@@ -100,7 +104,10 @@ export class Checkout {
   }
 
   #loadDoorCode(holdRecord) {
-    this.holds.showAtDoor(holdRecord).then(() => this.page.update(), () => {});
+    this.holds.showAtDoor(holdRecord).then(
+      () => this.page.update(),
+      () => {},
+    );
   }
 
   async #handleBooked(holdRecord) {
@@ -136,11 +143,17 @@ export class Checkout {
     this.page.update();
   }
 
-  extend(holdRecord) { return this.doing(() => this.holds.extend(holdRecord)); }
+  extend(holdRecord) {
+    return this.doing(() => this.holds.extend(holdRecord));
+  }
 
   async release(holdRecord) {
     const { words } = this.page;
-    if (holdRecord.payBy && !await this.page.sure(words.release, `${words.cancelText} ${words.payingLate}`, words.stay, words.release)) return;
+    if (
+      holdRecord.payBy &&
+      !(await this.page.sure(words.release, `${words.cancelText} ${words.payingLate}`, words.stay, words.release))
+    )
+      return;
     return this.doing(async () => {
       const asOf = await this.holds.release(holdRecord);
       this.holds.forgetLost();
@@ -161,7 +174,8 @@ export class Checkout {
       if (problem.passing) return;
     }
     // A hold that the visitor released on this page has already been removed from `holds.all`.
-    if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord)) this.#handleEnded(holdRecord, previousState);
+    if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
+      this.#handleEnded(holdRecord, previousState);
     if (previousState === "expired" && holdRecord.booking) {
       this.page.notice(null);
       this.holds.forgetLost();
@@ -176,12 +190,19 @@ export class Checkout {
     const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
     // Keep an expired hold during the grace period if a payment was started, since it may still arrive and book the
     // seats.
-    if (holdRecord.state === "released" || !holdRecord.wasPaying || sinceExpiryMs > this.page.status.rules.late_payment_grace_s * 1_000) this.holds.forget(holdRecord);
+    if (
+      holdRecord.state === "released" ||
+      !holdRecord.wasPaying ||
+      sinceExpiryMs > this.page.status.rules.late_payment_grace_s * 1_000
+    )
+      this.holds.forget(holdRecord);
     if (previousState === holdRecord.state) return;
     // Cancelling a showing expires its holds ahead of time.
-    const isCutShort = sinceExpiryMs < -MAX_CLOCK_SKEW_MS || this.page.auditorium.showingOf(holdRecord.showing)?.cancelled;
+    const isCutShort =
+      sinceExpiryMs < -MAX_CLOCK_SKEW_MS || this.page.auditorium.showingOf(holdRecord.showing)?.cancelled;
     if (holdRecord.state === "released" || isCutShort) this.holds.rememberLost(holdRecord);
-    else if (previousState === "live" || holdRecord.wasPaying) this.page.notice(this.page.words.expired(this.#seatNames(holdRecord)));
+    else if (previousState === "live" || holdRecord.wasPaying)
+      this.page.notice(this.page.words.expired(this.#seatNames(holdRecord)));
   }
 
   /** Reloads all holds and bookings, to pick up changes made by staff or the shop. */
@@ -189,13 +210,19 @@ export class Checkout {
     this.#lastReviewAt = Date.now();
     const isOpen = ({ booking }) => booking?.state !== "cancelled";
     // Skip a hold whose creation is still in flight: it has no state yet.
-    const reviewable = this.holds.all.filter((holdRecord) => isOpen(holdRecord) && !(this.busy && holdRecord.state === "unknown"));
-    return Promise.all([...reviewable.map((holdRecord) => this.look(holdRecord)), ...this.holds.found.filter(isOpen).map(({ code }) => this.find(code.code))]);
+    const reviewable = this.holds.all.filter(
+      (holdRecord) => isOpen(holdRecord) && !(this.busy && holdRecord.state === "unknown"),
+    );
+    return Promise.all([
+      ...reviewable.map((holdRecord) => this.look(holdRecord)),
+      ...this.holds.found.filter(isOpen).map(({ code }) => this.find(code.code)),
+    ]);
   }
 
   /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
-    if (!document.hidden && Date.now() - this.#lastReviewAt > Math.max(REVIEW_EVERY_MS, this.page.status.poll_after_ms)) this.review();
+    if (!document.hidden && Date.now() - this.#lastReviewAt > Math.max(REVIEW_EVERY_MS, this.page.status.poll_after_ms))
+      this.review();
     if (!isInside) return;
     const now = this.session.now();
     for (const holdRecord of this.holds.live) {
@@ -205,7 +232,9 @@ export class Checkout {
         this.page.say(this.page.words.lastMinute(formatDuration(remainingMs)));
       }
     }
-    const due = this.holds.live.filter((holdRecord) => this.page.status.rules.payment === "merchant" || Date.parse(holdRecord.expiresAt) < now);
+    const due = this.holds.live.filter(
+      (holdRecord) => this.page.status.rules.payment === "merchant" || Date.parse(holdRecord.expiresAt) < now,
+    );
     if (due.length > 0 && Date.now() - this.#lastPaymentPollAt > PAYMENT_POLL_MS && !this.busy) {
       this.#lastPaymentPollAt = Date.now();
       due.forEach((holdRecord) => this.look(holdRecord));
@@ -236,7 +265,9 @@ export class Checkout {
     try {
       await this.holds.startPayment(holdRecord);
       const { pass } = await this.session.enter(this.page.onTrouble);
-      await navigator.clipboard.writeText(JSON.stringify({ opening: this.session.opening, hold: holdRecord.hold, pass }));
+      await navigator.clipboard.writeText(
+        JSON.stringify({ opening: this.session.opening, hold: holdRecord.hold, pass }),
+      );
       report(words.copied);
     } catch (problem) {
       report(words.notCopied);

@@ -39,17 +39,23 @@ export class Fares {
   }
 
   /** @param {string} category */
-  ofCategory(category) { return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category); }
+  ofCategory(category) {
+    return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category);
+  }
 
   /** @param {string} seat */
-  #seatPrice(seat) { return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat); }
+  #seatPrice(seat) {
+    return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat);
+  }
 
   /**
    * The price of the default ticket type.
    * @param {string} seat
    * @param {string} category
    */
-  standard(seat, category) { return this.#seatPrice(seat) ?? this.ofCategory(category); }
+  standard(seat, category) {
+    return this.#seatPrice(seat) ?? this.ofCategory(category);
+  }
 
   /**
    * The ticket types that are sold for a seat, the default first.

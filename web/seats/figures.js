@@ -6,8 +6,36 @@
 /** @typedef {(Seat | undefined)[][]} Grid */
 
 /** Bitmap fonts for the digits 0 to 9. Each base-32 character is one row of a glyph, and its bits are the pixels. */
-const WIDE_FONT = { size: 5, signs: ["ehhhhhhhe", "4c444444e", "eh11248gv", "eh11611he", "26aaiiv22", "vgguh11he", "ehgguhhhe", "v11224488", "ehhhehhhe", "ehhhf11he"] };
-const NARROW_FONT = { size: 4, signs: ["699999996", "262222227", "69112488f", "691161196", "135599f11", "f88e11196", "6988e9996", "f11222444", "699969996", "699971196"] };
+const WIDE_FONT = {
+  size: 5,
+  signs: [
+    "ehhhhhhhe",
+    "4c444444e",
+    "eh11248gv",
+    "eh11611he",
+    "26aaiiv22",
+    "vgguh11he",
+    "ehgguhhhe",
+    "v11224488",
+    "ehhhehhhe",
+    "ehhhf11he",
+  ],
+};
+const NARROW_FONT = {
+  size: 4,
+  signs: [
+    "699999996",
+    "262222227",
+    "69112488f",
+    "691161196",
+    "135599f11",
+    "f88e11196",
+    "6988e9996",
+    "f11222444",
+    "699969996",
+    "699971196",
+  ],
+};
 const GLYPH_HEIGHT = 9;
 /** The glyph height plus a blank row above and below, which is required when a pixel spans several seats. */
 const PADDED_GLYPH_HEIGHT = GLYPH_HEIGHT + 2;
@@ -69,7 +97,11 @@ function layOutGlyphs(fits, widths, gridWidth) {
     }
     best = next;
   });
-  return [...best.values()].reduce((/** @type {{cost: number, at: number[]} | null} */ cheapest, placement) => (cheapest && cheapest.cost <= placement.cost ? cheapest : placement), null);
+  return [...best.values()].reduce(
+    (/** @type {{cost: number, at: number[]} | null} */ cheapest, placement) =>
+      cheapest && cheapest.cost <= placement.cost ? cheapest : placement,
+    null,
+  );
 }
 
 /**
@@ -81,7 +113,11 @@ function layOutGlyphs(fits, widths, gridWidth) {
  */
 export function seatsForText(hall, text) {
   const minSize = hall.rows.length < GLYPH_HEIGHT ? 0 : 1;
-  for (let size = Math.min(Math.max(Math.floor(hall.rows.length / PADDED_GLYPH_HEIGHT), minSize), MAX_PIXEL_SIZE); size > 0; size -= 1) {
+  for (
+    let size = Math.min(Math.max(Math.floor(hall.rows.length / PADDED_GLYPH_HEIGHT), minSize), MAX_PIXEL_SIZE);
+    size > 0;
+    size -= 1
+  ) {
     const { lights, width } = gridOf(hall, size);
     const top = Math.floor((lights.length - GLYPH_HEIGHT) / 2);
     const fits = (/** @type {number} */ start, /** @type {number} */ glyphWidth) => {
@@ -90,17 +126,26 @@ export function seatsForText(hall, text) {
       }
       return true;
     };
-    const layout = [WIDE_FONT, NARROW_FONT].flatMap((font) => {
-      const placed = layOutGlyphs(fits, [...text].map((character) => (character === ":" ? 1 : font.size)), width);
-      return placed ? [{ set: font, ...placed }] : [];
-    }).sort((a, b) => a.cost - b.cost)[0];
+    const layout = [WIDE_FONT, NARROW_FONT]
+      .flatMap((font) => {
+        const placed = layOutGlyphs(
+          fits,
+          [...text].map((character) => (character === ":" ? 1 : font.size)),
+          width,
+        );
+        return placed ? [{ set: font, ...placed }] : [];
+      })
+      .sort((a, b) => a.cost - b.cost)[0];
     if (!layout) continue;
     const lit = [...text].flatMap((character, i) => {
-      const light = (/** @type {number} */ row, /** @type {number} */ column) => lights[top + row][layout.at[i] + column] ?? [];
+      const light = (/** @type {number} */ row, /** @type {number} */ column) =>
+        lights[top + row][layout.at[i] + column] ?? [];
       if (character === ":") return [...light(2, 0), ...light(6, 0)];
       return [...layout.set.signs[Number(character)]].flatMap((digit, row) => {
         const bits = parseInt(digit, 32);
-        return Array.from({ length: layout.set.size }, (_, column) => ((bits >> (layout.set.size - 1 - column)) & 1 ? light(row, column) : [])).flat();
+        return Array.from({ length: layout.set.size }, (_, column) =>
+          (bits >> (layout.set.size - 1 - column)) & 1 ? light(row, column) : [],
+        ).flat();
       });
     });
     return /** @type {T[]} */ (lit);

@@ -27,11 +27,21 @@ export function showHeld(context, holds, isBeingPaid) {
   const { tag, status, now, auditorium, checkout, changesOf } = context;
   const area = /** @type {HTMLElement} */ (document.getElementById("held"));
   const renderKey = holds.map((holdRecord) => [
-    holdRecord.hold, holdRecord.places, holdRecord.expiresAt, holdRecord.payBy, holdRecord.paying, isBeingPaid(holdRecord), changesOf(holdRecord),
-    auditorium.showingOf(holdRecord.showing), Boolean(auditorium.knownHall(holdRecord.showing)),
+    holdRecord.hold,
+    holdRecord.places,
+    holdRecord.expiresAt,
+    holdRecord.payBy,
+    holdRecord.paying,
+    isBeingPaid(holdRecord),
+    changesOf(holdRecord),
+    auditorium.showingOf(holdRecord.showing),
+    Boolean(auditorium.knownHall(holdRecord.showing)),
   ]);
-  renderIfChanged(area, [tag, renderKey, checkout.busy, status.rules.payment, checkout.holds.extensionsLeft], () => holds.map((holdRecord) => holdSection(context, holdRecord, isBeingPaid(holdRecord))));
-  for (const time of area.querySelectorAll("[data-until]")) setText(time, formatDuration(Date.parse(time.getAttribute("data-until") ?? "") - now));
+  renderIfChanged(area, [tag, renderKey, checkout.busy, status.rules.payment, checkout.holds.extensionsLeft], () =>
+    holds.map((holdRecord) => holdSection(context, holdRecord, isBeingPaid(holdRecord))),
+  );
+  for (const time of area.querySelectorAll("[data-until]"))
+    setText(time, formatDuration(Date.parse(time.getAttribute("data-until") ?? "") - now));
 }
 
 /**
@@ -44,25 +54,48 @@ function holdSection(context, holdRecord, isBeingPaid) {
   const { hold, payBy, expiresAt } = holdRecord;
   const purchase = new Purchase(context, holdRecord, auditorium);
   const isShowingActive = !purchase.showing?.cancelled;
-  const confirm = () => button(`confirm-${hold}`, checkout.busy ? words.confirming : words.confirm, () => checkout.confirm(holdRecord), { class: "main", "aria-disabled": String(checkout.busy) });
+  const confirm = () =>
+    button(`confirm-${hold}`, checkout.busy ? words.confirming : words.confirm, () => checkout.confirm(holdRecord), {
+      class: "main",
+      "aria-disabled": String(checkout.busy),
+    });
   return element(
-    "section", { class: "held", "aria-labelledby": `held-${hold}`, "data-hold": hold },
+    "section",
+    { class: "held", "aria-labelledby": `held-${hold}`, "data-hold": hold },
     element("h2", { id: `held-${hold}`, tabIndex: -1 }, `${words.heldTitle}: ${purchase.names}`),
     ...warnings(changesOf(holdRecord)),
     definitionList([
-      ...priceRows(context, holdRecord, purchase), ...purchase.whereAndWhen,
-      payBy ? [words.payByLabel, formatLocalDateTime(tag, Date.parse(payBy))] : [words.heldLeft, "", { class: "countdown", "data-until": expiresAt }],
+      ...priceRows(context, holdRecord, purchase),
+      ...purchase.whereAndWhen,
+      payBy
+        ? [words.payByLabel, formatLocalDateTime(tag, Date.parse(payBy))]
+        : [words.heldLeft, "", { class: "countdown", "data-until": expiresAt }],
     ]),
     element(
-      "p", { class: "links" },
-      isShowingActive && !payBy && checkout.holds.extensionsLeft > 0 ? button(`extend-${hold}`, words.extend, () => checkout.extend(holdRecord), { class: "link" }) : null,
+      "p",
+      { class: "links" },
+      isShowingActive && !payBy && checkout.holds.extensionsLeft > 0
+        ? button(`extend-${hold}`, words.extend, () => checkout.extend(holdRecord), { class: "link" })
+        : null,
       button(`release-${hold}`, words.release, () => checkout.release(holdRecord), { class: "link" }),
     ),
-    isShowingActive ? element(
-      "div", { class: "bar" },
-      purchase.sum ? element("p", { class: "picked" }, element("span", { textContent: words.total }), element("b", { textContent: purchase.sum })) : null,
-      ...(status.rules.payment === "merchant" || payBy ? paymentControls(context, holdRecord, isBeingPaid) : [confirm()]),
-    ) : null,
+    isShowingActive
+      ? element(
+          "div",
+          { class: "bar" },
+          purchase.sum
+            ? element(
+                "p",
+                { class: "picked" },
+                element("span", { textContent: words.total }),
+                element("b", { textContent: purchase.sum }),
+              )
+            : null,
+          ...(status.rules.payment === "merchant" || payBy
+            ? paymentControls(context, holdRecord, isBeingPaid)
+            : [confirm()]),
+        )
+      : null,
   );
 }
 
@@ -82,7 +115,12 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
     const offers = fares.offers(seat.id, category).map((offer) => (offer.type === type ? held : offer));
     if (!offers.includes(held)) offers.push(held);
     if (offers.length < 2) return lines[index];
-    return [lines[index][0], typeMenu(context, { seat, fares, offers, type }, (chosen) => context.checkout.changeType(holdRecord, seat.id, chosen))];
+    return [
+      lines[index][0],
+      typeMenu(context, { seat, fares, offers, type }, (chosen) =>
+        context.checkout.changeType(holdRecord, seat.id, chosen),
+      ),
+    ];
   });
 }
 
@@ -100,15 +138,28 @@ function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
   const paymentUrl = () => {
     const [sum, ...others] = total(holdRecord.places);
     const price = sum && others.length === 0 ? { total: sum.amount, currency: sum.currency } : {};
-    return organiserUrl("payment", { opening: checkout.holds.opening, showing: holdRecord.showing, hold: holdRecord.hold, payment: holdRecord.paymentId, language: tag, ...price });
+    return organiserUrl("payment", {
+      opening: checkout.holds.opening,
+      showing: holdRecord.showing,
+      hold: holdRecord.hold,
+      payment: holdRecord.paymentId,
+      language: tag,
+      ...price,
+    });
   };
   if (paymentUrl()) {
     return [
       isBeingPaid ? element("p", { class: "soft", textContent: words.payingLate }) : null,
       element("a", {
-        id: `pay-${holdRecord.hold}`, class: isBeingPaid ? "link" : "main", href: paymentUrl(), textContent: isBeingPaid ? words.payAgain : words.pay,
+        id: `pay-${holdRecord.hold}`,
+        class: isBeingPaid ? "link" : "main",
+        href: paymentUrl(),
+        textContent: isBeingPaid ? words.payAgain : words.pay,
         "aria-disabled": String(checkout.busy),
-        onclick: (/** @type {Event} */ event) => { event.preventDefault(); checkout.pay(holdRecord, paymentUrl); },
+        onclick: (/** @type {Event} */ event) => {
+          event.preventDefault();
+          checkout.pay(holdRecord, paymentUrl);
+        },
       }),
     ];
   }
@@ -116,7 +167,8 @@ function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
     waiting,
     element("p", { class: "soft", textContent: words.payText }),
     element(
-      "details", {},
+      "details",
+      {},
       element("summary", { textContent: words.shop }),
       element("p", { class: "soft", textContent: words.shopText }),
       element("p", { class: "soft" }, `${words.shopHold} `, element("code", { textContent: holdRecord.hold })),

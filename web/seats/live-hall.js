@@ -48,7 +48,10 @@ export class LiveHall {
       const [width, height] = [(hall.right - hall.left) * scale, (hall.bottom - hall.top) * scale];
       // Pad a very small hall, so that its seats are not drawn larger than those of a normal one.
       const sideMargin = Math.max(MIN_WIDTH - width, 0) / 2 + MARGIN;
-      this.svg.setAttribute("viewBox", [-sideMargin, -MARGIN, width + 2 * sideMargin, height + 2 * MARGIN].map(Math.round).join(" "));
+      this.svg.setAttribute(
+        "viewBox",
+        [-sideMargin, -MARGIN, width + 2 * sideMargin, height + 2 * MARGIN].map(Math.round).join(" "),
+      );
     }
     [this.#hall, this.#contentKey] = [hall, contentKey];
     this.#sections.clear();
@@ -62,7 +65,8 @@ export class LiveHall {
   #layer(className, seats) {
     const { left = 0, top = 0, gap = 1 } = this.#hall ?? {};
     const scale = SEAT_PITCH / gap;
-    const dotPath = (/** @type {Seat} */ { x, y }) => `M${Math.round((x - left) * scale)} ${Math.round((y - top) * scale)}h.01`;
+    const dotPath = (/** @type {Seat} */ { x, y }) =>
+      `M${Math.round((x - left) * scale)} ${Math.round((y - top) * scale)}h.01`;
     return svgElement("path", { class: className, d: seats.map(dotPath).join("") });
   }
 
@@ -73,7 +77,10 @@ export class LiveHall {
   #drawLit(lit, otherClass) {
     const litSet = new Set(lit);
     const others = (this.#hall?.seats ?? []).filter((seat) => !litSet.has(seat));
-    this.svg.replaceChildren(this.#layer(otherClass, others), ...["halo far", "halo", "lit"].map((className) => this.#layer(className, lit)));
+    this.svg.replaceChildren(
+      this.#layer(otherClass, others),
+      ...["halo far", "halo", "lit"].map((className) => this.#layer(className, lit)),
+    );
   }
 
   /**
@@ -133,7 +140,9 @@ export class LiveHall {
    */
   changed(seats) {
     if (this.#contentKey !== "seats") return;
-    new Set(seats.map((seat) => this.#hall?.sectionOf.get(seat))).forEach((section) => section && this.#drawSection(section));
+    new Set(seats.map((seat) => this.#hall?.sectionOf.get(seat))).forEach(
+      (section) => section && this.#drawSection(section),
+    );
   }
 
   /** @param {{at: number, seats: Seat[]}} section */
@@ -142,12 +151,19 @@ export class LiveHall {
     const seatsByClass = new Map();
     for (const seat of seats) {
       const state = this.#stateOf(seat);
-      const className = state === "free" ? `free tone-${this.#hall?.categories[seat.category].tone}` : state === "held" ? "paying" : "gone";
+      const className =
+        state === "free"
+          ? `free tone-${this.#hall?.categories[seat.category].tone}`
+          : state === "held"
+            ? "paying"
+            : "gone";
       const group = seatsByClass.get(className);
       if (group) group.push(seat);
       else seatsByClass.set(className, [seat]);
     }
-    this.#sections.get(at)?.replaceChildren(...[...seatsByClass].map(([className, group]) => this.#layer(className, group)));
+    this.#sections
+      .get(at)
+      ?.replaceChildren(...[...seatsByClass].map(([className, group]) => this.#layer(className, group)));
   }
 
   /**
@@ -159,7 +175,10 @@ export class LiveHall {
     if (!this.#switchContent(hall, `own ${ownSeats.map(({ id }) => id).join(" ")}`)) return;
     const ownSet = new Set(ownSeats);
     this.svg.replaceChildren(
-      this.#layer("gone", hall.seats.filter((seat) => !ownSet.has(seat))),
+      this.#layer(
+        "gone",
+        hall.seats.filter((seat) => !ownSet.has(seat)),
+      ),
       ...["halo far", "halo", "mine"].map((className) => this.#layer(className, ownSeats)),
     );
   }

@@ -23,7 +23,10 @@ import { called as titleInLanguage, number } from "../shared/words.js";
  * @param {string} tag
  * @param {{price?: Money | null}[]} seats
  */
-export const cost = (tag, seats) => total(seats).map((sum) => money(tag, sum)).join(" + ") || null;
+export const cost = (tag, seats) =>
+  total(seats)
+    .map((sum) => money(tag, sum))
+    .join(" + ") || null;
 
 /**
  * A ticket type's localised title. Falls back to its name if the type is no longer sold.
@@ -32,7 +35,8 @@ export const cost = (tag, seats) => total(seats).map((sum) => money(tag, sum)).j
  * @param {string} name
  * @returns {string}
  */
-export const typeName = (tag, fares, name) => titleInLanguage(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
+export const typeName = (tag, fares, name) =>
+  titleInLanguage(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
 
 /**
  * The menu of a seat's ticket types.
@@ -40,19 +44,35 @@ export const typeName = (tag, fares, name) => titleInLanguage(tag, { title: name
  * @param {{seat: {id: string, label: string}, fares: Fares, offers: import("./fares.js").Fare[], type: string}} choice
  * @param {(type: string) => void} onType
  */
-export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) => element(
-  "select",
-  { name: `type-${seat.id}`, class: "type", "aria-label": words.ticketType(seat.label), onchange: (/** @type {any} */ { target }) => onType(target.value) },
-  ...offers.map((offer) => element("option", {
-    value: offer.type, selected: offer.type === type,
-    textContent: [typeName(tag, fares, offer.type), offer.price && money(tag, offer.price)].filter(Boolean).join(" "),
-  })),
-);
+export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) =>
+  element(
+    "select",
+    {
+      name: `type-${seat.id}`,
+      class: "type",
+      "aria-label": words.ticketType(seat.label),
+      onchange: (/** @type {any} */ { target }) => onType(target.value),
+    },
+    ...offers.map((offer) =>
+      element("option", {
+        value: offer.type,
+        selected: offer.type === type,
+        textContent: [typeName(tag, fares, offer.type), offer.price && money(tag, offer.price)]
+          .filter(Boolean)
+          .join(" "),
+      }),
+    ),
+  );
 
 /** @param {[string, string | Node, object?][]} facts */
-export const definitionList = (facts) => element("dl", { class: "rows" }, ...facts.map(([term, value, attributes = {}]) => element(
-  "div", {}, element("dt", { textContent: term }), element("dd", attributes, value),
-)));
+export const definitionList = (facts) =>
+  element(
+    "dl",
+    { class: "rows" },
+    ...facts.map(([term, value, attributes = {}]) =>
+      element("div", {}, element("dt", { textContent: term }), element("dd", attributes, value)),
+    ),
+  );
 
 /** @param {string[]} texts */
 export const warnings = (texts) => texts.map((text) => element("p", { class: "warning changed", textContent: text }));
@@ -70,7 +90,11 @@ export class Purchase {
     /** @type {import("./showings.js").Showing | undefined} */
     this.showing = auditorium.showingOf(showing);
     this.fares = new Fares(this.hall?.fares.plan ?? {}, this.showing?.prices);
-    this.seats = places.map((place) => ({ ...(this.hall?.byId.get(place.seat) ?? seatOfPlace(place)), place, price: place.price ?? null }));
+    this.seats = places.map((place) => ({
+      ...(this.hall?.byId.get(place.seat) ?? seatOfPlace(place)),
+      place,
+      price: place.price ?? null,
+    }));
     this.names = seatList(tag, this.seats);
     this.sum = cost(tag, this.seats);
   }
@@ -97,8 +121,14 @@ export class Purchase {
     const { words, tag, hall, seats, fares } = this;
     if (seats.some(({ place }) => place.ticket_type)) {
       return seats.map((seat) => {
-        const { place: { ticket_type: type }, price } = seat;
-        return [seatList(tag, [seat]), [type && typeName(tag, fares, type), price && money(tag, price)].filter(Boolean).join(" ")];
+        const {
+          place: { ticket_type: type },
+          price,
+        } = seat;
+        return [
+          seatList(tag, [seat]),
+          [type && typeName(tag, fares, type), price && money(tag, price)].filter(Boolean).join(" "),
+        ];
       });
     }
     const seatsByPrice = new Map();
@@ -109,7 +139,10 @@ export class Purchase {
     return [...seatsByPrice.values()].map((group) => {
       const [{ category, price }] = group;
       const countAndPrice = `${number(tag, group.length)} × ${money(tag, price)}`;
-      return [[category !== undefined && categoryName(words, hall, category), countAndPrice].filter(Boolean).join(", "), cost(tag, group) ?? ""];
+      return [
+        [category !== undefined && categoryName(words, hall, category), countAndPrice].filter(Boolean).join(", "),
+        cost(tag, group) ?? "",
+      ];
     });
   }
 }

@@ -19,7 +19,9 @@ const LAZY_IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((t
 
 async function storePage() {
   try {
-    const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("ticket-worker", { createScriptURL: () => WORKER_URL });
+    const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("ticket-worker", {
+      createScriptURL: () => WORKER_URL,
+    });
     await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
     (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
   } catch {
@@ -44,7 +46,9 @@ export class SavedTickets {
   }
 
   /** @returns {SavedTicket[]} */
-  get #all() { return this.session.recall("tickets") ?? []; }
+  get #all() {
+    return this.session.recall("tickets") ?? [];
+  }
 
   /**
    * @param {Titled} status
@@ -55,10 +59,14 @@ export class SavedTickets {
     const current = JSON.stringify(tickets);
     if (current === this.#lastTicketsJson && !this.shown.some(isGone)) return;
     this.#lastTicketsJson = current;
-    const isStillNeeded = (/** @type {Ticket} */ copy) => !isGone(copy) && !tickets.some(({ id, link }) => (link ? link === copy.link : !copy.link && id === copy.id));
+    const isStillNeeded = (/** @type {Ticket} */ copy) =>
+      !isGone(copy) && !tickets.some(({ id, link }) => (link ? link === copy.link : !copy.link && id === copy.id));
     const { opening } = this.session;
     this.shown = this.shown.filter(isStillNeeded);
-    this.session.remember("tickets", [...this.#all.filter(isStillNeeded), ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() }))]);
+    this.session.remember("tickets", [
+      ...this.#all.filter(isStillNeeded),
+      ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() })),
+    ]);
     if (this.#isPageStored || tickets.length === 0) return;
     this.#isPageStored = true;
     void storePage();
@@ -68,10 +76,18 @@ export class SavedTickets {
   render({ words, tag }) {
     const area = /** @type {HTMLElement} */ (document.getElementById("saved"));
     area.hidden = this.shown.length === 0;
-    renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () => this.shown.map((ticket) => {
-      const copy = ticketCard(words, { ...ticket, id: `saved-${ticket.id}` });
-      copy.firstElementChild?.after(element("p", { class: "warning changed", role: "status", textContent: words.savedCopy(formatLocalDateTime(tag, ticket.savedAt)) }));
-      return copy;
-    }));
+    renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () =>
+      this.shown.map((ticket) => {
+        const copy = ticketCard(words, { ...ticket, id: `saved-${ticket.id}` });
+        copy.firstElementChild?.after(
+          element("p", {
+            class: "warning changed",
+            role: "status",
+            textContent: words.savedCopy(formatLocalDateTime(tag, ticket.savedAt)),
+          }),
+        );
+        return copy;
+      }),
+    );
   }
 }

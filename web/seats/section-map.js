@@ -20,7 +20,11 @@ const [SECTION_PX, SEAT_PX] = [40, 8];
 
 /** An upper estimate of a text's width in pixels. Measuring would force a layout on every seat change.
  * @param {string} text */
-const widthOf = (text) => [...text].reduce((sum, letter) => sum + (letter >= "\u2e80" ? 1 : /[ ,.]/.test(letter) ? 0.35 : /[MW₩]/.test(letter) ? 1 : 0.66), 0) * FONT_PX;
+const widthOf = (text) =>
+  [...text].reduce(
+    (sum, letter) => sum + (letter >= "\u2e80" ? 1 : /[ ,.]/.test(letter) ? 0.35 : /[MW₩]/.test(letter) ? 1 : 0.66),
+    0,
+  ) * FONT_PX;
 
 /** @param {Area} a @param {Area} b */
 const overlap = (a, b) => Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height;
@@ -38,7 +42,11 @@ export function fitLabels(sections) {
     sections.forEach(({ area, lines }, sectionIndex) => {
       if (!lines[lineIndex] || fittedLines[sectionIndex].length < lineIndex) return;
       const candidateLines = lines.slice(0, lineIndex + 1);
-      const label = { ...area, width: Math.max(...candidateLines.map(widthOf)), height: candidateLines.length * LINE_PX };
+      const label = {
+        ...area,
+        width: Math.max(...candidateLines.map(widthOf)),
+        height: candidateLines.length * LINE_PX,
+      };
       if (lineIndex > 0 && (widthOf(lines[lineIndex]) > area.width || label.height > area.height)) return;
       if (labelAreas.some((other, index) => other && index !== sectionIndex && overlap(label, other))) return;
       [labelAreas[sectionIndex], fittedLines[sectionIndex]] = [label, candidateLines];
@@ -61,17 +69,28 @@ export class SectionMap {
     this.hall = hall;
     const { left, right, top, bottom, gap, rowGap } = hall;
     const [width, height] = [right - left + 2 * gap, bottom - top + 2 * rowGap];
-    this.svg = svgElement("svg", { class: "sections", role: "group", viewBox: [left - gap, top - rowGap, width, height].join(" ") });
+    this.svg = svgElement("svg", {
+      class: "sections",
+      role: "group",
+      viewBox: [left - gap, top - rowGap, width, height].join(" "),
+    });
     this.sections = hall.sections.map((/** @type {any} */ section) => {
       const rows = new Map(section.seats.map((/** @type {any} */ seat) => [seat.row, []]));
       section.seats.forEach((/** @type {any} */ seat) => rows.get(seat.row).push(`${seat.x} ${seat.y}`));
       const d = [...rows.values()].map((places) => `M${places.join("L")}h.01`).join("");
       // A dark outline separates the section from its neighbours.
-      const shapes = [["edge", 1.7], ["floor", 1.15]].map(([className, widthFactor]) => svgElement("path", { class: className, d, "stroke-width": Math.max(gap, rowGap) * Number(widthFactor) }));
+      const shapes = [
+        ["edge", 1.7],
+        ["floor", 1.15],
+      ].map(([className, widthFactor]) =>
+        svgElement("path", { class: className, d, "stroke-width": Math.max(gap, rowGap) * Number(widthFactor) }),
+      );
       const extent = extentOf(section.seats);
       const area = {
-        x: (extent.left + extent.right) / 2, y: (extent.top + extent.bottom) / 2,
-        width: extent.right - extent.left + gap, height: extent.bottom - extent.top + rowGap,
+        x: (extent.left + extent.right) / 2,
+        y: (extent.top + extent.bottom) / 2,
+        width: extent.right - extent.left + gap,
+        height: extent.bottom - extent.top + rowGap,
       };
       const button = svgElement("g", { role: "button" }, ...shapes);
       const open = () => button.getAttribute("aria-disabled") !== "true" && onOpen(section);
@@ -88,7 +107,9 @@ export class SectionMap {
     // Append the labels last, so that no section's shape covers a neighbour's label.
     this.svg.append(...this.sections.map((/** @type {any} */ { label }) => label));
     box.replaceChildren(this.svg);
-    const widths = this.sections.map((/** @type {any} */ { area }) => area.width).sort((/** @type {number} */ a, /** @type {number} */ b) => a - b);
+    const widths = this.sections
+      .map((/** @type {any} */ { area }) => area.width)
+      .sort((/** @type {number} */ a, /** @type {number} */ b) => a - b);
     const minScale = Math.min(SECTION_PX / widths[Math.floor(widths.length / 2)], SEAT_PX / gap);
     this.sizes = new ResizeObserver(() => {
       const isFirst = this.#scale === 0;
@@ -119,13 +140,22 @@ export class SectionMap {
       if (changed && !changed.has(section)) continue;
       const free = section.seats.filter(isFree).length;
       const cost = this.hall.categories[section.category].price;
-      const availabilityClass = free === 0 ? "none" : AVAILABILITY_CLASSES[Math.min(Math.floor((free / section.seats.length) * 4), 2)];
+      const availabilityClass =
+        free === 0 ? "none" : AVAILABILITY_CLASSES[Math.min(Math.floor((free / section.seats.length) * 4), 2)];
       const isFilteredOut = categoryFilter !== null && categoryFilter !== section.category;
       button.setAttribute("class", `section ${availabilityClass}${isFilteredOut ? " other" : ""}`);
       button.setAttribute("tabindex", free > 0 ? "0" : "-1");
       button.setAttribute("aria-disabled", String(free === 0));
       const availabilityText = free > 0 ? words.left(number(tag, free)) : words.soldOut;
-      button.setAttribute("aria-label", words.section(section.zone, categoryName(words, this.hall, section.category), cost && money(tag, cost), availabilityText));
+      button.setAttribute(
+        "aria-label",
+        words.section(
+          section.zone,
+          categoryName(words, this.hall, section.category),
+          cost && money(tag, cost),
+          availabilityText,
+        ),
+      );
       label.setAttribute("class", `section-label${isFilteredOut ? " other" : ""}`);
       const name = (this.hall.manyZones && section.zone) || categoryName(words, this.hall, section.category);
       entry.lines = (free > 0 ? [name, cost && money(tag, cost), availabilityText] : [name, "✕"]).filter(Boolean);
@@ -136,11 +166,25 @@ export class SectionMap {
   #renderLabels() {
     const scale = this.#scale;
     if (scale === 0) return;
-    const inPixels = (/** @type {Area} */ { x, y, width, height }) => ({ x: x * scale, y: y * scale, width: width * scale, height: height * scale });
-    fitLabels(this.sections.map((/** @type {any} */ { area, lines }) => ({ area: inPixels(area), lines }))).forEach((lines, index) => {
-      const { label, area: { x, y } } = this.sections[index];
-      renderIfChanged(label, [lines, scale], () => lines.map((line, lineIndex) => svgElement("tspan", { x, y: y + ((lineIndex - (lines.length - 1) / 2) * LINE_PX) / scale }, line)));
+    const inPixels = (/** @type {Area} */ { x, y, width, height }) => ({
+      x: x * scale,
+      y: y * scale,
+      width: width * scale,
+      height: height * scale,
     });
+    fitLabels(this.sections.map((/** @type {any} */ { area, lines }) => ({ area: inPixels(area), lines }))).forEach(
+      (lines, index) => {
+        const {
+          label,
+          area: { x, y },
+        } = this.sections[index];
+        renderIfChanged(label, [lines, scale], () =>
+          lines.map((line, lineIndex) =>
+            svgElement("tspan", { x, y: y + ((lineIndex - (lines.length - 1) / 2) * LINE_PX) / scale }, line),
+          ),
+        );
+      },
+    );
   }
 }
 

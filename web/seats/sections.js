@@ -32,7 +32,8 @@ export function sectionsOf(seats, { gap, rowGap }) {
     for (const { at: other } of cells.near(seat)) {
       const { x, y, category, row } = seats[other];
       const isAdjacent = Math.abs(x - seat.x) <= maxDx && Math.abs(y - seat.y) <= maxDy;
-      if (isAdjacent && category === seat.category && row.zone === seat.row.zone) parents[findRoot(index)] = findRoot(other);
+      if (isAdjacent && category === seat.category && row.zone === seat.row.zone)
+        parents[findRoot(index)] = findRoot(other);
     }
     cells.add({ x: seat.x, y: seat.y, at: index });
   });
@@ -40,7 +41,12 @@ export function sectionsOf(seats, { gap, rowGap }) {
   const sections = new Map();
   seats.forEach((seat, index) => {
     const root = findRoot(index);
-    const section = sections.get(root) ?? { at: sections.size, category: seat.category, zone: seat.row.zone, seats: [] };
+    const section = sections.get(root) ?? {
+      at: sections.size,
+      category: seat.category,
+      zone: seat.row.zone,
+      seats: [],
+    };
     section.seats.push(seat);
     sections.set(root, section);
   });

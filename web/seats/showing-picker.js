@@ -24,11 +24,13 @@ const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].fi
  * @returns {Entry[]}
  */
 function entriesOf(showings, tag) {
-  return showings.map((showing) => {
-    const [venue, day] = [venueOf(showing), dayOf(tag, showing)];
-    const text = normalize([showing.title, ...Object.values(showing.titles ?? {}), venue, day].join(" "));
-    return { showing, at: Date.parse(showing.starts_at), venue, day, text };
-  }).sort((a, b) => a.at - b.at);
+  return showings
+    .map((showing) => {
+      const [venue, day] = [venueOf(showing), dayOf(tag, showing)];
+      const text = normalize([showing.title, ...Object.values(showing.titles ?? {}), venue, day].join(" "));
+      return { showing, at: Date.parse(showing.starts_at), venue, day, text };
+    })
+    .sort((a, b) => a.at - b.at);
 }
 
 /** Returns a matcher for one search word. Digits match only at the start of a number, so that "9" does not find the
@@ -87,7 +89,8 @@ export class ShowingPicker {
   #applyFilters() {
     this.#show();
     clearTimeout(this.#debounceTimer);
-    if (!this.#listed.every((showing) => this.#seatsLeft.has(showing))) this.#debounceTimer = window.setTimeout(() => this.#pollSeatCounts(), DEBOUNCE_MS);
+    if (!this.#listed.every((showing) => this.#seatsLeft.has(showing)))
+      this.#debounceTimer = window.setTimeout(() => this.#pollSeatCounts(), DEBOUNCE_MS);
   }
 
   /** Polls the number of free seats for as long as the dialog is open. */
@@ -112,10 +115,17 @@ export class ShowingPicker {
   #show() {
     const { words, tag } = this.#language;
     const { auditorium } = this;
-    const texts = { title: words.changeShowing, "search-label": words.search, "venue-label": words.venue, "day-label": words.date, close: words.close };
+    const texts = {
+      title: words.changeShowing,
+      "search-label": words.search,
+      "venue-label": words.venue,
+      "day-label": words.date,
+      close: words.close,
+    };
     for (const [id, text] of Object.entries(texts)) setText($(`picker-${id}`), text);
     const { showings } = auditorium;
-    if (this.#index.showings !== showings || this.#index.tag !== tag) this.#index = { showings, tag, entries: entriesOf(showings, tag) };
+    if (this.#index.showings !== showings || this.#index.tag !== tag)
+      this.#index = { showings, tag, entries: entriesOf(showings, tag) };
     let { entries } = this.#index;
     $("picker-filters").hidden = entries.length <= MAX_UNFILTERED;
     if (entries.length > MAX_UNFILTERED) {
@@ -128,25 +138,39 @@ export class ShowingPicker {
     this.#listed = listed.map(({ showing }) => showing);
     setText($("picker-none"), listed.length === 0 ? words.noShowings : null);
     const isOverByIndex = listed.map((showing) => auditorium.isOver(showing));
-    renderIfChanged($("picker-times"), [tag, listed, isOverByIndex, auditorium.showing], () => listed.map((showing, index) => {
-      const choose = () => {
-        this.dialog.close();
-        auditorium.look(showing.showing);
-      };
-      const choice = button("showing", "", choose, { value: showing.showing, disabled: isOverByIndex[index], "aria-current": String(showing.showing === auditorium.showing) });
-      const state = isOverByIndex[index] && (showing.cancelled ? words.calledOff : words.saleEnded);
-      choice.append(
-        element("b", {}, [formatHours(tag, showing), state].filter(Boolean).join(" · "), " ", element("span", { class: "seats-left" })),
-        element("span", { textContent: dayOf(tag, showing) }),
-        element("span", { textContent: [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · ") }),
-      );
-      return element("li", {}, choice);
-    }));
+    renderIfChanged($("picker-times"), [tag, listed, isOverByIndex, auditorium.showing], () =>
+      listed.map((showing, index) => {
+        const choose = () => {
+          this.dialog.close();
+          auditorium.look(showing.showing);
+        };
+        const choice = button("showing", "", choose, {
+          value: showing.showing,
+          disabled: isOverByIndex[index],
+          "aria-current": String(showing.showing === auditorium.showing),
+        });
+        const state = isOverByIndex[index] && (showing.cancelled ? words.calledOff : words.saleEnded);
+        choice.append(
+          element(
+            "b",
+            {},
+            [formatHours(tag, showing), state].filter(Boolean).join(" · "),
+            " ",
+            element("span", { class: "seats-left" }),
+          ),
+          element("span", { textContent: dayOf(tag, showing) }),
+          element("span", { textContent: [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · ") }),
+        );
+        return element("li", {}, choice);
+      }),
+    );
     // Update the counts in place, so that a button is not replaced while the visitor is tapping it.
-    $("picker-times").querySelectorAll(".seats-left").forEach((count, index) => {
-      const left = isOverByIndex[index] ? undefined : this.#seatsLeft.get(listed[index].showing);
-      setText(count, left === undefined ? null : left > 0 ? words.left(number(tag, left)) : words.soldOut);
-    });
+    $("picker-times")
+      .querySelectorAll(".seats-left")
+      .forEach((count, index) => {
+        const left = isOverByIndex[index] ? undefined : this.#seatsLeft.get(listed[index].showing);
+        setText(count, left === undefined ? null : left > 0 ? words.left(number(tag, left)) : words.soldOut);
+      });
   }
 
   /**

@@ -18,9 +18,18 @@ export function ticketFile({ words, tag, title, reference, facts, picture }) {
     element("meta", { name: "viewport", content: "width=device-width, initial-scale=1" }),
   );
   page.body.append(
-    element("h1", { textContent: title }), picture,
-    element("p", { class: "reference", textContent: reference }), element("p", { textContent: words.door }),
-    element("dl", {}, ...facts.flatMap(([term, value]) => [element("dt", { textContent: term }), element("dd", { textContent: value })])),
+    element("h1", { textContent: title }),
+    picture,
+    element("p", { class: "reference", textContent: reference }),
+    element("p", { textContent: words.door }),
+    element(
+      "dl",
+      {},
+      ...facts.flatMap(([term, value]) => [
+        element("dt", { textContent: term }),
+        element("dd", { textContent: value }),
+      ]),
+    ),
   );
   // This page's Content Security Policy forbids inline styles, so the style is added to the serialised text.
   return `<!doctype html>${page.documentElement.outerHTML.replace("</head>", `<style>${STYLE}</style></head>`)}`;

@@ -28,9 +28,12 @@ import { called as titleInLanguage } from "../shared/words.js";
  * @param {any} words
  * @param {{qr: string, size: number}} code
  */
-const doorCode = (words, { qr, size }) => svgElement(
-  "svg", { class: "code", viewBox: `-4 -4 ${size + 8} ${size + 8}`, role: "img", "aria-label": words.code }, svgElement("path", { d: qr }),
-);
+const doorCode = (words, { qr, size }) =>
+  svgElement(
+    "svg",
+    { class: "code", viewBox: `-4 -4 ${size + 8} ${size + 8}`, role: "img", "aria-label": words.code },
+    svgElement("path", { d: qr }),
+  );
 
 /**
  * @param {Context} context
@@ -52,12 +55,21 @@ export function showTickets(context, booked, isCancelled) {
   const area = /** @type {HTMLElement & {tickets: Ticket[]}} */ (document.getElementById("bookings"));
   area.hidden = booked.length === 0;
   const renderKey = booked.map((holdRecord) => [
-    holdRecord.booking.booking, holdRecord.booking.reference, isCancelled(holdRecord), holdRecord.places, holdRecord.code?.code, changesOf(holdRecord),
-    Boolean(auditorium.knownHall(holdRecord.showing)), auditorium.showingOf(holdRecord.showing), mayCancel(context, holdRecord),
+    holdRecord.booking.booking,
+    holdRecord.booking.reference,
+    isCancelled(holdRecord),
+    holdRecord.places,
+    holdRecord.code?.code,
+    changesOf(holdRecord),
+    Boolean(auditorium.knownHall(holdRecord.showing)),
+    auditorium.showingOf(holdRecord.showing),
+    mayCancel(context, holdRecord),
   ]);
   renderIfChanged(area, [tag, titleInLanguage(tag, status), renderKey], () => {
     area.tickets = booked.map((holdRecord) => ticketOf(context, holdRecord, isCancelled(holdRecord)));
-    return area.tickets.map((ticket, index) => ticketCard(words, ticket, ticket.isCancelled ? null : actions(context, booked[index], ticket)));
+    return area.tickets.map((ticket, index) =>
+      ticketCard(words, ticket, ticket.isCancelled ? null : actions(context, booked[index], ticket)),
+    );
   });
   return area.tickets;
 }
@@ -72,7 +84,15 @@ function ticketOf(context, holdRecord, isCancelled) {
   const { words, status, auditorium, changesOf } = context;
   const { booking: id, reference } = holdRecord.booking;
   const { showing, names, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
-  const ticket = { id, reference: reference ?? id.slice(0, 8).toUpperCase(), link: holdRecord.link, showing, seats: names, isCancelled, changes: changesOf(holdRecord) };
+  const ticket = {
+    id,
+    reference: reference ?? id.slice(0, 8).toUpperCase(),
+    link: holdRecord.link,
+    showing,
+    seats: names,
+    isCancelled,
+    changes: changesOf(holdRecord),
+  };
   if (isCancelled) {
     const refund = showing?.cancelled ? words.refundDue : words.cancelMoney;
     return { ...ticket, facts: whereAndWhen, refund: status.rules.payment === "merchant" ? refund : undefined };
@@ -89,17 +109,28 @@ function ticketOf(context, holdRecord, isCancelled) {
  * @param {Node | null} [footer]
  * @returns {HTMLElement}
  */
-export const ticketCard = (words, { id, reference, isCancelled, changes, refund, code, facts }, footer = null) => element(
-  "section", { class: "stub", "aria-labelledby": `booking-${id}` },
-  element("h2", { id: `booking-${id}`, tabIndex: -1, textContent: isCancelled ? words.cancelled : words.bookedTitle }),
-  ...warnings(changes),
-  refund ? element("p", { textContent: refund }) : null,
-  code ? doorCode(words, code) : null,
-  element("p", { class: "reference" }, element("span", { class: "unseen", textContent: `${words.reference} ` }), element("span", { textContent: reference })),
-  code ? element("p", { class: "soft", textContent: words.door }) : null,
-  definitionList(facts),
-  footer,
-);
+export const ticketCard = (words, { id, reference, isCancelled, changes, refund, code, facts }, footer = null) =>
+  element(
+    "section",
+    { class: "stub", "aria-labelledby": `booking-${id}` },
+    element("h2", {
+      id: `booking-${id}`,
+      tabIndex: -1,
+      textContent: isCancelled ? words.cancelled : words.bookedTitle,
+    }),
+    ...warnings(changes),
+    refund ? element("p", { textContent: refund }) : null,
+    code ? doorCode(words, code) : null,
+    element(
+      "p",
+      { class: "reference" },
+      element("span", { class: "unseen", textContent: `${words.reference} ` }),
+      element("span", { textContent: reference }),
+    ),
+    code ? element("p", { class: "soft", textContent: words.door }) : null,
+    definitionList(facts),
+    footer,
+  );
 
 /**
  * @param {Context} context
@@ -110,15 +141,36 @@ function actions(context, holdRecord, { id, reference, showing, code, facts }) {
   const { words, tag, status, checkout } = context;
   const title = titleInLanguage(tag, status);
   return element(
-    "p", { class: "links" },
-    code ? downloadLink("ticket.html", words.save, "text/html", ticketFile({ words, tag, title, reference, facts, picture: doorCode(words, code) })) : null,
+    "p",
+    { class: "links" },
+    code
+      ? downloadLink(
+          "ticket.html",
+          words.save,
+          "text/html",
+          ticketFile({ words, tag, title, reference, facts, picture: doorCode(words, code) }),
+        )
+      : null,
     code?.code ? button(`send-${id}`, words.send, () => checkout.send(holdRecord), { class: "link" }) : null,
-    showing ? downloadLink("booking.ics", words.calendar, "text/calendar", calendar({
-      id, title, where: [titleInLanguage(tag, showing), showing.venue, showing.region].filter(Boolean).join(", "),
-      note: [[words.reference, reference], ...facts].map((fact) => fact.join(": ")).join("\n"),
-      startsAt: Date.parse(showing.starts_at), endsAt: showing.ends_at ? Date.parse(showing.ends_at) : null, now: Date.now(),
-    })) : null,
-    mayCancel(context, holdRecord) ? button(`cancel-${id}`, words.cancelBooking, () => checkout.cancel(holdRecord), { class: "link" }) : null,
+    showing
+      ? downloadLink(
+          "booking.ics",
+          words.calendar,
+          "text/calendar",
+          calendar({
+            id,
+            title,
+            where: [titleInLanguage(tag, showing), showing.venue, showing.region].filter(Boolean).join(", "),
+            note: [[words.reference, reference], ...facts].map((fact) => fact.join(": ")).join("\n"),
+            startsAt: Date.parse(showing.starts_at),
+            endsAt: showing.ends_at ? Date.parse(showing.ends_at) : null,
+            now: Date.now(),
+          }),
+        )
+      : null,
+    mayCancel(context, holdRecord)
+      ? button(`cancel-${id}`, words.cancelBooking, () => checkout.cancel(holdRecord), { class: "link" })
+      : null,
   );
 }
 
@@ -128,7 +180,12 @@ function actions(context, holdRecord, { id, reference, showing, code, facts }) {
  * @param {string} type
  * @param {string} content
  */
-const downloadLink = (file, text, type, content) => element("a", { download: file, href: `data:${type};charset=utf-8,${encodeURIComponent(content)}`, textContent: text });
+const downloadLink = (file, text, type, content) =>
+  element("a", {
+    download: file,
+    href: `data:${type};charset=utf-8,${encodeURIComponent(content)}`,
+    textContent: text,
+  });
 
 /** @deprecated Use `ticketCard`. */
 export const stub = ticketCard;

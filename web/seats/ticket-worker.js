@@ -13,14 +13,21 @@ let storeQueue = Promise.resolve();
 /** @param {string} url */
 const pathOf = (url) => new URL(url, location.origin).pathname.replace(/\/$/, "");
 /** @param {string} url */
-const fromCache = (url) => caches.match(pathOf(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
+const fromCache = (url) =>
+  caches.match(pathOf(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
 
 /** @param {Request} request */
 async function networkFirst(request) {
   const copy = await fromCache(request.url);
   if (!copy) return fetch(request);
   const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, copy));
-  return Promise.race([fetch(request).then((response) => (response.status >= 500 ? copy : response), () => copy), timeout]);
+  return Promise.race([
+    fetch(request).then(
+      (response) => (response.status >= 500 ? copy : response),
+      () => copy,
+    ),
+    timeout,
+  ]);
 }
 
 addEventListener("fetch", (/** @type {any} */ event) => {
@@ -28,7 +35,8 @@ addEventListener("fetch", (/** @type {any} */ event) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
   if (request.mode === "navigate") event.respondWith(networkFirst(request));
-  else if (VERSIONED_FILE.test(pathname)) event.respondWith(fromCache(request.url).then((copy) => copy ?? fetch(request)));
+  else if (VERSIONED_FILE.test(pathname))
+    event.respondWith(fromCache(request.url).then((copy) => copy ?? fetch(request)));
 });
 
 /**
@@ -38,19 +46,33 @@ addEventListener("fetch", (/** @type {any} */ event) => {
 async function store({ path, imports }) {
   const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), fetch(path)]);
   if (!response.ok) return;
-  const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)].map(([, name]) => name).filter((name) => VERSIONED_FILE.test(name));
+  const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)]
+    .map(([, name]) => name)
+    .filter((name) => VERSIONED_FILE.test(name));
   const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(VERSIONED_FILE)}${name}`)]);
   const cachedPaths = (await cache.keys()).map(({ url }) => pathOf(url));
-  await Promise.all([...files].filter((name) => !cachedPaths.includes(name)).map(async (name) => {
-    const file = await fetch(name);
-    // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
-    if (!file.ok || !file.headers.get("cache-control")?.includes("immutable")) throw new Error(`${name} is not available`);
-    await cache.put(name, file);
-  }));
+  await Promise.all(
+    [...files]
+      .filter((name) => !cachedPaths.includes(name))
+      .map(async (name) => {
+        const file = await fetch(name);
+        // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
+        if (!file.ok || !file.headers.get("cache-control")?.includes("immutable"))
+          throw new Error(`${name} is not available`);
+        await cache.put(name, file);
+      }),
+  );
   // All openings share the same HTML, so this response also updates the other cached pages.
-  const pages = [...cachedPaths.filter((name) => !VERSIONED_FILE.test(name) && name !== pathOf(path)), pathOf(path)].slice(-MAX_PAGES);
+  const pages = [
+    ...cachedPaths.filter((name) => !VERSIONED_FILE.test(name) && name !== pathOf(path)),
+    pathOf(path),
+  ].slice(-MAX_PAGES);
   for (const name of pages) await cache.put(name, response.clone());
-  await Promise.all(cachedPaths.filter((name) => !files.has(name) && !pages.includes(name)).map((name) => cache.delete(name, { ignoreVary: true })));
+  await Promise.all(
+    cachedPaths
+      .filter((name) => !files.has(name) && !pages.includes(name))
+      .map((name) => cache.delete(name, { ignoreVary: true })),
+  );
 }
 
 addEventListener("message", (/** @type {any} */ event) => {

@@ -32,7 +32,9 @@ export class SeatPreferences {
   }
 
   /** @returns {StoredPreference} */
-  get #stored() { return this.session.recall("wish") ?? { seats: "", count: 2 }; }
+  get #stored() {
+    return this.session.recall("wish") ?? { seats: "", count: 2 };
+  }
 
   /**
    * The seat count and category to hold on admission; null if the visitor prefers to choose on the map.
@@ -51,35 +53,62 @@ export class SeatPreferences {
   render({ words, tag, hall, left: seatsLeft, most: maxSeats }) {
     const { seats, count } = this.#stored;
     const preferred = this.of(hall) ? seats : "";
-    const namedCategories = hall.used.filter((/** @type {number} */ categoryIndex) => hall.categories[categoryIndex].name);
+    const namedCategories = hall.used.filter(
+      (/** @type {number} */ categoryIndex) => hall.categories[categoryIndex].name,
+    );
     setText(document.getElementById("wish-title"), words.wishTitle);
     setText(document.getElementById("wish-text"), words.wishText);
-    const radioOption = (/** @type {string} */ value, /** @type {any} */ mark, /** @type {string} */ name, /** @type {string} */ price, /** @type {string} */ availability) => element(
-      "label", {}, element("input", { type: "radio", name: "wish", value }),
-      mark, element("span", {}, name, price ? element("small", { textContent: price }) : null), element("b", { textContent: availability }),
-    );
-    const availability = (/** @type {number} */ categoryIndex) => (seatsLeft[categoryIndex] > 0 ? words.left(number(tag, seatsLeft[categoryIndex])) : words.soldOut);
+    const radioOption = (
+      /** @type {string} */ value,
+      /** @type {any} */ mark,
+      /** @type {string} */ name,
+      /** @type {string} */ price,
+      /** @type {string} */ availability,
+    ) =>
+      element(
+        "label",
+        {},
+        element("input", { type: "radio", name: "wish", value }),
+        mark,
+        element("span", {}, name, price ? element("small", { textContent: price }) : null),
+        element("b", { textContent: availability }),
+      );
+    const availability = (/** @type {number} */ categoryIndex) =>
+      seatsLeft[categoryIndex] > 0 ? words.left(number(tag, seatsLeft[categoryIndex])) : words.soldOut;
     renderIfChanged(document.getElementById("wish-seats"), [tag, hall.name, hall.categories, seatsLeft], () => [
       element("legend", { class: "unseen", textContent: words.wishTitle }),
       radioOption("", null, words.wishNone, "", ""),
       radioOption(ANY_CATEGORY, null, words.wishBest, "", ""),
       ...namedCategories.map((/** @type {number} */ categoryIndex) => {
         const { name, price, tone } = hall.categories[categoryIndex];
-        return radioOption(name, element("i", { class: `mark tone-${tone}` }), categoryName(words, hall, categoryIndex), price ? money(tag, price) : "", availability(categoryIndex));
+        return radioOption(
+          name,
+          element("i", { class: `mark tone-${tone}` }),
+          categoryName(words, hall, categoryIndex),
+          price ? money(tag, price) : "",
+          availability(categoryIndex),
+        );
       }),
     ]);
     const people = document.getElementById("wish-people");
     if (people) people.hidden = preferred === "" || maxSeats < 2;
     renderIfChanged(people, [tag, maxSeats], () => [
       element("legend", { textContent: words.wishPeople }),
-      ...Array.from({ length: Math.min(maxSeats, MAX_PARTY_SIZE) }, (_, i) => element(
-        "label", {}, element("input", { type: "radio", name: "people", value: String(i + 1) }), element("span", { textContent: String(i + 1) }),
-      )),
+      ...Array.from({ length: Math.min(maxSeats, MAX_PARTY_SIZE) }, (_, i) =>
+        element(
+          "label",
+          {},
+          element("input", { type: "radio", name: "people", value: String(i + 1) }),
+          element("span", { textContent: String(i + 1) }),
+        ),
+      ),
     ]);
     // Check the radio buttons in place. Rendering them again would take the focus away from the visitor.
     const chosen = { wish: preferred, people: String(Math.min(count, maxSeats)) };
     for (const [name, value] of Object.entries(chosen)) {
-      const input = [.../** @type {NodeListOf<HTMLInputElement>} */ (this.form.querySelectorAll(`[name=${name}]`))].find((candidate) => candidate.value === value);
+      const input = [
+        .../** @type {NodeListOf<HTMLInputElement>} */ (this.form.querySelectorAll(`[name=${name}]`)),
+      ].find((candidate) => candidate.value === value);
       if (input) input.checked = true;
     }
   }

@@ -33,15 +33,27 @@ export function sha256(bytes) {
         continue;
       }
       const [a, b] = [words[i - 15], words[i - 2]];
-      words[i] = words[i - 16] + (rotateRight(a, 7) ^ rotateRight(a, 18) ^ (a >>> 3)) + words[i - 7] + (rotateRight(b, 17) ^ rotateRight(b, 19) ^ (b >>> 10));
+      words[i] =
+        words[i - 16] +
+        (rotateRight(a, 7) ^ rotateRight(a, 18) ^ (a >>> 3)) +
+        words[i - 7] +
+        (rotateRight(b, 17) ^ rotateRight(b, 19) ^ (b >>> 10));
     }
     let [a, b, c, d, e, f, g, h] = hash;
     for (let i = 0; i < 64; i += 1) {
-      const temp1 = (h + (rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25)) + ((e & f) ^ (~e & g)) + ROUND_CONSTANTS[i] + words[i]) | 0;
+      const temp1 =
+        (h +
+          (rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25)) +
+          ((e & f) ^ (~e & g)) +
+          ROUND_CONSTANTS[i] +
+          words[i]) |
+        0;
       const temp2 = ((rotateRight(a, 2) ^ rotateRight(a, 13) ^ rotateRight(a, 22)) + ((a & b) ^ (a & c) ^ (b & c))) | 0;
       [a, b, c, d, e, f, g, h] = [(temp1 + temp2) | 0, a, b, c, (d + temp1) | 0, e, f, g];
     }
-    [a, b, c, d, e, f, g, h].forEach((value, i) => { hash[i] = (hash[i] + value) | 0; });
+    [a, b, c, d, e, f, g, h].forEach((value, i) => {
+      hash[i] = (hash[i] + value) | 0;
+    });
   }
   const digest = new DataView(new ArrayBuffer(32));
   hash.forEach((value, i) => digest.setInt32(4 * i, value));

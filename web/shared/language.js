@@ -42,11 +42,13 @@ export async function languageMenu(onChange) {
     document.documentElement.lang = tag;
     onChange(tag, messages);
   };
-  menu.replaceChildren(...Object.entries(LANGUAGES).map(([tag, name]) => {
-    const option = new Option(name, tag);
-    option.lang = tag;
-    return option;
-  }));
+  menu.replaceChildren(
+    ...Object.entries(LANGUAGES).map(([tag, name]) => {
+      const option = new Option(name, tag);
+      option.lang = tag;
+      return option;
+    }),
+  );
   menu.value = preferredLanguage(Object.keys(LANGUAGES));
   menu.addEventListener("change", () => {
     saveLanguage(menu.value);
@@ -67,9 +69,11 @@ export function languageButtons(onChange) {
     buttons.forEach((button) => button.setAttribute("aria-pressed", String(button.dataset.language === tag)));
     onChange(tag);
   };
-  buttons.forEach((button) => button.addEventListener("click", () => {
-    saveLanguage(button.dataset.language ?? "en");
-    applyLanguage(button.dataset.language ?? "en");
-  }));
+  buttons.forEach((button) =>
+    button.addEventListener("click", () => {
+      saveLanguage(button.dataset.language ?? "en");
+      applyLanguage(button.dataset.language ?? "en");
+    }),
+  );
   applyLanguage(preferredLanguage([...buttons].map((button) => button.dataset.language ?? "")));
 }

@@ -8,7 +8,14 @@ const THREE_DECIMAL_CURRENCIES = "BHD IQD JOD KWD LYD OMR TND".split(" ");
 const FOUR_DECIMAL_CURRENCIES = "CLF UYW".split(" ");
 
 /** @param {string} currency */
-export const minorUnitDigits = (currency) => (ZERO_DECIMAL_CURRENCIES.includes(currency) ? 0 : THREE_DECIMAL_CURRENCIES.includes(currency) ? 3 : FOUR_DECIMAL_CURRENCIES.includes(currency) ? 4 : 2);
+export const minorUnitDigits = (currency) =>
+  ZERO_DECIMAL_CURRENCIES.includes(currency)
+    ? 0
+    : THREE_DECIMAL_CURRENCIES.includes(currency)
+      ? 3
+      : FOUR_DECIMAL_CURRENCIES.includes(currency)
+        ? 4
+        : 2;
 
 /**
  * @param {string} language
@@ -18,9 +25,13 @@ export const minorUnitDigits = (currency) => (ZERO_DECIMAL_CURRENCIES.includes(c
 export function money(language, { amount, currency }) {
   if (language === "ko" && currency === "KRW") return `${new Intl.NumberFormat("ko").format(amount)}원`;
   const digits = minorUnitDigits(currency);
-  const format = (/** @type {number | undefined} */ fractionDigits) => new Intl.NumberFormat(language, {
-    style: "currency", currency, minimumFractionDigits: fractionDigits, maximumFractionDigits: fractionDigits,
-  });
+  const format = (/** @type {number | undefined} */ fractionDigits) =>
+    new Intl.NumberFormat(language, {
+      style: "currency",
+      currency,
+      minimumFractionDigits: fractionDigits,
+      maximumFractionDigits: fractionDigits,
+    });
   // Omit the decimals of a whole amount if the currency is customarily written without them.
   const customaryDigits = format(undefined).resolvedOptions().maximumFractionDigits ?? digits;
   const fractionDigits = amount % 10 ** digits === 0 ? Math.min(customaryDigits, digits) : digits;

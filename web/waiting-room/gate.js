@@ -43,7 +43,8 @@ export class Gate {
     const hasEnded = ENDED_OPENING_SCENES.includes(state ?? "");
     if (ENDED_OPENING_SCENES.includes(scene) || (FINISHED_TICKET_SCENES.includes(scene) && hasEnded)) {
       // Do not redirect visitors who have just left or missed their turn, so that they can read the explanation.
-      const staysOnPage = this.#query.has("over") || (FINISHED_TICKET_SCENES.includes(scene) && this.#stepsTaken.has("join"));
+      const staysOnPage =
+        this.#query.has("over") || (FINISHED_TICKET_SCENES.includes(scene) && this.#stepsTaken.has("join"));
       return !staysOnPage && once("askGate") ? "askGate" : null;
     }
     // Join automatically only if the visitor was redirected here from the protected site.
@@ -64,7 +65,9 @@ export class Gate {
 
   /** Redirects to the gate, which finds the opening that currently accepts joins and validates the return path. */
   askAgain() {
-    location.replace(`${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`);
+    location.replace(
+      `${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`,
+    );
   }
 
   /**

@@ -11,8 +11,21 @@ import { called as titleInLanguage, countdown, number } from "../shared/words.js
 const $ = (id) => document.getElementById(id);
 /** Scenes in which the hall is hidden, because seats are not relevant yet or any more. */
 const SCENES_WITHOUT_HALL = [
-  "loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused",
-  "not-in-group", "source-limit", "source-blocked", "deferred", "removed",
+  "loading",
+  "missing",
+  "moved",
+  "called-off",
+  "left",
+  "spent",
+  "draining",
+  "inside-elsewhere",
+  "claim-needed",
+  "claim-refused",
+  "not-in-group",
+  "source-limit",
+  "source-blocked",
+  "deferred",
+  "removed",
 ];
 
 export class HallView {
@@ -25,10 +38,14 @@ export class HallView {
   /** Renders the hall. `view` is the seat window's current view, and `own` the hold or booking whose seats to
    * highlight, if any. Returns true if the hall itself displays the scene's number or countdown. */
   render({ shown: scene, view, own: ownPurchase, tag, words }) {
-    const { auditorium, auditorium: { hall } } = this;
+    const {
+      auditorium,
+      auditorium: { hall },
+    } = this;
     const showsOwnSeats = view === "mine" || scene.name === "done";
     const ownHall = showsOwnSeats && ownPurchase ? auditorium.knownHall(ownPurchase.showing) : null;
-    const isVisible = view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(scene.name));
+    const isVisible =
+      view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(scene.name));
     $("hall").hidden = !isVisible;
     $("hall").classList.toggle("own", Boolean(ownHall));
     const isOff = !showsOwnSeats && auditorium.isOff;
@@ -67,23 +84,33 @@ export class HallView {
 
   /** Renders the selected showing, and a notice if it was changed or cancelled. */
   #renderShowing({ tag, words, hidden }) {
-    const { auditorium, auditorium: { showings, hall } } = this;
+    const {
+      auditorium,
+      auditorium: { showings, hall },
+    } = this;
     const details = hidden ? null : auditorium.showingOf(auditorium.showing);
     $("showing").hidden = !details;
     this.picker.render({ words, tag });
     if (!details) return void setText($("showing-notice"), null);
     $("showing").disabled = showings.length < 2;
     const title = titleInLanguage(tag, details);
-    const extraNames = [!hall?.name.includes(details.venue) && details.venue, hall?.name].filter((name) => name && !title.includes(name) && !details.title.includes(name));
+    const extraNames = [!hall?.name.includes(details.venue) && details.venue, hall?.name].filter(
+      (name) => name && !title.includes(name) && !details.title.includes(name),
+    );
     setText($("showing-label"), showings.length < 2 ? words.showing : words.changeShowing);
     setText($("showing-when"), formatPeriod(tag, details));
     setText($("showing-where"), [title, ...extraNames].join(" · "));
     const notices = auditorium.isOff
-      ? [details.cancelled ? words.showingCancelled : words.saleOver, showings.some((other) => !auditorium.isOver(other)) && words.chooseOther]
+      ? [
+          details.cancelled ? words.showingCancelled : words.saleOver,
+          showings.some((other) => !auditorium.isOver(other)) && words.chooseOther,
+        ]
       : this.changes.of({ words, tag }, `showing:${details.showing}`, details);
     setText($("showing-notice"), notices.filter(Boolean).join(" "));
   }
 
   /** Redraws the seats whose state has changed. */
-  changed(seats) { this.lights.changed(seats); }
+  changed(seats) {
+    this.lights.changed(seats);
+  }
 }

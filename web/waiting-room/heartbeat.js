@@ -30,7 +30,9 @@ export class Heartbeat {
   }
 
   /** Sends the next heartbeat immediately. */
-  beat() { this.#wake.abort(); }
+  beat() {
+    this.#wake.abort();
+  }
 
   /** Sends a heartbeat if it is overdue. Call it on events: browsers throttle the timers of hidden pages, but not their
    * events. */

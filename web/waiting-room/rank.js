@@ -34,4 +34,5 @@ export async function estimateRank({ seed, cohort_root: root, beacon, count }, t
  * @param {number} number
  * @param {number} servingNumber
  */
-export const backDelayMs = (number, servingNumber) => Math.max(number - servingNumber - UNDELAYED_NUMBERS, 0) * MS_PER_NUMBER;
+export const backDelayMs = (number, servingNumber) =>
+  Math.max(number - servingNumber - UNDELAYED_NUMBERS, 0) * MS_PER_NUMBER;

@@ -32,7 +32,9 @@ export class Refusal {
   }
 
   /** Whether the page will join automatically after the draw. */
-  get isDeferred() { return this.session.recall("deferred") === true; }
+  get isDeferred() {
+    return this.session.recall("deferred") === true;
+  }
 
   defer() {
     this.clear();
@@ -46,7 +48,9 @@ export class Refusal {
     this.mayDefer = kind === "source-limit" && Boolean(document.retry_at);
   }
 
-  clear() { [this.kind, this.mayDefer] = [null, false]; }
+  clear() {
+    [this.kind, this.mayDefer] = [null, false];
+  }
 
   /** Clears the refusal and cancels any deferred join. Called when a join gets a response. */
   settle() {

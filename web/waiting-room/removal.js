@@ -29,7 +29,9 @@ export class Removal {
   }
 
   /** The operator's reason; null if the ticket was not removed. */
-  get reason() { return this.#stored?.reason ?? null; }
+  get reason() {
+    return this.#stored?.reason ?? null;
+  }
 
   /** Looks up the removal reason once the queue ticket has ended, retrying with backoff.
    * @param {{state: string, as_of?: string}} place */
@@ -56,7 +58,10 @@ export class Removal {
     try {
       /** @type {import("./story.js").History} */
       const { events } = await this.session.history(asOf);
-      this.session.remember("removal", { ticket, reason: events.find(({ event }) => event === "TicketsRemoved")?.reason ?? null });
+      this.session.remember("removal", {
+        ticket,
+        reason: events.find(({ event }) => event === "TicketsRemoved")?.reason ?? null,
+      });
       return true;
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;

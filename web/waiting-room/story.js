@@ -55,10 +55,16 @@ import { number } from "../shared/words.js";
  * @returns {{told: {at: string, says: string, record: string}[], end: string | null}}
  */
 export function describeHistory(history, language, words, timeZone, seatNames = (_, seats) => seats.join(", ")) {
-  const time = new Intl.DateTimeFormat(language, timeZone ? { timeStyle: "medium", timeZone } : { hour: "numeric", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
+  const time = new Intl.DateTimeFormat(
+    language,
+    timeZone
+      ? { timeStyle: "medium", timeZone }
+      : { hour: "numeric", minute: "2-digit", second: "2-digit", timeZoneName: "short" },
+  );
   const day = new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone });
   // A slow payment's deadline can be days away.
-  const deadline = (/** @type {number} */ until, /** @type {number} */ at) => `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
+  const deadline = (/** @type {number} */ until, /** @type {number} */ at) =>
+    `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
   const sentences = history.events.flatMap((entry) => {
     const text = words.events[entry.event]?.({
@@ -74,7 +80,8 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
     return text ? [{ at: time.format(Date.parse(entry.at)), says: text, record: entry.record }] : [];
   });
   const last = history.events.findLast(({ event }) => event in STATE_AFTER_EVENT)?.event ?? "";
-  const isWaiting = history.number !== null && STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
+  const isWaiting =
+    history.number !== null && STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
   const end = isWaiting ? words.notYet(formatNumber(history.serving_number), formatNumber(history.number ?? 0)) : null;
   return { told: sentences, end };
 }
@@ -120,7 +127,12 @@ export class HistoryDialog {
    */
   render(language, words) {
     [this.#language, this.#words] = [language, words];
-    for (const [id, text] of Object.entries({ why: words.why, "story-title": words.title, "story-close": words.close, "receipt-save": words.save })) {
+    for (const [id, text] of Object.entries({
+      why: words.why,
+      "story-title": words.title,
+      "story-close": words.close,
+      "receipt-save": words.save,
+    })) {
       const element = document.getElementById(id);
       if (element) element.textContent = text;
     }
@@ -138,16 +150,29 @@ export class HistoryDialog {
       /** @type {History} */
       const history = await this.session.history();
       const showings = new Set(history.events.flatMap(({ seats = [] }) => seats.map(({ showing }) => showing)));
-      const halls = new Map(await Promise.all([...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)]))));
-      const seatNames = (/** @type {string} */ showing, /** @type {string[]} */ seats) => seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
-      const { told: sentences, end: closingText } = describeHistory(history, this.#language, words, undefined, seatNames);
-      list.replaceChildren(...sentences.map(({ at, says: text, record }) => {
-        const [item, time] = [document.createElement("li"), document.createElement("time")];
-        time.textContent = at;
-        item.title = record;
-        item.append(time, ` ${text}`);
-        return item;
-      }));
+      const halls = new Map(
+        await Promise.all(
+          [...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)])),
+        ),
+      );
+      const seatNames = (/** @type {string} */ showing, /** @type {string[]} */ seats) =>
+        seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
+      const { told: sentences, end: closingText } = describeHistory(
+        history,
+        this.#language,
+        words,
+        undefined,
+        seatNames,
+      );
+      list.replaceChildren(
+        ...sentences.map(({ at, says: text, record }) => {
+          const [item, time] = [document.createElement("li"), document.createElement("time")];
+          time.textContent = at;
+          item.title = record;
+          item.append(time, ` ${text}`);
+          return item;
+        }),
+      );
       end.textContent = closingText ?? "";
     } catch {
       end.textContent = words.unavailable;
@@ -160,7 +185,10 @@ export class HistoryDialog {
    */
   #showReceipt(words) {
     const stored = this.receipts.kept;
-    const [statusElement, link] = [document.getElementById("receipt"), /** @type {HTMLAnchorElement | null} */ (document.getElementById("receipt-save"))];
+    const [statusElement, link] = [
+      document.getElementById("receipt"),
+      /** @type {HTMLAnchorElement | null} */ (document.getElementById("receipt-save")),
+    ];
     if (!statusElement || !link) return;
     statusElement.textContent = stored ? words.receipt[stored.verdict] : words.noReceipt;
     link.hidden = !stored;

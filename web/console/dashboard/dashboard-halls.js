@@ -21,9 +21,22 @@ const FORCED_REFRESH_MS = 10_000;
 /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {boolean} isDrawn */
 function tile(shell, showing, isDrawn) {
   const [seatsLeft, categories] = [html("p"), html("table")];
-  const link = html("a", { href: shell.link("hall", { showing: showing.showing, wall: shell.asked.get("wall") }) }, showingName(showing));
-  const item = html("li", { "data-showing": showing.showing }, html("h3", {}, link),
-    html("header", {}, html("div", {}, html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)), seatsLeft), categories));
+  const link = html(
+    "a",
+    { href: shell.link("hall", { showing: showing.showing, wall: shell.asked.get("wall") }) },
+    showingName(showing),
+  );
+  const item = html(
+    "li",
+    { "data-showing": showing.showing },
+    html("h3", {}, link),
+    html(
+      "header",
+      {},
+      html("div", {}, html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)), seatsLeft),
+      categories,
+    ),
+  );
   const seats = new LiveSeats(shell, showing.showing);
   /** @type {ReturnType<typeof drawOverview> | null} */
   let drawing = null;
@@ -34,11 +47,28 @@ function tile(shell, showing, isDrawn) {
     if (showing.cancelled) return redraw(seatsLeft, localize("Cancelled", "취소됨"));
     if (!sales) return;
     redraw(seatsLeft, html("b", {}, number(sales.free)), localize(" left", "석 남음"));
-    if (!isDrawn || (JSON.stringify(sales) === lastDrawn.figures && Date.now() - lastDrawn.at < FORCED_REFRESH_MS)) return;
+    if (!isDrawn || (JSON.stringify(sales) === lastDrawn.figures && Date.now() - lastDrawn.at < FORCED_REFRESH_MS))
+      return;
     const [hall] = await Promise.all([shell.hall(showing.plan), seats.read()]);
     lastDrawn = { figures: JSON.stringify(sales), at: Date.now() };
-    redraw(categories, hall.used.length > 1 && hall.used.map((categoryIndex) => html("tr", {}, html("th", { scope: "row" }, categoryTitle(hall, categoryIndex)),
-      html("td", {}, number(sales.categories.find(({ category }) => category === hall.categories[categoryIndex].name)?.free ?? 0)))));
+    redraw(
+      categories,
+      hall.used.length > 1 &&
+        hall.used.map((categoryIndex) =>
+          html(
+            "tr",
+            {},
+            html("th", { scope: "row" }, categoryTitle(hall, categoryIndex)),
+            html(
+              "td",
+              {},
+              number(
+                sales.categories.find(({ category }) => category === hall.categories[categoryIndex].name)?.free ?? 0,
+              ),
+            ),
+          ),
+        ),
+    );
     if (drawing) return drawing.show(seats.look);
     drawing = drawOverview(hall, seats.look);
     item.style.setProperty("--units", String(drawing.width));

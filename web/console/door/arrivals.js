@@ -12,7 +12,8 @@ export const checkedInSeats = (entries, seats) => seats.filter((seat) => checkIn
 
 /** Whether any seat was checked in twice. Several check-ins alone are normal for a party that arrives separately.
  * @param {CheckIn[]} entries @param {string[]} seats */
-export const hasDuplicateCheckIn = (entries, seats) => entries.length > 1 && seats.some((seat) => checkInsFor(entries, seat).length > 1);
+export const hasDuplicateCheckIn = (entries, seats) =>
+  entries.length > 1 && seats.some((seat) => checkInsFor(entries, seat).length > 1);
 
 /** @deprecated Use `checkInsFor`. */
 export const entriesFor = checkInsFor;

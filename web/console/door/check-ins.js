@@ -37,13 +37,18 @@ const LIST_RETENTION_MS = 14 * 86_400_000;
 const LIST_FORMAT_VERSION = 2;
 /** @type {Record<string, Outcome>} */
 const OUTCOMES = {
-  "already-in": "already", "other-showing": "elsewhere", "booking-cancelled": "cancelled", "code-replaced": "replaced", "unknown-booking": "unknown",
+  "already-in": "already",
+  "other-showing": "elsewhere",
+  "booking-cancelled": "cancelled",
+  "code-replaced": "replaced",
+  "unknown-booking": "unknown",
 };
 
 /** @param {string} reference */
 const normalizeReference = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
 /** @param {unknown} error */
-const isUnavailable = (error) => error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
+const isUnavailable = (error) =>
+  error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
 /** Whether the server rejected the admission ticket itself, as opposed to the door's key.
  * @param {unknown} error @returns {error is ApiError} */
 const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 422].includes(error.status);
@@ -56,17 +61,25 @@ export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
 /** Builds a booking from a signed code, for a guest who booked after the list was downloaded.
  * @param {import("./door-code.js").CodeClaims} claims @returns {DoorBooking} */
 const bookingFromCode = ({ reference, seats, count = seats.length }) => ({
-  reference, former: [], cancelled: false, entries: [], count,
+  reference,
+  former: [],
+  cancelled: false,
+  entries: [],
+  count,
   places: seats.map((seat) => ({ seat, zone: "", row: "", number: "", category: "", price: null })),
 });
 
 /** Applies pending offline check-ins and reversals to a booking, as the server will once they are uploaded.
  * @param {DoorBooking} guest @param {OfflineCheckIn[]} records @returns {DoorBooking} */
 function withOfflineCheckIns(guest, records) {
-  const forBooking = records.filter(({ reference }) => reference === guest.reference || guest.former.includes(reference));
+  const forBooking = records.filter(
+    ({ reference }) => reference === guest.reference || guest.former.includes(reference),
+  );
   if (forBooking.length === 0) return guest;
   const confirmed = guest.entries.filter((entry) => !forBooking.some(({ id }) => id === entry.check_in));
-  const pending = forBooking.filter(({ undo }) => !undo).map(({ id, at, door, seats = [] }) => ({ check_in: id, at, door, seats }));
+  const pending = forBooking
+    .filter(({ undo }) => !undo)
+    .map(({ id, at, door, seats = [] }) => ({ check_in: id, at, door, seats }));
   return { ...guest, entries: [...confirmed, ...pending] };
 }
 
@@ -97,20 +110,33 @@ export class CheckInRegister {
     this.#showing = showing;
   }
 
-  get #listKey() { return `door/${this.#opening}/${this.#showing}`; }
-  get #offlineKeyPrefix() { return `usher-door/${this.#opening}/`; }
+  get #listKey() {
+    return `door/${this.#opening}/${this.#showing}`;
+  }
+  get #offlineKeyPrefix() {
+    return `usher-door/${this.#opening}/`;
+  }
 
   /** Restores this showing's booking list from IndexedDB, and deletes outdated lists. */
   async recall() {
     for (const list of await listStored("door/")) {
-      if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS) await deleteStored(list.name);
-      else if (list.name === this.#listKey) ({ guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt } = list);
+      if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS)
+        await deleteStored(list.name);
+      else if (list.name === this.#listKey)
+        ({ guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt } = list);
     }
   }
 
   /** Saves the booking list. A failure is only logged, so that a phone with full storage can still check tickets. */
   #saveList() {
-    const list = { name: this.#listKey, version: LIST_FORMAT_VERSION, guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt };
+    const list = {
+      name: this.#listKey,
+      version: LIST_FORMAT_VERSION,
+      guests: this.#bookings,
+      keys: this.#keys,
+      types: this.types,
+      listedAt: this.listedAt,
+    };
     return putStored(list.name, list).catch((error) => reportError(error));
   }
 
@@ -123,7 +149,9 @@ export class CheckInRegister {
   }
 
   /** The offline check-ins that still await upload. */
-  get unsent() { return this.notes.filter(({ refused }) => !refused); }
+  get unsent() {
+    return this.notes.filter(({ refused }) => !refused);
+  }
 
   /** All bookings, including the offline check-ins that have not been uploaded yet. */
   get guests() {
@@ -132,13 +160,19 @@ export class CheckInRegister {
   }
 
   /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
-  #offlineKey({ id, undo }) { return this.#offlineKeyPrefix + id + (undo ? "/undo" : ""); }
+  #offlineKey({ id, undo }) {
+    return this.#offlineKeyPrefix + id + (undo ? "/undo" : "");
+  }
 
   /** @param {OfflineCheckIn} record */
-  #saveOffline(record) { localStorage.setItem(this.#offlineKey(record), JSON.stringify(record)); }
+  #saveOffline(record) {
+    localStorage.setItem(this.#offlineKey(record), JSON.stringify(record));
+  }
 
   /** Deletes an offline check-in from this browser. @param {Pick<OfflineCheckIn, "id" | "undo">} record */
-  forget(record) { localStorage.removeItem(this.#offlineKey(record)); }
+  forget(record) {
+    localStorage.removeItem(this.#offlineKey(record));
+  }
 
   /** @param {any} booking A row of the bookings list, or the response to a check-in @returns {DoorBooking} */
   #storeBooking({ booking, reference, former_references: formerReferences, state, places, check_ins: entries }) {
@@ -154,7 +188,9 @@ export class CheckInRegister {
   /** Sends a check-in to the server, or undoes it if `body` is omitted. @param {string} id @param {object} [body] */
   async #sendCheckIn(id, body) {
     const url = `/v1/openings/${this.#opening}/check-ins/${id}`;
-    const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, { timeoutMs: REQUEST_TIMEOUT_MS });
+    const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, {
+      timeoutMs: REQUEST_TIMEOUT_MS,
+    });
     this.#asOf = response.as_of;
     this.#updatedDuringRead.add(response.booking);
     if (response.showing === this.#showing) this.#storeBooking(response);
@@ -163,7 +199,9 @@ export class CheckInRegister {
 
   /** True while offline, and for a booking with pending offline check-ins, for which the server's state is out of date.
    * @param {string} key */
-  #mustDecideOffline(key) { return this.aloneSince > 0 || this.unsent.some(({ reference }) => normalizeReference(reference) === key); }
+  #mustDecideOffline(key) {
+    return this.aloneSince > 0 || this.unsent.some(({ reference }) => normalizeReference(reference) === key);
+  }
 
   /** @param {unknown} error */
   #goOffline(error) {
@@ -178,7 +216,7 @@ export class CheckInRegister {
     const [id, showing] = [uuid(), this.#showing];
     const claims = "code" in credential ? await readCode(credential.code, this.#keys) : null;
     if ("code" in credential && claims?.opening !== this.#opening) return { outcome: "invalid" };
-    const key = normalizeReference("code" in credential ? claims?.reference ?? "" : credential.reference);
+    const key = normalizeReference("code" in credential ? (claims?.reference ?? "") : credential.reference);
 
     if (!this.#mustDecideOffline(key)) {
       try {
@@ -188,28 +226,43 @@ export class CheckInRegister {
       } catch (error) {
         if (isRejection(error)) {
           const problem = error.document;
-          return { outcome: outcomeOf(error), guest: this.#bookings.get(key), entry: { at: problem.at, door: problem.door, seats: [] }, showing: problem.showing };
+          return {
+            outcome: outcomeOf(error),
+            guest: this.#bookings.get(key),
+            entry: { at: problem.at, door: problem.door, seats: [] },
+            showing: problem.showing,
+          };
         }
         this.#goOffline(error);
       }
     }
 
     if (claims && claims.showing !== showing) return { outcome: "elsewhere", showing: claims.showing };
-    if ([...this.#bookings.values()].some(({ former }) => former.some((old) => normalizeReference(old) === key))) return { outcome: "replaced" };
+    if ([...this.#bookings.values()].some(({ former }) => former.some((old) => normalizeReference(old) === key)))
+      return { outcome: "replaced" };
     const storedBooking = this.#bookings.get(key) ?? (claims?.signed && bookingFromCode(claims));
     if (!storedBooking) return { outcome: "unlisted" };
     const guest = withOfflineCheckIns(storedBooking, this.unsent);
     if (guest.cancelled) return { outcome: "cancelled", guest };
     const [requestedSeats, checkedIn] = [seats ?? seatsOf(guest), checkedInSeats(guest.entries, seatsOf(guest))];
     const arriving = requestedSeats.filter((seat) => !checkedIn.includes(seat));
-    if (arriving.length === 0) return { outcome: "already", guest, entry: checkInsFor(guest.entries, requestedSeats[0])[0] };
+    if (arriving.length === 0)
+      return { outcome: "already", guest, entry: checkInsFor(guest.entries, requestedSeats[0])[0] };
     // Empty `seats` means the whole booking, so the check-in stays valid if the booking is moved before the upload.
-    const entry = { at: new Date(this.#shell.now()).toISOString(), door, seats: arriving.length < guest.places.length ? arriving : [] };
+    const entry = {
+      at: new Date(this.#shell.now()).toISOString(),
+      door,
+      seats: arriving.length < guest.places.length ? arriving : [],
+    };
     // Reuse the request's id, so that the check-in counts once if only the response was lost.
     this.#saveOffline({ ...entry, id, showing, shown: credential, reference: guest.reference });
     this.#bookings.set(key, storedBooking);
     await this.#saveList();
-    return { outcome: "admitted", guest: withOfflineCheckIns(storedBooking, this.unsent), entry: { ...entry, check_in: id } };
+    return {
+      outcome: "admitted",
+      guest: withOfflineCheckIns(storedBooking, this.unsent),
+      entry: { ...entry, check_in: id },
+    };
   }
 
   /** Undoes a check-in. @param {DoorBooking} guest @param {string} id */
@@ -224,7 +277,15 @@ export class CheckInRegister {
     }
     // Queue the reversal even if the check-in is still pending: the server may have recorded it and only the response
     // was lost.
-    this.#saveOffline({ id, undo: true, at: new Date(this.#shell.now()).toISOString(), door: "", showing: this.#showing, shown: { reference }, reference });
+    this.#saveOffline({
+      id,
+      undo: true,
+      at: new Date(this.#shell.now()).toISOString(),
+      door: "",
+      showing: this.#showing,
+      shown: { reference },
+      reference,
+    });
     this.forget({ id });
   }
 
@@ -267,8 +328,12 @@ export class CheckInRegister {
   async #downloadList() {
     const shell = this.#shell;
     this.#updatedDuringRead.clear();
-    const bookings = await allBookings(shell.desk, this.#opening, { showing: this.#showing, ...(this.#asOf && { after: this.#asOf }) });
-    for (const booking of bookings.filter((row) => !this.#updatedDuringRead.has(row.booking))) this.#storeBooking(booking);
+    const bookings = await allBookings(shell.desk, this.#opening, {
+      showing: this.#showing,
+      ...(this.#asOf && { after: this.#asOf }),
+    });
+    for (const booking of bookings.filter((row) => !this.#updatedDuringRead.has(row.booking)))
+      this.#storeBooking(booking);
     this.types = await shell.ticketTypes({ showing: this.#showing, places: bookings.flatMap(({ places }) => places) });
     try {
       this.#keys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;

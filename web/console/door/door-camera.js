@@ -18,7 +18,9 @@ const RESCAN_AFTER_MISSES = 25;
  * @returns {Promise<() => void>} */
 async function scan(video, onCode, onEnded) {
   const reader = BarcodeDetector && new BarcodeDetector({ formats: ["qr_code"] });
-  const stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: { ideal: 1280 } } });
+  const stream = await navigator.mediaDevices.getUserMedia({
+    video: { facingMode: "environment", width: { ideal: 1280 } },
+  });
   Object.assign(video, { muted: true, playsInline: true, autoplay: true, srcObject: stream });
   const canvas = document.createElement("canvas");
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
@@ -54,24 +56,38 @@ export function cameraPanel(onCode) {
   const video = /** @type {HTMLVideoElement} */ (html("video", { "aria-hidden": "true", hidden: true }));
   const hint = html("p", { role: "status" });
   let stop = () => {};
-  const startButton = button(localize("Switch the camera on", "카메라 켜기"), async () => {
-    startButton.hidden = true;
-    try {
-      stop = await scan(video, onCode, () => { [startButton.hidden, video.hidden, hint.textContent] = [false, true, ""]; });
-      // The user left the screen while the browser was asking for camera permission.
-      if (!video.isConnected) stop();
-      [video.hidden, hint.textContent] = [false, localize("Hold the ticket’s code before the camera", "티켓의 QR 코드를 비추세요")];
-    } catch {
-      startButton.hidden = false;
-      hint.textContent = isSecureContext
-        ? localize("There is no camera, or the browser does not allow it.", "카메라가 없거나 브라우저가 허용하지 않습니다.")
-        : localize("Browsers allow the camera only over https.", "카메라는 https에서만 쓸 수 있습니다.");
-    }
-  }, { name: "camera" });
+  const startButton = button(
+    localize("Switch the camera on", "카메라 켜기"),
+    async () => {
+      startButton.hidden = true;
+      try {
+        stop = await scan(video, onCode, () => {
+          [startButton.hidden, video.hidden, hint.textContent] = [false, true, ""];
+        });
+        // The user left the screen while the browser was asking for camera permission.
+        if (!video.isConnected) stop();
+        [video.hidden, hint.textContent] = [
+          false,
+          localize("Hold the ticket’s code before the camera", "티켓의 QR 코드를 비추세요"),
+        ];
+      } catch {
+        startButton.hidden = false;
+        hint.textContent = isSecureContext
+          ? localize(
+              "There is no camera, or the browser does not allow it.",
+              "카메라가 없거나 브라우저가 허용하지 않습니다.",
+            )
+          : localize("Browsers allow the camera only over https.", "카메라는 https에서만 쓸 수 있습니다.");
+      }
+    },
+    { name: "camera" },
+  );
   if (!canReadCodes && isSecureContext) {
     startButton.hidden = true;
-    hint.textContent = localize("This browser reads no QR codes until pages.qr_reader is set on the server. Type the reference.",
-      "서버에 pages.qr_reader를 설정해야 이 브라우저로 QR 코드를 읽을 수 있습니다. 예매 번호를 입력하세요.");
+    hint.textContent = localize(
+      "This browser reads no QR codes until pages.qr_reader is set on the server. Type the reference.",
+      "서버에 pages.qr_reader를 설정해야 이 브라우저로 QR 코드를 읽을 수 있습니다. 예매 번호를 입력하세요.",
+    );
   }
   return { node: html("div", { class: "camera" }, video, startButton, hint), stop: () => stop() };
 }

@@ -5,7 +5,8 @@
  *   `seats` holds labels. If `count` is set, it holds only the first few. */
 
 /** @param {string} part */
-const decodeBase64Url = (part) => Uint8Array.from(atob(part.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+const decodeBase64Url = (part) =>
+  Uint8Array.from(atob(part.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 /** @param {string} part */
 const decodeJson = (part) => JSON.parse(new TextDecoder().decode(decodeBase64Url(part)));
 
@@ -26,9 +27,16 @@ export async function readCode(code, keys) {
     // Several keys can match, because a new key may have the same id as a retained old one.
     const matchingKeys = keys.filter((key) => key.kid === kid);
     for (const { x } of matchingKeys) {
-      const key = x && await crypto.subtle?.importKey("raw", decodeBase64Url(x), "Ed25519", false, ["verify"]).catch(() => null);
+      const key =
+        x &&
+        (await crypto.subtle?.importKey("raw", decodeBase64Url(x), "Ed25519", false, ["verify"]).catch(() => null));
       if (!key) return { ...claims, signed: false };
-      const signed = await crypto.subtle.verify("Ed25519", key, decodeBase64Url(signature), new TextEncoder().encode(`${header}.${body}`));
+      const signed = await crypto.subtle.verify(
+        "Ed25519",
+        key,
+        decodeBase64Url(signature),
+        new TextEncoder().encode(`${header}.${body}`),
+      );
       if (signed) return { ...claims, signed };
     }
     return matchingKeys.length > 0 ? null : { ...claims, signed: false };

@@ -6,12 +6,24 @@ import { DoorBook as CheckInRegister, seatsOf } from "./check-ins.js";
 import { cameraOf as cameraPanel } from "./door-camera.js";
 import { codeIn as extractCode } from "./door-code.js";
 import { doorList, doorListLinks } from "./door-list.js";
-import { askToUndo, askWhoIsHere, nameOf as showingLabel, namesOf as shortPlaceNames, placesOf as checkInPlaces, wordsOf as verdictTexts } from "./door-verdict.js";
+import {
+  askToUndo,
+  askWhoIsHere,
+  nameOf as showingLabel,
+  namesOf as shortPlaceNames,
+  placesOf as checkInPlaces,
+  wordsOf as verdictTexts,
+} from "./door-verdict.js";
 import { typeCounts } from "../prices/fares.js";
 import { small as drawOverview } from "../hall/hall-drawing.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, form, html, redraw, story as timelineList } from "../widgets/markup.js";
-import { clock as formatTime, number, say as localize, second as formatTimeWithSeconds } from "../localization/localization.js";
+import {
+  clock as formatTime,
+  number,
+  say as localize,
+  second as formatTimeWithSeconds,
+} from "../localization/localization.js";
 import { listed as listedShowings, searchField } from "../showings/showing-search.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
@@ -31,7 +43,9 @@ let workerRegistration;
 /** Registers the service worker that caches this page. Returns false if that fails, as it does over plain HTTP. */
 async function registerWorker() {
   try {
-    const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("worker", { createScriptURL: () => WORKER_URL });
+    const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy("worker", {
+      createScriptURL: () => WORKER_URL,
+    });
     await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/console" });
     await navigator.serviceWorker.ready;
     return true;
@@ -42,59 +56,123 @@ async function registerWorker() {
 
 /** @param {Shell} shell @param {CheckInRegister} register */
 function networkStatusText(shell, register) {
-  if (!register.aloneSince) return register.listedAt ? localize("The list is on this device, too.", "명단이 이 기기에도 저장되어 있습니다.") : "";
+  if (!register.aloneSince)
+    return register.listedAt
+      ? localize("The list is on this device, too.", "명단이 이 기기에도 저장되어 있습니다.")
+      : "";
   const [since, unsent] = [formatTime(register.aloneSince, shell.zone), register.unsent.length];
-  if (!register.listedAt) return localize("No network, and no list of this showing on this device.", "연결이 없고, 이 기기에 이 회차의 명단도 없습니다.");
-  return localize(`No network since ${since}. Go on checking. Entries to be sent later: ${unsent}.`, `${since}부터 연결이 없습니다. 계속 확인하세요. ${unsent}건은 나중에 보냅니다.`);
+  if (!register.listedAt)
+    return localize(
+      "No network, and no list of this showing on this device.",
+      "연결이 없고, 이 기기에 이 회차의 명단도 없습니다.",
+    );
+  return localize(
+    `No network since ${since}. Go on checking. Entries to be sent later: ${unsent}.`,
+    `${since}부터 연결이 없습니다. 계속 확인하세요. ${unsent}건은 나중에 보냅니다.`,
+  );
 }
 
 /** Lists the problems found after offline check-ins were uploaded: duplicate entries and invalid tickets.
  * @param {Shell} shell @param {CheckInRegister} register @param {() => void} onChange */
 function offlineConflicts(shell, register, onChange) {
-  const duplicates = register.guests.filter((guest) => hasDuplicateCheckIn(guest.entries, seatsOf(guest))).map(({ reference, places, entries }) => html(
-    "li", {}, html("b", {}, reference), ` ${shortPlaceNames(places)}: `, entries.map(({ at, door }) => `${formatTime(at, shell.zone)} ${door}`).join(", "),
-  ));
-  const refused = register.notes.filter((record) => record.refused).map((record) => html(
-    "li", {}, html("b", {}, record.reference), ` ${formatTime(record.at, shell.zone)}: ${verdictTexts(shell, /** @type {Verdict} */ ({ outcome: record.refused }))[0]} `,
-    button(localize("Seen to", "처리함"), () => { register.forget(record); onChange(); }),
-  ));
+  const duplicates = register.guests
+    .filter((guest) => hasDuplicateCheckIn(guest.entries, seatsOf(guest)))
+    .map(({ reference, places, entries }) =>
+      html(
+        "li",
+        {},
+        html("b", {}, reference),
+        ` ${shortPlaceNames(places)}: `,
+        entries.map(({ at, door }) => `${formatTime(at, shell.zone)} ${door}`).join(", "),
+      ),
+    );
+  const refused = register.notes
+    .filter((record) => record.refused)
+    .map((record) =>
+      html(
+        "li",
+        {},
+        html("b", {}, record.reference),
+        ` ${formatTime(record.at, shell.zone)}: ${verdictTexts(shell, /** @type {Verdict} */ ({ outcome: record.refused }))[0]} `,
+        button(localize("Seen to", "처리함"), () => {
+          register.forget(record);
+          onChange();
+        }),
+      ),
+    );
   const group = (/** @type {string} */ name, /** @type {string} */ title, /** @type {Element[]} */ items) =>
     items.length > 0 && html("div", { class: name }, html("h3", { class: "alarm" }, title), html("ul", {}, items));
-  return [group("twice", localize("Came in twice", "두 번 입장"), duplicates), group("unjust", localize("Let in without a valid booking", "유효한 예매 없이 입장"), refused)];
+  return [
+    group("twice", localize("Came in twice", "두 번 입장"), duplicates),
+    group("unjust", localize("Let in without a valid booking", "유효한 예매 없이 입장"), refused),
+  ];
 }
 
 /** The showing in the URL, or else the next one to start. @param {Shell} shell */
 function selectedShowing(shell) {
-  const scheduled = shell.showings.filter(({ cancelled }) => !cancelled).toSorted((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
-  return shell.showings.find(({ showing }) => showing === shell.asked.get("showing"))
-    ?? scheduled.find(({ starts_at: at }) => Date.parse(at) + LATE_ARRIVAL_MS > shell.now()) ?? scheduled.at(-1);
+  const scheduled = shell.showings
+    .filter(({ cancelled }) => !cancelled)
+    .toSorted((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+  return (
+    shell.showings.find(({ showing }) => showing === shell.asked.get("showing")) ??
+    scheduled.find(({ starts_at: at }) => Date.parse(at) + LATE_ARRIVAL_MS > shell.now()) ??
+    scheduled.at(-1)
+  );
 }
 
 /** @param {HTMLElement} section @param {Shell} shell @param {Shell["showings"][number]} showing */
 async function mountPrintView(section, shell, showing) {
   section.classList.add("paper");
   section.append(
-    html("a", { class: "button", href: shell.link("door", { showing: showing.showing }) }, localize("Back to the door", "입장 확인으로")),
-    html("h2", {}, showingLabel(showing)), ...await doorList(shell, showing, shell.asked.get("by") === "seat"),
+    html(
+      "a",
+      { class: "button", href: shell.link("door", { showing: showing.showing }) },
+      localize("Back to the door", "입장 확인으로"),
+    ),
+    html("h2", {}, showingLabel(showing)),
+    ...(await doorList(shell, showing, shell.asked.get("by") === "seat")),
   );
 }
 
 /** @param {HTMLElement} section @param {Shell} shell */
 export async function mount(section, shell) {
   const showing = selectedShowing(shell);
-  if (!showing) return void section.append(html("header", {}, html("h2", {}, localize("There is no showing to come to", "입장할 회차가 없습니다"))));
+  if (!showing)
+    return void section.append(
+      html("header", {}, html("h2", {}, localize("There is no showing to come to", "입장할 회차가 없습니다"))),
+    );
   if (shell.asked.has("by")) return mountPrintView(section, shell, showing);
   // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
   const register = new CheckInRegister(shell, showing.showing);
   await register.recall();
 
-  const [count, networkStatus, conflicts, latest] = ["in", "net", "mistakes", "latest"].map((name) => html("div", { class: name }));
-  const result = html("div", { class: "result", role: "status", "data-result": "ready" }, html("b", {}, localize("Ready", "준비됨")));
-  const referenceInput = /** @type {HTMLInputElement} */ (html("input", {
-    id: "reference", required: true, autocomplete: "off", autocapitalize: "characters", spellcheck: "false", placeholder: "K7M-4QXA",
-  }));
-  const doorInput = /** @type {HTMLInputElement} */ (html("input", { name: "door", maxlength: 20, placeholder: shell.me.name, value: localStorage.getItem(DOOR_NAME_KEY) }));
+  const [count, networkStatus, conflicts, latest] = ["in", "net", "mistakes", "latest"].map((name) =>
+    html("div", { class: name }),
+  );
+  const result = html(
+    "div",
+    { class: "result", role: "status", "data-result": "ready" },
+    html("b", {}, localize("Ready", "준비됨")),
+  );
+  const referenceInput = /** @type {HTMLInputElement} */ (
+    html("input", {
+      id: "reference",
+      required: true,
+      autocomplete: "off",
+      autocapitalize: "characters",
+      spellcheck: "false",
+      placeholder: "K7M-4QXA",
+    })
+  );
+  const doorInput = /** @type {HTMLInputElement} */ (
+    html("input", {
+      name: "door",
+      maxlength: 20,
+      placeholder: shell.me.name,
+      value: localStorage.getItem(DOOR_NAME_KEY),
+    })
+  );
   doorInput.addEventListener("input", () => localStorage.setItem(DOOR_NAME_KEY, doorInput.value));
   const arrivalsFigure = html("figure", { class: "arrived" });
   /** @type {ReturnType<typeof drawOverview> | undefined} */
@@ -106,19 +184,38 @@ export async function mount(section, shell) {
   function show() {
     const guests = register.guests.filter(({ cancelled }) => !cancelled);
     const checkedIn = new Set(guests.flatMap((guest) => checkedInSeats(guest.entries, seatsOf(guest))));
-    const seatClasses = new Map(guests.flatMap(seatsOf).map((seat) => [seat, checkedIn.has(seat) ? "here" : "expected"]));
+    const seatClasses = new Map(
+      guests.flatMap(seatsOf).map((seat) => [seat, checkedIn.has(seat) ? "here" : "expected"]),
+    );
     // A large booking's code lists only its first seats, so count the others separately.
-    const unlistedSeats = guests.map(({ places, entries, count: seatCount = places.length }) => ({ more: seatCount - places.length, isIn: entries.length > 0 }));
+    const unlistedSeats = guests.map(({ places, entries, count: seatCount = places.length }) => ({
+      more: seatCount - places.length,
+      isIn: entries.length > 0,
+    }));
     const sum = (/** @type {typeof unlistedSeats} */ bookings) => bookings.reduce((total, { more }) => total + more, 0);
-    const [arrivedCount, expectedCount] = [checkedIn.size + sum(unlistedSeats.filter(({ isIn }) => isIn)), seatClasses.size + sum(unlistedSeats)].map((n) => number(n));
+    const [arrivedCount, expectedCount] = [
+      checkedIn.size + sum(unlistedSeats.filter(({ isIn }) => isIn)),
+      seatClasses.size + sum(unlistedSeats),
+    ].map((n) => number(n));
     redraw(count, html("b", {}, arrivedCount), localize(` of ${expectedCount} are in`, ` / ${expectedCount}명 입장`));
     redraw(networkStatus, networkStatusText(shell, register));
     networkStatus.dataset.alone = String(register.aloneSince > 0);
     redraw(conflicts, offlineConflicts(shell, register, show));
-    const entries = guests.flatMap((guest) => guest.entries.map((entry) => ({ guest, entry }))).sort((a, b) => Date.parse(b.entry.at) - Date.parse(a.entry.at));
-    redraw(latest, timelineList(entries.slice(0, 8).map((arrival) =>
-      [formatTimeWithSeconds(arrival.entry.at, shell.zone), `${arrival.guest.reference} ${shortPlaceNames(checkInPlaces(arrival))}, ${arrival.entry.door}`])));
-    drawing?.show(({ id }) => (justAdmitted.includes(id) ? "let-in" : seatClasses.get(id) ?? "house"));
+    const entries = guests
+      .flatMap((guest) => guest.entries.map((entry) => ({ guest, entry })))
+      .sort((a, b) => Date.parse(b.entry.at) - Date.parse(a.entry.at));
+    redraw(
+      latest,
+      timelineList(
+        entries
+          .slice(0, 8)
+          .map((arrival) => [
+            formatTimeWithSeconds(arrival.entry.at, shell.zone),
+            `${arrival.guest.reference} ${shortPlaceNames(checkInPlaces(arrival))}, ${arrival.entry.door}`,
+          ]),
+      ),
+    );
+    drawing?.show(({ id }) => (justAdmitted.includes(id) ? "let-in" : (seatClasses.get(id) ?? "house")));
   }
 
   let queue = Promise.resolve();
@@ -141,16 +238,30 @@ export async function mount(section, shell) {
     const entry = outcome === "already" ? guest?.entries.at(-1) : newest;
     const id = entry?.check_in;
     if (!guest || !id || !["admitted", "already"].includes(outcome)) return null;
-    const undo = () => enqueueCorrection(() => register.undo(guest, id).then(() => ({ outcome: "undone", guest, entry })));
-    if (outcome === "already") return button(localize("Undo the check-in…", "입장 취소…"), async () => await askToUndo(shell, guest, entry) && undo(), { name: "undo" });
+    const undo = () =>
+      enqueueCorrection(() => register.undo(guest, id).then(() => ({ outcome: "undone", guest, entry })));
+    if (outcome === "already")
+      return button(
+        localize("Undo the check-in…", "입장 취소…"),
+        async () => (await askToUndo(shell, guest, entry)) && undo(),
+        { name: "undo" },
+      );
     const places = checkInPlaces({ guest, entry });
     const admitPartOfParty = async () => {
       const seats = await askWhoIsHere(places, register.types);
-      if (seats.length > 0) await enqueueCorrection(() => register.undo(guest, id).then(() => register.check({ reference: guest.reference }, doorName(), seats)));
+      if (seats.length > 0)
+        await enqueueCorrection(() =>
+          register.undo(guest, id).then(() => register.check({ reference: guest.reference }, doorName(), seats)),
+        );
     };
-    return html("p", { class: "acts" },
-      places.length > 1 && !guest.count && button(localize("Not all are here…", "일부만 입장…"), admitPartOfParty, { name: "some" }),
-      button(localize("Undo", "입장 취소"), undo, { name: "undo" }));
+    return html(
+      "p",
+      { class: "acts" },
+      places.length > 1 &&
+        !guest.count &&
+        button(localize("Not all are here…", "일부만 입장…"), admitPartOfParty, { name: "some" }),
+      button(localize("Undo", "입장 취소"), undo, { name: "undo" }),
+    );
   }
 
   /** @param {() => Promise<Verdict>} decide */
@@ -160,12 +271,21 @@ export async function mount(section, shell) {
     result.dataset.result = "checking";
     redraw(result, html("b", {}, "…"));
     const verdict = await decide();
-    const [[headline, largeText, explanation], isAdmitted] = [verdictTexts(shell, verdict), verdict.outcome === "admitted"];
+    const [[headline, largeText, explanation], isAdmitted] = [
+      verdictTexts(shell, verdict),
+      verdict.outcome === "admitted",
+    ];
     const places = isAdmitted ? checkInPlaces(verdict) : [];
     const types = typeCounts(register.types, places);
     result.dataset.result = verdict.outcome;
-    redraw(result, html("b", {}, headline), largeText && html("p", { class: "big" }, largeText), types && html("p", { class: "types" }, types),
-      html("p", {}, explanation), correctionButtons(verdict));
+    redraw(
+      result,
+      html("b", {}, headline),
+      largeText && html("p", { class: "big" }, largeText),
+      types && html("p", { class: "types" }, types),
+      html("p", {}, explanation),
+      correctionButtons(verdict),
+    );
     justAdmitted = places.map(({ seat }) => seat);
     if (isAdmitted) fadeTimer = window.setTimeout(() => result.classList.add("faded"), RESULT_FADE_MS);
     navigator.vibrate?.(isAdmitted ? 60 : [200, 100, 200]);
@@ -173,23 +293,66 @@ export async function mount(section, shell) {
   }
 
   /** @param {string} text A typed reference or a scanned code */
-  const check = (text) => enqueue(() => register.check(text.includes(".") ? { code: extractCode(text.trim()) } : { reference: text.trim() }, doorName()));
+  const check = (text) =>
+    enqueue(() =>
+      register.check(text.includes(".") ? { code: extractCode(text.trim()) } : { reference: text.trim() }, doorName()),
+    );
   const camera = cameraPanel(check);
-  const options = () => listedShowings(shell, showing.showing).map((listed) => html("option", { value: listed.showing, selected: listed.showing === showing.showing }, showingLabel(listed)));
-  const showingSelect = html("select", { "aria-label": localize("Showing", "회차"), onchange: (/** @type {any} */ { target }) => shell.go("door", { showing: target.value }) },
-    options());
-  const reloadWarning = html("p", { class: "soft fragile" }, localize("Do not reload this page while there is no network.", "연결이 없을 때는 새로고침하지 마세요."));
-  const footer = html("div", { class: "foot" }, networkStatus, reloadWarning, conflicts, loggedField(localize("This door", "이 출입문"), doorInput),
-    html("p", { class: "acts" }, localize("List to print:", "인쇄용 명단:"), doorListLinks(shell, showing.showing)), latest);
+  const options = () =>
+    listedShowings(shell, showing.showing).map((listed) =>
+      html("option", { value: listed.showing, selected: listed.showing === showing.showing }, showingLabel(listed)),
+    );
+  const showingSelect = html(
+    "select",
+    {
+      "aria-label": localize("Showing", "회차"),
+      onchange: (/** @type {any} */ { target }) => shell.go("door", { showing: target.value }),
+    },
+    options(),
+  );
+  const reloadWarning = html(
+    "p",
+    { class: "soft fragile" },
+    localize("Do not reload this page while there is no network.", "연결이 없을 때는 새로고침하지 마세요."),
+  );
+  const footer = html(
+    "div",
+    { class: "foot" },
+    networkStatus,
+    reloadWarning,
+    conflicts,
+    loggedField(localize("This door", "이 출입문"), doorInput),
+    html("p", { class: "acts" }, localize("List to print:", "인쇄용 명단:"), doorListLinks(shell, showing.showing)),
+    latest,
+  );
   section.append(
-    html("header", {}, html("h2", { class: "unseen" }, localize("Door", "입장 확인")), searchField(shell, () => showingSelect.replaceChildren(...options())), showingSelect, count), camera.node, result,
-    form({ class: "typed" }, () => { void check(referenceInput.value); referenceInput.value = ""; },
-      html("label", { for: "reference" }, localize("No code? Type the reference", "코드가 안 읽히면 예매 번호")), referenceInput, html("button", { class: "main" }, localize("Check", "확인"))),
-    footer, arrivalsFigure,
+    html(
+      "header",
+      {},
+      html("h2", { class: "unseen" }, localize("Door", "입장 확인")),
+      searchField(shell, () => showingSelect.replaceChildren(...options())),
+      showingSelect,
+      count,
+    ),
+    camera.node,
+    result,
+    form(
+      { class: "typed" },
+      () => {
+        void check(referenceInput.value);
+        referenceInput.value = "";
+      },
+      html("label", { for: "reference" }, localize("No code? Type the reference", "코드가 안 읽히면 예매 번호")),
+      referenceInput,
+      html("button", { class: "main" }, localize("Check", "확인")),
+    ),
+    footer,
+    arrivalsFigure,
   );
   show();
   // Only a door's key survives a reload, so caching the page is useless for other roles.
-  if (shell.me.role === "door") void (workerRegistration ??= registerWorker()).then((isRegistered) => isRegistered && reloadWarning.remove());
+  if (shell.me.role === "door")
+    void (workerRegistration ??= registerWorker()).then((isRegistered) => isRegistered && reloadWarning.remove());
   const { plan } = showing;
 
   async function refresh() {
@@ -197,7 +360,14 @@ export async function mount(section, shell) {
     show();
     if (drawing || register.aloneSince) return;
     drawing = drawOverview(await shell.hall(plan), () => "house");
-    arrivalsFigure.replaceChildren(drawing.svg, html("figcaption", { class: "soft" }, localize("Strong: in. Green: just now. Faint: not yet.", "진한 색: 입장, 초록: 방금, 옅은 색: 아직")));
+    arrivalsFigure.replaceChildren(
+      drawing.svg,
+      html(
+        "figcaption",
+        { class: "soft" },
+        localize("Strong: in. Green: just now. Faint: not yet.", "진한 색: 입장, 초록: 방금, 옅은 색: 아직"),
+      ),
+    );
     show();
   }
 

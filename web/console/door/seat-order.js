@@ -11,4 +11,5 @@ const letterCount = (name) => (/^[a-z]{1,3}$/i.test(name) ? name.length : 0);
 const byName = (a, b) => letterCount(a) - letterCount(b) || compare(a, b);
 
 /** @param {Position} a @param {Position} b */
-export const byPosition = (a, b) => byName(a.zone, b.zone) || byName(a.row, b.row) || byName(a.number, b.number) || compare(a.seat, b.seat);
+export const byPosition = (a, b) =>
+  byName(a.zone, b.zone) || byName(a.row, b.row) || byName(a.number, b.number) || compare(a.seat, b.seat);

@@ -6,7 +6,13 @@ import { HOUSE as STAFF_TICKET, referenceOf } from "../bookings/booking-actions.
 import { Refused as ApiError } from "../shell/api-client.js";
 import { codeIn as extractCode, readCode } from "../door/door-code.js";
 import { kindOf as problemKind } from "../localization/problems.js";
-import { moment as formatDateTime, placeNames, say as localize, showingName, when as formatShortTime } from "../localization/localization.js";
+import {
+  moment as formatDateTime,
+  placeNames,
+  say as localize,
+  showingName,
+  when as formatShortTime,
+} from "../localization/localization.js";
 import { seatsCalled as findSeatsByName } from "../hall/seat-search.js";
 import { hasMany as hasManyShowings, listed as listedShowings } from "../showings/showing-search.js";
 
@@ -26,32 +32,43 @@ function nullIfNotFound(error) {
 }
 
 /** @param {Shell} shell @param {string} list @param {import("../shell/shell.js").QueryParams} filter @returns {Promise<any[]>} */
-const fetchRows = async (shell, list, filter) => (await shell.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
+const fetchRows = async (shell, list, filter) =>
+  (await shell.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
 
 /** Converts a booking or refund row to a search result. @param {Booking} row @returns {Match} */
-const matchOf = ({ reference, ticket, booking, places, payment_reference: payment }, description = placeNames(places)) =>
-  ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
+const matchOf = (
+  { reference, ticket, booking, places, payment_reference: payment },
+  description = placeNames(places),
+) => ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
 
 /** @param {Shell} shell @param {string} text */
 async function byBooking(shell, text) {
   const found = await shell.fresh(`/bookings/${encodeURIComponent(text)}`).catch(nullIfNotFound);
   if (!found?.booking) return [];
   // Only the bookings list includes the booking's queue ticket.
-  const rows = await fetchRows(shell, "bookings", found.reference ? { reference: found.reference }
-    : { payment_reference: found.payment_reference, limit: null });
+  const rows = await fetchRows(
+    shell,
+    "bookings",
+    found.reference ? { reference: found.reference } : { payment_reference: found.payment_reference, limit: null },
+  );
   return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => matchOf(row));
 }
 
 /** @param {Shell} shell @param {string} text */
 async function byPayment(shell, text) {
-  const rows = await Promise.all(["bookings", "refunds"].map((list) => fetchRows(shell, list, { payment_reference: text })));
+  const rows = await Promise.all(
+    ["bookings", "refunds"].map((list) => fetchRows(shell, list, { payment_reference: text })),
+  );
   return rows.flat().map((row) => matchOf(row));
 }
 
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */
 async function byTicket(shell, text) {
   const ticket = text.replace(/\s/g, "").toLowerCase();
-  const history = /^[0-9a-f]{64}$/.test(ticket) && ticket !== STAFF_TICKET && await shell.fresh(`/tickets/${ticket}/history`).catch(nullIfNotFound);
+  const history =
+    /^[0-9a-f]{64}$/.test(ticket) &&
+    ticket !== STAFF_TICKET &&
+    (await shell.fresh(`/tickets/${ticket}/history`).catch(nullIfNotFound));
   return history ? [{ name: localize("A visitor", "방문자"), how: ticket.slice(0, 12), ticket }] : [];
 }
 
@@ -62,8 +79,22 @@ async function matchesForSeat(shell, showing, seat) {
   /** @type {import("../hall/seat-panel.js").SeatDetails} */
   const { booking, history } = await shell.fresh(`/showings/${showing.showing}/seats/${encodeURIComponent(seat.id)}`);
   const seatDescription = `${seat.label}, ${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`;
-  const formerHolders = history.toReversed().flatMap(({ ticket, at }) => (ticket && ticket !== STAFF_TICKET && ticket !== booking?.ticket
-    ? [{ name: localize(`Who had it at ${formatShortTime(at, shell.zone)}`, `${formatShortTime(at, shell.zone)}의 방문자`), how: seatDescription, ticket }] : []));
+  const formerHolders = history
+    .toReversed()
+    .flatMap(({ ticket, at }) =>
+      ticket && ticket !== STAFF_TICKET && ticket !== booking?.ticket
+        ? [
+            {
+              name: localize(
+                `Who had it at ${formatShortTime(at, shell.zone)}`,
+                `${formatShortTime(at, shell.zone)}의 방문자`,
+              ),
+              how: seatDescription,
+              ticket,
+            },
+          ]
+        : [],
+    );
   return [...(booking ? [matchOf(booking, seatDescription)] : []), ...formerHolders];
 }
 
@@ -74,15 +105,22 @@ async function bySeat(shell, text) {
   const words = text.split(/[\s,]+/);
   const found = [];
   const prefixes = words.map((_, index) => words.slice(0, index).join(" ")).reverse();
-  const candidates = hasManyShowings(shell) ? prefixes.map((prefix) => listedShowings(shell, null, prefix)).find(({ length }) => length > 0) ?? [] : shell.showings;
+  const candidates = hasManyShowings(shell)
+    ? (prefixes.map((prefix) => listedShowings(shell, null, prefix)).find(({ length }) => length > 0) ?? [])
+    : shell.showings;
   for (const showing of candidates) {
     if (found.length >= MAX_MATCHES) break;
-    const title = [showing.showing, showing.title, showing.venue, ...Object.values(showing.titles ?? {})].join(" ").toLowerCase();
+    const title = [showing.showing, showing.title, showing.venue, ...Object.values(showing.titles ?? {})]
+      .join(" ")
+      .toLowerCase();
     const hall = await shell.hall(showing.plan);
-    const seats = words.flatMap((_, index) => (words.slice(0, index).every((word) => title.includes(word.toLowerCase()))
-      ? findSeatsByName(hall, words.slice(index).join(" ")) : []));
+    const seats = words.flatMap((_, index) =>
+      words.slice(0, index).every((word) => title.includes(word.toLowerCase()))
+        ? findSeatsByName(hall, words.slice(index).join(" "))
+        : [],
+    );
     for (const seat of new Set(seats)) {
-      if (found.length < MAX_MATCHES) found.push(...await matchesForSeat(shell, showing, seat));
+      if (found.length < MAX_MATCHES) found.push(...(await matchesForSeat(shell, showing, seat)));
     }
   }
   return found;
@@ -103,13 +141,17 @@ export async function resolveScannedCode(shell, text) {
 
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */
 export async function search(shell, text) {
-  const [bookings, visitors, payments] = await Promise.all([byBooking, byTicket, byPayment].map((finder) => finder(shell, text)));
+  const [bookings, visitors, payments] = await Promise.all(
+    [byBooking, byTicket, byPayment].map((finder) => finder(shell, text)),
+  );
   // A seat search loads every plan, so skip it if the text matched a booking reference or a queue ticket.
   const exactMatches = [...bookings, ...visitors];
   /** @type {Match[]} */
   const all = [...exactMatches, ...payments, ...(exactMatches.length > 0 ? [] : await bySeat(shell, text))];
   const idOf = (/** @type {Match} */ { booking, ticket }) => booking ?? ticket;
-  return all.filter((match, index) => all.findIndex((other) => idOf(other) === idOf(match)) === index).slice(0, MAX_MATCHES);
+  return all
+    .filter((match, index) => all.findIndex((other) => idOf(other) === idOf(match)) === index)
+    .slice(0, MAX_MATCHES);
 }
 
 /** @deprecated Use `MAX_MATCHES`. */

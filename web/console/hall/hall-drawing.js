@@ -32,7 +32,11 @@ const SEATS_PER_BATCH = 1_000;
 
 /** @param {{seating: any, details?: any, front?: string | null, stage_drawn?: boolean}} plan */
 export function hallOf({ details, front, ...plan }) {
-  return new Hall({ ...plan, front, details: { category_prices: {}, seat_prices: {}, kinds: {}, blocked: {}, ...details } });
+  return new Hall({
+    ...plan,
+    front,
+    details: { category_prices: {}, seat_prices: {}, kinds: {}, blocked: {}, ...details },
+  });
 }
 
 /** The SVG path of a seat: a square, a circle for a wheelchair space, or a small mark if it is not on sale.
@@ -53,7 +57,10 @@ function coordinateFrame(hall, { left, right, top, bottom }) {
     height: Math.round((bottom - top) * scale) + SEAT_SIZE,
     transform: `translate(${SEAT_SIZE / 2} ${SEAT_SIZE / 2}) scale(${scale}) translate(${-left} ${-top})`,
     corner: (/** @type {Seat} */ { x, y }) => [Math.round((x - left) * scale), Math.round((y - top) * scale)],
-    inPlan: (/** @type {DOMPoint} */ { x, y }) => ({ x: left + (x - SEAT_SIZE / 2) / scale, y: top + (y - SEAT_SIZE / 2) / scale }),
+    inPlan: (/** @type {DOMPoint} */ { x, y }) => ({
+      x: left + (x - SEAT_SIZE / 2) / scale,
+      y: top + (y - SEAT_SIZE / 2) / scale,
+    }),
   };
 }
 
@@ -61,9 +68,14 @@ function coordinateFrame(hall, { left, right, top, bottom }) {
  * @param {Hall} hall @param {SeatClassifier} classify */
 export function drawOverview(hall, classify) {
   const { width, height, corner, inPlan } = coordinateFrame(hall, extentOf(hall.seats));
-  const batches = Array.from({ length: Math.ceil(hall.seats.length / SEATS_PER_BATCH) }, (_, index) => (
-    { seats: /** @type {Seat[]} */ (hall.seats.slice(index * SEATS_PER_BATCH, (index + 1) * SEATS_PER_BATCH)), group: svgElement("g", {}), shown: "" }));
-  const svg = /** @type {SVGSVGElement} */ (svgElement("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" }));
+  const batches = Array.from({ length: Math.ceil(hall.seats.length / SEATS_PER_BATCH) }, (_, index) => ({
+    seats: /** @type {Seat[]} */ (hall.seats.slice(index * SEATS_PER_BATCH, (index + 1) * SEATS_PER_BATCH)),
+    group: svgElement("g", {}),
+    shown: "",
+  }));
+  const svg = /** @type {SVGSVGElement} */ (
+    svgElement("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" })
+  );
   svg.append(...batches.map(({ group }) => group));
   // Large halls use plain squares: rounded corners are invisible at that scale, and slow to paint.
   /** @type {typeof seatPath} */
@@ -98,7 +110,9 @@ function rowNames(seats, { corner, width }) {
     const [, y] = corner(seat.row.seats[0]);
     names.set(y, (names.get(y) ?? seat.row.name) === seat.row.name ? seat.row.name : "");
   }
-  return [...names].flatMap(([y, name]) => [-14, width + 14].map((x) => svgElement("text", { class: "row", x, y: y + 17 }, name)));
+  return [...names].flatMap(([y, name]) =>
+    [-14, width + 14].map((x) => svgElement("text", { class: "row", x, y: y + 17 }, name)),
+  );
 }
 
 /**
@@ -112,30 +126,46 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
   const isWholeHall = seats.length === hall.seats.length;
   const frame = coordinateFrame(hall, (isWholeHall && hall.drawn) || extentOf(seats));
   const { width, height, corner } = frame;
-  const groups = new Map(seats.map((seat) => {
-    const [x, y] = corner(seat);
-    return [seat, svgElement("g", { "data-seat": seat.id },
-      // A transparent hit area, so that a blocked seat, drawn as a thin cross, is as easy to click as any other.
-      svgElement("rect", { x, y, width: SEAT_SIZE, height: SEAT_SIZE, fill: "transparent" }),
-      svgElement("path", {}), svgElement("text", { x: x + 12.5, y: y + 16.5 }, seat.number.slice(-3)))];
-  }));
-  const svg = svgElement("svg", { viewBox: `-28 -34 ${width + 56} ${height + 42}`, role: "group", "aria-label": hall.name || localize("Hall", "상영관") });
+  const groups = new Map(
+    seats.map((seat) => {
+      const [x, y] = corner(seat);
+      return [
+        seat,
+        svgElement(
+          "g",
+          { "data-seat": seat.id },
+          // A transparent hit area, so that a blocked seat, drawn as a thin cross, is as easy to click as any other.
+          svgElement("rect", { x, y, width: SEAT_SIZE, height: SEAT_SIZE, fill: "transparent" }),
+          svgElement("path", {}),
+          svgElement("text", { x: x + 12.5, y: y + 16.5 }, seat.number.slice(-3)),
+        ),
+      ];
+    }),
+  );
+  const svg = svgElement("svg", {
+    viewBox: `-28 -34 ${width + 56} ${height + 42}`,
+    role: "group",
+    "aria-label": hall.name || localize("Hall", "상영관"),
+  });
   if (isWholeHall) svg.append(svgElement("g", { transform: frame.transform }, drawAreas(hall.areas)));
   if (isWholeHall && !hall.stageDrawn && hall.front === "top") {
-    svg.append(svgElement("path", { class: "screen", d: `M20 -12Q${width / 2} -30 ${width - 20} -12` }),
-      svgElement("text", { class: "row", x: width / 2, y: -4 }, localize("Front", "앞")));
+    svg.append(
+      svgElement("path", { class: "screen", d: `M20 -12Q${width / 2} -30 ${width - 20} -12` }),
+      svgElement("text", { class: "row", x: width / 2, y: -4 }, localize("Front", "앞")),
+    );
   }
   svg.append(...rowNames(seats, frame), ...groups.values());
   svg.style.setProperty("--units", String(width + 56));
   svg.style.setProperty("--shape", String((width + 56) / (height + 42)));
-  const show = (/** @type {SeatClassifier} */ classOf) => groups.forEach((group, seat) => {
-    const seatClass = classOf(seat);
-    if (group.dataset.state === seatClass) return;
-    const [x, y] = corner(seat);
-    group.dataset.state = seatClass;
-    group.children[1].setAttribute("d", seatPath(x, y, seatClass, seat.kind));
-    group.children[1].setAttribute("class", seatClass);
-  });
+  const show = (/** @type {SeatClassifier} */ classOf) =>
+    groups.forEach((group, seat) => {
+      const seatClass = classOf(seat);
+      if (group.dataset.state === seatClass) return;
+      const [x, y] = corner(seat);
+      group.dataset.state = seatClass;
+      group.children[1].setAttribute("d", seatPath(x, y, seatClass, seat.kind));
+      group.children[1].setAttribute("class", seatClass);
+    });
   show(classify);
   return { svg, show, groups };
 }

@@ -34,15 +34,21 @@ export class HallPlan {
     this.#screen = screen;
     this.#focusedSeat = hall.seats[0];
     if (hall.seats.length > MAX_DETAILED_SEATS) {
-      const overview = this.#overview = drawOverview(hall, screen.look);
+      const overview = (this.#overview = drawOverview(hall, screen.look));
       overview.svg.addEventListener("click", (event) => this.reveal(nearest(hall.seats, overview.pointedAt(event))));
-      this.figure.append(html("figcaption", { class: "soft" },
-        localize("Point at a part of the hall to see its seats.", "좌석을 보려면 구역을 누르세요.")), overview.svg);
+      this.figure.append(
+        html(
+          "figcaption",
+          { class: "soft" },
+          localize("Point at a part of the hall to see its seats.", "좌석을 보려면 구역을 누르세요."),
+        ),
+        overview.svg,
+      );
     }
     this.figure.append(this.#detailContainer);
     this.#detailContainer.addEventListener("click", (event) => {
       const seat = this.#seatOf(event);
-      if (seat) screen.pick(this.#focusedSeat = seat, event.shiftKey);
+      if (seat) screen.pick((this.#focusedSeat = seat), event.shiftKey);
     });
     this.#detailContainer.addEventListener("keydown", (event) => this.#handleKey(event));
   }
@@ -76,8 +82,13 @@ export class HallPlan {
   /** @param {Seat} seat */
   #drawAround(seat) {
     const { seats, pitch = 1 } = this.#hall;
-    const isNear = (/** @type {Seat} */ { x, y }) => Math.abs(x - seat.x) <= DETAIL_RADIUS_SEATS * pitch && Math.abs(y - seat.y) <= DETAIL_RADIUS_ROWS * pitch;
-    this.#detail = drawDetailed(this.#hall, this.#screen.look, this.#overview ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats);
+    const isNear = (/** @type {Seat} */ { x, y }) =>
+      Math.abs(x - seat.x) <= DETAIL_RADIUS_SEATS * pitch && Math.abs(y - seat.y) <= DETAIL_RADIUS_ROWS * pitch;
+    this.#detail = drawDetailed(
+      this.#hall,
+      this.#screen.look,
+      this.#overview ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats,
+    );
     this.#detailContainer.replaceChildren(this.#detail.svg);
     this.show();
   }
@@ -89,7 +100,10 @@ export class HallPlan {
     detail?.show(stateOf);
     detail?.groups.forEach((group, seat) => {
       group.setAttribute("role", "button");
-      group.setAttribute("aria-label", `${seat.label}, ${categoryTitle(this.#hall, seat.category)}, ${names[stateOf(seat)]}`);
+      group.setAttribute(
+        "aria-label",
+        `${seat.label}, ${categoryTitle(this.#hall, seat.category)}, ${names[stateOf(seat)]}`,
+      );
     });
   }
 
@@ -97,7 +111,11 @@ export class HallPlan {
   mark() {
     this.#detail?.groups.forEach((group, seat) => {
       const marks = this.#screen.marks(seat);
-      const attributes = { class: marks, tabindex: seat === this.#focusedSeat ? "0" : "-1", "aria-pressed": String(marks === "open" || marks === "to") };
+      const attributes = {
+        class: marks,
+        tabindex: seat === this.#focusedSeat ? "0" : "-1",
+        "aria-pressed": String(marks === "open" || marks === "to"),
+      };
       for (const [name, value] of Object.entries(attributes)) {
         if (group.getAttribute(name) !== value) group.setAttribute(name, value);
       }

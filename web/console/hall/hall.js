@@ -6,7 +6,13 @@ import { outline as seatPath } from "./hall-drawing.js";
 import { HallPlan } from "./hall-plan.js";
 import { LiveSeats, categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
-import { moment as formatDateTime, number, say as localize, showingName, sums as formatTotals } from "../localization/localization.js";
+import {
+  moment as formatDateTime,
+  number,
+  say as localize,
+  showingName,
+  sums as formatTotals,
+} from "../localization/localization.js";
 import { moving as startMove } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { seatsListed as parseSeatList } from "./seat-search.js";
@@ -20,17 +26,38 @@ import { draw as svgElement } from "../../seats/element.js";
 
 /** @param {Shell} shell @param {string} current */
 function showingLinks(shell, current) {
-  const seatsLeft = new Map(shell.watch.sales?.showings.map(({ showing, free }) => [showing, number(free) + localize(" left", "석")]));
-  return listedShowings(shell, current).map((showing) => html("li", {},
-    html("a", { href: shell.link("hall", { showing: showing.showing }), "aria-current": showing.showing === current },
-      html("b", {}, showingName(showing)), html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)),
-      html("span", {}, showing.cancelled ? localize("cancelled", "취소됨") : seatsLeft.get(showing.showing)))));
+  const seatsLeft = new Map(
+    shell.watch.sales?.showings.map(({ showing, free }) => [showing, number(free) + localize(" left", "석")]),
+  );
+  return listedShowings(shell, current).map((showing) =>
+    html(
+      "li",
+      {},
+      html(
+        "a",
+        { href: shell.link("hall", { showing: showing.showing }), "aria-current": showing.showing === current },
+        html("b", {}, showingName(showing)),
+        html("small", {}, formatDateTime(showing.starts_at, showing.time_zone)),
+        html("span", {}, showing.cancelled ? localize("cancelled", "취소됨") : seatsLeft.get(showing.showing)),
+      ),
+    ),
+  );
 }
 
 /** @param {string} seatClass @param {string} name @param {number} count @param {string} [kind] */
-const legendItem = (seatClass, name, count, kind) => html("li", { "data-count": kind ?? seatClass },
-  svgElement("svg", { viewBox: "0 0 25 25", "aria-hidden": "true" }, svgElement("path", { class: seatClass, d: seatPath(0, 0, seatClass, kind) })),
-  html("span", {}, name), " ", html("b", {}, number(count)));
+const legendItem = (seatClass, name, count, kind) =>
+  html(
+    "li",
+    { "data-count": kind ?? seatClass },
+    svgElement(
+      "svg",
+      { viewBox: "0 0 25 25", "aria-hidden": "true" },
+      svgElement("path", { class: seatClass, d: seatPath(0, 0, seatClass, kind) }),
+    ),
+    html("span", {}, name),
+    " ",
+    html("b", {}, number(count)),
+  );
 
 class HallScreen {
   /** @type {Seat[]} */
@@ -58,23 +85,65 @@ class HallScreen {
     this.ownPrices = showingPrices;
     this.prices = withOverrides(prices, showingPrices);
     this.live = liveSeats;
-    this.plan = new HallPlan(hall, { look: liveSeats.look, marks: (seat) => this.#highlightOf(seat), pick: (seat, extendsSelection) => this.#pick(seat, extendsSelection) });
+    this.plan = new HallPlan(hall, {
+      look: liveSeats.look,
+      marks: (seat) => this.#highlightOf(seat),
+      pick: (seat, extendsSelection) => this.#pick(seat, extendsSelection),
+    });
   }
 
   /** @param {HTMLElement} section */
   fill(section) {
     const { shell, showing, hall } = this;
-    const seatInput = html("input", { name: "seats", required: true, size: 11, placeholder: hall.seats[0].label, autocomplete: "off", spellcheck: "false" });
+    const seatInput = html("input", {
+      name: "seats",
+      required: true,
+      size: 11,
+      placeholder: hall.seats[0].label,
+      autocomplete: "off",
+      spellcheck: "false",
+    });
     section.append(
-      html("div", { class: "showings" }, html("h2", {}, localize("Showings", "회차")), searchField(shell), this.#showingList,
-        shell.may("manage") && html("p", {},
-          html("a", { href: shell.link("change", { showing }) }, localize("Change prices, postpone, cancel…", "가격·회차 변경, 연기, 취소…"))),
-        html("h2", {}, localize("Left by category", "등급별 잔여석")), this.#categories,
-        html("h2", {}, localize("What a seat shows", "좌석 표시")), this.#legend),
+      html(
+        "div",
+        { class: "showings" },
+        html("h2", {}, localize("Showings", "회차")),
+        searchField(shell),
+        this.#showingList,
+        shell.may("manage") &&
+          html(
+            "p",
+            {},
+            html(
+              "a",
+              { href: shell.link("change", { showing }) },
+              localize("Change prices, postpone, cancel…", "가격·회차 변경, 연기, 취소…"),
+            ),
+          ),
+        html("h2", {}, localize("Left by category", "등급별 잔여석")),
+        this.#categories,
+        html("h2", {}, localize("What a seat shows", "좌석 표시")),
+        this.#legend,
+      ),
       this.plan.figure,
-      html("div", { class: "seat" }, this.#panel, form({ id: "named", class: "fields" }, () => this.#selectByName(seatInput.value),
-        field(localize("Seats by name", "좌석 이름으로"), seatInput), html("button", {}, localize("Choose", "선택")),
-        html("label", { class: "tick" }, this.#multiSelect, localize("Choose several (or hold Shift)", "여러 좌석 선택 (또는 Shift)")))));
+      html(
+        "div",
+        { class: "seat" },
+        this.#panel,
+        form(
+          { id: "named", class: "fields" },
+          () => this.#selectByName(seatInput.value),
+          field(localize("Seats by name", "좌석 이름으로"), seatInput),
+          html("button", {}, localize("Choose", "선택")),
+          html(
+            "label",
+            { class: "tick" },
+            this.#multiSelect,
+            localize("Choose several (or hold Shift)", "여러 좌석 선택 (또는 Shift)"),
+          ),
+        ),
+      ),
+    );
     this.#selectedSeats = hall.seatsOf([shell.asked.get("seat")]);
     this.plan.reveal(this.#selectedSeats[0] ?? hall.seats[0]);
     this.#renderCounts();
@@ -111,14 +180,21 @@ class HallScreen {
       return this.#show();
     }
     if (!extendsSelection && !this.#multiSelect.checked) return this.#select([seat]);
-    await this.#select(this.#selectedSeats.includes(seat) ? this.#selectedSeats.filter((other) => other !== seat) : [...this.#selectedSeats, seat]);
+    await this.#select(
+      this.#selectedSeats.includes(seat)
+        ? this.#selectedSeats.filter((other) => other !== seat)
+        : [...this.#selectedSeats, seat],
+    );
   }
 
   /** @param {string} text */
   async #selectByName(text) {
     const { seats, unclear } = parseSeatList(this.hall, text);
     if (unclear.length > 0 || seats.length === 0) {
-      return this.shell.tell(`${localize("No seat, or more than one, is called:", "없거나 여러 개인 좌석입니다:")} ${unclear.join(", ")}`, true);
+      return this.shell.tell(
+        `${localize("No seat, or more than one, is called:", "없거나 여러 개인 좌석입니다:")} ${unclear.join(", ")}`,
+        true,
+      );
     }
     this.shell.tell("");
     for (const seat of seats) this.#move?.pick(seat);
@@ -135,22 +211,45 @@ class HallScreen {
 
   async #loadSeatDetails() {
     const [seat, requestNumber] = [this.#selectedSeats.at(-1), ++this.#latestRequest];
-    const details = seat ? await this.shell.fresh(`/showings/${this.showing}/seats/${encodeURIComponent(seat.id)}`) : null;
+    const details = seat
+      ? await this.shell.fresh(`/showings/${this.showing}/seats/${encodeURIComponent(seat.id)}`)
+      : null;
     if (requestNumber !== this.#latestRequest) return;
     this.#seatDetails = details;
     this.#show();
   }
 
   #show() {
-    const { shell, showing, hall, prices, live: { look: stateOf } } = this;
+    const {
+      shell,
+      showing,
+      hall,
+      prices,
+      live: { look: stateOf },
+    } = this;
     const move = (/** @type {import("../bookings/booking-actions.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#move = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) => this.#select(seats.slice(0, 1)));
+      this.#move = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) =>
+        this.#select(seats.slice(0, 1)),
+      );
       this.#panel.replaceChildren(this.#move.panel);
       this.plan.reveal(from[0])?.focus();
     };
     this.plan.mark();
-    if (!this.#move) redraw(this.#panel, seatPanel({ shell, showing, hall, prices, look: stateOf, move, seats: this.#selectedSeats, told: this.#seatDetails }));
+    if (!this.#move)
+      redraw(
+        this.#panel,
+        seatPanel({
+          shell,
+          showing,
+          hall,
+          prices,
+          look: stateOf,
+          move,
+          seats: this.#selectedSeats,
+          told: this.#seatDetails,
+        }),
+      );
   }
 
   #renderCounts() {
@@ -164,21 +263,45 @@ class HallScreen {
       if (seatClass === "free") free[seat.category] += 1;
     }
     const wheelchairCount = hall.seats.filter(({ kind }) => kind === "wheelchair").length;
-    redraw(this.#legend, Object.entries(seatStateLabels()).map(([seatClass, name]) => legendItem(seatClass, name, counts[seatClass] ?? 0)),
-      wheelchairCount > 0 && legendItem("free", localize("Wheelchair place", "휠체어석"), wheelchairCount, "wheelchair"));
-    redraw(this.#categories, hall.used.map((categoryIndex) => html("li", {},
-      button([categoryTitle(hall, categoryIndex), html("small", {}, formatTotals([this.prices.category_prices[hall.categories[categoryIndex].name]])), html("b", {}, number(free[categoryIndex]))], () => {
-        this.#categoryFilter = this.#categoryFilter === categoryIndex ? null : categoryIndex;
-        this.#renderCounts();
-        this.#show();
-      }, { name: `category-${categoryIndex}`, "aria-pressed": String(this.#categoryFilter === categoryIndex) }))));
+    redraw(
+      this.#legend,
+      Object.entries(seatStateLabels()).map(([seatClass, name]) => legendItem(seatClass, name, counts[seatClass] ?? 0)),
+      wheelchairCount > 0 &&
+        legendItem("free", localize("Wheelchair place", "휠체어석"), wheelchairCount, "wheelchair"),
+    );
+    redraw(
+      this.#categories,
+      hall.used.map((categoryIndex) =>
+        html(
+          "li",
+          {},
+          button(
+            [
+              categoryTitle(hall, categoryIndex),
+              html("small", {}, formatTotals([this.prices.category_prices[hall.categories[categoryIndex].name]])),
+              html("b", {}, number(free[categoryIndex])),
+            ],
+            () => {
+              this.#categoryFilter = this.#categoryFilter === categoryIndex ? null : categoryIndex;
+              this.#renderCounts();
+              this.#show();
+            },
+            { name: `category-${categoryIndex}`, "aria-pressed": String(this.#categoryFilter === categoryIndex) },
+          ),
+        ),
+      ),
+    );
   }
 }
 
 /** @type {import("../screens.js").Mount} */
 export async function mount(section, shell) {
-  const showing = shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing")) ?? listedShowings(shell)[0] ?? shell.showings[0];
-  if (!showing) return section.append(html("h2", {}, localize("This opening has no showing yet.", "아직 회차가 없습니다.")));
+  const showing =
+    shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing")) ??
+    listedShowings(shell)[0] ??
+    shell.showings[0];
+  if (!showing)
+    return section.append(html("h2", {}, localize("This opening has no showing yet.", "아직 회차가 없습니다.")));
   const liveSeats = new LiveSeats(shell, showing.showing);
   const [plan] = await Promise.all([shell.plan(showing.plan), liveSeats.read()]);
   const screen = new HallScreen(shell, showing, plan, liveSeats);

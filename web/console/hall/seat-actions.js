@@ -17,7 +17,8 @@ import { uuid } from "../../shared/digest.js";
 const MAX_NAMED_SEATS = 8;
 
 /** @param {Seat[]} seats */
-export const seatNames = (seats) => (seats.length > MAX_NAMED_SEATS ? formatCount(seats.length, "seat", "석") : seats.map(({ label }) => label).join(", "));
+export const seatNames = (seats) =>
+  seats.length > MAX_NAMED_SEATS ? formatCount(seats.length, "seat", "석") : seats.map(({ label }) => label).join(", ");
 /** The formatted total for `seats` at the current standard prices.
  * @param {SeatSelection["prices"]} prices @param {Seat[]} seats */
 export const totalPrice = (prices, seats) => formatTotals(seats.map(({ id }) => faresOf(prices, id)[0].price));
@@ -26,14 +27,18 @@ export const idsOf = (seats) => seats.map(({ id }) => id);
 
 /** @param {SeatSelection} selection */
 export const holdSeats = ({ shell, showing, seats }) =>
-  shell.send(`${localize("Held:", "잡아 두었습니다:")} ${seatNames(seats)}`, "PUT", `/holds/${uuid()}`, { showing, seats: idsOf(seats) });
+  shell.send(`${localize("Held:", "잡아 두었습니다:")} ${seatNames(seats)}`, "PUT", `/holds/${uuid()}`, {
+    showing,
+    seats: idsOf(seats),
+  });
 
 /** @param {SeatSelection} selection @param {string} holdId */
-export const extendHold = ({ shell }, holdId) => shell.send(localize("Held for longer.", "시간을 늘렸습니다."),
-  "PUT", `/holds/${holdId}/extensions/${uuid()}`);
+export const extendHold = ({ shell }, holdId) =>
+  shell.send(localize("Held for longer.", "시간을 늘렸습니다."), "PUT", `/holds/${holdId}/extensions/${uuid()}`);
 
 /** @param {SeatSelection} selection @param {string} holdId */
-export const releaseHold = ({ shell }, holdId) => shell.send(localize("Seats released.", "선점을 해제했습니다."), "DELETE", `/holds/${holdId}`);
+export const releaseHold = ({ shell }, holdId) =>
+  shell.send(localize("Seats released.", "선점을 해제했습니다."), "DELETE", `/holds/${holdId}`);
 
 /** @param {SeatSelection} selection */
 export async function blockSeats({ shell, showing, seats }) {
@@ -41,15 +46,25 @@ export async function blockSeats({ shell, showing, seats }) {
   const isConfirmed = await confirmDialog({
     title: localize(`Take ${seatNames(seats)} off sale?`, `${seatNames(seats)} 판매를 중지할까요?`),
     fields: [loggedField(localize("Reason", "사유"), reason, "wide")],
-    no: localize("Don't", "그만두기"), yes: localize("Block", "판매 중지"),
+    no: localize("Don't", "그만두기"),
+    yes: localize("Block", "판매 중지"),
   });
   const successMessage = `${localize("Blocked:", "판매를 중지했습니다:")} ${seatNames(seats)}`;
-  if (isConfirmed) await shell.send(successMessage, "PATCH", `/showings/${showing}/seats`, { block: idsOf(seats), reason: reason.value });
+  if (isConfirmed)
+    await shell.send(successMessage, "PATCH", `/showings/${showing}/seats`, {
+      block: idsOf(seats),
+      reason: reason.value,
+    });
 }
 
 /** @param {SeatSelection} selection */
 export const putOnSale = ({ shell, showing, seats }) =>
-  shell.send(`${localize("On sale:", "판매를 시작했습니다:")} ${seatNames(seats)}`, "PATCH", `/showings/${showing}/seats`, { free: idsOf(seats) });
+  shell.send(
+    `${localize("On sale:", "판매를 시작했습니다:")} ${seatNames(seats)}`,
+    "PATCH",
+    `/showings/${showing}/seats`,
+    { free: idsOf(seats) },
+  );
 
 /** @deprecated Use `seatNames`. */
 export const namesOf = seatNames;

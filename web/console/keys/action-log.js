@@ -3,7 +3,12 @@
 // The list of staff actions recorded in the log: who did what, and when.
 
 import { html, story as timelineList } from "../widgets/markup.js";
-import { counted as formatCount, moment as formatDateTime, say as localize, when as formatShortTime } from "../localization/localization.js";
+import {
+  counted as formatCount,
+  moment as formatDateTime,
+  say as localize,
+  when as formatShortTime,
+} from "../localization/localization.js";
 
 /** @type {Record<string, [string, string] | undefined>} */
 const ACTION_LABELS = {
@@ -42,29 +47,44 @@ const ACTION_LABELS = {
 };
 
 /** @param {string} event */
-export const actionLabel = (event) => localize(...ACTION_LABELS[event] ?? [event, event]);
+export const actionLabel = (event) => localize(...(ACTION_LABELS[event] ?? [event, event]));
 
 /** Rewrites an action's terse `detail` text from the API in readable form.
  * @param {string} event @param {string} detail @param {string | undefined} zone */
 function detailText(event, detail, zone) {
   if (event === "TicketsRemoved") {
     const tickets = (/** @type {string} */ count) => formatCount(Number(count), "queue ticket", "장");
-    return detail.replace(/^(\w+) × (\d+)/, (_, source, count) => localize(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`))
+    return detail
+      .replace(/^(\w+) × (\d+)/, (_, source, count) =>
+        localize(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`),
+      )
       .replace(/^([0-9a-f]{12})[0-9a-f]{52}/, localize("queue ticket $1…", "대기표 $1…"));
   }
   if (event === "SourceRuled") {
     /** @type {Record<string, string>} */
-    const rules = { exempt: localize("is exempt", "한도 면제"), blocked: localize("is blocked", "차단"), limited: localize("has the usual limit", "한도 다시 적용") };
+    const rules = {
+      exempt: localize("is exempt", "한도 면제"),
+      blocked: localize("is blocked", "차단"),
+      limited: localize("has the usual limit", "한도 다시 적용"),
+    };
     return detail.replace(/^(\w+) (\w+)/, (_, source, rule) => `${source} ${rules[rule] ?? rule}`);
   }
-  const startTimes = (/** @type {string} */ json) => [...json.matchAll(/"starts_at":"([\d:.TZ-]+)"/g)].map(([, at]) => formatDateTime(at, zone)).join("; ");
-  return event === "PolicyChanged" ? detail.replace(/phases \[\{.*?\}\]/, (json) => `phases (${startTimes(json)})`) : detail;
+  const startTimes = (/** @type {string} */ json) =>
+    [...json.matchAll(/"starts_at":"([\d:.TZ-]+)"/g)].map(([, at]) => formatDateTime(at, zone)).join("; ");
+  return event === "PolicyChanged"
+    ? detail.replace(/phases \[\{.*?\}\]/, (json) => `phases (${startTimes(json)})`)
+    : detail;
 }
 
 /** @param {import("../shell/shell.js").Shell} shell */
 export const actionLog = ({ watch: monitor, zone }) => [
   html("h3", {}, localize("History", "작업 이력")),
-  timelineList(monitor.acts.map(({ at, who, what, detail }) => [formatShortTime(at, zone), [html("b", {}, who), ` ${actionLabel(what)}`, detail && `: ${detailText(what, detail, zone)}`]])),
+  timelineList(
+    monitor.acts.map(({ at, who, what, detail }) => [
+      formatShortTime(at, zone),
+      [html("b", {}, who), ` ${actionLabel(what)}`, detail && `: ${detailText(what, detail, zone)}`],
+    ]),
+  ),
 ];
 
 /** @deprecated Use `actionLabel`. */

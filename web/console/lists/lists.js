@@ -5,8 +5,19 @@ import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
 import { listsOf as listDefinitions, showingChoices } from "./list-columns.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
-import { counted as formatCount, moment as formatDateTime, number, say as localize, showingName, sums as formatTotals } from "../localization/localization.js";
-import { listed as listedShowings, onlyListed as listedShowingsParam, searchField } from "../showings/showing-search.js";
+import {
+  counted as formatCount,
+  moment as formatDateTime,
+  number,
+  say as localize,
+  showingName,
+  sums as formatTotals,
+} from "../localization/localization.js";
+import {
+  listed as listedShowings,
+  onlyListed as listedShowingsParam,
+  searchField,
+} from "../showings/showing-search.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 /** @typedef {import("./list-columns.js").List} List */
@@ -29,33 +40,73 @@ async function summary(shell, name, total, isUnfiltered) {
     return localize(`${formatCount(due, "refund", "")} due${sum}`, `환불 대상 ${number(due)}건${sum}`);
   }
   if (isUnfiltered && name === "bookings") {
-    const { bookings, booked, revenue, house_value: house } = (await shell.fresh("/sales", listedShowingsParam(shell))).total;
-    const parts = [localize("", "예매 ") + formatCount(bookings, "booking", "건"), formatCount(booked, "seat", "석"), formatTotals([...revenue, ...house])];
+    const {
+      bookings,
+      booked,
+      revenue,
+      house_value: house,
+    } = (await shell.fresh("/sales", listedShowingsParam(shell))).total;
+    const parts = [
+      localize("", "예매 ") + formatCount(bookings, "booking", "건"),
+      formatCount(booked, "seat", "석"),
+      formatTotals([...revenue, ...house]),
+    ];
     return parts.filter(Boolean).join(", ");
   }
-  return localize("", `${listDefinitions(shell)[name].title} `) + formatCount(total, name.slice(0, -1), name === "visitors" ? "명" : "건");
+  return (
+    localize("", `${listDefinitions(shell)[name].title} `) +
+    formatCount(total, name.slice(0, -1), name === "visitors" ? "명" : "건")
+  );
 }
 
 /** @param {List} list @param {any[]} rows */
-const tableOf = ({ columns }, rows) => html("table", { class: "rows" },
-  html("thead", {}, html("tr", {}, columns.map(([head, , className]) => html("th", { scope: "col", class: className }, head)))),
-  html("tbody", {}, rows.map((row) => html("tr", {}, columns.map(([, cell, className]) => html("td", { class: className }, cell(row)))))));
+const tableOf = ({ columns }, rows) =>
+  html(
+    "table",
+    { class: "rows" },
+    html(
+      "thead",
+      {},
+      html(
+        "tr",
+        {},
+        columns.map(([head, , className]) => html("th", { scope: "col", class: className }, head)),
+      ),
+    ),
+    html(
+      "tbody",
+      {},
+      rows.map((row) =>
+        html(
+          "tr",
+          {},
+          columns.map(([, cell, className]) => html("td", { class: className }, cell(row))),
+        ),
+      ),
+    ),
+  );
 
 /** @param {HTMLElement} section @param {HTMLElement} heading @param {Shell} shell @param {string} name @param {List} list */
 function mountList(section, heading, shell, name, list) {
   /** @param {Record<string, string>} choices */
-  const optionsOf = (choices) => Object.entries({ "": localize("all", "모두"), ...choices }).map(([value, text]) => html("option", { value }, text));
+  const optionsOf = (choices) =>
+    Object.entries({ "": localize("all", "모두"), ...choices }).map(([value, text]) => html("option", { value }, text));
   const controls = list.filters.map(({ name: filter, choices }) => {
-    const control = choices ? html("select", { name: filter }, optionsOf(choices)) : html("input", { name: filter, type: "search", size: 10 });
+    const control = choices
+      ? html("select", { name: filter }, optionsOf(choices))
+      : html("input", { name: filter, type: "search", size: 10 });
     return Object.assign(/** @type {HTMLInputElement} */ (control), { value: shell.asked.get(filter) ?? "" });
   });
   const byShowing = controls.find((control) => control.name === "showing");
-  const search = byShowing && searchField(shell, () => {
-    const { value } = byShowing;
-    byShowing.replaceChildren(...optionsOf(showingChoices(shell, value)));
-    byShowing.value = value;
-  });
-  const currentFilters = () => Object.fromEntries(controls.map((control) => [control.name, control.value.trim()]).filter(([, value]) => value));
+  const search =
+    byShowing &&
+    searchField(shell, () => {
+      const { value } = byShowing;
+      byShowing.replaceChildren(...optionsOf(showingChoices(shell, value)));
+      byShowing.value = value;
+    });
+  const currentFilters = () =>
+    Object.fromEntries(controls.map((control) => [control.name, control.value.trim()]).filter(([, value]) => value));
   const rows = html("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": list.title });
   const pagination = html("p", { class: "pages" });
   /** `cursors` holds the cursor of each page after the first, up to the current one. */
@@ -65,22 +116,44 @@ function mountList(section, heading, shell, name, list) {
   async function refresh() {
     const requestedView = view;
     const { filters, cursors } = requestedView;
-    const page = await shell.fresh(`/${name}`, { ...filters, limit: String(PAGE_SIZE), ...(cursors.length > 0 && { cursor: cursors.at(-1) }) });
+    const page = await shell.fresh(`/${name}`, {
+      ...filters,
+      limit: String(PAGE_SIZE),
+      ...(cursors.length > 0 && { cursor: cursors.at(-1) }),
+    });
     const headline = await summary(shell, name, page.total ?? total, Object.keys(filters).length === 0);
-    const rowsWithTypes = await Promise.all(page[name].map(async (/** @type {any} */ row) =>
-      ({ ...row, types: row.places && typeCounts(await shell.ticketTypes(row), row.places) })));
+    const rowsWithTypes = await Promise.all(
+      page[name].map(async (/** @type {any} */ row) => ({
+        ...row,
+        types: row.places && typeCounts(await shell.ticketTypes(row), row.places),
+      })),
+    );
     if (requestedView !== view) return;
     total = page.total ?? total;
-    const [from, to, totalText] = [cursors.length * PAGE_SIZE + 1, cursors.length * PAGE_SIZE + page[name].length, total].map((n) => number(n));
+    const [from, to, totalText] = [
+      cursors.length * PAGE_SIZE + 1,
+      cursors.length * PAGE_SIZE + page[name].length,
+      total,
+    ].map((n) => number(n));
     const goToPage = (/** @type {string[]} */ nextCursors) => () => {
       view = { filters: view.filters, cursors: nextCursors };
       return refresh();
     };
     redraw(heading, headline);
     redraw(rows, tableOf(list, rowsWithTypes));
-    redraw(pagination, page[name].length === 0 ? localize("None.", "없습니다.") : localize(`${from} to ${to} of ${totalText}`, `전체 ${totalText} 중 ${from}–${to}`),
-      cursors.length > 0 && button(localize("Previous page", "이전 페이지"), goToPage(cursors.slice(0, -1)), { name: "previous" }),
-      page.next !== null && button(localize("Next page", "다음 페이지"), goToPage([...cursors, page.next]), { name: "next", value: page.next }));
+    redraw(
+      pagination,
+      page[name].length === 0
+        ? localize("None.", "없습니다.")
+        : localize(`${from} to ${to} of ${totalText}`, `전체 ${totalText} 중 ${from}–${to}`),
+      cursors.length > 0 &&
+        button(localize("Previous page", "이전 페이지"), goToPage(cursors.slice(0, -1)), { name: "previous" }),
+      page.next !== null &&
+        button(localize("Next page", "다음 페이지"), goToPage([...cursors, page.next]), {
+          name: "next",
+          value: page.next,
+        }),
+    );
   }
 
   function applyFilters() {
@@ -93,13 +166,35 @@ function mountList(section, heading, shell, name, list) {
   }
 
   /** @param {"xlsx" | "csv"} format @param {string} text */
-  const downloadButton = (format, text) => button(text, () => {
-    shell.tell("");
-    return shell.save(`/${name}`, { ...view.filters, format, ...(format === "csv" && decimalParam()) }, `${shell.opening}-${name}.${format}`);
-  }, { name: format });
-  section.append(search ?? "", form({ class: "filters", onchange: applyFilters }, () => {},
-    list.filters.map(({ label }, i) => field(label, controls[i])),
-    html("p", { class: "export acts" }, downloadButton("xlsx", localize("Download for Excel", "엑셀 파일 받기")), downloadButton("csv", localize("Download CSV", "CSV 받기")))), rows, pagination);
+  const downloadButton = (format, text) =>
+    button(
+      text,
+      () => {
+        shell.tell("");
+        return shell.save(
+          `/${name}`,
+          { ...view.filters, format, ...(format === "csv" && decimalParam()) },
+          `${shell.opening}-${name}.${format}`,
+        );
+      },
+      { name: format },
+    );
+  section.append(
+    search ?? "",
+    form(
+      { class: "filters", onchange: applyFilters },
+      () => {},
+      list.filters.map(({ label }, i) => field(label, controls[i])),
+      html(
+        "p",
+        { class: "export acts" },
+        downloadButton("xlsx", localize("Download for Excel", "엑셀 파일 받기")),
+        downloadButton("csv", localize("Download CSV", "CSV 받기")),
+      ),
+    ),
+    rows,
+    pagination,
+  );
   return { refresh };
 }
 
@@ -108,13 +203,27 @@ async function mountDoors(section, heading, shell) {
   const showing = shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing"));
   if (showing) {
     redraw(heading, `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`);
-    return section.append(...await doorList(shell, showing, shell.asked.get("by") !== "reference"));
+    return section.append(...(await doorList(shell, showing, shell.asked.get("by") !== "reference")));
   }
   redraw(heading, localize("A list for the door of each showing", "회차별 입장 명단"));
-  const rows = () => listedShowings(shell).filter(({ cancelled }) => !cancelled)
-    .map((showing) => [showingName(showing), formatDateTime(showing.starts_at, showing.time_zone), html("span", { class: "acts" }, doorListLinks(shell, showing.showing))]);
+  const rows = () =>
+    listedShowings(shell)
+      .filter(({ cancelled }) => !cancelled)
+      .map((showing) => [
+        showingName(showing),
+        formatDateTime(showing.starts_at, showing.time_zone),
+        html("span", { class: "acts" }, doorListLinks(shell, showing.showing)),
+      ]);
   const container = html("div");
-  const show = () => redraw(container, table(localize("Door lists", "입장 명단"), [localize("Showing", "회차"), localize("Starts", "시작"), localize("Print", "인쇄")], rows()));
+  const show = () =>
+    redraw(
+      container,
+      table(
+        localize("Door lists", "입장 명단"),
+        [localize("Showing", "회차"), localize("Starts", "시작"), localize("Print", "인쇄")],
+        rows(),
+      ),
+    );
   section.append(searchField(shell, show), container);
   show();
 }
@@ -125,7 +234,19 @@ export function mount(section, shell) {
   const tabs = Object.entries({ ...lists, doors: { title: localize("Door lists", "입장 명단") } });
   const [name, { title }] = tabs.find(([list]) => list === shell.asked.get("list")) ?? tabs[0];
   const heading = html("h2", {}, title);
-  section.append(heading, html("ul", { class: "tabs" }, tabs.map(([list, tab]) =>
-    html("li", {}, html("a", { href: shell.link("lists", { list }), "aria-current": list === name && "page" }, tab.title)))));
+  section.append(
+    heading,
+    html(
+      "ul",
+      { class: "tabs" },
+      tabs.map(([list, tab]) =>
+        html(
+          "li",
+          {},
+          html("a", { href: shell.link("lists", { list }), "aria-current": list === name && "page" }, tab.title),
+        ),
+      ),
+    ),
+  );
   return name === "doors" ? mountDoors(section, heading, shell) : mountList(section, heading, shell, name, lists[name]);
 }

@@ -57,9 +57,15 @@ function timeFormatter(options) {
   const formats = new Map();
   return (at, zone) => {
     const cacheKey = `${language()} ${zone}`;
-    const format = formats.get(cacheKey) ?? new Intl.DateTimeFormat(localize("en-GB", "ko"), {
-      hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: zone ?? undefined, ...options,
-    });
+    const format =
+      formats.get(cacheKey) ??
+      new Intl.DateTimeFormat(localize("en-GB", "ko"), {
+        hour: "2-digit",
+        minute: "2-digit",
+        hourCycle: "h23",
+        timeZone: zone ?? undefined,
+        ...options,
+      });
     formats.set(cacheKey, format);
     return format.format(new Date(at));
   };
@@ -73,7 +79,8 @@ const HALF_YEAR_MS = 182 * 86_400_000;
 
 /** Formats a date and time. Adds the year if it is more than six months away, so that a mistyped year is noticed.
  * @type {typeof formatTime} */
-export const formatDateTime = (at, zone) => (Math.abs(new Date(at).getTime() - Date.now()) < HALF_YEAR_MS ? formatWithoutYear : formatWithYear)(at, zone);
+export const formatDateTime = (at, zone) =>
+  (Math.abs(new Date(at).getTime() - Date.now()) < HALF_YEAR_MS ? formatWithoutYear : formatWithYear)(at, zone);
 
 /** Formats only the time if `at` is today, and otherwise the date and time.
  * @param {number | string} at @param {string | null} [zone] */
@@ -84,11 +91,13 @@ export function formatShortTime(at, zone) {
 
 /** Formats seats for display: "Stalls G7, G8". @param {Place[]} places */
 export function placeNames(places) {
-  return places.map(({ zone, row, number: seatNumber, seat, row_label: rowLabel, seat_label: seatLabel }, index) => {
-    const defaultName = seatNumber ? `${row}${/\d$/.test(row) ? "-" : ""}${seatNumber}` : seat;
-    const name = rowLabel || seatLabel ? `${rowLabel ?? row} ${seatLabel ?? seatNumber}` : defaultName;
-    return zone && zone !== places[index - 1]?.zone ? `${zone} ${name}` : name;
-  }).join(", ");
+  return places
+    .map(({ zone, row, number: seatNumber, seat, row_label: rowLabel, seat_label: seatLabel }, index) => {
+      const defaultName = seatNumber ? `${row}${/\d$/.test(row) ? "-" : ""}${seatNumber}` : seat;
+      const name = rowLabel || seatLabel ? `${rowLabel ?? row} ${seatLabel ?? seatNumber}` : defaultName;
+      return zone && zone !== places[index - 1]?.zone ? `${zone} ${name}` : name;
+    })
+    .join(", ");
 }
 
 /** @deprecated Use `localize`. */

@@ -56,11 +56,17 @@ export const problemKind = ({ type }) => type?.split(":").pop() ?? "";
  * @param {Record<string, any>} problem */
 export function koreanMessage(problem) {
   const { field, detail, title, seat, seats = seat ? [seat] : [] } = problem;
-  const translation = problemKind(problem) === "invalid" ? KOREAN_BY_INVALID_FIELD[field] : KOREAN_BY_KIND[problemKind(problem)];
-  const seatNames = seats.map((/** @type {string | {seat: string}} */ entry) => (typeof entry === "string" ? entry : entry.seat)).join(", ");
+  const translation =
+    problemKind(problem) === "invalid" ? KOREAN_BY_INVALID_FIELD[field] : KOREAN_BY_KIND[problemKind(problem)];
+  const seatNames = seats
+    .map((/** @type {string | {seat: string}} */ entry) => (typeof entry === "string" ? entry : entry.seat))
+    .join(", ");
   if (translation) return seatNames ? `${translation} (${seatNames})` : translation;
   const cause = detail ?? title;
-  return (problemKind(problem) === "invalid" ? "입력한 값이 올바르지 않습니다." : "처리되지 않았습니다.") + (cause ? ` (${cause})` : "");
+  return (
+    (problemKind(problem) === "invalid" ? "입력한 값이 올바르지 않습니다." : "처리되지 않았습니다.") +
+    (cause ? ` (${cause})` : "")
+  );
 }
 
 /** @deprecated Use `problemKind`. */

@@ -11,9 +11,17 @@ const DAY_MS = 86_400_000;
  * @param {string} timeZone */
 export function wallClock(ms, timeZone) {
   const format = new Intl.DateTimeFormat("en", {
-    timeZone, hourCycle: "h23", year: "numeric", month: "2-digit", day: "2-digit", hour: "2-digit", minute: "2-digit",
+    timeZone,
+    hourCycle: "h23",
+    year: "numeric",
+    month: "2-digit",
+    day: "2-digit",
+    hour: "2-digit",
+    minute: "2-digit",
   });
-  const { year, month, day, hour, minute } = Object.fromEntries(format.formatToParts(ms).map(({ type, value }) => [type, value]));
+  const { year, month, day, hour, minute } = Object.fromEntries(
+    format.formatToParts(ms).map(({ type, value }) => [type, value]),
+  );
   return `${year}-${month}-${day}T${hour}:${minute}`;
 }
 
@@ -31,7 +39,9 @@ export function possibleTimestamps(local, zone) {
   const asUtc = Date.parse(`${local}Z`);
   if (Number.isNaN(asUtc)) return [];
   const offsets = new Set([utcOffsetMs(asUtc - DAY_MS, zone), utcOffsetMs(asUtc + DAY_MS, zone)]);
-  return [...offsets].filter((offset) => Number.isFinite(offset) && utcOffsetMs(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
+  return [...offsets]
+    .filter((offset) => Number.isFinite(offset) && utcOffsetMs(asUtc - offset, zone) === offset)
+    .map((offset) => asUtc - offset);
 }
 
 /** Converts a local time to a timestamp. Returns NaN if the time does not exist, or is ambiguous and `later` is not

@@ -14,16 +14,24 @@ const RECENT_WINDOW_MS = 2 * MINUTE_MS;
 export function soldOverTime(minutes) {
   /** @type {Map<number, number>} */
   const changes = new Map();
-  for (const { minute, booked, cancelled } of minutes) changes.set(Date.parse(minute), (changes.get(Date.parse(minute)) ?? 0) + booked - cancelled);
+  for (const { minute, booked, cancelled } of minutes)
+    changes.set(Date.parse(minute), (changes.get(Date.parse(minute)) ?? 0) + booked - cancelled);
   let sum = 0;
-  return [...changes].sort(([a], [b]) => a - b).flatMap(([at, change]) => [[at, sum], [at + MINUTE_MS, sum += change]]);
+  return [...changes]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([at, change]) => [
+      [at, sum],
+      [at + MINUTE_MS, (sum += change)],
+    ]);
 }
 
 /** Whether cancellations offset at least half of the bookings since `from`. The net sales rate is then mostly noise.
  * @param {SoldMinute[]} minutes @param {number} from */
 function isOffsetByCancellations(minutes, from) {
   const recent = minutes.filter(({ minute }) => Date.parse(minute) >= from);
-  const [booked, cancelled] = /** @type {const} */ (["booked", "cancelled"]).map((name) => recent.reduce((sum, row) => sum + row[name], 0));
+  const [booked, cancelled] = /** @type {const} */ (["booked", "cancelled"]).map((name) =>
+    recent.reduce((sum, row) => sum + row[name], 0),
+  );
   return cancelled > 0 && 2 * cancelled >= booked;
 }
 
@@ -35,9 +43,16 @@ export function paceOf(minutes, { booked, free, held }, { state, opens_at: opens
   // Start at a minute boundary, because the report has one row per minute.
   const from = Math.max(Math.floor((now - PACE_WINDOW_MS) / MINUTE_MS) * MINUTE_MS, Date.parse(opensAt));
   if (minutes.length === 0 || now - from < MINUTE_MS) return { perMinute: 0, goneAt: null };
-  const bookedBefore = minutes.filter(({ minute }) => Date.parse(minute) + MINUTE_MS <= from).reduce((sum, row) => sum + row.booked - row.cancelled, 0);
+  const bookedBefore = minutes
+    .filter(({ minute }) => Date.parse(minute) + MINUTE_MS <= from)
+    .reduce((sum, row) => sum + row.booked - row.cancelled, 0);
   const perMs = Math.max(booked - bookedBefore, 0) / (now - from);
   const soldOutAt = now + (free + held) / perMs;
-  const willSellOut = free > 0 && state === "open" && soldOutAt < Date.parse(closesAt) && !isOffsetByCancellations(minutes, from) && !isOffsetByCancellations(minutes, now - RECENT_WINDOW_MS);
+  const willSellOut =
+    free > 0 &&
+    state === "open" &&
+    soldOutAt < Date.parse(closesAt) &&
+    !isOffsetByCancellations(minutes, from) &&
+    !isOffsetByCancellations(minutes, now - RECENT_WINDOW_MS);
   return { perMinute: perMs * MINUTE_MS, goneAt: willSellOut ? soldOutAt : null };
 }

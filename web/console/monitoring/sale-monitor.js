@@ -67,18 +67,31 @@ export class SaleMonitor {
     this.#shell = shell;
   }
 
-  get instances() { return [...this.#instances.values()]; }
+  get instances() {
+    return [...this.#instances.values()];
+  }
 
   /** Makes the next refresh reload the staff actions and the policy. Called after a command. */
-  hurry() { this.#nextReadAt.seldom = 0; }
+  hurry() {
+    this.#nextReadAt.seldom = 0;
+  }
 
   /** Fetches the latest data, and updates the series and timers. @param {Status} status */
   async look(status) {
     const shell = this.#shell;
     this.#readReport();
     const [flowDocument, sales] = await Promise.all([
-      shell.fresh("/flow"), shell.fresh("/sales", listedShowingsParam(shell)), this.#readViews(), this.#readVitals().catch(ignoreApiError), this.#readActionsAndPolicy(),
-      shell.read("/webhooks").catch(ignoreApiError).then((response) => { this.receivers = response?.receivers ?? null; }),
+      shell.fresh("/flow"),
+      shell.fresh("/sales", listedShowingsParam(shell)),
+      this.#readViews(),
+      this.#readVitals().catch(ignoreApiError),
+      this.#readActionsAndPolicy(),
+      shell
+        .read("/webhooks")
+        .catch(ignoreApiError)
+        .then((response) => {
+          this.receivers = response?.receivers ?? null;
+        }),
     ]);
     // Not awaited, so that a busy writer does not delay the other figures.
     if (shell.watch === this) void this.sources.look(shell);
@@ -87,8 +100,9 @@ export class SaleMonitor {
     this.flow.add(flowDocument, status.serving_number, now);
     this.line.push([now, status.lobby + status.waiting]);
     if (this.line.length > MAX_QUEUE_POINTS) this.line = this.line.filter((_, index) => index % 2 === 0);
-    const hasRoom = ["open", "draining"].includes(status.state) && status.admitted + status.inside < status.rate.capacity;
-    this.roomSince = hasRoom && status.waiting > 0 ? this.roomSince ?? now : null;
+    const hasRoom =
+      ["open", "draining"].includes(status.state) && status.admitted + status.inside < status.rate.capacity;
+    this.roomSince = hasRoom && status.waiting > 0 ? (this.roomSince ?? now) : null;
     if (!status.sold_out) this.earlierMessage = status.message;
   }
 
@@ -101,11 +115,16 @@ export class SaleMonitor {
     this.serverAheadMs = now - Math.min(Math.max(now, requestedAt), Date.now());
     // A busy view always lags a little. Its age is measured from when we first saw a log end that it has still not
     // reached.
-    this.views = Object.fromEntries(Object.entries(views).map(([name, view]) => {
-      const previous = this.views[name];
-      const { end, since } = view.behind && view.position < previous?.end ? previous : { end: view.position + (view.behind ?? 0), since: now };
-      return [name, { ...view, end, since, ageMs: now - Math.min(since, Date.parse(view.seen_at ?? time)) }];
-    }));
+    this.views = Object.fromEntries(
+      Object.entries(views).map(([name, view]) => {
+        const previous = this.views[name];
+        const { end, since } =
+          view.behind && view.position < previous?.end
+            ? previous
+            : { end: view.position + (view.behind ?? 0), since: now };
+        return [name, { ...view, end, since, ageMs: now - Math.min(since, Date.parse(view.seen_at ?? time)) }];
+      }),
+    );
   }
 
   // The load balancer routes GET to a `query` instance and POST to a `command` instance, so both methods are used.
@@ -123,7 +142,10 @@ export class SaleMonitor {
   async #readActionsAndPolicy() {
     if (Date.now() < this.#nextReadAt.seldom && this.policy) return;
     this.#nextReadAt.seldom = Date.now() + SLOW_POLL_MS;
-    [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([this.#shell.fresh("/acts"), this.#shell.fresh("/policy")]);
+    [{ acts: this.acts }, { policy: this.policy }] = await Promise.all([
+      this.#shell.fresh("/acts"),
+      this.#shell.fresh("/policy"),
+    ]);
   }
 
   // Callers do not await this, because the report feeds only a chart and a forecast.
@@ -135,7 +157,12 @@ export class SaleMonitor {
   }
 
   get pace() {
-    return paceOf(this.#soldMinutes, this.sales?.total ?? this.#shell.status.seats, this.#shell.status, this.#shell.now());
+    return paceOf(
+      this.#soldMinutes,
+      this.sales?.total ?? this.#shell.status.seats,
+      this.#shell.status,
+      this.#shell.now(),
+    );
   }
 }
 

@@ -3,7 +3,14 @@
 // copied from an earlier opening.
 
 import { nameOf as hallName, slug, typedPrices as editablePrices, unused as uniqueId } from "./draft.js";
-import { base64, choice as selectInput, files as fileInput, input as boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
+import {
+  base64,
+  choice as selectInput,
+  files as fileInput,
+  input as boundInput,
+  timeField,
+  titleFields,
+} from "../widgets/draft-fields.js";
 import { layoutForm, rebuild as rebuildPlan } from "./draft-layout.js";
 import { externalIdLabel } from "../showings/external-ids.js";
 import { faultList as fileErrorList, ignoredText, isQuestion as needsAnswer } from "../plans/file-errors.js";
@@ -27,11 +34,26 @@ const blankShowing = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { lo
 function addHall({ draft, again: rerender }, name, parsed) {
   draft.isRoomOnly = false;
   const existing = draft.halls.find(({ source }) => source && source === parsed.source);
-  const id = existing?.id ?? uniqueId(slug(name) || "hall", draft.halls.map((hall) => hall.id));
-  const hall = { id, venue: existing?.venue, region: existing?.region, ...parsed, ...editablePrices(parsed.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
+  const id =
+    existing?.id ??
+    uniqueId(
+      slug(name) || "hall",
+      draft.halls.map((hall) => hall.id),
+    );
+  const hall = {
+    id,
+    venue: existing?.venue,
+    region: existing?.region,
+    ...parsed,
+    ...editablePrices(parsed.plan?.details ?? {}, draft.halls[0]?.currency ?? ""),
+  };
   if (hall.layout) rebuildPlan(hall, hall.layout);
   if (existing) draft.halls[draft.halls.indexOf(existing)] = hall;
-  else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, blankShowing(id)]];
+  else
+    [draft.halls, draft.showings] = [
+      [...draft.halls, hall],
+      [...draft.showings, blankShowing(id)],
+    ];
   rerender();
 }
 
@@ -54,15 +76,30 @@ function drawablePlan(encoded) {
 async function addFile(context, upload) {
   const { name: source, bytes, answers = {} } = upload;
   const name = source.replace(/\.\w+$/, "");
-  const { plan, faults, ignored_in_hall: ignored } = await context.shell.desk.command("POST", "/v1/plan-checks", { plan: bytes, hall_name: name, ...answers });
+  const {
+    plan,
+    faults,
+    ignored_in_hall: ignored,
+  } = await context.shell.desk.command("POST", "/v1/plan-checks", { plan: bytes, hall_name: name, ...answers });
   const mayRetry = faults.length > 0 && (needsAnswer(faults) || Object.keys(answers).length > 0);
-  addHall(context, name, { source, faults, ignored, plan: plan ?? drawablePlan(bytes), upload: mayRetry ? upload : undefined });
+  addHall(context, name, {
+    source,
+    faults,
+    ignored,
+    plan: plan ?? drawablePlan(bytes),
+    upload: mayRetry ? upload : undefined,
+  });
 }
 
 /** @param {StepContext} context */
 function addLayout(context) {
   const hallNumber = context.draft.halls.length + 1;
-  addHall(context, "hall", { source: "", faults: [], plan: null, layout: blankLayout(localize(`Hall ${hallNumber}`, `${hallNumber}관`)) });
+  addHall(context, "hall", {
+    source: "",
+    faults: [],
+    plan: null,
+    layout: blankLayout(localize(`Hall ${hallNumber}`, `${hallNumber}관`)),
+  });
   /** @type {HTMLElement | null} */ (document.querySelector(".draft-hall:last-child [name=hall-name]"))?.focus();
 }
 
@@ -74,27 +111,60 @@ function earlierHallPicker(context) {
   const copyPlan = async (/** @type {string} */ opening, /** @type {string} */ plan) => {
     const { seating, details } = await api.read(`/v1/openings/${opening}/plans/${plan}`);
     // Drop `opens_at`: the earlier opening's on-sale times do not apply to this one.
-    addHall(context, plan, { source: `${opening}/${plan}`, faults: [], plan: { seating, details: { ...details, opens_at: {} } } });
+    addHall(context, plan, {
+      source: `${opening}/${plan}`,
+      faults: [],
+      plan: { seating, details: { ...details, opens_at: {} } },
+    });
   };
   const listPlans = async (/** @type {string} */ opening) => {
-    const showings = /** @type {any[]} */ (opening ? (await api.read(`/v1/openings/${opening}/showings`)).showings : []);
+    const showings = /** @type {any[]} */ (
+      opening ? (await api.read(`/v1/openings/${opening}/showings`)).showings : []
+    );
     const plans = new Map(showings.map((showing) => [showing.plan, localizedTitle(showing)]));
-    planButtons.replaceChildren(...[...plans].map(([plan, title]) => button(`+ ${title}`, () => copyPlan(opening, plan), { value: plan })));
+    planButtons.replaceChildren(
+      ...[...plans].map(([plan, title]) => button(`+ ${title}`, () => copyPlan(opening, plan), { value: plan })),
+    );
   };
   const choices = [[""], ...openings.map((opening) => [opening.opening, localizedTitle(opening)])];
-  return [field(localize("Or a hall of an earlier opening", "또는 지난 예매의 상영관"), selectInput("earlier", choices, "", listPlans)), planButtons];
+  return [
+    field(
+      localize("Or a hall of an earlier opening", "또는 지난 예매의 상영관"),
+      selectInput("earlier", choices, "", listPlans),
+    ),
+    planButtons,
+  ];
 }
 
 /** A form that marks special seats, because the plan editor's format has no wheelchair spaces or other seat kinds.
  * @param {StepContext} context @param {any} details @param {Seat[]} seats */
 function kindsForm({ shell, again: rerender }, details, seats) {
-  const seatsInput = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
+  const seatsInput = html("input", {
+    name: "seats",
+    required: true,
+    size: 10,
+    placeholder: seats
+      .slice(0, 2)
+      .map(({ label }) => label)
+      .join(", "),
+  });
   const kind = selectInput("kind", [...kindNames(), ["", localize("Ordinary", "일반석")]], "wheelchair");
   const applyKind = () => {
-    const idByName = new Map(seats.flatMap(({ id, label }) => [[id.toUpperCase(), id], [label.toUpperCase(), id]]));
-    const names = seatsInput.value.toUpperCase().split(",").map((name) => name.trim()).flatMap((name) => (idByName.has(name) ? name : name.split(" "))).filter(Boolean);
+    const idByName = new Map(
+      seats.flatMap(({ id, label }) => [
+        [id.toUpperCase(), id],
+        [label.toUpperCase(), id],
+      ]),
+    );
+    const names = seatsInput.value
+      .toUpperCase()
+      .split(",")
+      .map((name) => name.trim())
+      .flatMap((name) => (idByName.has(name) ? name : name.split(" ")))
+      .filter(Boolean);
     const unknown = names.filter((name) => !idByName.has(name)).join(", ");
-    if (unknown) return shell.tell(localize(`This hall has no seat ${unknown}.`, `이 상영관에 없는 좌석입니다: ${unknown}`), true);
+    if (unknown)
+      return shell.tell(localize(`This hall has no seat ${unknown}.`, `이 상영관에 없는 좌석입니다: ${unknown}`), true);
     for (const id of names.flatMap((name) => idByName.get(name) ?? [])) {
       delete details.kinds[id];
       delete details.blocked[id];
@@ -103,18 +173,37 @@ function kindsForm({ shell, again: rerender }, details, seats) {
     }
     rerender();
   };
-  return form({ class: "fields kind" }, applyKind,
-    field(localize("Special seats", "특별 좌석"), seatsInput), field(localize("Their kind", "종류"), kind), html("button", { name: "mark" }, localize("Mark", "지정")));
+  return form(
+    { class: "fields kind" },
+    applyKind,
+    field(localize("Special seats", "특별 좌석"), seatsInput),
+    field(localize("Their kind", "종류"), kind),
+    html("button", { name: "mark" }, localize("Mark", "지정")),
+  );
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
 function showingFields(context, hall) {
   const { showings } = context.draft;
-  const lines = showings.filter((showing) => showing.hall === hall.id).map((showing) => html("li", { class: "fields" },
-    timeField(context, localize("Begins", "시작"), "starts", showing.starts), timeField(context, localize("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
-    titleFields(context, showing.titles, hallName(hall)),
-    field(externalIdLabel(), boundInput(context, showing, "externalId", { maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
-    button(localize("Remove", "삭제"), () => { showings.splice(showings.indexOf(showing), 1); context.again(); })));
+  const lines = showings
+    .filter((showing) => showing.hall === hall.id)
+    .map((showing) =>
+      html(
+        "li",
+        { class: "fields" },
+        timeField(context, localize("Begins", "시작"), "starts", showing.starts),
+        timeField(context, localize("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
+        titleFields(context, showing.titles, hallName(hall)),
+        field(
+          externalIdLabel(),
+          boundInput(context, showing, "externalId", { maxlength: 200, autocapitalize: "none", spellcheck: "false" }),
+        ),
+        button(localize("Remove", "삭제"), () => {
+          showings.splice(showings.indexOf(showing), 1);
+          context.again();
+        }),
+      ),
+    );
   return html("ul", { class: "dates", "aria-label": localize("Showings", "회차") }, lines);
 }
 
@@ -123,9 +212,20 @@ function showingFields(context, hall) {
 function importedHallPreview(context, { plan, faults, source, ignored }) {
   if (!plan) return null;
   const { figure, figures, seats } = hallPreview(plan);
-  return [figure, faults.length === 0 && html("div", { class: "beside" },
-    definitionList([[localize("From", "출처"), source], ...figures, [localize("Ignored", "읽지 않은 부분"), ignoredText(ignored)]]),
-    kindsForm(context, plan.details, seats))];
+  return [
+    figure,
+    faults.length === 0 &&
+      html(
+        "div",
+        { class: "beside" },
+        definitionList([
+          [localize("From", "출처"), source],
+          ...figures,
+          [localize("Ignored", "읽지 않은 부분"), ignoredText(ignored)],
+        ]),
+        kindsForm(context, plan.details, seats),
+      ),
+  ];
 }
 
 /** @param {StepContext} context @param {DraftHall} hall @param {import("../plans/hall-layout.js").Layout} layout */
@@ -140,43 +240,116 @@ function layoutEditor(context, hall, layout) {
 
 /** @param {StepContext} context @param {DraftHall} hall */
 function fileErrors(context, { faults, source, upload }) {
-  return faults.length > 0 && html("div", { role: "alert" },
-    fileErrorList(upload ?? { name: source }, faults, (answers) => upload && addFile(context, { ...upload, answers })),
-    !needsAnswer(faults) && html("p", {}, localize(`Correct ${source}, and drop it here again.`, `${source} 파일을 고친 뒤 다시 넣으세요.`)));
+  return (
+    faults.length > 0 &&
+    html(
+      "div",
+      { role: "alert" },
+      fileErrorList(
+        upload ?? { name: source },
+        faults,
+        (answers) => upload && addFile(context, { ...upload, answers }),
+      ),
+      !needsAnswer(faults) &&
+        html(
+          "p",
+          {},
+          localize(`Correct ${source}, and drop it here again.`, `${source} 파일을 고친 뒤 다시 넣으세요.`),
+        ),
+    )
+  );
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
 function hallSection(context, hall) {
   const { draft, again: rerender } = context;
   const remove = () => {
-    [draft.halls, draft.showings] = [draft.halls.filter((other) => other !== hall), draft.showings.filter((showing) => showing.hall !== hall.id)];
+    [draft.halls, draft.showings] = [
+      draft.halls.filter((other) => other !== hall),
+      draft.showings.filter((showing) => showing.hall !== hall.id),
+    ];
     rerender();
   };
-  return html("div", { class: "draft-hall", "data-hall": hall.id }, context.live(() => html("h3", {}, hallName(hall))),
-    hall.layout ? layoutEditor(context, hall, hall.layout) : [fileErrors(context, hall), ...importedHallPreview(context, hall) ?? []],
-    html("div", { class: "fields" }, field(localize("Venue (optional)", "장소 (선택)"), boundInput(context, hall, "venue", { maxlength: 200 })),
-      field(localize("City or region (optional)", "지역 (선택)"), boundInput(context, hall, "region", { maxlength: 200 }))),
+  return html(
+    "div",
+    { class: "draft-hall", "data-hall": hall.id },
+    context.live(() => html("h3", {}, hallName(hall))),
+    hall.layout
+      ? layoutEditor(context, hall, hall.layout)
+      : [fileErrors(context, hall), ...(importedHallPreview(context, hall) ?? [])],
+    html(
+      "div",
+      { class: "fields" },
+      field(localize("Venue (optional)", "장소 (선택)"), boundInput(context, hall, "venue", { maxlength: 200 })),
+      field(
+        localize("City or region (optional)", "지역 (선택)"),
+        boundInput(context, hall, "region", { maxlength: 200 }),
+      ),
+    ),
     showingFields(context, hall),
-    html("p", { class: "acts" },
-      button(localize("Add a showing", "회차 추가"), () => { draft.showings.push(blankShowing(hall.id)); rerender(); }, { name: "add-showing" }),
-      button(localize("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" })));
+    html(
+      "p",
+      { class: "acts" },
+      button(
+        localize("Add a showing", "회차 추가"),
+        () => {
+          draft.showings.push(blankShowing(hall.id));
+          rerender();
+        },
+        { name: "add-showing" },
+      ),
+      button(localize("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" }),
+    ),
+  );
 }
 
 /** @param {StepContext} context */
 function roomOnlyCheckbox({ draft, again: rerender }) {
-  const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => { draft.isRoomOnly = target.checked; rerender(); };
-  return draft.halls.length === 0 && html("label", { class: "tick" }, html("input", { type: "checkbox", name: "room-only", checked: draft.isRoomOnly, onchange }),
-    localize("No seats: this is only a waiting room for another site", "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다"));
+  const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => {
+    draft.isRoomOnly = target.checked;
+    rerender();
+  };
+  return (
+    draft.halls.length === 0 &&
+    html(
+      "label",
+      { class: "tick" },
+      html("input", { type: "checkbox", name: "room-only", checked: draft.isRoomOnly, onchange }),
+      localize(
+        "No seats: this is only a waiting room for another site",
+        "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다",
+      ),
+    )
+  );
 }
 
 /** @param {StepContext} context */
 export function hallsStep(context) {
-  const heading = [html("h2", {}, localize("Where is it shown, and when?", "어디서, 언제 상영하나요?")), roomOnlyCheckbox(context)];
+  const heading = [
+    html("h2", {}, localize("Where is it shown, and when?", "어디서, 언제 상영하나요?")),
+    roomOnlyCheckbox(context),
+  ];
   if (context.draft.isRoomOnly) return heading;
-  const { picker, dropping: dropAttributes } = fileInput(context, "plan", async (file) => addFile(context, { name: file.name, bytes: await base64(file) }));
-  return html("div", { class: "step", ...dropAttributes }, heading,
-    html("div", { class: "fields dropzone" },
+  const { picker, dropping: dropAttributes } = fileInput(context, "plan", async (file) =>
+    addFile(context, { name: file.name, bytes: await base64(file) }),
+  );
+  return html(
+    "div",
+    { class: "step", ...dropAttributes },
+    heading,
+    html(
+      "div",
+      { class: "fields dropzone" },
       button(localize("Make a hall", "상영관 직접 만들기"), () => addLayout(context), { name: "make-hall" }),
-      field(localize("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), earlierHallPicker(context)),
-    context.draft.halls.map((hall) => hallSection(context, hall)));
+      field(
+        localize(
+          "Or drop a list or grid of seats (CSV, xlsx), or a pretix plan",
+          "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기",
+        ),
+        picker,
+      ),
+      earlierHallPicker(context),
+    ),
+    context.draft.halls.map((hall) => hallSection(context, hall)),
+  );
 }

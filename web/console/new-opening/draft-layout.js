@@ -21,12 +21,17 @@ export function rebuildPlan(hall, layout) {
   const { plan } = buildPlan(layout);
   if (!plan) return;
   const names = plan.seating.categories.map(({ name }) => name);
-  const renamed = (/** @type {Map<string, string>} */ amounts) => new Map(layout.categories.flatMap(({ priced = "" }, index) => {
-    const amount = amounts.get(priced);
-    return amount === undefined ? [] : [[names[index], amount]];
-  }));
+  const renamed = (/** @type {Map<string, string>} */ amounts) =>
+    new Map(
+      layout.categories.flatMap(({ priced = "" }, index) => {
+        const amount = amounts.get(priced);
+        return amount === undefined ? [] : [[names[index], amount]];
+      }),
+    );
   for (const owner of [hall, ...hall.types]) owner.amounts = renamed(owner.amounts);
-  layout.categories.forEach((category, index) => { category.priced = names[index]; });
+  layout.categories.forEach((category, index) => {
+    category.priced = names[index];
+  });
   const ids = new Set(plan.seating.zones[0].rows.flatMap(({ seats }) => seats.map((seat) => seat.seat_guid)));
   hall.seatAmounts = new Map([...hall.seatAmounts].filter(([id]) => ids.has(id)));
   hall.plan = plan;
@@ -34,39 +39,128 @@ export function rebuildPlan(hall, layout) {
 
 /** @param {import("./draft.js").StepContext} context @param {DraftHall} hall @param {Layout} layout */
 export function layoutForm(context, hall, layout) {
-  const applyChange = (/** @type {() => unknown} */ change, show = context.again) => { change(); rebuildPlan(hall, layout); show(); };
+  const applyChange = (/** @type {() => unknown} */ change, show = context.again) => {
+    change();
+    rebuildPlan(hall, layout);
+    show();
+  };
   /** @param {string} label @param {Record<string, any>} owner @param {string} key @param {import("../widgets/markup.js").Attributes} [attributes] */
-  const textField = (label, owner, key, attributes) => field(label, html("input", {
-    name: key, value: owner[key], size: 12, maxlength: 500, autocomplete: "off", ...attributes,
-    oninput: ({ target }) => applyChange(() => { owner[key] = target.value; }, context.changed),
-  }));
-  const example = (/** @type {string} */ lettered, /** @type {string} */ numbered) => localize("e.g. ", "예: ") + (layout.naming === "numbers" ? numbered : lettered);
-  const namings = [["letters", "A, B, C"], ["without-i-o", localize("A, B, C without I and O", "A, B, C (I, O 제외)")], ["numbers", "1, 2, 3"]];
+  const textField = (label, owner, key, attributes) =>
+    field(
+      label,
+      html("input", {
+        name: key,
+        value: owner[key],
+        size: 12,
+        maxlength: 500,
+        autocomplete: "off",
+        ...attributes,
+        oninput: ({ target }) =>
+          applyChange(() => {
+            owner[key] = target.value;
+          }, context.changed),
+      }),
+    );
+  const example = (/** @type {string} */ lettered, /** @type {string} */ numbered) =>
+    localize("e.g. ", "예: ") + (layout.naming === "numbers" ? numbered : lettered);
+  const namings = [
+    ["letters", "A, B, C"],
+    ["without-i-o", localize("A, B, C without I and O", "A, B, C (I, O 제외)")],
+    ["numbers", "1, 2, 3"],
+  ];
   const seats = { placeholder: example("A1, A3-4", "1:1, 1:3-4") };
   const [wheelchair, ...otherKinds] = kindNames().map(([kind, name]) => textField(name, layout.kinds, kind, seats));
-  const categoryFields = (/** @type {Layout["categories"][number]} */ entry, /** @type {number} */ index) => html("div", { class: "fields", "data-category": index },
-    textField(index === 0 ? localize("Category of all other seats", "기본 등급") : localize("Category", "등급"), entry, "name", { name: "category", maxlength: 60 }),
-    index > 0 && [textField(localize("Its rows or seats", "해당 열 또는 좌석"), entry, "seats", { name: "category-seats", placeholder: example("A-C, D3-8", "1-3, 4:3-8") }),
-      button(localize("Remove", "삭제"), () => applyChange(() => layout.categories.splice(index, 1)))]);
-  return html("div", { class: "layout" },
-    html("div", { class: "fields" }, textField(localize("The hall’s name", "상영관 이름"), layout, "name", { name: "hall-name", maxlength: 100 }),
+  const categoryFields = (/** @type {Layout["categories"][number]} */ entry, /** @type {number} */ index) =>
+    html(
+      "div",
+      { class: "fields", "data-category": index },
+      textField(
+        index === 0 ? localize("Category of all other seats", "기본 등급") : localize("Category", "등급"),
+        entry,
+        "name",
+        { name: "category", maxlength: 60 },
+      ),
+      index > 0 && [
+        textField(localize("Its rows or seats", "해당 열 또는 좌석"), entry, "seats", {
+          name: "category-seats",
+          placeholder: example("A-C, D3-8", "1-3, 4:3-8"),
+        }),
+        button(localize("Remove", "삭제"), () => applyChange(() => layout.categories.splice(index, 1))),
+      ],
+    );
+  return html(
+    "div",
+    { class: "layout" },
+    html(
+      "div",
+      { class: "fields" },
+      textField(localize("The hall’s name", "상영관 이름"), layout, "name", { name: "hall-name", maxlength: 100 }),
       textField(localize("Rows", "열 수"), layout, "rows", { type: "number", min: 1, max: MOST_ROWS }),
-      textField(localize("Seats per row", "한 열의 좌석 수"), layout, "seats", { name: "per-row", type: "number", min: 1, max: MOST_SEATS }),
-      field(localize("Row names", "열 이름"), selectInput("naming", namings, layout.naming, (naming) => applyChange(() => Object.assign(layout, { naming }))))),
-    html("div", { class: "fields" },
-      textField(localize("Aisles after seats", "세로 통로 (이 번호 다음)"), layout, "aisles", { placeholder: example("3, 9", "3, 9") }),
-      textField(localize("Aisles behind rows", "가로 통로 (이 열 뒤)"), layout, "crossAisles", { placeholder: example("E", "5") }),
-      textField(localize("Gaps without a seat", "좌석이 없는 자리"), layout, "gaps", seats), wheelchair),
+      textField(localize("Seats per row", "한 열의 좌석 수"), layout, "seats", {
+        name: "per-row",
+        type: "number",
+        min: 1,
+        max: MOST_SEATS,
+      }),
+      field(
+        localize("Row names", "열 이름"),
+        selectInput("naming", namings, layout.naming, (naming) => applyChange(() => Object.assign(layout, { naming }))),
+      ),
+    ),
+    html(
+      "div",
+      { class: "fields" },
+      textField(localize("Aisles after seats", "세로 통로 (이 번호 다음)"), layout, "aisles", {
+        placeholder: example("3, 9", "3, 9"),
+      }),
+      textField(localize("Aisles behind rows", "가로 통로 (이 열 뒤)"), layout, "crossAisles", {
+        placeholder: example("E", "5"),
+      }),
+      textField(localize("Gaps without a seat", "좌석이 없는 자리"), layout, "gaps", seats),
+      wheelchair,
+    ),
     layout.categories.map(categoryFields),
-    html("p", {}, button(localize("Add a category", "등급 추가"), () => applyChange(() => layout.categories.push({ name: "", seats: "" })),
-      { name: "add-category", disabled: layout.categories.length >= MAX_CATEGORIES })),
-    html("details", { open: layout.skipsGaps || kindNames().slice(1).some(([kind]) => layout.kinds[kind]) },
+    html(
+      "p",
+      {},
+      button(
+        localize("Add a category", "등급 추가"),
+        () => applyChange(() => layout.categories.push({ name: "", seats: "" })),
+        { name: "add-category", disabled: layout.categories.length >= MAX_CATEGORIES },
+      ),
+    ),
+    html(
+      "details",
+      {
+        open:
+          layout.skipsGaps ||
+          kindNames()
+            .slice(1)
+            .some(([kind]) => layout.kinds[kind]),
+      },
       html("summary", {}, localize("Numbering and other special seats", "좌석 번호와 그 밖의 특별 좌석")),
       html("div", { class: "fields" }, otherKinds),
-      html("label", { class: "tick" },
-        html("input", { type: "checkbox", name: "skips-gaps", checked: layout.skipsGaps, onchange: ({ target }) => applyChange(() => { layout.skipsGaps = target.checked; }, context.changed) }),
-        localize("Number the seats without counting gaps", "좌석이 없는 자리는 세지 않고 번호 매기기"))),
-    html("div", { class: "fault", role: "status" }, context.live(() => buildPlan(layout).problem)));
+      html(
+        "label",
+        { class: "tick" },
+        html("input", {
+          type: "checkbox",
+          name: "skips-gaps",
+          checked: layout.skipsGaps,
+          onchange: ({ target }) =>
+            applyChange(() => {
+              layout.skipsGaps = target.checked;
+            }, context.changed),
+        }),
+        localize("Number the seats without counting gaps", "좌석이 없는 자리는 세지 않고 번호 매기기"),
+      ),
+    ),
+    html(
+      "div",
+      { class: "fault", role: "status" },
+      context.live(() => buildPlan(layout).problem),
+    ),
+  );
 }
 
 /** @deprecated Use `rebuildPlan`. */

@@ -13,10 +13,18 @@ import { say as localize } from "../localization/localization.js";
 /** @typedef {import("../rules/rule-meanings.js").Rule} Rule */
 
 /** @param {StepContext} context @param {Rule} rule */
-function ruleItem({ draft: { policy }, changed }, { name, says: label, means: explanation, range, unit = 1, values, isList }) {
-  const control = html("input", range ? { name, type: "number", min: range[0], max: range[1], value: policy[name] === null ? "" : policy[name] / unit }
-    : isList ? { name, "data-list": true, value: policy[name].join(", "), autocapitalize: "none" }
-      : { name, type: "checkbox", "data-values": values?.join(" "), checked: policy[name] === (values?.[1] ?? true) });
+function ruleItem(
+  { draft: { policy }, changed },
+  { name, says: label, means: explanation, range, unit = 1, values, isList },
+) {
+  const control = html(
+    "input",
+    range
+      ? { name, type: "number", min: range[0], max: range[1], value: policy[name] === null ? "" : policy[name] / unit }
+      : isList
+        ? { name, "data-list": true, value: policy[name].join(", "), autocapitalize: "none" }
+        : { name, type: "checkbox", "data-values": values?.join(" "), checked: policy[name] === (values?.[1] ?? true) },
+  );
   control.addEventListener("input", () => {
     policy[name] = range && control.value !== "" ? control.valueAsNumber * unit : readInput(control);
     changed();
@@ -27,13 +35,31 @@ function ruleItem({ draft: { policy }, changed }, { name, says: label, means: ex
 /** @param {StepContext} context */
 export function rulesStep(context) {
   const { draft } = context;
-  const list = (/** @type {Rule[]} */ rules) => html("ul", { class: "rules" }, rules.filter(appliesTo(draft)).map((rule) => ruleItem(context, rule)));
+  const list = (/** @type {Rule[]} */ rules) =>
+    html(
+      "ul",
+      { class: "rules" },
+      rules.filter(appliesTo(draft)).map((rule) => ruleItem(context, rule)),
+    );
   const updateDisabled = () => disableInactive(rules, draft.policy);
   /** @type {HTMLElement} */
-  const rules = html("div", { class: "step", oninput: updateDisabled }, list(mainRules()),
-    html("details", {}, html("summary", {}, localize("Scripts, resellers and returned seats", "매크로, 암표, 취소표")), list(protectiveRules())),
-    html("details", {}, html("summary", {}, localize("More rules", "그 밖의 규칙")), list(furtherRules())));
+  const rules = html(
+    "div",
+    { class: "step", oninput: updateDisabled },
+    list(mainRules()),
+    html(
+      "details",
+      {},
+      html("summary", {}, localize("Scripts, resellers and returned seats", "매크로, 암표, 취소표")),
+      list(protectiveRules()),
+    ),
+    html("details", {}, html("summary", {}, localize("More rules", "그 밖의 규칙")), list(furtherRules())),
+  );
   updateDisabled();
-  return [html("h2", {}, localize("Who may buy, and how?", "누가, 어떻게 살 수 있나요?")), rules,
-    html("h3", {}, phasesTitle()), phasesEditor(context, draft.phases, !draft.isRoomOnly)];
+  return [
+    html("h2", {}, localize("Who may buy, and how?", "누가, 어떻게 살 수 있나요?")),
+    rules,
+    html("h3", {}, phasesTitle()),
+    phasesEditor(context, draft.phases, !draft.isRoomOnly),
+  ];
 }

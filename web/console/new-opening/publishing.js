@@ -15,21 +15,41 @@ const MAX_CONCURRENT_REQUESTS = 6;
  * the other plans and showings. Each request is idempotent, so publishing the same body again resumes.
  * @param {import("../shell/shell.js").Shell} shell @param {string} url @param {OpeningBody} body */
 async function publishInParts(shell, url, { plans = {}, details = {}, showings: [first, ...later] = [], ...rest }) {
-  const forFirstPlan = (/** @type {Record<string, unknown>} */ byPlan) => Object.fromEntries(Object.entries(byPlan).filter(([name]) => name === first?.plan));
+  const forFirstPlan = (/** @type {Record<string, unknown>} */ byPlan) =>
+    Object.fromEntries(Object.entries(byPlan).filter(([name]) => name === first?.plan));
   const send = (/** @type {string} */ path, /** @type {unknown} */ part) => shell.desk.command("PUT", url + path, part);
-  let response = await send("", { ...rest, plans: forFirstPlan(plans), details: forFirstPlan(details), showings: first ? [first] : [] });
+  let response = await send("", {
+    ...rest,
+    plans: forFirstPlan(plans),
+    details: forFirstPlan(details),
+    showings: first ? [first] : [],
+  });
   const steps = [
-    Object.keys(plans).filter((name) => name !== first?.plan).map((name) => ({ path: `/plans/${encodeURIComponent(name)}`, part: { seating: plans[name], details: details[name] } })),
+    Object.keys(plans)
+      .filter((name) => name !== first?.plan)
+      .map((name) => ({
+        path: `/plans/${encodeURIComponent(name)}`,
+        part: { seating: plans[name], details: details[name] },
+      })),
     later.map(({ showing, ...part }) => ({ path: `/showings/${encodeURIComponent(showing)}`, part })),
   ];
   const total = number(steps.flat().length);
   let sent = 0;
   for (const parts of steps) {
     while (parts.length > 0) {
-      shell.tell(localize(`Adding halls and showings: ${number(sent)} of ${total}. Keep this page open.`, `상영관과 회차 추가 중: ${total}개 중 ${number(sent)}개. 페이지를 닫지 마세요.`));
-      const responses = await Promise.all(parts.splice(0, MAX_CONCURRENT_REQUESTS).map(({ path, part }) => send(path, part).catch((error) => {
-        throw error instanceof ApiError ? new PartialPublishError(path, error) : error;
-      })));
+      shell.tell(
+        localize(
+          `Adding halls and showings: ${number(sent)} of ${total}. Keep this page open.`,
+          `상영관과 회차 추가 중: ${total}개 중 ${number(sent)}개. 페이지를 닫지 마세요.`,
+        ),
+      );
+      const responses = await Promise.all(
+        parts.splice(0, MAX_CONCURRENT_REQUESTS).map(({ path, part }) =>
+          send(path, part).catch((error) => {
+            throw error instanceof ApiError ? new PartialPublishError(path, error) : error;
+          }),
+        ),
+      );
       [response, sent] = [responses[responses.length - 1], sent + responses.length];
     }
   }
@@ -41,8 +61,12 @@ async function publishInParts(shell, url, { plans = {}, details = {}, showings: 
 export class PartialPublishError extends Error {
   /** @param {string} path @param {ApiError} error */
   constructor(path, error) {
-    super(localize(`The opening is published only in part. It stopped at ${path}: ${errorMessage(error)} Publish it again to add the rest.`,
-      `일부만 공개되었습니다. ${path}에서 중단됨: ${errorMessage(error)} 다시 공개하면 나머지를 추가합니다.`));
+    super(
+      localize(
+        `The opening is published only in part. It stopped at ${path}: ${errorMessage(error)} Publish it again to add the rest.`,
+        `일부만 공개되었습니다. ${path}에서 중단됨: ${errorMessage(error)} 다시 공개하면 나머지를 추가합니다.`,
+      ),
+    );
   }
 }
 
@@ -52,7 +76,8 @@ export async function publishOpening(shell, opening, body) {
   if (new Blob([JSON.stringify(body)]).size > MAX_REQUEST_BYTES) return publishInParts(shell, url, body);
   return shell.desk.command("PUT", url, body).catch((error) => {
     // After a partial publication, the server rejects the full body with `id-reused`, so resume in parts.
-    const needsParts = error instanceof ApiError && (error.status === 413 || problemKind(error.document) === "id-reused");
+    const needsParts =
+      error instanceof ApiError && (error.status === 413 || problemKind(error.document) === "id-reused");
     if (!needsParts) throw error;
     return publishInParts(shell, url, body);
   });

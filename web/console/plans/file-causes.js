@@ -31,22 +31,27 @@ const KOREAN = {
   "other-default": "표의 첫 권종({0})이 기본 권종({1})과 다릅니다. 기본 권종부터 모든 권종을 쓰세요.",
   "mixed-units": "칸마다 단위가 다릅니다({0}, {1}). 하나로 통일하세요.",
   "unquoted-comma": "“{0},{1}”: 금액 하나인지 두 칸인지 알 수 없습니다. 따옴표로 묶거나 세미콜론으로 칸을 나누세요.",
-  "not-a-hall": "좌석을 찾지 못했습니다. “열”, “좌석번호” 제목 아래에 한 줄에 한 좌석씩 쓰거나, 칸마다 A1처럼 좌석을 쓰세요.",
+  "not-a-hall":
+    "좌석을 찾지 못했습니다. “열”, “좌석번호” 제목 아래에 한 줄에 한 좌석씩 쓰거나, 칸마다 A1처럼 좌석을 쓰세요.",
   "seat-counts": "좌석 수나 범위로 보입니다. 좌석을 하나씩 쓰거나 “상영관 직접 만들기”를 이용하세요.",
   "empty-cell": "“{0}” 칸이 비어 있습니다. 셀 병합을 풀고 모든 줄에 채우세요.",
   "stray-cell": "제목이 없는 칸에 값이 있습니다: {0}",
   "bad-row": "열 이름이 아닙니다: {0}",
   "bad-seat": "좌석이 아닙니다: {0}. A7처럼 쓰거나 열 이름 옆에 번호를 쓰세요.",
-  "bad-kind": "알 수 없는 좌석 종류입니다: {0}. 휠체어석, 동반석, 시야제한석, 보유석, 판매불가 중에서 쓰거나 비워 두세요.",
+  "bad-kind":
+    "알 수 없는 좌석 종류입니다: {0}. 휠체어석, 동반석, 시야제한석, 보유석, 판매불가 중에서 쓰거나 비워 두세요.",
   "bad-flag": "“{1}” 칸에는 O나 X를 쓰세요: {0}",
   "unclear-flag": "“{1}” 칸의 “{0}” 표시가 예인지 아니요인지 알 수 없습니다. “예”와 “아니요”로 쓰세요.",
   "bad-coordinate": "좌표가 아닙니다: {0}. 120, 12.5처럼 숫자를 쓰세요.",
   "same-position": "{0}번째 줄의 좌석과 위치가 같습니다.",
   "unclear-mark": "“{0}”: 좌석인지 빈자리인지 알 수 없습니다. 좌석에는 등급을 쓰고 빈자리는 비워 두세요.",
-  "total-or-seat": "“{0}, {1}”: 합계로 보입니다. 이 줄을 지우세요. 좌석이라면 열 이름을 다른 열처럼 쓰거나 번호를 1로 쓰세요.",
+  "total-or-seat":
+    "“{0}, {1}”: 합계로 보입니다. 이 줄을 지우세요. 좌석이라면 열 이름을 다른 열처럼 쓰거나 번호를 1로 쓰세요.",
   "count-or-seat": "“{0}”: {1}열의 좌석 수로 보입니다. 이 칸을 지우세요. 좌석이라면 한 줄에 한 좌석씩 목록으로 쓰세요.",
-  "obstacle-or-seat": "“{0}”: 등급인지 기둥 같은 시설인지 알 수 없습니다. 시설이면 칸을 비우고, 등급이면 한 칸을 “{1}”처럼 쓰세요.",
-  "unclear-order": "{0}, {1} 좌석이 서로 옆자리인지 알 수 없습니다. 1 2 3 4나 3 1 2 4처럼 왼쪽부터 차례로 쓰거나 X, Y 좌표 칸을 추가하세요.",
+  "obstacle-or-seat":
+    "“{0}”: 등급인지 기둥 같은 시설인지 알 수 없습니다. 시설이면 칸을 비우고, 등급이면 한 칸을 “{1}”처럼 쓰세요.",
+  "unclear-order":
+    "{0}, {1} 좌석이 서로 옆자리인지 알 수 없습니다. 1 2 3 4나 3 1 2 4처럼 왼쪽부터 차례로 쓰거나 X, Y 좌표 칸을 추가하세요.",
   "unsupported-unit": "지원하지 않는 단위입니다: {0}. 단위를 지우고 27000처럼 전체 금액을 쓰세요.",
   "unknown-name": "배치도에 없는 등급 또는 좌석입니다: {0}",
   "ambiguous-name": "“{0}”에 해당하는 등급이나 좌석이 여럿입니다. “등급” 또는 “좌석” 제목 아래에 정확한 이름을 쓰세요.",
@@ -99,9 +104,17 @@ const ENGLISH = {
 
 /** @type {Record<string, string[] | undefined>} */
 const COLUMN_ROLES = {
-  floor: ["floor", "층"], section: ["section", "구역"], row: ["row", "열"], seat: ["number", "좌석 번호"], id: ["id", "좌석 ID"],
-  category: ["price category", "등급"], kind: ["kind", "좌석 종류"], wheelchair: ["wheelchair mark", "휠체어석"],
-  blocked: ["blocked mark", "판매 불가"], x: ["x coordinate", "x 좌표"], y: ["y coordinate", "y 좌표"],
+  floor: ["floor", "층"],
+  section: ["section", "구역"],
+  row: ["row", "열"],
+  seat: ["number", "좌석 번호"],
+  id: ["id", "좌석 ID"],
+  category: ["price category", "등급"],
+  kind: ["kind", "좌석 종류"],
+  wheelchair: ["wheelchair mark", "휠체어석"],
+  blocked: ["blocked mark", "판매 불가"],
+  x: ["x coordinate", "x 좌표"],
+  y: ["y coordinate", "y 좌표"],
 };
 
 /** The message for a file error, without its list of candidates, which the console shows as buttons.
@@ -110,7 +123,7 @@ export function causeText({ cause, problem, values = [] }) {
   const template = localize(ENGLISH[cause], KOREAN[cause]);
   if (!template) return problem.replace(/\.? Candidates: .*$/s, "");
   const role = cause === "which-hall-column" && COLUMN_ROLES[values[0]];
-  return template.replace(/\{(\d)\}/g, (_, position) => (role ? localize(role[0], role[1]) : values[position] ?? ""));
+  return template.replace(/\{(\d)\}/g, (_, position) => (role ? localize(role[0], role[1]) : (values[position] ?? "")));
 }
 
 /** @deprecated Use `causeText`. */

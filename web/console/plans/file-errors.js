@@ -19,7 +19,13 @@ const MAX_SHOWN = 20;
 /** @param {Candidate} candidate */
 function labelOf({ field, value, label }) {
   if (field === "plan_columns" && value.endsWith("=none")) return localize("None of them", "없음");
-  const korean = { major: "적힌 그대로 (50은 50원)", minor: "센트 (5000은 50유로)", hundreds: "백 단위 (270은 27,000)", thousands: "천 단위 (27은 27,000)", "ten-thousands": "만 단위 (2.7은 27,000)" };
+  const korean = {
+    major: "적힌 그대로 (50은 50원)",
+    minor: "센트 (5000은 50유로)",
+    hundreds: "백 단위 (270은 27,000)",
+    thousands: "천 단위 (27은 27,000)",
+    "ten-thousands": "만 단위 (2.7은 27,000)",
+  };
   return field === "unit" ? localize(label, korean[/** @type {keyof typeof korean} */ (value)]) : label;
 }
 
@@ -27,18 +33,30 @@ function labelOf({ field, value, label }) {
  * @param {Candidate[]} candidates @param {(columns: string[]) => unknown} onChoose */
 function priceColumns(candidates, onChoose) {
   const checkedColumns = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
-  const useButton = button(localize("Use these prices", "이 가격 쓰기"), () => onChoose(checkedColumns()), { name: "use-columns", disabled: true });
+  const useButton = button(localize("Use these prices", "이 가격 쓰기"), () => onChoose(checkedColumns()), {
+    name: "use-columns",
+    disabled: true,
+  });
   /** @type {HTMLInputElement[]} */
-  const boxes = candidates.map(({ value }) => html("input", { type: "checkbox", value, onchange: () => { useButton.disabled = checkedColumns().length === 0; } }));
+  const boxes = candidates.map(({ value }) =>
+    html("input", {
+      type: "checkbox",
+      value,
+      onchange: () => {
+        useButton.disabled = checkedColumns().length === 0;
+      },
+    }),
+  );
   return [...boxes.map((box, index) => html("label", {}, box, " ", candidates[index].label)), useButton];
 }
 
 /** @param {FileError} fileError @param {Answers} answers @param {(answers: Answers) => unknown} retry */
 function controls({ candidates = [], readings = [] }, answers, retry) {
   const retryWith = (/** @type {Answers} */ newAnswers) => retry({ ...answers, ...newAnswers });
-  if (candidates[0]?.field === "price_columns") return priceColumns(candidates, (columns) => retryWith({ price_columns: columns }));
+  if (candidates[0]?.field === "price_columns")
+    return priceColumns(candidates, (columns) => retryWith({ price_columns: columns }));
   const choose = (/** @type {Candidate} */ { field, value }) =>
-    retryWith({ [field]: field === "plan_columns" ? [...answers.plan_columns ?? [], value] : value });
+    retryWith({ [field]: field === "plan_columns" ? [...(answers.plan_columns ?? []), value] : value });
   return [
     ...readings.map(({ decimal, price }) => button(money(price), () => retryWith({ decimal }), { value: decimal })),
     ...candidates.map((candidate) => button(labelOf(candidate), () => choose(candidate), { value: candidate.value })),
@@ -58,22 +76,41 @@ export const needsAnswer = (fileErrors) => fileErrors.some(({ candidates, readin
  * @param {(answers: Answers) => unknown} retry Checks the file again with these answers
  */
 export function fileErrorList({ name, answers = {} }, fileErrors, retry) {
-  const item = (/** @type {FileError} */ fileError) => html("li", {}, fileErrorText(name, fileError),
-    needsAnswer([fileError]) && html("p", { class: "acts answers" }, controls(fileError, answers, retry)));
+  const item = (/** @type {FileError} */ fileError) =>
+    html(
+      "li",
+      {},
+      fileErrorText(name, fileError),
+      needsAnswer([fileError]) && html("p", { class: "acts answers" }, controls(fileError, answers, retry)),
+    );
   const hiddenCount = number(fileErrors.length - MAX_SHOWN);
-  return html("ul", { class: "fault" }, fileErrors.slice(0, MAX_SHOWN).map(item),
+  return html(
+    "ul",
+    { class: "fault" },
+    fileErrors.slice(0, MAX_SHOWN).map(item),
     fileErrors.length > MAX_SHOWN && html("li", {}, localize(`and ${hiddenCount} more`, `외 ${hiddenCount}건`)),
-    Object.keys(answers).length > 0 && html("li", { class: "answers" }, button(localize("Choose again", "처음부터 다시 고르기"), () => retry({}), { name: "choose-again" })));
+    Object.keys(answers).length > 0 &&
+      html(
+        "li",
+        { class: "answers" },
+        button(localize("Choose again", "처음부터 다시 고르기"), () => retry({}), { name: "choose-again" }),
+      ),
+  );
 }
 
 /** Describes the lines and columns of a table that the import skipped.
  * @param {{lines: number[], columns?: string[]}} [ignored] */
 export function ignoredText({ lines, columns = [] } = { lines: [] }) {
-  const truncatedList = (/** @type {(string | number)[]} */ values) => values.slice(0, MAX_SHOWN).join(", ") + (values.length > MAX_SHOWN ? ", …" : "");
+  const truncatedList = (/** @type {(string | number)[]} */ values) =>
+    values.slice(0, MAX_SHOWN).join(", ") + (values.length > MAX_SHOWN ? ", …" : "");
   return [
-    lines.length > 0 && localize(`line${lines.length > 1 ? "s" : ""} ${truncatedList(lines)}`, `${truncatedList(lines)}번째 줄`),
-    columns.length > 0 && localize(`column${columns.length > 1 ? "s" : ""} ${truncatedList(columns)}`, `${truncatedList(columns)} 칸`),
-  ].filter(Boolean).join("; ");
+    lines.length > 0 &&
+      localize(`line${lines.length > 1 ? "s" : ""} ${truncatedList(lines)}`, `${truncatedList(lines)}번째 줄`),
+    columns.length > 0 &&
+      localize(`column${columns.length > 1 ? "s" : ""} ${truncatedList(columns)}`, `${truncatedList(columns)} 칸`),
+  ]
+    .filter(Boolean)
+    .join("; ");
 }
 
 /** @deprecated Use `fileErrorText`. */

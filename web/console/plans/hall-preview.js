@@ -14,8 +14,11 @@ const TINT_COUNT = 6;
 
 /** @returns {[import("./hall-layout.js").Kind, string][]} */
 export const kindNames = () => [
-  ["wheelchair", localize("Wheelchair spaces", "휠체어석")], ["companion", localize("Companion seats", "동반석")], ["restricted_view", localize("Restricted view", "시야 제한석")],
-  ["house", localize("House seats", "보유석")], ["blocked", localize("Not for sale", "판매 안 함")],
+  ["wheelchair", localize("Wheelchair spaces", "휠체어석")],
+  ["companion", localize("Companion seats", "동반석")],
+  ["restricted_view", localize("Restricted view", "시야 제한석")],
+  ["house", localize("House seats", "보유석")],
+  ["blocked", localize("Not for sale", "판매 안 함")],
 ];
 
 /** Labels each section of a large hall, whose overview has no other text.
@@ -27,10 +30,18 @@ function labelSections(svg, hall) {
   const size = Math.max(width, height) / 55;
   /** @type {Map<string, Seat[][]>} */
   const sections = new Map();
-  for (const { zone, seats } of hall.rows) sections.set(zone, [...sections.get(zone) ?? [], seats]);
+  for (const { zone, seats } of hall.rows) sections.set(zone, [...(sections.get(zone) ?? []), seats]);
   for (const [name, rows] of sections.size > 1 ? sections : []) {
     const { left, right, top } = extentOf(rows.flat());
-    const text = svgElement("text", { class: "section", x: ((left + right + pitch) / 2 - extent.left) * scale, y: (top - extent.top) * scale - size / 4 }, name);
+    const text = svgElement(
+      "text",
+      {
+        class: "section",
+        x: ((left + right + pitch) / 2 - extent.left) * scale,
+        y: (top - extent.top) * scale - size / 4,
+      },
+      name,
+    );
     text.style.fontSize = `${size}px`;
     svg.append(text);
   }
@@ -44,17 +55,31 @@ export function hallPreview(plan) {
   const seats = /** @type {Seat[]} */ (hall.seats);
   const duplicateIds = new Set(seats.filter((seat) => hall.byId.get(seat.id) !== seat).map(({ id }) => id));
   const tint = (/** @type {number} */ category) => `tint-${category % TINT_COUNT}`;
-  const { svg } = drawDetailed(hall, ({ id, reason, isHouse, category }) => (duplicateIds.has(id) ? "fault" : reason ? "blocked" : isHouse ? "house" : `free ${tint(category)}`));
+  const { svg } = drawDetailed(hall, ({ id, reason, isHouse, category }) =>
+    duplicateIds.has(id) ? "fault" : reason ? "blocked" : isHouse ? "house" : `free ${tint(category)}`,
+  );
   if (seats.length > MAX_DETAILED_SEATS) labelSections(svg, hall);
   const count = (/** @type {(seat: Seat) => unknown} */ predicate) => seats.filter(predicate).length;
-  const categories = hall.used.map((categoryIndex) => html("span", { class: `swatch ${tint(categoryIndex)}` }, `${hall.categories[categoryIndex].title} (${number(count(({ category }) => category === categoryIndex))})`));
+  const categories = hall.used.map((categoryIndex) =>
+    html(
+      "span",
+      { class: `swatch ${tint(categoryIndex)}` },
+      `${hall.categories[categoryIndex].title} (${number(count(({ category }) => category === categoryIndex))})`,
+    ),
+  );
   return {
     seats,
     figure: html("figure", { class: "drop" }, svg),
     figures: [
-      [localize("Seats", "좌석"), `${formatCount(seats.length, "seat", "석")}, ${formatCount(hall.rows.length, "row", "열")}`],
+      [
+        localize("Seats", "좌석"),
+        `${formatCount(seats.length, "seat", "석")}, ${formatCount(hall.rows.length, "row", "열")}`,
+      ],
       [localize("Categories", "등급"), categories],
-      ...kindNames().map(([kind, name]) => [name, count(({ id, reason }) => (reason ? "blocked" : plan.details?.kinds[id]) === kind) || null]),
+      ...kindNames().map(([kind, name]) => [
+        name,
+        count(({ id, reason }) => (reason ? "blocked" : plan.details?.kinds[id]) === kind) || null,
+      ]),
     ],
   };
 }

@@ -17,13 +17,20 @@ function inheritDetails({ seating, details }, old) {
   const { byId, categories } = hallOf({ seating });
   const categoryNames = new Set(categories.map((/** @type {{name: string}} */ { name }) => name));
   const inherited = ["category_prices", "seat_prices", "kinds", "blocked", "opens_at"].map((part) => {
-    const remaining = Object.entries(old.details[part] ?? {}).filter(([name]) => (part === "category_prices" ? categoryNames : byId).has(name));
+    const remaining = Object.entries(old.details[part] ?? {}).filter(([name]) =>
+      (part === "category_prices" ? categoryNames : byId).has(name),
+    );
     return [part, { ...Object.fromEntries(remaining), ...details[part] }];
   });
   /** @type {import("../prices/fares.js").TicketType[]} */
   const oldTypes = old.details.ticket_types ?? [];
   const stillSold = oldTypes
-    .map((type) => ({ ...type, category_prices: Object.fromEntries(Object.entries(type.category_prices ?? {}).filter(([name]) => categoryNames.has(name))) }))
+    .map((type) => ({
+      ...type,
+      category_prices: Object.fromEntries(
+        Object.entries(type.category_prices ?? {}).filter(([name]) => categoryNames.has(name)),
+      ),
+    }))
     .filter((type, index) => index === 0 || Object.keys(type.category_prices).length > 0);
   const types = details.ticket_types?.length ? details.ticket_types : stillSold;
   return { seating, details: { ...old.details, ...details, ...Object.fromEntries(inherited), ticket_types: types } };
@@ -36,29 +43,52 @@ export function planFileFields(shell) {
   /** @type {import("./file-errors.js").Answers} */
   let answers = {};
   const errorArea = html("div", { class: "file-faults", role: "alert" });
-  const resetAnswers = () => { answers = {}; errorArea.replaceChildren(); };
-  const [seating, prices] = [html("input", { type: "file", name: "seating", required: true, onchange: resetAnswers }),
-    html("input", { type: "file", name: "prices", onchange: resetAnswers })];
+  const resetAnswers = () => {
+    answers = {};
+    errorArea.replaceChildren();
+  };
+  const [seating, prices] = [
+    html("input", { type: "file", name: "seating", required: true, onchange: resetAnswers }),
+    html("input", { type: "file", name: "prices", onchange: resetAnswers }),
+  ];
   const currency = html("input", { name: "currency", size: 4, pattern: "[A-Za-z]{3}", placeholder: "KRW" });
   const bytes = (/** @type {HTMLInputElement} */ { files }) => (files?.[0] ? base64(files[0]) : undefined);
   const nameOf = (/** @type {HTMLInputElement} */ { files }) => files?.[0]?.name ?? "";
   return {
     fields: [
-      field(localize("The seating plan (CSV, xlsx or pretix JSON)", "좌석 배치도 (CSV, xlsx, pretix JSON)"), seating, "wide"),
-      field(localize("A table of prices (optional)", "가격표 (선택)"), prices), field(localize("Its currency", "가격표의 통화"), currency), errorArea,
+      field(
+        localize("The seating plan (CSV, xlsx or pretix JSON)", "좌석 배치도 (CSV, xlsx, pretix JSON)"),
+        seating,
+        "wide",
+      ),
+      field(localize("A table of prices (optional)", "가격표 (선택)"), prices),
+      field(localize("Its currency", "가격표의 통화"), currency),
+      errorArea,
     ],
     /** @param {Plan} [old] @returns {Promise<Plan>} */
     async read(old) {
       /** @type {{plan: Plan, faults: import("./file-errors.js").FileError[]}} */
       const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", {
-        plan: await bytes(seating), hall_name: old?.seating.name ?? nameOf(seating).replace(/\.\w+$/, ""),
-        prices: await bytes(prices), currency: currency.value.toUpperCase() || undefined, ...answers,
+        plan: await bytes(seating),
+        hall_name: old?.seating.name ?? nameOf(seating).replace(/\.\w+$/, ""),
+        prices: await bytes(prices),
+        currency: currency.value.toUpperCase() || undefined,
+        ...answers,
       });
       errorArea.replaceChildren();
       if (faults.length === 0) return old ? inheritDetails(plan, old) : plan;
       const name = nameOf(faults[0].file === "plan" ? seating : prices);
-      errorArea.append(fileErrorList({ name, answers }, faults, (newAnswers) => { answers = newAnswers; seating.form?.requestSubmit(); }));
-      throw new ApiError(422, { detail: needsAnswer(faults) ? localize(`There is a question about ${name}.`, `${name} 파일에 확인할 내용이 있습니다`) : fileErrorText(name, faults[0]) });
+      errorArea.append(
+        fileErrorList({ name, answers }, faults, (newAnswers) => {
+          answers = newAnswers;
+          seating.form?.requestSubmit();
+        }),
+      );
+      throw new ApiError(422, {
+        detail: needsAnswer(faults)
+          ? localize(`There is a question about ${name}.`, `${name} 파일에 확인할 내용이 있습니다`)
+          : fileErrorText(name, faults[0]),
+      });
     },
   };
 }

@@ -15,15 +15,24 @@ const NAME_ATTRIBUTES = { maxlength: 60, size: 12, autocomplete: "off" };
 
 /** @param {TicketType[]} [types] @returns {EditableTicketType[]} */
 export const editableTypes = (types = []) =>
-  types.map(({ name, titles, category_prices: prices }) => ({ name, titles: { ...titles }, amounts: amountTexts(prices) }));
+  types.map(({ name, titles, category_prices: prices }) => ({
+    name,
+    titles: { ...titles },
+    amounts: amountTexts(prices),
+  }));
 
 /** Converts editable ticket types to the API's format.
  * @param {EditableTicketType[]} types @param {string} currency @returns {TicketType[]} */
-export const ticketTypesOf = (types, currency) => types.map(({ name, titles, amounts }) => ({
-  name: name.trim(),
-  titles: Object.fromEntries(Object.entries(titles).map(([tag, title]) => [tag, title.trim()]).filter(([, title]) => title)),
-  category_prices: parsePrices(amounts, currency),
-}));
+export const ticketTypesOf = (types, currency) =>
+  types.map(({ name, titles, amounts }) => ({
+    name: name.trim(),
+    titles: Object.fromEntries(
+      Object.entries(titles)
+        .map(([tag, title]) => [tag, title.trim()])
+        .filter(([, title]) => title),
+    ),
+    category_prices: parsePrices(amounts, currency),
+  }));
 
 /** The first validation error of the ticket types, or false if they are valid.
  * @param {EditableTicketType[]} types @param {string} currency */
@@ -31,12 +40,19 @@ export function ticketTypesError(types, currency) {
   const names = types.map(({ name }) => name.trim());
   if (names.includes("")) return localize("A ticket type needs a name", "권종 이름이 필요합니다");
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
-  if (duplicate) return localize(`Two ticket types are called ${duplicate}`, `같은 이름의 권종이 있습니다: ${duplicate}`);
+  if (duplicate)
+    return localize(`Two ticket types are called ${duplicate}`, `같은 이름의 권종이 있습니다: ${duplicate}`);
   const unpriced = types.slice(1).find(({ amounts }) => {
     const filled = [...amounts.values()].filter((text) => text.trim());
     return filled.length === 0 || filled.some((text) => !parsePrice(text, currency));
   });
-  return unpriced !== undefined && localize(`A price for ${unpriced.name} is missing or unclear`, `${unpriced.name}: 빠졌거나 불분명한 가격이 있습니다`);
+  return (
+    unpriced !== undefined &&
+    localize(
+      `A price for ${unpriced.name} is missing or unclear`,
+      `${unpriced.name}: 빠졌거나 불분명한 가격이 있습니다`,
+    )
+  );
 }
 
 /**
@@ -63,22 +79,82 @@ export function typesEditor(types, categories, keepsDefault = false) {
   }
 
   /** @param {EditableTicketType} type @param {number} index */
-  const typeFieldset = (type, index) => html("fieldset", { class: "fields" },
-    html("legend", {}, index === 0 ? localize("Default type, at the standard prices", "기본 권종, 기본 가격 적용") : localize(`Ticket type ${index + 1}`, `권종 ${index + 1}`)),
-    field(localize("Name", "이름"), html("input", { name: "type", ...NAME_ATTRIBUTES, value: type.name, oninput: ({ target }) => { type.name = target.value; } })),
-    field(localize("In Korean (optional)", "한국어 이름 (선택)"),
-      html("input", { name: "type-ko", ...NAME_ATTRIBUTES, value: type.titles.ko, oninput: ({ target }) => { type.titles.ko = target.value; } })),
-    index > 0 && categories.map((category) =>
-      field(category, amountInput(type.amounts, category, { name: "type-amount", "data-category": category, placeholder: localize("not sold", "미판매") }))),
-    (index > 0 || (types.length === 1 && !keepsDefault))
-      && button(localize("Remove", "삭제"), restructure(() => types.splice(index, 1), "[name=add-type]"), { name: "remove-type" }));
+  const typeFieldset = (type, index) =>
+    html(
+      "fieldset",
+      { class: "fields" },
+      html(
+        "legend",
+        {},
+        index === 0
+          ? localize("Default type, at the standard prices", "기본 권종, 기본 가격 적용")
+          : localize(`Ticket type ${index + 1}`, `권종 ${index + 1}`),
+      ),
+      field(
+        localize("Name", "이름"),
+        html("input", {
+          name: "type",
+          ...NAME_ATTRIBUTES,
+          value: type.name,
+          oninput: ({ target }) => {
+            type.name = target.value;
+          },
+        }),
+      ),
+      field(
+        localize("In Korean (optional)", "한국어 이름 (선택)"),
+        html("input", {
+          name: "type-ko",
+          ...NAME_ATTRIBUTES,
+          value: type.titles.ko,
+          oninput: ({ target }) => {
+            type.titles.ko = target.value;
+          },
+        }),
+      ),
+      index > 0 &&
+        categories.map((category) =>
+          field(
+            category,
+            amountInput(type.amounts, category, {
+              name: "type-amount",
+              "data-category": category,
+              placeholder: localize("not sold", "미판매"),
+            }),
+          ),
+        ),
+      (index > 0 || (types.length === 1 && !keepsDefault)) &&
+        button(
+          localize("Remove", "삭제"),
+          restructure(() => types.splice(index, 1), "[name=add-type]"),
+          { name: "remove-type" },
+        ),
+    );
 
   function show() {
-    const addButton = button(localize("Add a ticket type", "권종 추가"), restructure(add, "[name=type]"),
-      { name: "add-type", disabled: types.length >= MAX_TICKET_TYPES || categories.length === 0 });
-    editor.replaceChildren(...types.map(typeFieldset), html("p", {}, addButton, " ", html("small", {}, categories.length > 0
-      ? localize("Such as youth or senior. Buyers choose one for each seat.", "청소년, 경로 등. 좌석마다 권종을 고릅니다.")
-      : localize("Ticket types need seat categories.", "권종을 쓰려면 좌석 등급이 필요합니다."))));
+    const addButton = button(localize("Add a ticket type", "권종 추가"), restructure(add, "[name=type]"), {
+      name: "add-type",
+      disabled: types.length >= MAX_TICKET_TYPES || categories.length === 0,
+    });
+    editor.replaceChildren(
+      ...types.map(typeFieldset),
+      html(
+        "p",
+        {},
+        addButton,
+        " ",
+        html(
+          "small",
+          {},
+          categories.length > 0
+            ? localize(
+                "Such as youth or senior. Buyers choose one for each seat.",
+                "청소년, 경로 등. 좌석마다 권종을 고릅니다.",
+              )
+            : localize("Ticket types need seat categories.", "권종을 쓰려면 좌석 등급이 필요합니다."),
+        ),
+      ),
+    );
   }
 
   show();

@@ -10,13 +10,16 @@
  */
 export function groupByVenue(rows, showings, language) {
   const showingById = new Map(showings.map((showing) => [showing.showing, showing]));
-  const venueOf = (/** @type {Row} */ { showing }) => [showingById.get(showing)?.region, showingById.get(showing)?.venue].filter(Boolean).join(" · ");
+  const venueOf = (/** @type {Row} */ { showing }) =>
+    [showingById.get(showing)?.region, showingById.get(showing)?.venue].filter(Boolean).join(" · ");
   const startOf = (/** @type {Row} */ { showing }) => Date.parse(showingById.get(showing)?.starts_at ?? "") || 0;
   const { compare } = new Intl.Collator(language, { numeric: true });
   /** @type {Map<string, Row[]>} */
   const groups = new Map(rows.map((row) => [venueOf(row), []]));
   for (const row of rows.toSorted((a, b) => startOf(a) - startOf(b))) groups.get(venueOf(row))?.push(row);
-  return [...groups].sort(([a], [b]) => Number(!a) - Number(!b) || compare(a, b)).map(([venue, venueRows]) => ({ venue, rows: venueRows }));
+  return [...groups]
+    .sort(([a], [b]) => Number(!a) - Number(!b) || compare(a, b))
+    .map(([venue, venueRows]) => ({ venue, rows: venueRows }));
 }
 
 /** @deprecated Use `groupByVenue`. */

@@ -11,7 +11,11 @@ const DELAY_MS = 60_000;
 /** The first round that is published at least a minute after tickets open. @param {number} opensMs */
 export function beaconAfter(opensMs) {
   const periods = Math.ceil((opensMs + DELAY_MS - GENESIS_MS) / PERIOD_MS);
-  return { source: "drand-quicknet", round: periods + 1, round_at: new Date(GENESIS_MS + periods * PERIOD_MS).toISOString() };
+  return {
+    source: "drand-quicknet",
+    round: periods + 1,
+    round_at: new Date(GENESIS_MS + periods * PERIOD_MS).toISOString(),
+  };
 }
 
 /** @param {number} round */

@@ -20,20 +20,32 @@ export const MAX_PHASES = 16;
 export const MAX_SEATS = 100;
 
 /** @param {Phase[]} phases @param {string} zone @returns {EditablePhase[]} */
-export const editablePhases = (phases, zone) => phases.map(({ starts_at: stored, join, groups, max_seats: maxSeats }) =>
-  ({ starts: toLocalTime(Date.parse(stored), zone), stored, join, groups, maxSeats }));
+export const editablePhases = (phases, zone) =>
+  phases.map(({ starts_at: stored, join, groups, max_seats: maxSeats }) => ({
+    starts: toLocalTime(Date.parse(stored), zone),
+    stored,
+    join,
+    groups,
+    maxSeats,
+  }));
 
 /** @param {EditablePhase} phase @param {string} zone */
 function startOf({ starts, stored = "" }, zone) {
   const [entered, exact] = [toTimestamp(starts, zone), Date.parse(stored)];
-  return exact - exact % 60_000 === entered ? exact : entered;
+  return exact - (exact % 60_000) === entered ? exact : entered;
 }
 
 /** Converts phases to the API's format, sorted by start time.
  * @param {EditablePhase[]} phases Valid phases @param {string} zone @returns {Phase[]} */
-export const phasesOf = (phases, zone) => phases.map((phase) => ({
-  starts_at: new Date(startOf(phase, zone)).toISOString(), join: phase.join, groups: phase.join === "claim" ? phase.groups : [], max_seats: phase.maxSeats,
-})).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+export const phasesOf = (phases, zone) =>
+  phases
+    .map((phase) => ({
+      starts_at: new Date(startOf(phase, zone)).toISOString(),
+      join: phase.join,
+      groups: phase.join === "claim" ? phase.groups : [],
+      max_seats: phase.maxSeats,
+    }))
+    .sort((a, b) => a.starts_at.localeCompare(b.starts_at));
 
 /** The first validation error of each invalid phase.
  * @param {EditablePhase[]} phases @param {string} zone @param {number} now @param {number} closesAt */
@@ -44,9 +56,11 @@ export function phaseErrors(phases, zone, now, closesAt) {
       Number.isNaN(starts[index]) && localize("it needs a start time", "시작 시각이 필요합니다"),
       starts[index] <= now && localize("its start has passed", "시작 시각이 이미 지났습니다"),
       starts[index] >= closesAt && localize("it must start before the sale ends", "판매 종료 전에 시작해야 합니다"),
-      starts.indexOf(starts[index]) < index && localize("another phase starts at the same time", "같은 시각에 시작하는 단계가 있습니다"),
-      maxSeats !== null && !(Number.isInteger(maxSeats) && maxSeats >= 1 && maxSeats <= MAX_SEATS)
-        && localize(`the seat limit must be from 1 to ${MAX_SEATS}`, `1인 최대 좌석 수는 1~${MAX_SEATS}석입니다`),
+      starts.indexOf(starts[index]) < index &&
+        localize("another phase starts at the same time", "같은 시각에 시작하는 단계가 있습니다"),
+      maxSeats !== null &&
+        !(Number.isInteger(maxSeats) && maxSeats >= 1 && maxSeats <= MAX_SEATS) &&
+        localize(`the seat limit must be from 1 to ${MAX_SEATS}`, `1인 최대 좌석 수는 1~${MAX_SEATS}석입니다`),
       join === "claim" && groupsError(groups),
     ].find(Boolean);
     return error ? [`${phaseName(index)}: ${error}`] : [];
@@ -59,9 +73,17 @@ export const phaseName = (index) => localize(`Later phase ${index + 1}`, `다음
 
 /** @param {Phase} phase */
 export function phaseText({ join, groups, max_seats: maxSeats }) {
-  const members = groups.length > 0 ? localize(`Members of ${groups.join(", ")}`, `${groups.join(", ")} 그룹 회원`) : localize("All members", "모든 회원");
-  const audience = join === "claim" ? localize(`${members} may join`, `${members} 참여 가능`) : localize("Anyone may join", "누구나 참여 가능");
-  return maxSeats === null ? `${audience}.` : localize(`${audience}, with a seat limit of ${maxSeats}.`, `${audience}, 1인 ${maxSeats}석까지.`);
+  const members =
+    groups.length > 0
+      ? localize(`Members of ${groups.join(", ")}`, `${groups.join(", ")} 그룹 회원`)
+      : localize("All members", "모든 회원");
+  const audience =
+    join === "claim"
+      ? localize(`${members} may join`, `${members} 참여 가능`)
+      : localize("Anyone may join", "누구나 참여 가능");
+  return maxSeats === null
+    ? `${audience}.`
+    : localize(`${audience}, with a seat limit of ${maxSeats}.`, `${audience}, 1인 ${maxSeats}석까지.`);
 }
 
 /** @deprecated Use `editablePhases`. */

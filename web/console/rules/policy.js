@@ -12,7 +12,10 @@ const [MAX_GROUPS, MAX_GROUP_LENGTH] = [32, 64];
 const inactiveRules = (policy) => allRules().filter(({ needs }) => needs && !needs(policy));
 
 /** A copy of the policy with its inactive rules reset to their defaults. @param {Policy} policy @returns {Policy} */
-export const withoutInactiveRules = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual: defaultValue }) => [name, defaultValue])) });
+export const withoutInactiveRules = (policy) => ({
+  ...policy,
+  ...Object.fromEntries(inactiveRules(policy).map(({ name, usual: defaultValue }) => [name, defaultValue])),
+});
 
 /** The PATCH body for the edited rules. It also resets dependent rules that the edits make inactive.
  * @param {Policy} current @param {Policy} edits */
@@ -29,16 +32,25 @@ export function disableInactive(fields, policy) {
 }
 
 /** @param {string[]} groups */
-export const groupsError = (groups) => (groups.length > MAX_GROUPS || groups.some((group) => group.length > MAX_GROUP_LENGTH)) && localize(
-  `At most ${MAX_GROUPS} groups, of up to ${MAX_GROUP_LENGTH} characters each`, `그룹은 ${MAX_GROUPS}개까지, 이름은 ${MAX_GROUP_LENGTH}자까지입니다`);
+export const groupsError = (groups) =>
+  (groups.length > MAX_GROUPS || groups.some((group) => group.length > MAX_GROUP_LENGTH)) &&
+  localize(
+    `At most ${MAX_GROUPS} groups, of up to ${MAX_GROUP_LENGTH} characters each`,
+    `그룹은 ${MAX_GROUPS}개까지, 이름은 ${MAX_GROUP_LENGTH}자까지입니다`,
+  );
 
 /** The errors for which the API would reject a policy, given that its inactive rules are already reset.
  * @param {Policy} policy */
-export const policyErrors = ({ max_per_source: inLobby, max_per_source_after_draw: afterDraw, groups }) => [
-  afterDraw !== null && afterDraw < inLobby && localize(
-    `The limit per address after the draw must be at least ${inLobby}, or empty`, `추첨 후 주소당 한도는 ${inLobby} 이상이거나 비워야 합니다`),
-  groupsError(groups),
-].filter((text) => text !== false);
+export const policyErrors = ({ max_per_source: inLobby, max_per_source_after_draw: afterDraw, groups }) =>
+  [
+    afterDraw !== null &&
+      afterDraw < inLobby &&
+      localize(
+        `The limit per address after the draw must be at least ${inLobby}, or empty`,
+        `추첨 후 주소당 한도는 ${inLobby} 이상이거나 비워야 합니다`,
+      ),
+    groupsError(groups),
+  ].filter((text) => text !== false);
 
 /** @deprecated Use `withoutInactiveRules`. */
 export const consistent = withoutInactiveRules;

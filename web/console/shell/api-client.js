@@ -30,7 +30,8 @@ export function errorMessage({ status, document }) {
     return localize("This key is not known, or may not do this.", "알 수 없는 키이거나 권한이 없습니다.");
   }
   const cause = [document.title, document.detail].filter(Boolean).join(": ");
-  if (status === 0 || status >= 500) return localize(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
+  if (status === 0 || status >= 500)
+    return localize(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
   return localize(cause || `HTTP ${status}`, koreanMessage(document));
 }
 
@@ -41,7 +42,9 @@ export function ignoreApiError(error) {
   throw error;
 }
 
-const throwNetworkError = () => { throw new ApiError(0); };
+const throwNetworkError = () => {
+  throw new ApiError(0);
+};
 
 export class ApiClient {
   #key;
@@ -52,13 +55,19 @@ export class ApiClient {
   }
 
   /** Sends a GET request and returns the parsed JSON. @param {string} url */
-  read(url) { return this.request("GET", url); }
+  read(url) {
+    return this.request("GET", url);
+  }
 
   /** Downloads a file into memory. @param {string} url @returns {Promise<Blob>} */
-  async file(url) { return (await this.#fetch("GET", url, undefined, timeoutSignal(FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
+  async file(url) {
+    return (await this.#fetch("GET", url, undefined, timeoutSignal(FILE_TIMEOUT_MS))).blob().catch(throwNetworkError);
+  }
 
   /** Downloads a file that the server generates on demand. @param {string} url @returns {Promise<Blob>} */
-  async largeFile(url) { return (await this.stream(url, undefined, timeoutSignal(LARGE_FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
+  async largeFile(url) {
+    return (await this.stream(url, undefined, timeoutSignal(LARGE_FILE_TIMEOUT_MS))).blob().catch(throwNetworkError);
+  }
 
   /** Sends a command with an idempotency key, and retries it after a network error or a 503.
    * @param {string} method @param {string} url @param {unknown} [body] */
@@ -85,7 +94,9 @@ export class ApiClient {
 
   /** Sends a POST request and returns the response unread, so that the caller can stream its body.
    * @param {string} url @param {unknown} body @param {AbortSignal} signal */
-  stream(url, body, signal) { return this.#fetch("POST", url, body, signal); }
+  stream(url, body, signal) {
+    return this.#fetch("POST", url, body, signal);
+  }
 
   /** @param {string} method @param {string} url @param {unknown} body @param {AbortSignal} signal @param {string} [id] */
   async #fetch(method, url, body, signal, id) {

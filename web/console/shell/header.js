@@ -15,7 +15,10 @@ function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }
   const label = {
     scheduled: localize(`opens ${formatShortTime(opensAt, zone)}`, `${formatShortTime(opensAt, zone)} 오픈`),
     drawing: localize("the order is drawn", "추첨 중"),
-    open: localize(`on sale until ${formatShortTime(closesAt, zone)}`, `판매 중, ${formatShortTime(closesAt, zone)}까지`),
+    open: localize(
+      `on sale until ${formatShortTime(closesAt, zone)}`,
+      `판매 중, ${formatShortTime(closesAt, zone)}까지`,
+    ),
     paused: localize("paused", "입장 일시 중지"),
     draining: localize("the line is closed", "대기열 마감"),
     closed: localize("closed", "종료"),
@@ -34,18 +37,31 @@ function renderMenu(shell) {
   const openings = shell.openings.map((status) => {
     const { opening } = status;
     const isChosen = opening === shell.opening;
-    return html("a", { href: shell.link(screen, { opening }), "data-opening": opening, "aria-current": isChosen },
-      html("b", {}, localizedTitle(status)), " ", html("small", {}, `${opening}: `, stateLabel(status, isChosen ? shell.zone : undefined)));
+    return html(
+      "a",
+      { href: shell.link(screen, { opening }), "data-opening": opening, "aria-current": isChosen },
+      html("b", {}, localizedTitle(status)),
+      " ",
+      html("small", {}, `${opening}: `, stateLabel(status, isChosen ? shell.zone : undefined)),
+    );
   });
   const loadMore = () => shell.list.more().then(() => renderMenu(shell));
-  redraw(byId("openings"), [
-    ...openings,
-    shell.list.hasMore && button(localize("Show closed ones", "종료된 오픈 보기"), loadMore, { id: "closed" }),
-    shell.isLoaded && shell.may("see") && !shell.status.rehearsal
-      && button(localize("The link for fans…", "관객에게 알릴 링크…"), () => showFansLink(shell.opening), { id: "fans-link" }),
-    shell.may("manage") && html("a", { href: shell.link("new-opening") }, localize("Make a new opening", "새 티켓 오픈 만들기")),
-    button(localize(`Sign out: ${shell.me.name}`, `로그아웃: ${shell.me.name}`), signOut, { id: "sign-out" }),
-  ].map((item) => item && html("li", {}, item)));
+  redraw(
+    byId("openings"),
+    [
+      ...openings,
+      shell.list.hasMore && button(localize("Show closed ones", "종료된 오픈 보기"), loadMore, { id: "closed" }),
+      shell.isLoaded &&
+        shell.may("see") &&
+        !shell.status.rehearsal &&
+        button(localize("The link for fans…", "관객에게 알릴 링크…"), () => showFansLink(shell.opening), {
+          id: "fans-link",
+        }),
+      shell.may("manage") &&
+        html("a", { href: shell.link("new-opening") }, localize("Make a new opening", "새 티켓 오픈 만들기")),
+      button(localize(`Sign out: ${shell.me.name}`, `로그아웃: ${shell.me.name}`), signOut, { id: "sign-out" }),
+    ].map((item) => item && html("li", {}, item)),
+  );
 }
 
 /** @param {Shell} shell */
@@ -58,9 +74,22 @@ export function renderHeader(shell) {
   renderMenu(shell);
   const navigationScreens = [...SCREENS].filter(([, { right, unlisted }]) => shell.may(right) && !unlisted);
   byId("screens").setAttribute("aria-label", localize("Screens", "화면"));
-  redraw(byId("screens"), navigationScreens.length > 1 && navigationScreens.map(([screen, { name }], index) => html("a", {
-    href: shell.link(screen), accesskey: (index + 1) % 10, "data-screen": screen, "aria-current": screen === shell.screen && "page",
-  }, localize(...name))));
+  redraw(
+    byId("screens"),
+    navigationScreens.length > 1 &&
+      navigationScreens.map(([screen, { name }], index) =>
+        html(
+          "a",
+          {
+            href: shell.link(screen),
+            accesskey: (index + 1) % 10,
+            "data-screen": screen,
+            "aria-current": screen === shell.screen && "page",
+          },
+          localize(...name),
+        ),
+      ),
+  );
   const wallLink = byId("wall");
   wallLink.hidden = !shell.may("see");
   wallLink.setAttribute("href", shell.link("tonight", { wall: 1 }));

@@ -26,14 +26,23 @@ export function linkField(label, url) {
       outcome.textContent = localize("Copy the selected link by hand.", "선택된 링크를 직접 복사하세요.");
     }
   }
-  return html("div", { class: "link" }, field(label, input, "wide"), html("p", { class: "acts" }, button(localize("Copy the link", "링크 복사"), copy, { name: "copy" }), outcome));
+  return html(
+    "div",
+    { class: "link" },
+    field(label, input, "wide"),
+    html("p", { class: "acts" }, button(localize("Copy the link", "링크 복사"), copy, { name: "copy" }), outcome),
+  );
 }
 
 /** @param {string} opening */
-export const showFansLink = (opening) => showDialog({
-  title: localize("The link for fans", "관객에게 알릴 링크"),
-  fields: [linkField(localize("Fans queue and buy here", "이 주소에서 대기하고 예매합니다"), openingPageUrl(opening))], no: localize("Close", "닫기"),
-});
+export const showFansLink = (opening) =>
+  showDialog({
+    title: localize("The link for fans", "관객에게 알릴 링크"),
+    fields: [
+      linkField(localize("Fans queue and buy here", "이 주소에서 대기하고 예매합니다"), openingPageUrl(opening)),
+    ],
+    no: localize("Close", "닫기"),
+  });
 
 /** @deprecated Use `openingPageUrl`. */
 export const pageOf = openingPageUrl;

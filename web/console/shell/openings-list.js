@@ -25,9 +25,15 @@ export class OpeningsList {
 
   /** @returns {Status[]} */
   get all() {
-    const { isLoaded, status, me: { prefixes } } = this.#shell;
+    const {
+      isLoaded,
+      status,
+      me: { prefixes },
+    } = this.#shell;
     const statusById = isLoaded ? new Map(this.#statusById).set(status.opening, status) : this.#statusById;
-    return [...statusById.values()].filter(({ opening }) => prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix)));
+    return [...statusById.values()].filter(
+      ({ opening }) => prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix)),
+    );
   }
 
   #fetchPage = (/** @type {string} */ url) => this.#shell.desk.read(`${url}&rehearsals=true`);
@@ -43,10 +49,14 @@ export class OpeningsList {
     this.#nextReadAt = Date.now() + READ_EVERY_MS;
     this.#pendingRead = fetchCurrentOpenings(this.#fetchPage).then((statuses) => {
       // An opening that is missing from the new list has closed.
-      this.#statusById.forEach((status) => { status.state = "closed"; });
+      this.#statusById.forEach((status) => {
+        status.state = "closed";
+      });
       this.#store(statuses);
     });
-    this.#pendingRead.catch(() => { this.#nextReadAt = 0; });
+    this.#pendingRead.catch(() => {
+      this.#nextReadAt = 0;
+    });
     return this.#pendingRead;
   }
 
@@ -63,7 +73,13 @@ export class OpeningsList {
   async first() {
     await this.look();
     if (this.all.length === 0 && this.hasMore) await this.more();
-    const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) => Math.abs(Date.parse(opensAt) - Date.now());
-    return this.all.sort((a, b) => Number(a.rehearsal ?? false) - Number(b.rehearsal ?? false) || distanceFromNowMs(a) - distanceFromNowMs(b))[0]?.opening ?? "";
+    const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) =>
+      Math.abs(Date.parse(opensAt) - Date.now());
+    return (
+      this.all.sort(
+        (a, b) =>
+          Number(a.rehearsal ?? false) - Number(b.rehearsal ?? false) || distanceFromNowMs(a) - distanceFromNowMs(b),
+      )[0]?.opening ?? ""
+    );
   }
 }

@@ -65,16 +65,28 @@ export class Shell {
     this.me = me;
   }
 
-  get isLoaded() { return this.#status !== null; }
+  get isLoaded() {
+    return this.#status !== null;
+  }
   /** The selected opening's status. Never null for a screen that needs an opening: those mount only after it has
    * loaded. */
-  get status() { return /** @type {Status} */ (this.#status); }
-  get openings() { return this.list.all; }
+  get status() {
+    return /** @type {Status} */ (this.#status);
+  }
+  get openings() {
+    return this.list.all;
+  }
   /** The venue's time zone: that of the first showing that has one. */
-  get zone() { return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined; }
-  now() { return Date.now() + this.watch.serverAheadMs; }
+  get zone() {
+    return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined;
+  }
+  now() {
+    return Date.now() + this.watch.serverAheadMs;
+  }
   /** Whether the signed-in key has `permission`. @param {string} permission */
-  may(permission) { return this.me.may.includes(permission); }
+  may(permission) {
+    return this.me.may.includes(permission);
+  }
 
   async start() {
     addEventListener("popstate", () => this.mount());
@@ -94,7 +106,9 @@ export class Shell {
   // --- Routing ---
 
   /** @param {string} screen @param {QueryParams} [params] */
-  link(screen, params = {}) { return `/console${queryString({ screen, opening: this.opening, ...params })}`; }
+  link(screen, params = {}) {
+    return `/console${queryString({ screen, opening: this.opening, ...params })}`;
+  }
 
   /** Navigates to a screen. @param {string} screen @param {QueryParams} [params] */
   go(screen, params) {
@@ -135,8 +149,15 @@ export class Shell {
   #selectOpening(opening) {
     if (opening === this.opening) return;
     const savedSession = doorSession.read();
-    [this.#status, this.showings] = savedSession?.status?.opening === opening ? [savedSession.status, savedSession.showings] : [null, []];
-    [this.opening, this.reason, this.search, this.#plans, this.watch] = [opening, "", "", new Map(), new SaleMonitor(this)];
+    [this.#status, this.showings] =
+      savedSession?.status?.opening === opening ? [savedSession.status, savedSession.showings] : [null, []];
+    [this.opening, this.reason, this.search, this.#plans, this.watch] = [
+      opening,
+      "",
+      "",
+      new Map(),
+      new SaleMonitor(this),
+    ];
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
@@ -150,12 +171,18 @@ export class Shell {
       const results = await Promise.allSettled([this.list.look(), this.#refreshOpening()]);
       if (activeScreen !== this.#activeScreen) return;
       this.#renderFrame();
-      results.push(...await Promise.allSettled([this.#showScreen()]));
-      if (activeScreen === this.#activeScreen) this.#reportErrors(results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])));
+      results.push(...(await Promise.allSettled([this.#showScreen()])));
+      if (activeScreen === this.#activeScreen)
+        this.#reportErrors(results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])));
     };
     // Render cached data first, so that the screen also appears offline.
-    const renderCached = () => (activeScreen === this.#activeScreen && !activeScreen.mounted && this.isLoaded ? this.#showScreen() : undefined);
-    activeScreen.looking = activeScreen.looking.then(renderCached).catch((error) => this.#reportErrors([error])).then(reload).catch(reportError);
+    const renderCached = () =>
+      activeScreen === this.#activeScreen && !activeScreen.mounted && this.isLoaded ? this.#showScreen() : undefined;
+    activeScreen.looking = activeScreen.looking
+      .then(renderCached)
+      .catch((error) => this.#reportErrors([error]))
+      .then(reload)
+      .catch(reportError);
     return activeScreen.looking;
   }
 
@@ -172,7 +199,8 @@ export class Shell {
       const hasCurrentShowings = status.showings_version === this.#status?.showings_version;
       const { showings } = hasCurrentShowings ? this : await this.read("/showings", { after: status.as_of });
       if (monitor !== this.watch) return;
-      if (!hasCurrentShowings) this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+      if (!hasCurrentShowings)
+        this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
       this.#status = status;
       if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: this.showings });
       if (this.may("see") && this.screen !== "door") await monitor.look(status);
@@ -188,11 +216,13 @@ export class Shell {
     if (!screen) return;
     if (!this.isLoaded && !screen.anyOpening) return this.#showNoOpening();
     if (!activeScreen.mounted) {
-      const { mount } = await screen.load().catch((error) => { throw error instanceof TypeError ? new ApiError(0) : error; });
+      const { mount } = await screen.load().catch((error) => {
+        throw error instanceof TypeError ? new ApiError(0) : error;
+      });
       if (activeScreen !== this.#activeScreen) return;
       const section = html("section", { id: this.screen });
       byId("main").replaceChildren(section);
-      activeScreen.mounted = await mount(section, this) ?? {};
+      activeScreen.mounted = (await mount(section, this)) ?? {};
       if (activeScreen !== this.#activeScreen) return void activeScreen.mounted.leave?.();
     }
     await activeScreen.mounted.refresh?.();
@@ -200,15 +230,25 @@ export class Shell {
 
   #showNoOpening() {
     if (byId("main").hasChildNodes()) return;
-    const createLink = html("a", { class: "button main", href: this.link("new-opening") }, localize("Make a new opening", "새 티켓 오픈 만들기"));
-    byId("main").append(html("section", { id: "nothing" },
-      html("h2", {}, localize("There is no opening to show.", "표시할 티켓 오픈이 없습니다.")), this.may("manage") && html("p", {}, createLink)));
+    const createLink = html(
+      "a",
+      { class: "button main", href: this.link("new-opening") },
+      localize("Make a new opening", "새 티켓 오픈 만들기"),
+    );
+    byId("main").append(
+      html(
+        "section",
+        { id: "nothing" },
+        html("h2", {}, localize("There is no opening to show.", "표시할 티켓 오픈이 없습니다.")),
+        this.may("manage") && html("p", {}, createLink),
+      ),
+    );
   }
 
   #renderFrame() {
     const { body } = document;
     const isMonitored = this.isLoaded && this.may("see");
-    body.dataset.hide = isMonitored ? SCREENS.get(this.screen)?.hides ?? "" : "call dock";
+    body.dataset.hide = isMonitored ? (SCREENS.get(this.screen)?.hides ?? "") : "call dock";
     body.dataset.state = this.#status?.state ?? "";
     body.toggleAttribute("data-wall", this.asked.has("wall"));
     body.toggleAttribute("data-rehearsal", Boolean(this.#status?.rehearsal));
@@ -236,14 +276,19 @@ export class Shell {
   }
 
   /** Sends a GET request for a path below the selected opening. @param {string} path @param {QueryParams} [params] */
-  read(path, params = {}) { return this.desk.read(this.#url(path, params)); }
+  read(path, params = {}) {
+    return this.desk.read(this.#url(path, params));
+  }
 
   /** Like `read`, but waits until the view includes this console's last command (read-your-writes).
    * @param {string} path @param {QueryParams} [params] */
   fresh(path, params = {}) {
     const { opening, asOf, until } = this.#lastCommand;
     const isDeferred = DEFERRABLE_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
-    return this.read(path, { after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null, ...params });
+    return this.read(path, {
+      after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null,
+      ...params,
+    });
   }
 
   /** Records the log position of an accepted command, for `fresh` to wait for.
@@ -258,20 +303,27 @@ export class Shell {
    * @param {string} name */
   plan(name) {
     const plans = this.#plans;
-    const plan = plans.get(name) ?? this.desk.file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
-      .then(async (file) => JSON.parse(await file.text())).then((planDocument) => ({ hall: hallOf(planDocument), prices: priceListOf(planDocument) }));
+    const plan =
+      plans.get(name) ??
+      this.desk
+        .file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
+        .then(async (file) => JSON.parse(await file.text()))
+        .then((planDocument) => ({ hall: hallOf(planDocument), prices: priceListOf(planDocument) }));
     plans.set(name, plan);
     plan.catch(() => plans.delete(name));
     return plan;
   }
 
   /** @param {string} plan */
-  async hall(plan) { return (await this.plan(plan)).hall; }
+  async hall(plan) {
+    return (await this.plan(plan)).hall;
+  }
 
   /** The ticket types of a hold's or booking's showing. Loads the showing's plan only if a seat has a ticket type.
    * @param {{showing: string, places: import("../localization/localization.js").Place[]}} holdOrBooking */
   async ticketTypes({ showing, places }) {
-    const match = places.some((place) => place.ticket_type) && this.showings.find((candidate) => candidate.showing === showing);
+    const match =
+      places.some((place) => place.ticket_type) && this.showings.find((candidate) => candidate.showing === showing);
     return match ? withOverrides((await this.plan(match.plan)).prices, match.prices).ticket_types : [];
   }
 
@@ -282,7 +334,9 @@ export class Shell {
   }
 
   /** Shows a result message to the user. An empty text clears it. @param {string} text */
-  tell(text, isError = false) { showNotice("answer", text, isError); }
+  tell(text, isError = false) {
+    showNotice("answer", text, isError);
+  }
 
   /** Sends a command without showing its result, for actions with several steps. Throws `ApiError` if it fails.
    * @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */

@@ -34,7 +34,8 @@ export const putStored = (name, value) => inTransaction("readwrite", (store) => 
 export const deleteStored = (name) => inTransaction("readwrite", (store) => store.delete(name));
 
 /** All stored values whose keys start with `prefix`. @param {string} prefix @returns {Promise<any[]>} */
-export const listStored = (prefix) => inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
+export const listStored = (prefix) =>
+  inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
 
 /** @deprecated Use `putStored`. */
 export const keep = putStored;

@@ -7,7 +7,12 @@ import { Refused as ApiError, explained as errorMessage } from "../shell/api-cli
 import { show as syncForm, titlesOf as titleValues } from "../widgets/edits.js";
 import { form, html, redraw } from "../widgets/markup.js";
 import { reasonField } from "../widgets/dialogs.js";
-import { moment as formatDateTime, say as localize, showingName, sums as formatTotals } from "../localization/localization.js";
+import {
+  moment as formatDateTime,
+  say as localize,
+  showingName,
+  sums as formatTotals,
+} from "../localization/localization.js";
 import { onlyListed as listedShowingsParam } from "./showing-search.js";
 
 /** @type {import("../screens.js").Mount} */
@@ -18,22 +23,52 @@ export async function mount(section, shell) {
   const { hall, prices } = await shell.plan(plan);
   const kinds = changeKinds(shell, initial, prices);
   let [kind, hasSent] = [kinds.correct, false];
-  const [title, fields, consequenceList, reason] = [html("h2"), html("div", { class: "fields" }, kind.fields),
-    html("ul", { class: "follows" }), reasonField()];
+  const [title, fields, consequenceList, reason] = [
+    html("h2"),
+    html("div", { class: "fields" }, kind.fields),
+    html("ul", { class: "follows" }),
+    reasonField(),
+  ];
   const submitButton = html("button", { class: "main", form: "changed", name: "change" });
   const choices = Object.entries(kinds).map(([value, option]) => {
     const oninput = () => fields.replaceChildren(...(kind = option).fields);
-    return html("label", {}, html("input", { type: "radio", name: "kind", value, checked: option === kind, oninput }),
-      html("b", {}, option.name[0]), html("small", {}, option.name[1]));
+    return html(
+      "label",
+      {},
+      html("input", { type: "radio", name: "kind", value, checked: option === kind, oninput }),
+      html("b", {}, option.name[0]),
+      html("small", {}, option.name[1]),
+    );
   });
-  const changeForm = form({ id: "changed", oninput: refresh }, send, title,
-    html("fieldset", { class: "kinds" }, html("legend", { class: "unseen" }, localize("What changes?", "무엇을 바꾸나요?")), choices),
-    fields, reason.label);
+  const changeForm = form(
+    { id: "changed", oninput: refresh },
+    send,
+    title,
+    html(
+      "fieldset",
+      { class: "kinds" },
+      html("legend", { class: "unseen" }, localize("What changes?", "무엇을 바꾸나요?")),
+      choices,
+    ),
+    fields,
+    reason.label,
+  );
 
   /** @param {typeof shell.watch.sales} sales @returns {import("./change-kinds.js").ChangeImpact} */
   const impactFrom = (sales) => {
-    const { bookings = 0, held = 0, revenue = [], house_value: byStaff = [] } = sales?.showings.find(({ showing }) => showing === id) ?? {};
-    return { showing: shell.showings.find(({ showing }) => showing === id) ?? initial, form: changeForm, bookings, held, paid: formatTotals([...revenue, ...byStaff]) };
+    const {
+      bookings = 0,
+      held = 0,
+      revenue = [],
+      house_value: byStaff = [],
+    } = sales?.showings.find(({ showing }) => showing === id) ?? {};
+    return {
+      showing: shell.showings.find(({ showing }) => showing === id) ?? initial,
+      form: changeForm,
+      bookings,
+      held,
+      paid: formatTotals([...revenue, ...byStaff]),
+    };
   };
 
   function refresh() {
@@ -42,20 +77,43 @@ export async function mount(section, shell) {
     // Prices are saved as a whole, so a stale form would overwrite a colleague's change.
     const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(initialPrices);
     if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) {
-      if (!hasSent) shell.tell(localize("Someone else changed this showing, so the form was reloaded.", "다른 사람이 이 회차를 변경하여 양식을 다시 불러왔습니다."), true);
+      if (!hasSent)
+        shell.tell(
+          localize(
+            "Someone else changed this showing, so the form was reloaded.",
+            "다른 사람이 이 회차를 변경하여 양식을 다시 불러왔습니다.",
+          ),
+          true,
+        );
       return void shell.mount();
     }
-    syncForm(fields, { ends_at: null, venue: null, region: null, external_id: null, ...showing, ...titleValues(showing), hall: hall.name });
-    redraw(title, `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`, cancelled && localize(": cancelled", ": 취소됨"));
-    redraw(consequenceList, kind.follows(stake).map((line) => line && html("li", {}, line)));
+    syncForm(fields, {
+      ends_at: null,
+      venue: null,
+      region: null,
+      external_id: null,
+      ...showing,
+      ...titleValues(showing),
+      hall: hall.name,
+    });
+    redraw(
+      title,
+      `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`,
+      cancelled && localize(": cancelled", ": 취소됨"),
+    );
+    redraw(
+      consequenceList,
+      kind.follows(stake).map((line) => line && html("li", {}, line)),
+    );
     redraw(submitButton, kind.deed);
   }
 
   async function send() {
     const patch = await kind.patch(impactFrom(await shell.fresh("/sales", listedShowingsParam(shell))));
     if (!patch) return;
-    if (Object.keys(patch).length === 0) return shell.tell(localize("Nothing was changed.", "변경된 내용이 없습니다."), true);
-    const patches = [...kind.others?.() ?? [], /** @type {const} */ ([id, patch])];
+    if (Object.keys(patch).length === 0)
+      return shell.tell(localize("Nothing was changed.", "변경된 내용이 없습니다."), true);
+    const patches = [...(kind.others?.() ?? []), /** @type {const} */ ([id, patch])];
     let count = 0;
     hasSent = true;
     try {
@@ -64,17 +122,40 @@ export async function mount(section, shell) {
         count += 1;
       }
       reason.input.value = "";
-      shell.tell(count > 1 ? localize(`${count} showings are changed.`, `${count}개 회차를 변경했습니다.`) : localize("The showing is changed.", "회차를 변경했습니다."));
+      shell.tell(
+        count > 1
+          ? localize(`${count} showings are changed.`, `${count}개 회차를 변경했습니다.`)
+          : localize("The showing is changed.", "회차를 변경했습니다."),
+      );
     } catch (error) {
       if (count === 0 || !(error instanceof ApiError)) throw error;
-      const partialMessage = localize(`Only ${count} of ${patches.length} showings were changed.`, `${patches.length}개 회차 중 ${count}개만 변경되었습니다.`);
+      const partialMessage = localize(
+        `Only ${count} of ${patches.length} showings were changed.`,
+        `${patches.length}개 회차 중 ${count}개만 변경되었습니다.`,
+      );
       shell.tell(`${partialMessage} ${errorMessage(error)}`, true);
     }
     void shell.refresh();
   }
 
-  section.append(changeForm, html("div", {}, html("h2", {}, localize("When you press, this happens", "누르면 이렇게 됩니다")), consequenceList,
-    html("p", { class: "acts" }, submitButton,
-      html("a", { class: "button", href: shell.link("hall", { showing: id }) }, localize("Back to the hall", "상영관으로")))));
+  section.append(
+    changeForm,
+    html(
+      "div",
+      {},
+      html("h2", {}, localize("When you press, this happens", "누르면 이렇게 됩니다")),
+      consequenceList,
+      html(
+        "p",
+        { class: "acts" },
+        submitButton,
+        html(
+          "a",
+          { class: "button", href: shell.link("hall", { showing: id }) },
+          localize("Back to the hall", "상영관으로"),
+        ),
+      ),
+    ),
+  );
   return { refresh };
 }

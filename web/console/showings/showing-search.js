@@ -24,9 +24,22 @@ const searchTextCache = new WeakMap();
 /** @param {Showing} showing */
 function searchText(showing) {
   const byLanguage = searchTextCache.get(showing) ?? {};
-  const { showing: id, title, titles, venue, region, external_id: external, starts_at: starts, time_zone: zone } = showing;
+  const {
+    showing: id,
+    title,
+    titles,
+    venue,
+    region,
+    external_id: external,
+    starts_at: starts,
+    time_zone: zone,
+  } = showing;
   searchTextCache.set(showing, byLanguage);
-  return byLanguage[language()] ??= ` ${normalize([id, title, ...Object.values(titles ?? {}), venue, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(",", " ");
+  return (byLanguage[language()] ??=
+    ` ${normalize([id, title, ...Object.values(titles ?? {}), venue, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(
+      ",",
+      " ",
+    ));
 }
 
 /** @param {Shell} shell */
@@ -36,9 +49,15 @@ export const hasManyShowings = ({ showings }) => showings.length > SEARCH_THRESH
  * find "hall 12".
  * @param {Shell} shell @param {string} search */
 export function matchingShowings(shell, search) {
-  const words = normalize(search).split(/[\s,]+/).filter(Boolean).map((word) => (/^\d+$/.test(word) ? ` ${word} ` : word));
+  const words = normalize(search)
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .map((word) => (/^\d+$/.test(word) ? ` ${word} ` : word));
   const found = shell.showings.filter((showing) => words.every((word) => searchText(showing).includes(word)));
-  const next = Math.max(found.findIndex(({ starts_at: at }) => Date.parse(at) + UPCOMING_GRACE_MS > shell.now()), 0);
+  const next = Math.max(
+    found.findIndex(({ starts_at: at }) => Date.parse(at) + UPCOMING_GRACE_MS > shell.now()),
+    0,
+  );
   return [...found.slice(next), ...found.slice(0, next)];
 }
 
@@ -47,11 +66,20 @@ export function matchingShowings(shell, search) {
 export function listedShowings(shell, selected = shell.asked.get("showing"), search = shell.search) {
   if (!hasManyShowings(shell)) return shell.showings;
   const found = matchingShowings(shell, search).slice(0, MAX_LISTED);
-  return [...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)), ...found];
+  return [
+    ...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)),
+    ...found,
+  ];
 }
 
 /** The `only` query parameter, which limits a response to the listed showings. @param {Shell} shell */
-export const listedShowingsParam = (shell) => ({ only: hasManyShowings(shell) ? listedShowings(shell).map(({ showing }) => showing).join(",") || shell.showings[0].showing : null });
+export const listedShowingsParam = (shell) => ({
+  only: hasManyShowings(shell)
+    ? listedShowings(shell)
+        .map(({ showing }) => showing)
+        .join(",") || shell.showings[0].showing
+    : null,
+});
 
 /** The search field, if the opening has enough showings to need one. All screens share its text.
  * @param {Shell} shell @param {() => unknown} [onChange] Renders the list of showings again */
@@ -61,11 +89,18 @@ export function searchField(shell, onChange) {
   const updateCount = () => {
     const { length } = matchingShowings(shell, shell.search);
     const [shownCount, total] = [Math.min(length, MAX_LISTED), length].map(number);
-    count.textContent = length > 0 ? localize(`${shownCount} of ${total} showings`, `${total}개 회차 중 ${shownCount}개`) : localize("No showing matches", "일치하는 회차가 없습니다");
+    count.textContent =
+      length > 0
+        ? localize(`${shownCount} of ${total} showings`, `${total}개 회차 중 ${shownCount}개`)
+        : localize("No showing matches", "일치하는 회차가 없습니다");
   };
   let debounceTimer = 0;
   const input = html("input", {
-    name: "showing-search", type: "search", value: shell.search, autocomplete: "off", placeholder: localize("Venue, hall, day or time", "장소, 상영관, 날짜, 시간"),
+    name: "showing-search",
+    type: "search",
+    value: shell.search,
+    autocomplete: "off",
+    placeholder: localize("Venue, hall, day or time", "장소, 상영관, 날짜, 시간"),
     oninput() {
       shell.search = input.value;
       updateCount();

@@ -23,9 +23,14 @@ export const liveTickets = ({ tickets, signed_in: signedIn }) => tickets + signe
  * @param {Report | null | undefined} report @param {number | null | undefined} limit The policy's `max_per_source` */
 export function dominantSource(report, limit) {
   if (!report || !limit) return null;
-  const threshold = Math.max(Math.min(Math.max(limit, MIN_TICKET_THRESHOLD), MAX_TICKET_THRESHOLD), LARGE_SHARE * report.tickets);
+  const threshold = Math.max(
+    Math.min(Math.max(limit, MIN_TICKET_THRESHOLD), MAX_TICKET_THRESHOLD),
+    LARGE_SHARE * report.tickets,
+  );
   const source = report.sources.find(({ rule, tickets }) => rule === "limited" && tickets >= threshold);
-  return source ? { source, total: report.tickets, isNearlyAll: liveTickets(source) >= NEARLY_ALL_SHARE * report.tickets } : null;
+  return source
+    ? { source, total: report.tickets, isNearlyAll: liveTickets(source) >= NEARLY_ALL_SHARE * report.tickets }
+    : null;
 }
 
 export class SourceReport {
@@ -46,7 +51,9 @@ export class SourceReport {
     if (Date.now() < this.#nextReadAt || document.visibilityState !== "visible") return;
     this.#nextReadAt = Date.now() + READ_EVERY_MS;
     const version = ++this.#version;
-    const report = await api.request("POST", `/v1/openings/${encodeURIComponent(opening)}/source-reports`, {}, { timeoutMs: READ_EVERY_MS }).catch(ignoreApiError);
+    const report = await api
+      .request("POST", `/v1/openings/${encodeURIComponent(opening)}/source-reports`, {}, { timeoutMs: READ_EVERY_MS })
+      .catch(ignoreApiError);
     if (version === this.#version) [this.report, this.hasFailed] = [report, report === null];
   }
 

@@ -19,15 +19,23 @@ export function axisMaximum(value) {
  * @param {number[][]} [dottedPoints]
  */
 export function drawLineChart(svg, maxValue, width, points, dottedPoints = []) {
-  const pathData = (/** @type {number[][]} */ series) => series.map(([x, value], index) => `${index ? "L" : "M"}${x} ${maxValue - value}`).join("");
+  const pathData = (/** @type {number[][]} */ series) =>
+    series.map(([x, value], index) => `${index ? "L" : "M"}${x} ${maxValue - value}`).join("");
   svg.replaceChildren(
     ...[0, "100%"].map((y) => svgElement("line", { class: "axis", x1: 0, x2: "100%", y1: y, y2: y })),
     svgElement("text", { x: -8, y: "0.75em", "text-anchor": "end" }, number(maxValue)),
     svgElement("text", { x: -8, y: "100%", "text-anchor": "end" }, "0"),
-    svgElement("svg", { viewBox: `0 0 ${width || 1} ${maxValue || 1}`, preserveAspectRatio: "none", width: "100%", height: "100%" },
-      svgElement("path", { class: "area", d: points.length > 0 ? `${pathData(points)}V${maxValue}H${points[0][0]}z` : "" }),
+    svgElement(
+      "svg",
+      { viewBox: `0 0 ${width || 1} ${maxValue || 1}`, preserveAspectRatio: "none", width: "100%", height: "100%" },
+      svgElement("path", {
+        class: "area",
+        d: points.length > 0 ? `${pathData(points)}V${maxValue}H${points[0][0]}z` : "",
+      }),
       svgElement("path", { class: "curve", d: pathData(points) }),
-      svgElement("path", { class: "ahead", d: pathData(dottedPoints) })));
+      svgElement("path", { class: "ahead", d: pathData(dottedPoints) }),
+    ),
+  );
 }
 
 /** The largest fraction of a chart's width that a forecast may take. */
@@ -41,8 +49,9 @@ export function scaleSeries(points, target = null) {
   if (!last) return { past: [], ahead: [] };
   const [[from], [now, value]] = [points[0], last];
   const to = target ? Math.min(target[0], from + (now - from) / (1 - FORECAST_SHARE)) : now;
-  const scale = (/** @type {number[][]} */ series) => series.map(([time, y]) => [100 * (time - from) / (to - from || 1), y]);
-  const ahead = target && to > now ? [last, [to, value + (target[1] - value) * (to - now) / (target[0] - now)]] : [];
+  const scale = (/** @type {number[][]} */ series) =>
+    series.map(([time, y]) => [(100 * (time - from)) / (to - from || 1), y]);
+  const ahead = target && to > now ? [last, [to, value + ((target[1] - value) * (to - now)) / (target[0] - now)]] : [];
   return { past: scale(points), ahead: scale(ahead) };
 }
 

@@ -22,35 +22,84 @@ import { say as localize } from "../localization/localization.js";
 
 /** Shows a modal dialog. Resolves to "yes", "no" or the key of the chosen alternative.
  * @param {DialogOptions} options @returns {Promise<string>} */
-export function showDialog({ title, lines = [], no, yes, danger = false, type, fields = [], instead: alternatives = {} }) {
+export function showDialog({
+  title,
+  lines = [],
+  no,
+  yes,
+  danger = false,
+  type,
+  fields = [],
+  instead: alternatives = {},
+}) {
   const typedConfirmation = type && type.count > 1 ? type : null;
   const isForm = fields.length > 0 && !danger;
-  const confirmButton = html("button", { value: "yes", class: danger ? "danger" : isForm && "main", disabled: typedConfirmation !== null }, yes);
+  const confirmButton = html(
+    "button",
+    { value: "yes", class: danger ? "danger" : isForm && "main", disabled: typedConfirmation !== null },
+    yes,
+  );
   /** @param {string} value @param {string} text @param {boolean} isDefault */
   const closeButton = (value, text, isDefault) =>
-    html("button", { type: "button", value, class: isDefault && "main", autofocus: isDefault, onclick: () => dialog.close(value) }, text);
-  const confirmationField = typedConfirmation && field(typedConfirmation.label, html("input", {
-    inputmode: "numeric", size: 6, autocomplete: "off", "data-sure": typedConfirmation.count,
-    oninput: ({ target }) => { confirmButton.disabled = target.value.replace(/\D/g, "") !== String(typedConfirmation.count); },
-  }));
-  const alternativeButtons = Object.entries(alternatives).map(([value, text]) => text && closeButton(value, text, false));
+    html(
+      "button",
+      { type: "button", value, class: isDefault && "main", autofocus: isDefault, onclick: () => dialog.close(value) },
+      text,
+    );
+  const confirmationField =
+    typedConfirmation &&
+    field(
+      typedConfirmation.label,
+      html("input", {
+        inputmode: "numeric",
+        size: 6,
+        autocomplete: "off",
+        "data-sure": typedConfirmation.count,
+        oninput: ({ target }) => {
+          confirmButton.disabled = target.value.replace(/\D/g, "") !== String(typedConfirmation.count);
+        },
+      }),
+    );
+  const alternativeButtons = Object.entries(alternatives).map(
+    ([value, text]) => text && closeButton(value, text, false),
+  );
   /** @type {HTMLDialogElement} */
-  const dialog = html("dialog", { "aria-labelledby": "question" },
+  const dialog = html(
+    "dialog",
+    { "aria-labelledby": "question" },
     html("h2", { id: "question" }, title),
-    lines.length > 0 && html("ul", {}, lines.map((line) => line && html("li", {}, line))),
-    html("form", { method: "dialog" }, fields,
-      html("p", { class: "acts" }, closeButton("no", no, !isForm), alternativeButtons, yes && !confirmationField && confirmButton),
-      confirmationField && html("p", { class: "sure" }, confirmationField, confirmButton)));
+    lines.length > 0 &&
+      html(
+        "ul",
+        {},
+        lines.map((line) => line && html("li", {}, line)),
+      ),
+    html(
+      "form",
+      { method: "dialog" },
+      fields,
+      html(
+        "p",
+        { class: "acts" },
+        closeButton("no", no, !isForm),
+        alternativeButtons,
+        yes && !confirmationField && confirmButton,
+      ),
+      confirmationField && html("p", { class: "sure" }, confirmationField, confirmButton),
+    ),
+  );
   document.body.append(dialog);
   dialog.showModal();
-  return new Promise((resolve) => dialog.addEventListener("close", () => {
-    dialog.remove();
-    resolve(dialog.returnValue || "no");
-  }));
+  return new Promise((resolve) =>
+    dialog.addEventListener("close", () => {
+      dialog.remove();
+      resolve(dialog.returnValue || "no");
+    }),
+  );
 }
 
 /** @param {DialogOptions} options */
-export const confirmDialog = async (options) => await showDialog(options) === "yes";
+export const confirmDialog = async (options) => (await showDialog(options)) === "yes";
 
 /** An optional input for the reason for a staff action, which is recorded in the log. */
 export function reasonField() {

@@ -18,25 +18,39 @@ const baselines = new WeakMap();
  * @param {HTMLInputElement} input @returns {any}
  */
 export function readInput({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
-  if (list !== undefined) return [...new Set(value.split(",").map((name) => name.trim()).filter(Boolean))];
+  if (list !== undefined)
+    return [
+      ...new Set(
+        value
+          .split(",")
+          .map((name) => name.trim())
+          .filter(Boolean),
+      ),
+    ];
   if (type === "checkbox") return values?.split(" ")[Number(checked)] ?? checked;
   if (value.trim() === "") return null;
   if (type === "number") return Math.round(Number(value) * Number(unit));
-  if (type === "datetime-local") return possibleTimestamps(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
+  if (type === "datetime-local")
+    return possibleTimestamps(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
   return value.trim();
 }
 
 /** @param {HTMLInputElement} input @param {any} value */
 function writeInput(input, value) {
-  const { type, dataset: { unit = "1", values, zone = "UTC" } } = input;
+  const {
+    type,
+    dataset: { unit = "1", values, zone = "UTC" },
+  } = input;
   if (type === "checkbox") input.checked = value === (values?.split(" ")[1] ?? true);
   else if (value === null || value === undefined) input.value = "";
   else if (type === "number") input.value = String(Number((value / Number(unit)).toFixed(4)));
-  else if (type === "datetime-local") input.value = wallClock(Date.parse(value), zone) + new Date(value).toISOString().slice(16, 19);
+  else if (type === "datetime-local")
+    input.value = wallClock(Date.parse(value), zone) + new Date(value).toISOString().slice(16, 19);
   else input.value = Array.isArray(value) ? value.join(", ") : value;
 }
 
-const isTouched = (/** @type {HTMLInputElement} */ input) => baselines.has(input) && JSON.stringify(readInput(input)) !== baselines.get(input);
+const isTouched = (/** @type {HTMLInputElement} */ input) =>
+  baselines.has(input) && JSON.stringify(readInput(input)) !== baselines.get(input);
 
 /** Writes the server's latest `values` to the inputs with matching names, except those that the user has edited.
  * @param {Element} form @param {Record<string, unknown>} values */
@@ -52,7 +66,9 @@ export function syncForm(form, values) {
 
 /** The values of the edited inputs, by input name. @param {Element} form @returns {Record<string, any>} */
 export const editedValues = (form) =>
-  Object.fromEntries([...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, readInput(input)]));
+  Object.fromEntries(
+    [...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, readInput(input)]),
+  );
 
 /** A date and time input in the venue's time zone, or in the device's if no showing has one.
  * @param {string} label @param {string} name @param {string | null | undefined} venueZone */
@@ -62,9 +78,13 @@ export function timeField(label, name, venueZone, required = true) {
   const input = html("input", { name, type: "datetime-local", step: 1, required, "data-zone": zone });
   input.addEventListener("input", () => {
     const count = input.value ? possibleTimestamps(input.value, zone).length : 1;
-    input.setCustomValidity(count === 0 ? localize("The clock skips this time.", "시계가 바뀌어 없는 시각입니다.") : "");
-    note.textContent = count > 1 ? localize("The clock shows this twice; the first is meant.", "두 번 있는 시각입니다. 앞의 것으로 정합니다.")
-      : input.validationMessage;
+    input.setCustomValidity(
+      count === 0 ? localize("The clock skips this time.", "시계가 바뀌어 없는 시각입니다.") : "",
+    );
+    note.textContent =
+      count > 1
+        ? localize("The clock shows this twice; the first is meant.", "두 번 있는 시각입니다. 앞의 것으로 정합니다.")
+        : input.validationMessage;
   });
   const wrapper = field(`${label} (${zone})`, input);
   wrapper.append(note);
@@ -75,18 +95,29 @@ export function timeField(label, name, venueZone, required = true) {
 export const venueFields = () => [
   field(localize("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
   field(localize("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
-  field(externalIdLabel(), html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
+  field(
+    externalIdLabel(),
+    html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" }),
+  ),
 ];
 
 /** Inputs for the default title and for each existing translation.
  * @param {{title: string, titles?: Record<string, string>}} item */
-export const titleFields = (item) => Object.keys(titleValues(item)).map((name) => field(
-  localize("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"), html("input", { name, required: true, maxlength: 200 }), "wide"));
+export const titleFields = (item) =>
+  Object.keys(titleValues(item)).map((name) =>
+    field(
+      localize("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"),
+      html("input", { name, required: true, maxlength: 200 }),
+      "wide",
+    ),
+  );
 
 /** The values for the inputs of `titleFields`, by input name.
  * @param {{title: string, titles?: Record<string, string>}} item */
-export const titleValues = ({ title, titles = {} }) =>
-  ({ title, ...Object.fromEntries(Object.entries(titles).map(([tag, text]) => [`titles.${tag}`, text])) });
+export const titleValues = ({ title, titles = {} }) => ({
+  title,
+  ...Object.fromEntries(Object.entries(titles).map(([tag, text]) => [`titles.${tag}`, text])),
+});
 
 /** Builds a PATCH body from the edited inputs. The API replaces `titles` as a whole, so unedited translations are
  * included.

@@ -49,7 +49,8 @@ function ignoreWhileBusy(action) {
 }
 
 /** @param {Content} text @param {(event: Event) => unknown} action @param {Attributes} [attributes] */
-export const button = (text, action, attributes = {}) => html("button", { type: "button", onclick: ignoreWhileBusy(action), ...attributes }, text);
+export const button = (text, action, attributes = {}) =>
+  html("button", { type: "button", onclick: ignoreWhileBusy(action), ...attributes }, text);
 
 /** @param {Attributes} attributes @param {(form: HTMLFormElement) => unknown} action @param {Content[]} children */
 export function form(attributes, action, ...children) {
@@ -58,7 +59,8 @@ export function form(attributes, action, ...children) {
 }
 
 /** @param {string} label @param {Node} control @param {string} [className] */
-export const field = (label, control, className) => html("label", { class: className }, html("span", {}, label), " ", control);
+export const field = (label, control, className) =>
+  html("label", { class: className }, html("span", {}, label), " ", control);
 
 /** @param {Blob} file @param {string} name */
 export function saveFile(file, name) {
@@ -68,25 +70,58 @@ export function saveFile(file, name) {
 }
 
 /** Renders `[term, value]` pairs as a `<dl>`, omitting those without a value. @param {Content[][]} rows */
-export const definitionList = (rows) => html("dl", { class: "facts" }, rows.filter(([, value]) => value || value === 0)
-  .map(([term, value]) => html("div", {}, html("dt", {}, term), html("dd", {}, value))));
+export const definitionList = (rows) =>
+  html(
+    "dl",
+    { class: "facts" },
+    rows
+      .filter(([, value]) => value || value === 0)
+      .map(([term, value]) => html("div", {}, html("dt", {}, term), html("dd", {}, value))),
+  );
 
 /** Renders `[time, text]` pairs as an ordered list. @param {Content[][]} rows */
-export const timelineList = (rows) => html("ol", { class: "story" },
-  rows.map(([time, text]) => html("li", {}, html("time", {}, time), " ", html("span", {}, text))));
+export const timelineList = (rows) =>
+  html(
+    "ol",
+    { class: "story" },
+    rows.map(([time, text]) => html("li", {}, html("time", {}, time), " ", html("span", {}, text))),
+  );
 
 /** Renders action buttons as a vertical list. @param {Child[]} controls */
-export const actionList = (controls) => html("ul", { class: "acts" }, controls.filter(Boolean).map((control) => html("li", {}, control)));
+export const actionList = (controls) =>
+  html(
+    "ul",
+    { class: "acts" },
+    controls.filter(Boolean).map((control) => html("li", {}, control)),
+  );
 
 /**
  * A table that scrolls horizontally if it is too wide. Values that are already table cells are not wrapped again.
  * @param {string} label @param {Content[]} headers @param {Content[][]} rows
  */
 export function table(label, headers, rows, className = "rows") {
-  const row = (/** @type {"th" | "td"} */ name, /** @type {Content[]} */ cells) => html("tr", {},
-    cells.map((cell) => (cell instanceof HTMLTableCellElement ? cell : html(name, { scope: name === "th" && "col" }, cell))));
-  return html("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": label },
-    html("table", { class: className }, html("thead", {}, row("th", headers)), html("tbody", {}, rows.map((cells) => row("td", cells)))));
+  const row = (/** @type {"th" | "td"} */ name, /** @type {Content[]} */ cells) =>
+    html(
+      "tr",
+      {},
+      cells.map((cell) =>
+        cell instanceof HTMLTableCellElement ? cell : html(name, { scope: name === "th" && "col" }, cell),
+      ),
+    );
+  return html(
+    "div",
+    { class: "scroll", tabindex: 0, role: "region", "aria-label": label },
+    html(
+      "table",
+      { class: className },
+      html("thead", {}, row("th", headers)),
+      html(
+        "tbody",
+        {},
+        rows.map((cells) => row("td", cells)),
+      ),
+    ),
+  );
 }
 
 /**
@@ -99,12 +134,15 @@ export function redraw(target, ...children) {
   if (rendered.innerHTML === target.innerHTML) return;
   const focused = target.contains(document.activeElement) ? document.activeElement : null;
   const [before, after] = [[...target.childNodes], [...rendered.childNodes]];
-  if (before.length === after.length) before.forEach((old, index) => old.isEqualNode(after[index]) || old.replaceWith(after[index]));
+  if (before.length === after.length)
+    before.forEach((old, index) => old.isEqualNode(after[index]) || old.replaceWith(after[index]));
   else target.replaceChildren(...after);
   if (!focused || focused.isConnected) return;
   const controlKey = (/** @type {Element} */ control) =>
     ["id", "href", "name", "aria-label"].map((name) => control.getAttribute(name)).find(Boolean) ?? control.textContent;
-  const replacement = [...target.querySelectorAll(FOCUSABLE)].find((control) => controlKey(control) === controlKey(focused));
+  const replacement = [...target.querySelectorAll(FOCUSABLE)].find(
+    (control) => controlKey(control) === controlKey(focused),
+  );
   if (replacement instanceof HTMLElement) replacement.focus({ preventScroll: true });
 }
 

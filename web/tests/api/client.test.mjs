@@ -14,15 +14,22 @@ const ROOT = new URL("../../..", import.meta.url).pathname;
 
 const projectDir = tempDir();
 let service;
-before(async () => { service = await Service.start(); });
+before(async () => {
+  service = await Service.start();
+});
 after(() => service?.stop());
 
 test("the OpenAPI document is valid, has unique operation ids, and matches the generated client types", async () => {
   const document = await (await fetch(`${service.base}/openapi.json`)).json();
   const { valid, errors } = await new Validator().validate(document);
   assert.ok(valid, JSON.stringify(errors));
-  const operationIds = Object.values(document.paths).flatMap((path) => Object.values(path).map(({ operationId }) => operationId)).filter(Boolean);
-  assert.deepEqual(operationIds.filter((name, index) => operationIds.indexOf(name) !== index), []);
+  const operationIds = Object.values(document.paths)
+    .flatMap((path) => Object.values(path).map(({ operationId }) => operationId))
+    .filter(Boolean);
+  assert.deepEqual(
+    operationIds.filter((name, index) => operationIds.indexOf(name) !== index),
+    [],
+  );
   assert.equal(document.info.license.identifier, "Apache-2.0");
   await run(join(ROOT, "client/generate"), [service.base, "--check"]);
 });
@@ -52,7 +59,12 @@ test("a program that uses the client holds a seat, and a wrong argument type fai
     console.log(held.data?.seats.join());`;
   await writeProjectFile("good.ts", programSource('["G7"]'));
   await writeProjectFile("wrong.ts", programSource('"G7"'));
-  const typeCheck = (name) => run(join(ROOT, "node_modules/.bin/tsc"), ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name], { cwd: projectDir });
+  const typeCheck = (name) =>
+    run(
+      join(ROOT, "node_modules/.bin/tsc"),
+      ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name],
+      { cwd: projectDir },
+    );
   await typeCheck("good.ts");
   await assert.rejects(typeCheck("wrong.ts"), ({ stdout }) => /'string' is not assignable/.test(stdout));
   await writeProjectFile("good.js", programSource('["G7"]'));

@@ -8,7 +8,16 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import {
-  BINARY, OPERATOR_KEY, Subprocess, TIMEOUT_MS, enterAndHold, inHours, joinQueue, pollOpening, serviceAt, tempDir,
+  BINARY,
+  OPERATOR_KEY,
+  Subprocess,
+  TIMEOUT_MS,
+  enterAndHold,
+  inHours,
+  joinQueue,
+  pollOpening,
+  serviceAt,
+  tempDir,
 } from "../support/index.mjs";
 
 /** @typedef {import("../support/index.mjs").Service} Service */
@@ -34,18 +43,23 @@ function startDemo(t, cwd) {
 
   /** Waits for the next line on stdout that contains `text`, and returns it.
    * @param {string} text */
-  const nextLineContaining = (text) => usher.waitUntil(`it prints "${text}"`, () => {
-    const lines = usher.stdout.split("\n").slice(linesRead, -1);
-    const index = lines.findIndex((line) => line.includes(text));
-    linesRead += index + 1;
-    return lines[index];
-  });
+  const nextLineContaining = (text) =>
+    usher.waitUntil(`it prints "${text}"`, () => {
+      const lines = usher.stdout.split("\n").slice(linesRead, -1);
+      const index = lines.findIndex((line) => line.includes(text));
+      linesRead += index + 1;
+      return lines[index];
+    });
 
   return {
     /** Reads the next instructions that the demo prints: the opening's URL and the audit command. */
     async nextInstructions() {
       const url = new URL((await nextLineContaining("/openings/")).split(" ").at(-1) ?? "");
-      return { service: serviceAt(url.origin), opening: url.pathname.split("/")[2], auditCommand: await nextLineContaining(" audit ") };
+      return {
+        service: serviceAt(url.origin),
+        opening: url.pathname.split("/")[2],
+        auditCommand: await nextLineContaining(" audit "),
+      };
     },
     interrupt: async () => assert.equal(await usher.stop("SIGINT"), 0),
   };
@@ -54,7 +68,8 @@ function startDemo(t, cwd) {
 /** Waits until at least five simulated visitors have joined, and returns the opening's status.
  * @param {Service} service
  * @param {string} opening */
-const waitForCrowd = (service, opening) => pollOpening(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
+const waitForCrowd = (service, opening) =>
+  pollOpening(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
 
 /** Replaces the demo's showings with one of 20 seats, which the simulated crowd fills in seconds.
  * @param {Service} service
@@ -63,7 +78,11 @@ async function sellOnlySmallHall(service, showings) {
   const seats = Array.from({ length: 20 }, (_, index) => ({ seat_guid: `A${index + 1}`, category: "All" }));
   const seating = { name: "Small", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] };
   await service.operate("PUT", "demo/plans/small", { seating });
-  await service.operate("PUT", "demo/showings/small", { title: "Small", plan: "small", starts_at: showings[0].starts_at });
+  await service.operate("PUT", "demo/showings/small", {
+    title: "Small",
+    plan: "small",
+    starts_at: showings[0].starts_at,
+  });
   for (const { showing } of showings) await service.operate("PATCH", `demo/showings/${showing}`, { cancelled: true });
 }
 
@@ -81,10 +100,18 @@ test("the demo survives a restart, leaves seats free and repeats on close", { ti
   // On a slow machine the lobby may already have ended on schedule.
   await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
 
-  const { bookings } = await pollOpening(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
+  const { bookings } = await pollOpening(
+    service,
+    "demo",
+    "/bookings?showing=small&state=cancelled",
+    ({ total }) => total > 0,
+  );
   assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
   const { seats } = await pollOpening(service, "demo", "/showings/small/seats");
-  assert.ok(seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6, JSON.stringify(seats));
+  assert.ok(
+    seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6,
+    JSON.stringify(seats),
+  );
   // Extends the admission deadline so that the test cannot miss it on a slow machine.
   await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
   const person = await joinQueue(service, "demo");
@@ -98,7 +125,11 @@ test("the demo survives a restart, leaves seats free and repeats on close", { ti
   const hold = await enterAndHold(service, "demo", person, { showing: "small", best: { count: 1, relax: "single" } });
   assert.equal((await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
 
-  await service.operate("PUT", "demo-2", { title: "An operator's own", opens_at: inHours(1), closes_at: showings[0].starts_at });
+  await service.operate("PUT", "demo-2", {
+    title: "An operator's own",
+    opens_at: inHours(1),
+    closes_at: showings[0].starts_at,
+  });
   await service.operate("POST", "demo/close");
   assert.equal((await secondRun.nextInstructions()).opening, "demo-3");
   await waitForCrowd(service, "demo-3");

@@ -9,7 +9,9 @@ import { BINARY, Service, Subprocess, freePort, joinQueue, runUsher } from "../s
 
 /** @type {any} */
 let service;
-before(async () => { service = await Service.start(); });
+before(async () => {
+  service = await Service.start();
+});
 after(() => service?.stop());
 
 /** @param {...string} args */
@@ -34,7 +36,9 @@ async function runWatcher(logDir, publishDir, scenario) {
   const watcher = new Subprocess(BINARY, args, { cwd: service.dir, env });
   let exitCode;
   try {
-    await scenario(async (predicate) => void await watcher.waitUntil("the condition holds", () => predicate(watcher.stderr)));
+    await scenario(
+      async (predicate) => void (await watcher.waitUntil("the condition holds", () => predicate(watcher.stderr))),
+    );
   } finally {
     exitCode = await watcher.stop();
   }
@@ -51,7 +55,8 @@ async function copyLog(name) {
   return name;
 }
 
-const hasCheckpoint = (/** @type {string} */ publishDir) => () => existsSync(join(service.dir, publishDir, "checkpoint"));
+const hasCheckpoint = (/** @type {string} */ publishDir) => () =>
+  existsSync(join(service.dir, publishDir, "checkpoint"));
 const hasAlarm = (/** @type {string} */ output) => output.includes("A RULE WAS BROKEN");
 
 test("receipts from before and after a device change match the full log and expose a truncated one", async () => {
@@ -59,18 +64,31 @@ test("receipts from before and after a device change match the full log and expo
   const laptop = await joinWithNewDevice(opening, { claim: service.frontend.claim("fan") });
   const [earlyReceipt, olderLog] = [await laptop.receipt(), await copyLog("before-the-phone")];
   const phone = await joinWithNewDevice(opening, { claim: service.frontend.claim("fan") });
-  writeFileSync(join(service.dir, "receipts.txt"), [await laptop.receipt(), earlyReceipt, await phone.receipt()].join("\r\n"));
+  writeFileSync(
+    join(service.dir, "receipts.txt"),
+    [await laptop.receipt(), earlyReceipt, await phone.receipt()].join("\r\n"),
+  );
   assert.match(await runAudit("receipt", "receipts.txt", "--log", "."), /^0: .*matches 3 of 3 receipts/s);
-  assert.match(await runAudit("receipt", "receipts.txt", "--log", ".", "--as-of", laptop.joinedAsOf), /^0: .*2 receipts are after --as-of/s);
-  assert.match(await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", opening), /^0: .*covers 3 of 3 events/s);
+  assert.match(
+    await runAudit("receipt", "receipts.txt", "--log", ".", "--as-of", laptop.joinedAsOf),
+    /^0: .*2 receipts are after --as-of/s,
+  );
+  assert.match(
+    await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", opening),
+    /^0: .*covers 3 of 3 events/s,
+  );
   assert.match(await runAudit("check", "--receipts", "receipts.txt", "--log", olderLog), /^1: /);
-  assert.match(await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", await service.schedule()), /^2: .*proves nothing/);
+  assert.match(
+    await runAudit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", await service.schedule()),
+    /^2: .*proves nothing/,
+  );
 });
 
 test("`audit check` exits with 2 when no published checkpoint covers the opening", async () => {
   const opening = await service.schedule({ opensInS: 1_800 });
   assert.equal(await runWatcher(".", "public", (waitForLog) => waitForLog(hasCheckpoint("public"))), 0);
-  const checkOpening = (/** @type {string} */ id) => runAudit("check", "--log", ".", "--published", "public", "--opening", id);
+  const checkOpening = (/** @type {string} */ id) =>
+    runAudit("check", "--log", ".", "--published", "public", "--opening", id);
   await joinWithNewDevice(opening);
   assert.match(await checkOpening(opening), /^0: .*no witness cosigned.*covers 1 of 2 events/s);
   assert.match(await checkOpening(await service.schedule()), /^2: .*proves nothing/);
@@ -87,10 +105,13 @@ test("`audit watch` raises an alarm if the log ends before its checkpoint, at st
     copyFileSync(join(service.dir, olderLog, "log.usher"), join(service.dir, "restored"));
     renameSync(join(service.dir, "restored"), join(service.dir, watchedLog, "log.usher"));
   };
-  assert.equal(await runWatcher(watchedLog, "kept", async (waitForLog) => {
-    await waitForLog(hasCheckpoint("kept"));
-    restoreOlder();
-    await waitForLog(hasAlarm);
-  }), 1);
+  assert.equal(
+    await runWatcher(watchedLog, "kept", async (waitForLog) => {
+      await waitForLog(hasCheckpoint("kept"));
+      restoreOlder();
+      await waitForLog(hasAlarm);
+    }),
+    1,
+  );
   assert.equal(await runWatcher(olderLog, "kept", (waitForLog) => waitForLog(hasAlarm)), 1);
 });

@@ -7,8 +7,22 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { before, test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, OPERATOR_KEY, assertAccessible, closeContexts, createApiKey, goToStep, joinAndBook, joinQueue,
-  newContext, openConsole, pollOpening, runUsher, startBrowserAndService, tempDir, waitForText,
+  DESKTOP,
+  MERCHANT_KEY,
+  OPERATOR_KEY,
+  assertAccessible,
+  closeContexts,
+  createApiKey,
+  goToStep,
+  joinAndBook,
+  joinQueue,
+  newContext,
+  openConsole,
+  pollOpening,
+  runUsher,
+  startBrowserAndService,
+  tempDir,
+  waitForText,
 } from "../support/index.mjs";
 import { beaconAfter } from "../../console/rules/beacon.js";
 
@@ -33,7 +47,10 @@ async function assertFails(expectedCode, message, ...args) {
 }
 
 const downloadExtract = (opening, key = OPERATOR_KEY) =>
-  fetch(`${service.base}/v1/openings/${opening}/extracts`, { method: "POST", headers: key ? { authorization: `Bearer ${key}` } : {} });
+  fetch(`${service.base}/v1/openings/${opening}/extracts`, {
+    method: "POST",
+    headers: key ? { authorization: `Bearer ${key}` } : {},
+  });
 
 async function fetchReceipt(opening, { ticket, send }) {
   await pollOpening(service, opening, `/tickets/${ticket}`);
@@ -46,7 +63,10 @@ const { service, browser } = await startBrowserAndService({ USHER_LOG__PARTITION
 let [auditedOpening, otherOpening, buyer, otherBuyer, doorKey, bookingAsOf] = [];
 before(async () => {
   const policy = { enter_within_s: 3_000, stay_for_s: 3_000, hold_for_s: 1_800, max_per_source: 10 };
-  [auditedOpening, otherOpening] = [await service.schedule({ opensInS: 0, policy }), await service.schedule({ opensInS: 0, policy, title: "A private party" })];
+  [auditedOpening, otherOpening] = [
+    await service.schedule({ opensInS: 0, policy }),
+    await service.schedule({ opensInS: 0, policy, title: "A private party" }),
+  ];
   buyer = await joinAndBook(service, auditedOpening, ["G6"]);
   bookingAsOf = buyer.as_of;
   doorKey = await createApiKey(service, "north-door", "door");
@@ -67,18 +87,39 @@ before(async () => {
 function encodings(bytes) {
   const shifted = [0, 1, 2].map((offset) => bytes.subarray(offset, offset + 24));
   const texts = [bytes.toString("hex"), bytes.toString("hex").toUpperCase(), [...bytes].join(",")];
-  return [bytes, ...[...texts, ...shifted.flatMap((part) => [part.toString("base64"), part.toString("base64url")])].map((text) => Buffer.from(text))];
+  return [
+    bytes,
+    ...[...texts, ...shifted.flatMap((part) => [part.toString("base64"), part.toString("base64url")])].map((text) =>
+      Buffer.from(text),
+    ),
+  ];
 }
 
 test("extracts from the CLI and the API contain no secret, staff key or record of another opening", async () => {
-  const keys = ["draw.key", "pass.key", "receipt.key", `subjects/${auditedOpening}.key`, `subjects/${otherOpening}.key`]
-    .map((name) => [name, Buffer.from(readFileSync(join(service.dir, name), "utf8").trim(), "base64url")]);
+  const keys = [
+    "draw.key",
+    "pass.key",
+    "receipt.key",
+    `subjects/${auditedOpening}.key`,
+    `subjects/${otherOpening}.key`,
+  ].map((name) => [name, Buffer.from(readFileSync(join(service.dir, name), "utf8").trim(), "base64url")]);
   const forbidden = [
-    ...[...keys, ["the door's key hash", createHash("sha256").update(doorKey).digest()]].map(([name, bytes]) => [name, encodings(bytes)]),
-    ...[otherOpening, "A private party", otherBuyer.ticket, "north-door", "KeysChanged", service.base].map((text) => [text, [Buffer.from(text)]]),
+    ...[...keys, ["the door's key hash", createHash("sha256").update(doorKey).digest()]].map(([name, bytes]) => [
+      name,
+      encodings(bytes),
+    ]),
+    ...[otherOpening, "A private party", otherBuyer.ticket, "north-door", "KeysChanged", service.base].map((text) => [
+      text,
+      [Buffer.from(text)],
+    ]),
   ];
-  const findForbidden = (file) => forbidden.filter(([, variants]) => variants.some((variant) => file.includes(variant))).map(([name]) => name);
-  assert.deepEqual(findForbidden(readFile(BACKUP_FILE)), forbidden.map(([name]) => name), "the search finds each of them in a backup");
+  const findForbidden = (file) =>
+    forbidden.filter(([, variants]) => variants.some((variant) => file.includes(variant))).map(([name]) => name);
+  assert.deepEqual(
+    findForbidden(readFile(BACKUP_FILE)),
+    forbidden.map(([name]) => name),
+    "the search finds each of them in a backup",
+  );
 
   await assertSucceeds("audit", "extract", "--log", service.dir, "--opening", auditedOpening, "--to", "live.usher");
   const response = await downloadExtract(auditedOpening);
@@ -92,9 +133,32 @@ test("extracts from the CLI and the API contain no secret, staff key or record o
 });
 
 test("audit reports, explanations and exports are byte-identical for an extract and the full log", async () => {
-  await assertSucceeds("audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--as-of", bookingAsOf, "--to", "early.usher");
+  await assertSucceeds(
+    "audit",
+    "extract",
+    "--log",
+    BACKUP_FILE,
+    "--opening",
+    auditedOpening,
+    "--as-of",
+    bookingAsOf,
+    "--to",
+    "early.usher",
+  );
   const report = async (log, ...extraArgs) => {
-    const json = await assertSucceeds("audit", "report", "--log", log, "--opening", auditedOpening, "--html", "report.html", "--json", "-", ...extraArgs);
+    const json = await assertSucceeds(
+      "audit",
+      "report",
+      "--log",
+      log,
+      "--opening",
+      auditedOpening,
+      "--html",
+      "report.html",
+      "--json",
+      "-",
+      ...extraArgs,
+    );
     return json + readFile("report.html");
   };
   const [fullReport, earlyReport] = [await report(BACKUP_FILE), await report(BACKUP_FILE, "--as-of", bookingAsOf)];
@@ -110,7 +174,9 @@ test("audit reports, explanations and exports are byte-identical for an extract 
       check: { ...JSON.parse(await assertSucceeds("audit", "check", ...logArgs, "--json", "-")), log: null },
       why: await assertSucceeds("audit", "why", ...logArgs, "--ticket", buyer.ticket),
       whatIf: await assertSucceeds("audit", "what-if", ...logArgs, "--capacity", "1"),
-      tables: readdirSync(join(dir, `${log}.tables`), { recursive: true }).filter((name) => name.endsWith(".csv")).sort()
+      tables: readdirSync(join(dir, `${log}.tables`), { recursive: true })
+        .filter((name) => name.endsWith(".csv"))
+        .sort()
         .map((name) => readFile(join(`${log}.tables`, name)).toString()),
     };
   };
@@ -122,9 +188,25 @@ test("a receipt issued later verifies against a complete extract and fails again
   await service.operate("PUT", `${otherOpening}/message`, { message: "Later than the extract" });
   writeFile("later.txt", await fetchReceipt(auditedOpening, buyer));
   // A timer may have appended the opening's last record, so the end position is read from the log.
-  const lastAsOf = JSON.parse(await assertSucceeds("audit", "report", "--log", service.dir, "--opening", auditedOpening, "--json", "-")).as_of;
-  for (const [endAsOf, code] of [[lastAsOf, 0], [bookingAsOf, 1]]) {
-    await assertSucceeds("audit", "extract", "--log", service.dir, "--opening", auditedOpening, "--as-of", endAsOf, "--to", "ended.usher");
+  const lastAsOf = JSON.parse(
+    await assertSucceeds("audit", "report", "--log", service.dir, "--opening", auditedOpening, "--json", "-"),
+  ).as_of;
+  for (const [endAsOf, code] of [
+    [lastAsOf, 0],
+    [bookingAsOf, 1],
+  ]) {
+    await assertSucceeds(
+      "audit",
+      "extract",
+      "--log",
+      service.dir,
+      "--opening",
+      auditedOpening,
+      "--as-of",
+      endAsOf,
+      "--to",
+      "ended.usher",
+    );
     assert.equal((await runCli("audit", "receipt", "later.txt", "--log", "ended.usher")).code, code, endAsOf);
   }
 });
@@ -138,19 +220,67 @@ test("every command exits with 3 when the extract is truncated or corrupted", as
   }
   writeFile("bad.usher", Buffer.from(intactExtract.toString("latin1").replace("a camera", "a friend"), "latin1"));
   for (const command of [
-    ["audit", "check", ...logArgs, "--as-of", bookingAsOf], ["audit", "report", ...logArgs, "--json", "-"], ["audit", "keys", "--log", "bad.usher"],
-    ["audit", "receipt", "receipt.txt", "--log", "bad.usher"], ["audit", "extract", ...logArgs, "--to", "never.usher"],
+    ["audit", "check", ...logArgs, "--as-of", bookingAsOf],
+    ["audit", "report", ...logArgs, "--json", "-"],
+    ["audit", "keys", "--log", "bad.usher"],
+    ["audit", "receipt", "receipt.txt", "--log", "bad.usher"],
+    ["audit", "extract", ...logArgs, "--to", "never.usher"],
     ["export", ...logArgs, "--format", "csv", "--out", "never"],
-  ]) await assertFails(3, /bad\.usher: the extract is damaged/, ...command);
+  ])
+    await assertFails(3, /bad\.usher: the extract is damaged/, ...command);
 });
 
 test("an extract cannot be used for another opening, be restored as a backup, or overwrite a log", async () => {
-  await assertFails(2, new RegExp(`is an extract of opening \`${auditedOpening}\``), "audit", "check", "--log", EXTRACT_FILE, "--opening", otherOpening);
-  await assertFails(2, /no records of opening `nothing`/, "audit", "extract", "--log", BACKUP_FILE, "--opening", "nothing", "--to", "never.usher");
-  await assertFails(2, /exists and is not an extract/, "audit", "extract", "--log", BACKUP_FILE, "--opening", auditedOpening, "--to", BACKUP_FILE);
-  await assertFails(1, /is an extract for auditors/, "log", "copy", "--from", EXTRACT_FILE, "--to", "restored", "--up-to-tear");
+  await assertFails(
+    2,
+    new RegExp(`is an extract of opening \`${auditedOpening}\``),
+    "audit",
+    "check",
+    "--log",
+    EXTRACT_FILE,
+    "--opening",
+    otherOpening,
+  );
+  await assertFails(
+    2,
+    /no records of opening `nothing`/,
+    "audit",
+    "extract",
+    "--log",
+    BACKUP_FILE,
+    "--opening",
+    "nothing",
+    "--to",
+    "never.usher",
+  );
+  await assertFails(
+    2,
+    /exists and is not an extract/,
+    "audit",
+    "extract",
+    "--log",
+    BACKUP_FILE,
+    "--opening",
+    auditedOpening,
+    "--to",
+    BACKUP_FILE,
+  );
+  await assertFails(
+    1,
+    /is an extract for auditors/,
+    "log",
+    "copy",
+    "--from",
+    EXTRACT_FILE,
+    "--to",
+    "restored",
+    "--up-to-tear",
+  );
   await assertFails(1, /is an extract for auditors/, "log", "copy", "--from", BACKUP_FILE, "--to", EXTRACT_FILE);
-  assert.deepEqual(["never.usher", "restored"].filter((name) => existsSync(join(dir, name))), []);
+  assert.deepEqual(
+    ["never.usher", "restored"].filter((name) => existsSync(join(dir, name))),
+    [],
+  );
   mkdirSync(join(dir, "data"));
   writeFile("data/log.usher", readFile(EXTRACT_FILE));
   writeFile("serve.toml", '[http]\nlisten = "127.0.0.1:0"\n');
@@ -161,8 +291,13 @@ test("downloading an extract requires an operator key that covers the opening", 
   const restrictedKey = await createApiKey(service, "of-theirs", "operator", [otherOpening]);
   const readerKey = await createApiKey(service, "reader", "reader");
   for (const [opening, key, status] of [
-    [auditedOpening, "", 401], [auditedOpening, doorKey, 403], [auditedOpening, readerKey, 403], [auditedOpening, MERCHANT_KEY, 403], [auditedOpening, restrictedKey, 403],
-    [otherOpening, restrictedKey, 200], ["nothing", OPERATOR_KEY, 404],
+    [auditedOpening, "", 401],
+    [auditedOpening, doorKey, 403],
+    [auditedOpening, readerKey, 403],
+    [auditedOpening, MERCHANT_KEY, 403],
+    [auditedOpening, restrictedKey, 403],
+    [otherOpening, restrictedKey, 200],
+    ["nothing", OPERATOR_KEY, 404],
   ]) {
     const response = await downloadExtract(opening, key);
     await response.arrayBuffer();
@@ -171,9 +306,18 @@ test("downloading an extract requires an operator key that covers the opening", 
 });
 
 test("an extract larger than one response chunk downloads completely", async () => {
-  const row = (name) => ({ row_number: name, seats: Array.from({ length: 100 }, (_, index) => ({ seat_guid: `${name}-${index}-${"x".repeat(80)}`, category: "All" })) });
+  const row = (name) => ({
+    row_number: name,
+    seats: Array.from({ length: 100 }, (_, index) => ({
+      seat_guid: `${name}-${index}-${"x".repeat(80)}`,
+      category: "All",
+    })),
+  });
   const rows = Array.from({ length: 30 }, (_, index) => row(`R${index}`));
-  const opening = await service.schedule({ opensInS: 3_000, plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows }] } } });
+  const opening = await service.schedule({
+    opensInS: 3_000,
+    plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows }] } },
+  });
   writeFile("large.usher", Buffer.from(await (await downloadExtract(opening)).arrayBuffer()));
   assert.ok(readFile("large.usher").length > 256 * 1_024);
   await assertSucceeds("audit", "check", "--log", "large.usher", "--opening", opening);
@@ -181,7 +325,11 @@ test("an extract larger than one response chunk downloads completely", async () 
 
 test("the draw uses the first beacon round that is at least a minute after the opening time", () => {
   const roundAfter = (time) => beaconAfter(Date.parse(time));
-  assert.deepEqual(roundAfter("2027-01-15T08:00:00Z"), { source: "drand-quicknet", round: 35_732_232, round_at: "2027-01-15T08:01:00.000Z" });
+  assert.deepEqual(roundAfter("2027-01-15T08:00:00Z"), {
+    source: "drand-quicknet",
+    round: 35_732_232,
+    round_at: "2027-01-15T08:01:00.000Z",
+  });
   assert.equal(roundAfter("2027-01-15T08:00:00.001Z").round, 35_732_233);
 });
 
@@ -213,7 +361,10 @@ test("the console schedules a draw with a beacon, warns of personal data, and sa
   await page.click("#screens [data-screen=report]");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("[name=extract]")]);
   assert.equal(download.suggestedFilename(), `${opening}.usher`);
-  assert.equal(JSON.parse(await assertSucceeds("audit", "check", "--log", await download.path(), "--json", "-")).openings, 1);
+  assert.equal(
+    JSON.parse(await assertSucceeds("audit", "check", "--log", await download.path(), "--json", "-")).openings,
+    1,
+  );
   await assertAccessible(page, "report-extract");
   await closeContexts(context);
 });

@@ -8,17 +8,43 @@ const NOW = Date.parse("2026-03-01T11:00:00Z");
 const secondsAgo = (seconds) => new Date(NOW - seconds * 1_000).toISOString();
 
 /** Returns the name of the alarm, or null, for a healthy opening with the given overrides. */
-const alarmName = (watch, status = {}) => alarmOf({
-  now: () => NOW,
-  status: { state: "open", waiting: 100, admitted: 2, inside: 10, rate: { capacity: 40 }, sold_out: false, message: null, ...status },
-  watch: { unheardSince: null, roomSince: null, earlierMessage: null, serverAheadMs: 0, instances: [], receivers: [], acts: [], views: {}, sources: { report: null }, ...watch },
-})?.name ?? null;
+const alarmName = (watch, status = {}) =>
+  alarmOf({
+    now: () => NOW,
+    status: {
+      state: "open",
+      waiting: 100,
+      admitted: 2,
+      inside: 10,
+      rate: { capacity: 40 },
+      sold_out: false,
+      message: null,
+      ...status,
+    },
+    watch: {
+      unheardSince: null,
+      roomSince: null,
+      earlierMessage: null,
+      serverAheadMs: 0,
+      instances: [],
+      receivers: [],
+      acts: [],
+      views: {},
+      sources: { report: null },
+      ...watch,
+    },
+  })?.name ?? null;
 
 const lastAdmissionAgo = (seconds) => ({
   roomSince: NOW - 60_000,
-  flowing: { bucket_s: 10, buckets: Array.from({ length: 30 }, (_, index) => ({ admitted: Number((29 - index) * 10 === seconds) })) },
+  flowing: {
+    bucket_s: 10,
+    buckets: Array.from({ length: 30 }, (_, index) => ({ admitted: Number((29 - index) * 10 === seconds) })),
+  },
 });
-const webhooksFailingFor = (seconds) => ({ receivers: [{ receiver: "shop", waiting: 3, dead_count: 0, next: { since: secondsAgo(seconds), attempts: 4 } }] });
+const webhooksFailingFor = (seconds) => ({
+  receivers: [{ receiver: "shop", waiting: 3, dead_count: 0, next: { since: secondsAgo(seconds), attempts: 4 } }],
+});
 
 test("each alarm is raised above its threshold but not at it", () => {
   for (const [name, limit, alarmAfter] of [
@@ -28,28 +54,64 @@ test("each alarm is raised above its threshold but not at it", () => {
     ["clock", 2, (seconds) => alarmName({ instances: [{ clock_off_ms: null }], serverAheadMs: seconds * 1_000 })],
     ["lagging", 15, (seconds) => alarmName({ views: { booking: { ageMs: seconds * 1_000 } } })],
     ["unheard", 15, (seconds) => alarmName({ unheardSince: NOW - seconds * 1_000 })],
-    ["paused", 600, (seconds) => alarmName({ acts: [{ what: "OpeningPaused", at: secondsAgo(seconds) }] }, { state: "paused" })],
-  ]) assert.deepEqual([alarmAfter(limit), alarmAfter(limit + 1)], [null, name]);
+    [
+      "paused",
+      600,
+      (seconds) => alarmName({ acts: [{ what: "OpeningPaused", at: secondsAgo(seconds) }] }, { state: "paused" }),
+    ],
+  ])
+    assert.deepEqual([alarmAfter(limit), alarmAfter(limit + 1)], [null, name]);
 });
 
 test("the stuck-queue alarm is not raised when the lack of admissions has a known cause", () => {
   assert.equal(alarmName({ ...lastAdmissionAgo(200), roomSince: NOW - 2_000 }), null, "somebody has just come");
-  assert.equal(alarmName({ ...lastAdmissionAgo(200), policy: { only_while_seats_last: true } }), null, "those inside may take the last seats");
+  assert.equal(
+    alarmName({ ...lastAdmissionAgo(200), policy: { only_while_seats_last: true } }),
+    null,
+    "those inside may take the last seats",
+  );
   assert.equal(alarmName(lastAdmissionAgo(200), { sold_out: true }), "sold-out");
   assert.equal(alarmName({ ...lastAdmissionAgo(200), views: { queue: { ageMs: 200_000 } } }), "lagging");
 });
 
 test("a source with a tenth of the queue raises an alarm until it is exempted or blocked", () => {
   const sourceAlarm = (total, source, limit = 10) =>
-    alarmName({ policy: { max_per_source: limit }, sources: { report: { tickets: total, sources: [{ rule: "limited", tickets: 10, signed_in: 0, ...source }] } } });
-  assert.deepEqual([101, 100, 12, 11].map((total) => sourceAlarm(total)), [null, "concentrated", "concentrated", "one-source"]);
-  assert.deepEqual([sourceAlarm(9, { tickets: 9 }), sourceAlarm(4, { tickets: 4 }, 4), sourceAlarm(1, { tickets: 1 }, 1)], [null, "one-source", null]);
-  assert.deepEqual([sourceAlarm(50, { rule: "exempt" }), sourceAlarm(50, { rule: "blocked" }), sourceAlarm(300, { tickets: 0, signed_in: 300 })], [null, null, null]);
+    alarmName({
+      policy: { max_per_source: limit },
+      sources: { report: { tickets: total, sources: [{ rule: "limited", tickets: 10, signed_in: 0, ...source }] } },
+    });
+  assert.deepEqual(
+    [101, 100, 12, 11].map((total) => sourceAlarm(total)),
+    [null, "concentrated", "concentrated", "one-source"],
+  );
+  assert.deepEqual(
+    [sourceAlarm(9, { tickets: 9 }), sourceAlarm(4, { tickets: 4 }, 4), sourceAlarm(1, { tickets: 1 }, 1)],
+    [null, "one-source", null],
+  );
+  assert.deepEqual(
+    [
+      sourceAlarm(50, { rule: "exempt" }),
+      sourceAlarm(50, { rule: "blocked" }),
+      sourceAlarm(300, { tickets: 0, signed_in: 300 }),
+    ],
+    [null, null, null],
+  );
 });
 
 test("the most severe alarm is shown, and a wrong clock on the staff device hides no alarm", () => {
-  assert.equal(alarmName({ ...lastAdmissionAgo(200), ...webhooksFailingFor(400), instances: [{ proxy: { address: "10.0.0.1" } }] }), "proxy");
+  assert.equal(
+    alarmName({
+      ...lastAdmissionAgo(200),
+      ...webhooksFailingFor(400),
+      instances: [{ proxy: { address: "10.0.0.1" } }],
+    }),
+    "proxy",
+  );
   assert.equal(alarmName({ ...lastAdmissionAgo(200), ...webhooksFailingFor(400) }), "stuck");
   assert.equal(alarmName({ ...webhooksFailingFor(400), serverAheadMs: 9_000 }), "silent");
-  assert.equal(alarmName({ instances: [{ clock_off_ms: 3 }], serverAheadMs: 9_000 }), null, "the servers agree with their database");
+  assert.equal(
+    alarmName({ instances: [{ clock_off_ms: 3 }], serverAheadMs: 9_000 }),
+    null,
+    "the servers agree with their database",
+  );
 });

@@ -4,8 +4,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, assertAccessibleFullPage, closeContexts, confirmDialog, createApiKey, goToScreen, goToStep,
-  joinAndBook, joinAndHold, joinFrom, newContext, openConsole, pollOpening, startBrowserAndService, submitField,
+  DESKTOP,
+  PHONE,
+  assertAccessibleFullPage,
+  closeContexts,
+  confirmDialog,
+  createApiKey,
+  goToScreen,
+  goToStep,
+  joinAndBook,
+  joinAndHold,
+  joinFrom,
+  newContext,
+  openConsole,
+  pollOpening,
+  startBrowserAndService,
+  submitField,
   waitForText,
 } from "../support/index.mjs";
 
@@ -60,9 +74,18 @@ test("an operator can exempt, limit and block a bot's source, and remove a singl
   await waitForText(page, ".answer h2", "Removed from the queue by an operator: resale");
   assert.equal(await page.locator("#find [name=remove]").count(), 0);
   await goToScreen(page, "rules");
-  await waitForText(page, "#acts", /queue ticket \w{12}…: resale.*11 queue tickets of source \w+: a script & <b>.*is blocked.*has the usual limit.*is exempt/);
+  await waitForText(
+    page,
+    "#acts",
+    /queue ticket \w{12}…: resale.*11 queue tickets of source \w+: a script & <b>.*is blocked.*has the usual limit.*is exempt/,
+  );
 
-  const readerPage = await openConsole(context, service, { screen: "sources", opening }, await createApiKey(service, "auditor", "reader"));
+  const readerPage = await openConsole(
+    context,
+    service,
+    { screen: "sources", opening },
+    await createApiKey(service, "auditor", "reader"),
+  );
   await waitForText(readerPage, "#sources tbody", "blocked");
   assert.equal(await readerPage.locator("#sources button").count(), 0);
   await closeContexts(context);
@@ -75,7 +98,12 @@ test("the box office can cancel and block a seat at once, and sell a withheld se
   // While a visitor is in the seat window, a returned seat stays withheld from sale, whatever its random delay.
   await joinAndHold(service, opening, ["G8"]);
   const context = await newContext(browser, PHONE);
-  const page = await openConsole(context, service, { screen: "hall", opening, seat: "G6" }, await createApiKey(service, "desk", "box-office"));
+  const page = await openConsole(
+    context,
+    service,
+    { screen: "hall", opening, seat: "G6" },
+    await createApiKey(service, "desk", "box-office"),
+  );
   await page.click("#seat [name=cancel-seat]");
   await page.fill("dialog [name=block]", "등받이 & 팔걸이");
   await page.fill("dialog [name=reason]", "고객 요청");
@@ -89,7 +117,7 @@ test("the box office can cancel and block a seat at once, and sell a withheld se
   await waitForText(page, "dialog", "무작위 시간이 지난 뒤");
   await confirmDialog(page);
   await waitForText(page, "#seat header", "취소표, 판매 대기");
-  assert.doesNotMatch(await page.textContent("#seat") ?? "", /returned/);
+  assert.doesNotMatch((await page.textContent("#seat")) ?? "", /returned/);
   await assertAccessibleFullPage(page, "console-withheld");
 
   await service.operate("POST", `${opening}/close`);
@@ -128,9 +156,13 @@ test("an operator can publish a presale without seats, then edit its phases and 
   await assertAccessibleFullPage(page, "console-room");
 
   /** @param {(policy: any) => boolean} predicate */
-  const waitForPolicy = async (predicate) => (await pollOpening(service, "room", "/policy", (/** @type {any} */ body) => predicate(body.policy))).policy;
+  const waitForPolicy = async (predicate) =>
+    (await pollOpening(service, "room", "/policy", (/** @type {any} */ body) => predicate(body.policy))).policy;
   const { groups, phases, max_per_source: limit } = await waitForPolicy(() => true);
-  assert.deepEqual([groups, limit, Date.parse(phases[0].starts_at)], [["fan club", "staff"], 10, Date.parse(`${YEAR}-07-01T08:00Z`)]);
+  assert.deepEqual(
+    [groups, limit, Date.parse(phases[0].starts_at)],
+    [["fan club", "staff"], 10, Date.parse(`${YEAR}-07-01T08:00Z`)],
+  );
 
   await goToScreen(page, "rules");
   for (const selector of ["[name=join]", "#phases"]) await page.click(`details:has(${selector}) > summary`);
@@ -150,7 +182,13 @@ test("an operator can publish a presale without seats, then edit its phases and 
   await page.fill("[name=max_per_source]", "");
   assert.ok(await page.isDisabled("[name=max_per_source_after_draw]"));
   await page.click("#policy > button");
-  assert.deepEqual(await waitForPolicy(({ join }) => join === "anyone"), { ...changedPolicy, join: "anyone", groups: [], max_per_source: null, max_per_source_after_draw: null });
+  assert.deepEqual(await waitForPolicy(({ join }) => join === "anyone"), {
+    ...changedPolicy,
+    join: "anyone",
+    groups: [],
+    max_per_source: null,
+    max_per_source_after_draw: null,
+  });
   await assertAccessibleFullPage(page, "console-phases-phone", PHONE.viewport);
   await goToScreen(page, "sources");
   await waitForText(page, "#sources", "Sources are not recorded");

@@ -20,56 +20,113 @@ test("an entered price is parsed in major units, and ambiguous input is rejected
 });
 
 test("a seat offers the ticket types priced for its category, and showing prices override the plan's", () => {
-  const seats = [{ seat_guid: "A1", category: "Front" }, { seat_guid: "A2", category: "Front" }, { seat_guid: "B1", category: "Box" }, { seat_guid: "C1" }];
+  const seats = [
+    { seat_guid: "A1", category: "Front" },
+    { seat_guid: "A2", category: "Front" },
+    { seat_guid: "B1", category: "Box" },
+    { seat_guid: "C1" },
+  ];
   const plan = priceListOf({
     seating: { zones: [{ rows: [{ seats }] }] },
     details: {
-      category_prices: { Front: krw(10), Box: krw(30) }, seat_prices: { A2: krw(5) },
+      category_prices: { Front: krw(10), Box: krw(30) },
+      seat_prices: { A2: krw(5) },
       ticket_types: [{ name: "Adult" }, { name: "Youth", category_prices: { Front: krw(8) } }],
     },
   });
-  const faresWith = (overrides) => seats.map(({ seat_guid: id }) => faresOf(overridden(plan, overrides), id).map(({ type, price }) => `${type} ${price?.amount}`).join());
+  const faresWith = (overrides) =>
+    seats.map(({ seat_guid: id }) =>
+      faresOf(overridden(plan, overrides), id)
+        .map(({ type, price }) => `${type} ${price?.amount}`)
+        .join(),
+    );
   assert.deepEqual(faresWith({}), ["Adult 10,Youth 8", "Adult 5,Youth 5", "Adult 30", "Adult undefined"]);
-  const overrides = { category_prices: { Front: krw(12) }, ticket_types: [{ name: "Full" }, { name: "Senior", category_prices: { Box: krw(20) } }] };
+  const overrides = {
+    category_prices: { Front: krw(12) },
+    ticket_types: [{ name: "Full" }, { name: "Senior", category_prices: { Box: krw(20) } }],
+  };
   assert.deepEqual(faresWith(overrides), ["Full 12", "Full 5", "Full 30,Senior 20", "Full undefined"]);
 });
 
 test("a ticket type needs a unique name and, unless it is the default, a price", () => {
-  const validate = (name, prices) => typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
-  assert.deepEqual([validate("Youth", { Front: krw(0) }), validate(" ", {}), validate("Adult ", {}), validate("Youth", {})],
-    [false, "A ticket type needs a name", "Two ticket types are called Adult", "A price for Youth is missing or unclear"]);
+  const validate = (name, prices) =>
+    typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
+  assert.deepEqual(
+    [validate("Youth", { Front: krw(0) }), validate(" ", {}), validate("Adult ", {}), validate("Youth", {})],
+    [
+      false,
+      "A ticket type needs a name",
+      "Two ticket types are called Adult",
+      "A price for Youth is missing or unclear",
+    ],
+  );
 });
 
 test("separate check-ins for different seats of one booking are not reported as duplicates", () => {
   const checkIns = (...lists) => lists.map((seats) => ({ seats }));
   assert.deepEqual(seatsIn(checkIns(["A2"]), ["A1", "A2"]), ["A2"]);
-  assert.deepEqual([[["A1"], ["A2"]], [["A1"], ["A1"]], [["A1"], []]].map((lists) => cameTwice(checkIns(...lists), ["A1", "A2"])), [false, true, true]);
+  assert.deepEqual(
+    [
+      [["A1"], ["A2"]],
+      [["A1"], ["A1"]],
+      [["A1"], []],
+    ].map((lists) => cameTwice(checkIns(...lists), ["A1", "A2"])),
+    [false, true, true],
+  );
 });
 
 test("rows sort as A, B, Z, AA, and seats sort numerically", () => {
   const names = ["2 1", "10 1", "A 2", "A 10", "B 1", "Z 1", "AA 1", "AB 1"];
-  const places = names.toReversed().map((seat) => ({ zone: "", row: seat.split(" ")[0], number: seat.split(" ")[1], seat }));
-  assert.deepEqual(places.sort(byPosition).map(({ seat }) => seat), names);
+  const places = names
+    .toReversed()
+    .map((seat) => ({ zone: "", row: seat.split(" ")[0], number: seat.split(" ")[1], seat }));
+  assert.deepEqual(
+    places.sort(byPosition).map(({ seat }) => seat),
+    names,
+  );
 });
 
 test("the report groups showings by region and venue, then by time", () => {
-  const showings = [["tent", 1], ["late", 3, "Gangnam", "Seoul"], ["beach", 4, "Haeundae", "Busan"], ["early", 2, "Gangnam", "Seoul"]]
-    .map(([showing, day, venue, region]) => ({ showing, starts_at: `2035-01-0${day}T10:00:00Z`, venue, region }));
-  const groups = byVenue(showings, showings, "en").map(({ venue, rows }) => `${venue}: ${rows.map(({ showing }) => showing)}`);
+  const showings = [
+    ["tent", 1],
+    ["late", 3, "Gangnam", "Seoul"],
+    ["beach", 4, "Haeundae", "Busan"],
+    ["early", 2, "Gangnam", "Seoul"],
+  ].map(([showing, day, venue, region]) => ({ showing, starts_at: `2035-01-0${day}T10:00:00Z`, venue, region }));
+  const groups = byVenue(showings, showings, "en").map(
+    ({ venue, rows }) => `${venue}: ${rows.map(({ showing }) => showing)}`,
+  );
   assert.deepEqual(groups, ["Busan · Haeundae: beach", "Seoul · Gangnam: early,late", ": tent"]);
 });
 
 test("a new draft requires payment only if a shop is configured, and an old draft gets warnings", () => {
   for (const hasShop of [true, false]) assert.deepEqual(warnings(blank("key", "UTC", hasShop), hasShop), []);
-  assert.deepEqual([true, false].map((hasShop) => blank("key", "UTC", hasShop).policy.payment), ["merchant", "none"]);
-  const stored = { halls: [], showings: [{ hall: "hall" }], policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 } };
+  assert.deepEqual(
+    [true, false].map((hasShop) => blank("key", "UTC", hasShop).policy.payment),
+    ["merchant", "none"],
+  );
+  const stored = {
+    halls: [],
+    showings: [{ hall: "hall" }],
+    policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 },
+  };
   const migrated = completed(stored, blank("key", "UTC", false));
-  assert.deepEqual([migrated.poster, migrated.policy.max_payment_s, migrated.showings[0].ends], ["", null, { local: "" }]);
-  assert.match(warnings(migrated, false).join("\n"), /^Fans cannot pay.*\nPeople are called in.*\nShowings stay on sale.*$/);
+  assert.deepEqual(
+    [migrated.poster, migrated.policy.max_payment_s, migrated.showings[0].ends],
+    ["", null, { local: "" }],
+  );
+  assert.match(
+    warnings(migrated, false).join("\n"),
+    /^Fans cannot pay.*\nPeople are called in.*\nShowings stay on sale.*$/,
+  );
 });
 
 test("API errors are translated into Korean, keeping the English detail only if it gives the cause", () => {
-  const translate = (kind, fields) => inKorean({ type: `urn:usher:problem:${kind}`, title: "Title", detail: "too long", ...fields });
-  assert.equal(translate("seats-taken", { seats: [{ seat: "G7", why: "held" }] }), "선택할 수 없는 좌석이 있습니다. (G7)");
+  const translate = (kind, fields) =>
+    inKorean({ type: `urn:usher:problem:${kind}`, title: "Title", detail: "too long", ...fields });
+  assert.equal(
+    translate("seats-taken", { seats: [{ seat: "G7", why: "held" }] }),
+    "선택할 수 없는 좌석이 있습니다. (G7)",
+  );
   assert.equal(translate("invalid", { field: "title" }), "입력한 값이 올바르지 않습니다. (too long)");
 });

@@ -4,8 +4,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, assertAccessible, assertAccessibleFullPage, closeContexts, goToScreen, inHours, newContext,
-  oneSmallHall, openConsole, openPage, pollOpening, startBrowserAndService, waitForText,
+  DESKTOP,
+  PHONE,
+  assertAccessible,
+  assertAccessibleFullPage,
+  closeContexts,
+  goToScreen,
+  inHours,
+  newContext,
+  oneSmallHall,
+  openConsole,
+  openPage,
+  pollOpening,
+  startBrowserAndService,
+  waitForText,
 } from "../support/index.mjs";
 
 const [CINEMA_COUNT, HALLS_PER_CINEMA, DAY_COUNT] = [24, 3, 7];
@@ -16,11 +28,23 @@ const oneTo = (/** @type {number} */ count) => Array.from({ length: count }, (_,
 
 /** Returns the plans and showings of a cinema chain: 504 showings with 24 seats each. */
 function cinemaChain() {
-  const { plans: { small }, details } = oneSmallHall();
-  const showings = oneTo(CINEMA_COUNT).flatMap((cinema) => oneTo(HALLS_PER_CINEMA).flatMap((hall) => oneTo(DAY_COUNT).map((day) => ({
-    showing: `c${cinema}-h${hall}-d${day}`, title: `Hall ${hall}`, venue: `Lumen C${cinema}x`, starts_at: inDays(day), plan: `hall-${hall}`,
-  }))));
-  const perHall = (/** @type {unknown} */ value) => Object.fromEntries(oneTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value]));
+  const {
+    plans: { small },
+    details,
+  } = oneSmallHall();
+  const showings = oneTo(CINEMA_COUNT).flatMap((cinema) =>
+    oneTo(HALLS_PER_CINEMA).flatMap((hall) =>
+      oneTo(DAY_COUNT).map((day) => ({
+        showing: `c${cinema}-h${hall}-d${day}`,
+        title: `Hall ${hall}`,
+        venue: `Lumen C${cinema}x`,
+        starts_at: inDays(day),
+        plan: `hall-${hall}`,
+      })),
+    ),
+  );
+  const perHall = (/** @type {unknown} */ value) =>
+    Object.fromEntries(oneTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value]));
   return { plans: perHall(small), details: perHall(details.small), showings };
 }
 
@@ -28,12 +52,23 @@ test("an opening too large for one request is published in parts, and resumes af
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
   const halls = cinemaChain();
-  const body = { title: "In parts", opens_at: inDays(0.5), closes_at: inDays(9), ...halls, showings: halls.showings.slice(0, 30) };
+  const body = {
+    title: "In parts",
+    opens_at: inDays(0.5),
+    closes_at: inDays(9),
+    ...halls,
+    showings: halls.showings.slice(0, 30),
+  };
   // Rejects large requests with 413, as usher does when its Kafka topic accepts only small records.
-  await page.route("**/v1/openings/in-parts", (/** @type {import("playwright-core").Route} */ route) => (
-    route.request().postDataJSON()?.showings.length > 1 ? route.fulfill({ status: 413, json: {} }) : route.fallback()));
+  await page.route("**/v1/openings/in-parts", (/** @type {import("playwright-core").Route} */ route) =>
+    route.request().postDataJSON()?.showings.length > 1 ? route.fulfill({ status: 413, json: {} }) : route.fallback(),
+  );
   const publish = async (/** @type {unknown} */ json) => {
-    await page.setInputFiles(".json [type=file]", { name: "week.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(json)) });
+    await page.setInputFiles(".json [type=file]", {
+      name: "week.json",
+      mimeType: "application/json",
+      buffer: Buffer.from(JSON.stringify(json)),
+    });
     await page.click(".json button");
   };
   await page.click(".json summary");
@@ -57,10 +92,15 @@ test("staff can search hundreds of showings, and the totals include all of them"
   await page.fill("[name=showing-search]", "c24x h2");
   await waitForText(page, "[data-showing=c24-h2-d7]", "24 left");
   assert.equal(await page.locator("[data-showing]").count(), DAY_COUNT);
-  for (const [screen, selector] of [["hall", "[data-showings] a"], ["lists", "select[name=showing] option"], ["report", ".money td"], ["door", "#door option"]]) {
+  for (const [screen, selector] of [
+    ["hall", "[data-showings] a"],
+    ["lists", "select[name=showing] option"],
+    ["report", ".money td"],
+    ["door", "#door option"],
+  ]) {
     await goToScreen(page, screen);
     await waitForText(page, selector, screen === "report" ? "Hall 2" : "Lumen C24x Hall 2");
-    assert.ok(await page.locator(selector, { hasText: /Hall \d/ }).count() <= DAY_COUNT + 1, screen);
+    assert.ok((await page.locator(selector, { hasText: /Hall \d/ }).count()) <= DAY_COUNT + 1, screen);
     await assertAccessibleFullPage(page, `many-${screen}-phone`, PHONE.viewport);
   }
   await closeContexts(context);

@@ -3,9 +3,27 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, OPERATOR_KEY, PHONE, assertAccessible, closeContexts, confirmDialog, dropFile, goToScreen, goToStep,
-  hallsWithTicketTypes, joinAndEnter, newContext, openConsole, openPage, pollOpening, signIn, startBrowserAndService,
-  twoHalls, utf16, waitForState, waitForText,
+  DESKTOP,
+  OPERATOR_KEY,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  confirmDialog,
+  dropFile,
+  goToScreen,
+  goToStep,
+  hallsWithTicketTypes,
+  joinAndEnter,
+  newContext,
+  openConsole,
+  openPage,
+  pollOpening,
+  signIn,
+  startBrowserAndService,
+  twoHalls,
+  utf16,
+  waitForState,
+  waitForText,
 } from "../support/index.mjs";
 import { instants } from "../../console/localization/venue-time.js";
 
@@ -106,25 +124,60 @@ test("a draft lists its validation errors, survives a reload, and is published a
   await waitForText(page, "h1", "Zauberflöte <b>");
 
   const readPublished = (path) => pollOpening(service, "zauberflote-b", path);
-  const [status, { showings }, studio, large] = await Promise.all(["", "/showings", "/plans/studio", "/plans/large"].map(readPublished));
-  assert.deepEqual([status.titles, Date.parse(status.opens_at)], [{ ko: "마술피리" }, Date.parse(`${lastSunday("10")}T01:30Z`)]);
-  assert.deepEqual(showings.map(({ plan, starts_at: startsAt, time_zone: zone }) => `${plan} ${startsAt.slice(5, 16)} ${zone}`).sort(),
-    ["large 12-02T18:30 Europe/Berlin", "studio 12-01T18:30 Europe/Berlin"]);
+  const [status, { showings }, studio, large] = await Promise.all(
+    ["", "/showings", "/plans/studio", "/plans/large"].map(readPublished),
+  );
+  assert.deepEqual(
+    [status.titles, Date.parse(status.opens_at)],
+    [{ ko: "마술피리" }, Date.parse(`${lastSunday("10")}T01:30Z`)],
+  );
+  assert.deepEqual(
+    showings.map(({ plan, starts_at: startsAt, time_zone: zone }) => `${plan} ${startsAt.slice(5, 16)} ${zone}`).sort(),
+    ["large 12-02T18:30 Europe/Berlin", "studio 12-01T18:30 Europe/Berlin"],
+  );
   const euros = (amount) => ({ amount, currency: "EUR" });
-  assert.deepEqual([studio.details.category_prices, studio.details.seat_prices], [{ Front: euros(1_950), Standard: euros(5_000) }, { A1: euros(500) }]);
-  assert.deepEqual(studio.details.ticket_types, [{ name: "Adult", titles: { ko: "성인" } }, { name: "Child", category_prices: { Front: euros(950) } }]);
+  assert.deepEqual(
+    [studio.details.category_prices, studio.details.seat_prices],
+    [{ Front: euros(1_950), Standard: euros(5_000) }, { A1: euros(500) }],
+  );
+  assert.deepEqual(studio.details.ticket_types, [
+    { name: "Adult", titles: { ko: "성인" } },
+    { name: "Child", category_prices: { Front: euros(950) } },
+  ]);
   assert.deepEqual(large.details.ticket_types, hallsWithTicketTypes().details.large.ticket_types);
   const { venue, ends_at: endsAt, external_id: externalId } = showings.find(({ plan }) => plan === "large");
-  assert.deepEqual([status.poster, venue, Date.parse(endsAt)], ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)]);
+  assert.deepEqual(
+    [status.poster, venue, Date.parse(endsAt)],
+    ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)],
+  );
   assert.equal(externalId, "OPER-2");
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
-  assert.deepEqual([large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked], [31_000, 18_000, { A18: "broken" }]);
+  assert.deepEqual(
+    [large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked],
+    [31_000, 18_000, { A18: "broken" }],
+  );
   // Unedited policy fields have usher's defaults, except where the console presets a safer value. For example, payment
   // is "none" because no shop is configured.
-  const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } })).json()).policy;
+  const policyOf = async (opening) =>
+    (
+      await (
+        await fetch(`${service.base}/v1/openings/${opening}/policy`, {
+          headers: { authorization: `Bearer ${OPERATOR_KEY}` },
+        })
+      ).json()
+    ).policy;
   assert.deepEqual(await policyOf("zauberflote-b"), {
-    ...await policyOf(existingOpening), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim",
-    max_per_source: 10, max_per_source_after_draw: 100, return_within_s: 600, waitlist_enter_within_s: 1_800, rejoin: true,
+    ...(await policyOf(existingOpening)),
+    payment: "none",
+    only_while_seats_last: true,
+    sold_until_s: 0,
+    hold_for_s: 420,
+    join: "claim",
+    max_per_source: 10,
+    max_per_source_after_draw: 100,
+    return_within_s: 600,
+    waitlist_enter_within_s: 1_800,
+    rejoin: true,
   });
   await goToScreen(page, "new-opening");
   assert.equal(await page.locator(".drafts").count(), 0);
@@ -186,7 +239,12 @@ test("importing ambiguous seat and price CSV files shows questions and errors in
   await goToStep(page, "prices");
   await dropFile(page, "[data-hall=studio]", "요금.csv", "등급,가격\nVIP석,5000원");
   await waitForText(page, "ul.fault", "배치도에 없는 등급 또는 좌석입니다: VIP석");
-  await dropFile(page, "[data-hall=studio]", "요금.csv", "구분,평일(천 원),주말(천 원)\nR석,27,30\nS석,20,22\n합계,47,52");
+  await dropFile(
+    page,
+    "[data-hall=studio]",
+    "요금.csv",
+    "구분,평일(천 원),주말(천 원)\nR석,27,30\nS석,20,22\n합계,47,52",
+  );
   await page.check(".answers [value='3']");
   await assertAccessible(page, "new-opening-columns");
   await page.click("[name=use-columns]");
@@ -210,7 +268,10 @@ test("a draft is deleted after confirmation, and an opening can be created from 
   await page.fill(".json textarea", "{");
   await page.click(".json button");
   await waitForText(page, "#answer", "올바른 JSON이 아닙니다");
-  await page.fill(".json textarea", JSON.stringify({ title: "Written", opens_at: `${YEAR}-02-01T10:00:00Z`, closes_at: `${YEAR}-02-01T12:00:00Z` }));
+  await page.fill(
+    ".json textarea",
+    JSON.stringify({ title: "Written", opens_at: `${YEAR}-02-01T10:00:00Z`, closes_at: `${YEAR}-02-01T12:00:00Z` }),
+  );
   await page.click(".json button");
   await waitForText(page, "h1", "Written");
   await closeContexts(context);

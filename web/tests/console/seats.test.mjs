@@ -4,9 +4,26 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, PHONE, assertAccessibleFullPage, closeContexts, confirmDialog, createApiKey, goToScreen,
-  hallsWithTicketTypes, inHours, joinAndBook, joinAndHold, largeHall, newContext, openConsole, pollOpening,
-  startBrowserAndService, submitField, twoHalls, waitForText,
+  DESKTOP,
+  MERCHANT_KEY,
+  PHONE,
+  assertAccessibleFullPage,
+  closeContexts,
+  confirmDialog,
+  createApiKey,
+  goToScreen,
+  hallsWithTicketTypes,
+  inHours,
+  joinAndBook,
+  joinAndHold,
+  largeHall,
+  newContext,
+  openConsole,
+  pollOpening,
+  startBrowserAndService,
+  submitField,
+  twoHalls,
+  waitForText,
 } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
@@ -48,7 +65,11 @@ test("staff see sales live, and can hold, book, block, release and move seats on
   await page.fill("#move [name=block]", "a broken back");
   await assertAccessibleFullPage(page, "console-move");
   await page.click("#move .main");
-  await Promise.all([waitForSeatState(page, "G7", "blocked"), waitForSeatState(page, "G8", "booked"), waitForSeatState(page, "G9", "booked")]);
+  await Promise.all([
+    waitForSeatState(page, "G7", "blocked"),
+    waitForSeatState(page, "G8", "booked"),
+    waitForSeatState(page, "G9", "booked"),
+  ]);
   await page.click(seatSelector("G7"));
   await waitForText(page, "#seat .facts", "a broken back");
 
@@ -78,12 +99,26 @@ test("staff see sales live, and can hold, book, block, release and move seats on
 });
 
 test("the box office can release a hold, sell at custom prices, cancel a seat and replace a code", async () => {
-  const opening = await service.schedule({ opensInS: 0, halls: hallsWithTicketTypes(), policy: { max_payment_s: 86_400 } });
+  const opening = await service.schedule({
+    opensInS: 0,
+    halls: hallsWithTicketTypes(),
+    policy: { max_payment_s: 86_400 },
+  });
   const slowPayer = await joinAndHold(service, opening, ["H1"]);
-  await service.operate("PUT", `${opening}/holds/${slowPayer.hold}/payments/${randomUUID()}`, { pay_by: inHours(1) }, MERCHANT_KEY);
+  await service.operate(
+    "PUT",
+    `${opening}/holds/${slowPayer.hold}/payments/${randomUUID()}`,
+    { pay_by: inHours(1) },
+    MERCHANT_KEY,
+  );
   await pollOpening(service, opening, "/holds", ({ holds: [held] }) => held?.pay_by);
   const context = await newContext(browser, DESKTOP);
-  const page = await openConsole(context, service, { screen: "hall", opening, seat: "H1" }, await createApiKey(service, "till", "box-office"));
+  const page = await openConsole(
+    context,
+    service,
+    { screen: "hall", opening, seat: "H1" },
+    await createApiKey(service, "till", "box-office"),
+  );
   await waitForText(page, "#seat", "awaiting payment until");
   await clickSeatAction(page, "release");
   await confirmDialog(page);
@@ -108,15 +143,24 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
   const link = await page.inputValue("dialog [name=link]");
   await assertAccessibleFullPage(page, "console-ticket");
   await page.emulateMedia({ media: "print" });
-  assert.deepEqual(await Promise.all([".ticket svg", "[name=link]", "#hall"].map((selector) => page.isVisible(selector))), [true, false, false]);
+  assert.deepEqual(
+    await Promise.all([".ticket svg", "[name=link]", "#hall"].map((selector) => page.isVisible(selector))),
+    [true, false, false],
+  );
   await page.emulateMedia({ media: "screen" });
   await page.keyboard.press("Escape");
 
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: link.split("#ticket=")[1], seats: ["G2"] });
+  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, {
+    code: link.split("#ticket=")[1],
+    seats: ["G2"],
+  });
   await goToScreen(page, "find");
   await submitField(page, "#wanted", link);
   await waitForText(page, ".say .facts", "1 of 3");
-  for (const [id, warning, remainingSeats] of [["G3", /^Floor G3 will be free.*no refund is due/, "G1, G2"], ["G2", /^Already checked in: Floor G2.*refund of ₩20,000/, "G1"]]) {
+  for (const [id, warning, remainingSeats] of [
+    ["G3", /^Floor G3 will be free.*no refund is due/, "G1, G2"],
+    ["G2", /^Already checked in: Floor G2.*refund of ₩20,000/, "G1"],
+  ]) {
     await page.click("[name=cancel-seat]");
     await page.selectOption("dialog [name=seat]", id);
     await waitForText(page, "dialog ul", warning);
@@ -124,11 +168,16 @@ test("the box office can release a hold, sell at custom prices, cancel a seat an
     await waitForText(page, ".answer h2", `is booked: Floor ${remainingSeats}.`);
   }
   const { refunds } = await pollOpening(service, opening, "/refunds", ({ total }) => total > 0);
-  assert.deepEqual(refunds.map(({ seats, amount }) => [seats, amount.amount]), [[["G2"], 20_000]]);
+  assert.deepEqual(
+    refunds.map(({ seats, amount }) => [seats, amount.amount]),
+    [[["G2"], 20_000]],
+  );
 
   await page.click("[name=replace]");
   await confirmDialog(page);
-  const { bookings: [{ reference }] } = await pollOpening(service, opening, "/bookings", ({ bookings }) => bookings[0].former_references?.length);
+  const {
+    bookings: [{ reference }],
+  } = await pollOpening(service, opening, "/bookings", ({ bookings }) => bookings[0].former_references?.length);
   await waitForText(page, ".answer h2", `${reference} is booked`);
   await submitField(page, "#wanted", link);
   await waitForText(page, "#answer.refused", "The code was replaced");
@@ -162,15 +211,29 @@ test("prices and ticket types can be changed for all showings of a hall and rese
   await assertAccessibleFullPage(page, "console-prices-phone", PHONE.viewport);
   await submitPrices();
   await waitForText(page, "#answer", "2 showings are changed");
-  const bookedPrices = async (showing, seatNumber) => (await joinAndBook(service, opening, [`A${seatNumber}`, `G${seatNumber}`], { showing, types: showing === "matinee" ? { A5: "Senior" } : {} }))
-    .places.map(({ price }) => price.amount);
-  assert.deepEqual([await bookedPrices("evening", 5), await bookedPrices("matinee", 5)], [[18_000, 30_000], [9_000, 30_000]]);
+  const bookedPrices = async (showing, seatNumber) =>
+    (
+      await joinAndBook(service, opening, [`A${seatNumber}`, `G${seatNumber}`], {
+        showing,
+        types: showing === "matinee" ? { A5: "Senior" } : {},
+      })
+    ).places.map(({ price }) => price.amount);
+  assert.deepEqual(
+    [await bookedPrices("evening", 5), await bookedPrices("matinee", 5)],
+    [
+      [18_000, 30_000],
+      [9_000, 30_000],
+    ],
+  );
 
   await page.check("[value=prices]");
   await page.check("[name=reset]");
   await submitPrices();
   const { showings } = await pollOpening(service, opening, "/showings");
-  assert.deepEqual(showings.filter(({ prices }) => prices?.category_prices).map(({ showing }) => showing), ["matinee"]);
+  assert.deepEqual(
+    showings.filter(({ prices }) => prices?.category_prices).map(({ showing }) => showing),
+    ["matinee"],
+  );
   await closeContexts(context);
 });
 
@@ -181,13 +244,20 @@ test("staff find a booking by reference, payment, queue ticket or seat, then can
   await pollOpening(service, opening, "", ({ seats }) => seats.booked === 2);
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "find", opening });
-  for (const [query, expected] of [["b2", "2 found"], ["../%?", "Nobody was found"]]) {
+  for (const [query, expected] of [
+    ["b2", "2 found"],
+    ["../%?", "Nobody was found"],
+  ]) {
     await submitField(page, "#wanted", query);
     await waitForText(page, ".search", expected);
   }
   for (const query of ["gangnam B2", ticket, "<i>pay 7</i>", reference.toLowerCase().replace("-", "")]) {
     await submitField(page, "#wanted", query);
-    await waitForText(page, ".answer", new RegExp(`^${reference} is booked: Floor B2.*It was your turn.*Seats B2 are booked`));
+    await waitForText(
+      page,
+      ".answer",
+      new RegExp(`^${reference} is booked: Floor B2.*It was your turn.*Seats B2 are booked`),
+    );
     assert.equal(await page.locator(".matches li").count(), 1, query);
   }
   await assertAccessibleOnBothSizes(page, "console-find");
@@ -210,7 +280,8 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   const opening = await service.schedule({ opensInS: 1, halls });
   await Promise.all(["A1", "A2"].map((id) => joinAndBook(service, opening, [id], { showing: "late" })));
   const findLateShowing = ({ showings }) => showings.find(({ showing }) => showing === "late");
-  const waitForShowing = async (predicate) => findLateShowing(await pollOpening(service, opening, "/showings", (body) => predicate(findLateShowing(body))));
+  const waitForShowing = async (predicate) =>
+    findLateShowing(await pollOpening(service, opening, "/showings", (body) => predicate(findLateShowing(body))));
   const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   const page = await openConsole(context, service, { screen: "change", opening, showing: "late" });
   /** Runs an action that changes the seating plan, and waits until the console has replaced the form. */
@@ -229,8 +300,17 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   await page.check("[value=plan]");
   const uploadPlanWithSeat = async (id) => {
     const plan = structuredClone(halls.plans.small);
-    plan.zones[0].rows[0].seats.push({ seat_guid: id, seat_number: "7", position: { x: 150, y: 0 }, category: "Front" });
-    await page.setInputFiles("[name=seating]", { name: "hall.json", mimeType: "text/plain", buffer: Buffer.from(JSON.stringify(plan)) });
+    plan.zones[0].rows[0].seats.push({
+      seat_guid: id,
+      seat_number: "7",
+      position: { x: 150, y: 0 },
+      category: "Front",
+    });
+    await page.setInputFiles("[name=seating]", {
+      name: "hall.json",
+      mimeType: "text/plain",
+      buffer: Buffer.from(JSON.stringify(plan)),
+    });
     await page.click("[name=change]");
   };
   await uploadPlanWithSeat("A6");
@@ -274,6 +354,6 @@ test("a 9,000-seat map renders fewer than 3,000 elements, and any seat can be se
   await clickSeatAction(page, "hold");
   await waitForSeatState(page, "9-25-40", "held");
   assert.equal(await page.locator(".plan > svg .held").count(), 1);
-  assert.ok(await page.locator("*").count() < 3_000);
+  assert.ok((await page.locator("*").count()) < 3_000);
   await closeContexts(context);
 });

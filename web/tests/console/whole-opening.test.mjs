@@ -6,34 +6,84 @@ import { randomUUID } from "node:crypto";
 import { json } from "node:stream/consumers";
 import { after, before, test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, PHONE, Service, assertAccessible, closeContexts, confirmDialog, downloadList, dropFile,
-  enterAndHold, goToList, goToScreen, goToStep, joinQueue, launchBrowser, listen, newContext, oneSmallHall, openConsole,
-  pollOpening, scanAtDoor, submitField, utf16, waitForText, waitUntil,
+  DESKTOP,
+  MERCHANT_KEY,
+  PHONE,
+  Service,
+  assertAccessible,
+  closeContexts,
+  confirmDialog,
+  downloadList,
+  dropFile,
+  enterAndHold,
+  goToList,
+  goToScreen,
+  goToStep,
+  joinQueue,
+  launchBrowser,
+  listen,
+  newContext,
+  oneSmallHall,
+  openConsole,
+  pollOpening,
+  scanAtDoor,
+  submitField,
+  utf16,
+  waitForText,
+  waitUntil,
 } from "../support/index.mjs";
 
 const OPENING = "northern-lights";
 const YEAR = new Date().getFullYear() + 1;
 const VENUES = {
   en: {
-    device: DESKTOP, zone: "Europe/Berlin", utcOffset: "+01:00", title: "Nordlicht über Köln",
-    currency: "EUR", prices: "Front;19,50\r\nStandard;50\r\n", frontPrice: 19.5, standardPrice: 50,
+    device: DESKTOP,
+    zone: "Europe/Berlin",
+    utcOffset: "+01:00",
+    title: "Nordlicht über Köln",
+    currency: "EUR",
+    prices: "Front;19,50\r\nStandard;50\r\n",
+    frontPrice: 19.5,
+    standardPrice: 50,
     texts: {
-      totalValue: "24 seats, €834.00", auditPassed: "every rule held", delivered: "Every message was delivered", refundDue: "1 refund due, €50.00",
-      noRefundsDue: "No refunds due", admitted: "Let 2 in", sold: "3 of 24 seats sold", revenue: "€119.50", emptySeats: "1 booked seat stayed empty",
+      totalValue: "24 seats, €834.00",
+      auditPassed: "every rule held",
+      delivered: "Every message was delivered",
+      refundDue: "1 refund due, €50.00",
+      noRefundsDue: "No refunds due",
+      admitted: "Let 2 in",
+      sold: "3 of 24 seats sold",
+      revenue: "€119.50",
+      emptySeats: "1 booked seat stayed empty",
     },
   },
   ko: {
-    device: PHONE, zone: "Asia/Seoul", utcOffset: "+09:00", title: "노던 라이츠",
-    currency: "KRW", prices: utf16("Front\t18000\r\nStandard\t22000\r\n"), frontPrice: 18_000, standardPrice: 22_000,
+    device: PHONE,
+    zone: "Asia/Seoul",
+    utcOffset: "+09:00",
+    title: "노던 라이츠",
+    currency: "KRW",
+    prices: utf16("Front\t18000\r\nStandard\t22000\r\n"),
+    frontPrice: 18_000,
+    standardPrice: 22_000,
     texts: {
-      totalValue: "24석, 모두 팔리면 480,000원", auditPassed: "모든 규칙이 지켜짐", delivered: "모두 전달되었습니다", refundDue: "환불 대상 1건, 22,000원",
-      noRefundsDue: "환불할 결제가 없습니다", admitted: "2명 입장", sold: "24석 중 3석 판매", revenue: "62,000원", emptySeats: "미입장 1석",
+      totalValue: "24석, 모두 팔리면 480,000원",
+      auditPassed: "모든 규칙이 지켜짐",
+      delivered: "모두 전달되었습니다",
+      refundDue: "환불 대상 1건, 22,000원",
+      noRefundsDue: "환불할 결제가 없습니다",
+      admitted: "2명 입장",
+      sold: "24석 중 3석 판매",
+      revenue: "62,000원",
+      emptySeats: "미입장 1석",
     },
   },
 };
 
 let browser;
-before(async () => { browser = await launchBrowser(); });
+before(async () => {
+  browser = await launchBrowser();
+});
 after(() => browser.close());
 
 /** Starts usher and a webhook receiver that rejects `booking.moved` until the test sets `isFixed`. */
@@ -55,8 +105,13 @@ async function startServiceWithShop(t) {
 
 async function buySeats(service, fan, showing, seats, payment) {
   const hold = await enterAndHold(service, OPENING, fan, { showing, seats });
-  const booked = await service.operate("PUT", `${OPENING}/bookings/${randomUUID()}`, { hold, payment_reference: payment }, MERCHANT_KEY);
-  return { ...booked, ...await fan.send("POST", `bookings/${booked.booking}/code`) };
+  const booked = await service.operate(
+    "PUT",
+    `${OPENING}/bookings/${randomUUID()}`,
+    { hold, payment_reference: payment },
+    MERCHANT_KEY,
+  );
+  return { ...booked, ...(await fan.send("POST", `bookings/${booked.booking}/code`)) };
 }
 
 async function createDraft({ page, language, venue, checkScreen }) {
@@ -111,9 +166,17 @@ async function openAndSell({ page, service }) {
   await page.click("details:has(#times) summary");
   await page.fill("[name=opens_at]", `${new Date(Date.now() - 86_400_000).toISOString().slice(0, 10)}T12:00`);
   await page.click("#times button");
-  const { showings: [{ showing }] } = await pollOpening(service, OPENING, "/showings");
-  const purchases = [[["C3", "C4"], "pay-pair"], [["A1"], "=1+1"], [["C1"], "pay-ill"]];
-  const [coupleBooking, noShowBooking, refundedBooking] = await Promise.all(purchases.map((purchase, i) => buySeats(service, fans[i], showing, ...purchase)));
+  const {
+    showings: [{ showing }],
+  } = await pollOpening(service, OPENING, "/showings");
+  const purchases = [
+    [["C3", "C4"], "pay-pair"],
+    [["A1"], "=1+1"],
+    [["C1"], "pay-ill"],
+  ];
+  const [coupleBooking, noShowBooking, refundedBooking] = await Promise.all(
+    purchases.map((purchase, i) => buySeats(service, fans[i], showing, ...purchase)),
+  );
   return { coupleBooking, noShowBooking, refundedBooking };
 }
 
@@ -124,7 +187,12 @@ async function postpone({ page, service, shop, venue }) {
   await page.fill("[name=starts_at]", `${YEAR}-02-17T19:30`);
   await page.click("[name=change]");
   await confirmDialog(page);
-  await pollOpening(service, OPENING, "/showings", ({ showings }) => Date.parse(showings[0].starts_at) === Date.parse(`${YEAR}-02-17T19:30${venue.utcOffset}`));
+  await pollOpening(
+    service,
+    OPENING,
+    "/showings",
+    ({ showings }) => Date.parse(showings[0].starts_at) === Date.parse(`${YEAR}-02-17T19:30${venue.utcOffset}`),
+  );
   await shop.waitForWebhook("showing.changed");
 }
 
@@ -186,12 +254,20 @@ async function checkListsAndReport({ page, venue, checkScreen }, { coupleBooking
   await page.selectOption("[name=checked_in]", "yes");
   await waitForText(page, "#lists tbody", coupleBooking.reference);
   await checkScreen("bookings");
-  assert.deepEqual(await downloadColumns("refunds", "reference", "amount", "currency", "state"), [[refundedBooking.reference, venue.standardPrice, venue.currency, "paid"]]);
+  assert.deepEqual(await downloadColumns("refunds", "reference", "amount", "currency", "state"), [
+    [refundedBooking.reference, venue.standardPrice, venue.currency, "paid"],
+  ]);
   assert.deepEqual((await downloadColumns("visitors", "reached")).flat(), ["admitted", "booked", "booked", "booked"]);
   assert.deepEqual((await downloadColumns("holds", "state")).flat(), ["booked", "booked", "booked"]);
-  assert.deepEqual((await downloadColumns("bookings", "state", "check_ins", "reference", "title", "amount", "payment_reference")).slice(0, 2), [
-    ["booked", 0, noShowBooking.reference, venue.title, venue.frontPrice, "'=1+1"], ["booked", 1, coupleBooking.reference, venue.title, 2 * venue.standardPrice, "pay-pair"],
-  ]);
+  assert.deepEqual(
+    (
+      await downloadColumns("bookings", "state", "check_ins", "reference", "title", "amount", "payment_reference")
+    ).slice(0, 2),
+    [
+      ["booked", 0, noShowBooking.reference, venue.title, venue.frontPrice, "'=1+1"],
+      ["booked", 1, coupleBooking.reference, venue.title, 2 * venue.standardPrice, "pay-pair"],
+    ],
+  );
 
   await goToScreen(page, "report");
   await waitForText(page, "#report h2", venue.texts.sold);
@@ -206,7 +282,14 @@ for (const [language, venue] of Object.entries(VENUES)) {
     const { service, shop } = await startServiceWithShop(t);
     const context = await newContext(browser, venue.device);
     const page = await openConsole(context, service);
-    const scenario = { page, service, shop, language, venue, checkScreen: (name) => assertAccessible(page, `evening-${language}-${name}`) };
+    const scenario = {
+      page,
+      service,
+      shop,
+      language,
+      venue,
+      checkScreen: (name) => assertAccessible(page, `evening-${language}-${name}`),
+    };
     await createDraft(scenario);
     await rehearseAndPublish(scenario);
     const bookings = await openAndSell(scenario);

@@ -7,8 +7,20 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { browserRequest, startBalancer, startProxy, startSite } from "./gate-fixtures.mjs";
 import {
-  DESKTOP, HOUR_S, MERCHANT_KEY, PHONE, assertAccessible, closeContexts, getJson, launchBrowser, listen, newContext,
-  openPage, visitorClient, waitForScene, waitUntil,
+  DESKTOP,
+  HOUR_S,
+  MERCHANT_KEY,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  getJson,
+  launchBrowser,
+  listen,
+  newContext,
+  openPage,
+  visitorClient,
+  waitForScene,
+  waitUntil,
 } from "../support/index.mjs";
 
 /** @typedef {import("../support/index.mjs").Service} Service */
@@ -36,8 +48,15 @@ const ticketPath = (cookie) => cookie.replace(/^.*?=(.*?)\.(.*?)\..*/, "$1/ticke
 async function assertOnlyBrowsersAreAdmitted(site) {
   const withoutCookies = await browserRequest((await browserRequest(site.url + DEEP_LINK)).location);
   assert.deepEqual([withoutCookies.status, /allow cookies/.test(withoutCookies.body)], [403, true]);
-  assert.equal((await followGateRedirects(site, { "user-agent": "Mozilla/5.0 (compatible; Googlebot/2.1)" })).status, 503);
-  for (const nonBrowserRequest of [{ method: "POST", body: "seat=7" }, { accept: "application/json" }, { "sec-fetch-mode": "cors" }]) {
+  assert.equal(
+    (await followGateRedirects(site, { "user-agent": "Mozilla/5.0 (compatible; Googlebot/2.1)" })).status,
+    503,
+  );
+  for (const nonBrowserRequest of [
+    { method: "POST", body: "seat=7" },
+    { accept: "application/json" },
+    { "sec-fetch-mode": "cors" },
+  ]) {
     const { status, body } = await browserRequest(site.url + DEEP_LINK, nonBrowserRequest);
     assert.deepEqual([status, new URL(JSON.parse(body).waiting_room).pathname], [401, `/openings/${site.opening}`]);
   }
@@ -49,7 +68,10 @@ async function assertOnlyBrowsersAreAdmitted(site) {
  */
 async function assertQueueAndReturn(service, browser, site) {
   await assertOnlyBrowsersAreAdmitted(site);
-  const [ann, ben] = [await newContext(browser, DESKTOP), await newContext(browser, site.proxy === "nginx" ? PHONE : DESKTOP)];
+  const [ann, ben] = [
+    await newContext(browser, DESKTOP),
+    await newContext(browser, site.proxy === "nginx" ? PHONE : DESKTOP),
+  ];
   const link = `${site.url}${DEEP_LINK}#cast`;
   const sessionCookie = async (/** @type {import("playwright-core").BrowserContext} */ context) => {
     const [{ name, value, httpOnly }] = await context.cookies(site.url);
@@ -57,13 +79,20 @@ async function assertQueueAndReturn(service, browser, site) {
     return `${name}=${value}`;
   };
   const annsPage = await openPage(ann, link);
-  assert.deepEqual([annsPage.url(), await annsPage.innerText("body")], [link, `GET ${DEEP_LINK}`], "only redirects lead into an empty room");
+  assert.deepEqual(
+    [annsPage.url(), await annsPage.innerText("body")],
+    [link, `GET ${DEEP_LINK}`],
+    "only redirects lead into an empty room",
+  );
   const annsCookie = await sessionCookie(ann);
 
   const bensPage = await openPage(ben, link);
   await waitForScene(bensPage, "waiting");
   await assertAccessible(bensPage, `gate-waiting-${site.proxy}`);
-  const passExchange = bensPage.waitForRequest((/** @type {import("playwright-core").Request} */ request) => request.method() === "POST" && request.url().includes("/.usher/enter"));
+  const passExchange = bensPage.waitForRequest(
+    (/** @type {import("playwright-core").Request} */ request) =>
+      request.method() === "POST" && request.url().includes("/.usher/enter"),
+  );
   await annsPage.goto(`${site.url}/thanks?order=1`);
   assert.equal(await annsPage.innerText("body"), "GET /thanks?order=1");
   await bensPage.waitForURL(link);
@@ -71,24 +100,35 @@ async function assertQueueAndReturn(service, browser, site) {
 
   const bensCookie = await sessionCookie(ben);
   const extendedCookie = bensCookie.replace(/\.\d(\d+\.\w+)$/, ".9$1");
-  for (const forged of [extendedCookie, bensCookie.replace(/\w+$/, "0".repeat(64))]) assert.ok(await isRefused(site, forged), forged);
+  for (const forged of [extendedCookie, bensCookie.replace(/\w+$/, "0".repeat(64))])
+    assert.ok(await isRefused(site, forged), forged);
   for (const returnTarget of ["https://elsewhere.example/", "@elsewhere.example", "/admin"]) {
-    const { location } = await browserRequest(`${site.url}/.usher/start?return=${returnTarget}`, { cookie: bensCookie });
+    const { location } = await browserRequest(`${site.url}/.usher/start?return=${returnTarget}`, {
+      cookie: bensCookie,
+    });
     assert.equal(location, `${site.url}/films`);
   }
 
   const { authorization } = (await passExchange).headers();
   const { exp } = JSON.parse(Buffer.from(authorization.split(".")[1], "base64url").toString());
   while (Date.now() < exp * 1_000) await pause(exp * 1_000 - Date.now());
-  assert.equal(JSON.parse((await browserRequest((await passExchange).url(), { method: "POST", authorization })).body).reason, "expired");
+  assert.equal(
+    JSON.parse((await browserRequest((await passExchange).url(), { method: "POST", authorization })).body).reason,
+    "expired",
+  );
   await bensPage.reload();
   assert.equal(await bensPage.innerText("body"), `GET ${DEEP_LINK}`, "the session outlasts the pass");
-  assert.equal((await browserRequest(`${site.url}/pay`, { method: "POST", body: "seat=7", cookie: bensCookie })).body, "POST /pay seat=7");
+  assert.equal(
+    (await browserRequest(`${site.url}/pay`, { method: "POST", body: "seat=7", cookie: bensCookie })).body,
+    "POST /pay seat=7",
+  );
 
   await service.operate("DELETE", `${ticketPath(bensCookie)}/entry`, {}, MERCHANT_KEY);
   assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK, "the merchant freed the slot");
   // An instance that does not own the opening accepts the cookie until it next reports activity to the owner.
-  await waitUntil("Ben is back in the waiting room", async () => (await bensPage.reload())?.url().includes("/openings/"));
+  await waitUntil("Ben is back in the waiting room", async () =>
+    (await bensPage.reload())?.url().includes("/openings/"),
+  );
   await waitForScene(bensPage, "waiting");
   await closeContexts(ann, ben);
 }
@@ -100,7 +140,10 @@ async function assertQueueAndReturn(service, browser, site) {
 async function assertVisitExpires(service, site, finalState) {
   const { cookie, location } = await followGateRedirects(site);
   assert.equal(location, site.url + DEEP_LINK);
-  await waitUntil(`the visit is ${finalState}`, async () => (await getJson(service, ticketPath(cookie))).state === finalState);
+  await waitUntil(
+    `the visit is ${finalState}`,
+    async () => (await getJson(service, ticketPath(cookie))).state === finalState,
+  );
   if (finalState === "spent") for (const _ of ["owner", "other instance"]) assert.ok(await isRefused(site, cookie));
   assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK);
 }
@@ -108,8 +151,12 @@ async function assertVisitExpires(service, site, finalState) {
 /** Checks that a second visitor from the same address is refused although the site has free capacity.
  * @param {Site} site */
 async function assertSourceLimit(site) {
-  const isAdmitted = async (/** @type {string} */ address) => (await followGateRedirects(site, { "x-forwarded-for": address })).location.startsWith(site.url);
-  assert.deepEqual([await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.8")], [true, false, true]);
+  const isAdmitted = async (/** @type {string} */ address) =>
+    (await followGateRedirects(site, { "x-forwarded-for": address })).location.startsWith(site.url);
+  assert.deepEqual(
+    [await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.7"), await isAdmitted("192.0.2.8")],
+    [true, false, true],
+  );
 }
 
 /**
@@ -171,7 +218,13 @@ export async function runGateAcceptanceTest(t, startService) {
     // Reserves a port until the proxy starts, because usher's settings need the site's URL first.
     const { port, close: releasePort } = await listen(() => {});
     t.after(releasePort);
-    const defaults = { on_failure: "closed", return_paths: ["/films"], done_paths: ["/thanks"], done_grace_s: 0, idle_timeout_s: HOUR_S };
+    const defaults = {
+      on_failure: "closed",
+      return_paths: ["/films"],
+      done_paths: ["/thanks"],
+      done_grace_s: 0,
+      idle_timeout_s: HOUR_S,
+    };
     const settings = { name, url: `http://localhost:${port}`, opening: `${name}-${runId}`, ...defaults, ...overrides };
     return { proxy, port, releasePort, policy, settings, ...settings };
   };
@@ -184,7 +237,10 @@ export async function runGateAcceptanceTest(t, startService) {
     defineSite("nginx", "limited", {}, { capacity: 9, max_per_source: 1 }),
   ]);
   const [nginx, caddy, idleSite, shortStaySite, rolloverSite, limitedSite] = sites;
-  const tomlFields = (/** @type {object} */ fields) => Object.entries(fields).map(([key, value]) => `${key} = ${JSON.stringify(value)}`).join(", ");
+  const tomlFields = (/** @type {object} */ fields) =>
+    Object.entries(fields)
+      .map(([key, value]) => `${key} = ${JSON.stringify(value)}`)
+      .join(", ");
   const sitesToml = `[${sites.map(({ settings }) => `{${tomlFields(settings)}}`).join(", ")}]`;
   const service = await startService((base) => ({ USHER_GATE__ROOM_URL: base, USHER_GATE__SITES: sitesToml }));
   t.after(() => service.stop());
@@ -203,7 +259,11 @@ export async function runGateAcceptanceTest(t, startService) {
     const times = { opens_at: new Date().toISOString(), closes_at: "2099-01-01T00:00:00Z" };
     await service.operate("PUT", site.opening, { title: "Lumen Cinemas", ...times, policy });
     await waitUntil("it opens", async () => (await getJson(service, site.opening)).state === "open");
-    for (const base of service.commands) await waitUntil("the gate knows", async () => (await browserRequest(`${base}/gate/${site.name}/denied`)).status === 302);
+    for (const base of service.commands)
+      await waitUntil(
+        "the gate knows",
+        async () => (await browserRequest(`${base}/gate/${site.name}/denied`)).status === 302,
+      );
   }
   await Promise.all([
     assertQueueAndReturn(service, browser, nginx),

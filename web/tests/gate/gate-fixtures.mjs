@@ -17,17 +17,20 @@ const GATE_DOCS = readFileSync(new URL("../../../docs/gate.md", import.meta.url)
  * @param {{method?: string, body?: string, [header: string]: string | undefined}} [options]
  */
 export async function browserRequest(url, { method = "GET", body, ...headers } = {}) {
-  const outgoing = request(url, { method, family: 4, agent: false, headers: { accept: "text/html", ...headers } }).end(body);
+  const outgoing = request(url, { method, family: 4, agent: false, headers: { accept: "text/html", ...headers } }).end(
+    body,
+  );
   const [response] = await once(outgoing, "response");
   const cookie = response.headers["set-cookie"]?.[0].split(";")[0];
   return { status: response.statusCode, location: response.headers.location, cookie, body: await text(response) };
 }
 
 /** Starts a site that echoes each request's method, URL and body. */
-export const startSite = () => listen(async (outgoing, response) => {
-  const echo = `${outgoing.method} ${outgoing.url} ${await text(outgoing)}`.trim();
-  response.writeHead(200, { "content-type": "text/plain", "cache-control": "no-store" }).end(echo);
-});
+export const startSite = () =>
+  listen(async (outgoing, response) => {
+    const echo = `${outgoing.method} ${outgoing.url} ${await text(outgoing)}`.trim();
+    response.writeHead(200, { "content-type": "text/plain", "cache-control": "no-store" }).end(echo);
+  });
 
 /**
  * Starts a round-robin load balancer, so that consecutive requests reach different usher instances. It responds with
@@ -49,10 +52,12 @@ export function startBalancer(instances) {
  */
 function documentedConfig(language, replacements) {
   const codeBlock = GATE_DOCS.split(`\`\`\`${language}\n`)[1].split("```")[0];
-  return replacements.reduce((config, [original, replacement]) => {
-    assert.ok(config.includes(original), `the ${language} block has no "${original}"`);
-    return config.replaceAll(original, replacement);
-  }, codeBlock).replaceAll(/(?<=_timeout )\d+s/g, "90s");
+  return replacements
+    .reduce((config, [original, replacement]) => {
+      assert.ok(config.includes(original), `the ${language} block has no "${original}"`);
+      return config.replaceAll(original, replacement);
+    }, codeBlock)
+    .replaceAll(/(?<=_timeout )\d+s/g, "90s");
 }
 
 /**
@@ -64,18 +69,37 @@ export async function startProxy({ proxy, name, port, on_failure: onFailure }, u
   const dir = tempDir();
   const [configFile, failsOpen] = [join(dir, "config"), onFailure === "open"];
   /** @type {[string, string][]} */
-  const commonReplacements = [["1:8080", `1:${upstreams.usher}`], ["1:3000", `1:${upstreams.site}`], ["/gate/shop", `/gate/${name}`]];
+  const commonReplacements = [
+    ["1:8080", `1:${upstreams.usher}`],
+    ["1:3000", `1:${upstreams.site}`],
+    ["/gate/shop", `/gate/${name}`],
+  ];
   if (proxy === "nginx") {
-    const server = documentedConfig("nginx", [...commonReplacements, ["443 ssl", `127.0.0.1:${port}`], ["return 401", `return ${failsOpen ? 204 : 401}`]]);
-    const tempPaths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${dir};`).join(" ");
-    writeFileSync(configFile, `daemon off; master_process off; pid ${dir}/pid; events {} http { access_log off; ${tempPaths}\n${server} }`);
+    const server = documentedConfig("nginx", [
+      ...commonReplacements,
+      ["443 ssl", `127.0.0.1:${port}`],
+      ["return 401", `return ${failsOpen ? 204 : 401}`],
+    ]);
+    const tempPaths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+      .map((kind) => `${kind}_temp_path ${dir};`)
+      .join(" ");
+    writeFileSync(
+      configFile,
+      `daemon off; master_process off; pid ${dir}/pid; events {} http { access_log off; ${tempPaths}\n${server} }`,
+    );
   } else {
-    const server = documentedConfig("caddyfile", [...commonReplacements, ["shop.example {", `http://localhost:${port} {\nbind 127.0.0.1`]]);
+    const server = documentedConfig("caddyfile", [
+      ...commonReplacements,
+      ["shop.example {", `http://localhost:${port} {\nbind 127.0.0.1`],
+    ]);
     const withFailureMode = failsOpen ? server.replace(/# To fail open.*?: (.*)\n.*/, "$1") : server;
     writeFileSync(configFile, `{\nadmin off\n}\n${withFailureMode}`);
   }
-  const args = proxy === "nginx" ? ["-e", "stderr", "-c", configFile] : ["run", "--adapter", "caddyfile", "--config", configFile];
+  const args =
+    proxy === "nginx" ? ["-e", "stderr", "-c", configFile] : ["run", "--adapter", "caddyfile", "--config", configFile];
   const child = new Subprocess(proxy, args, { env: { PATH: `${process.env.PATH}:/usr/sbin`, HOME: dir } });
-  await child.waitUntil("it listens", () => browserRequest(`http://localhost:${port}/.usher/enter.js`).catch(() => null));
+  await child.waitUntil("it listens", () =>
+    browserRequest(`http://localhost:${port}/.usher/enter.js`).catch(() => null),
+  );
   return () => child.stop("SIGKILL");
 }

@@ -5,7 +5,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runGateAcceptanceTest } from "./acceptance.mjs";
 import {
-  PHONE, Service, assertAccessible, closeContexts, joinAndEnter, launchBrowser, newContext, openPage, selectLanguage,
+  PHONE,
+  Service,
+  assertAccessible,
+  closeContexts,
+  joinAndEnter,
+  launchBrowser,
+  newContext,
+  openPage,
+  selectLanguage,
   waitForScene,
 } from "../support/index.mjs";
 
@@ -17,7 +25,11 @@ test("an opening without showings offers no seats", async (t) => {
     await browser.close();
     await service.stop();
   });
-  const opening = await service.schedule({ opensInS: 0, policy: { enter_within_s: 3_600 }, halls: { plans: {}, showings: [] } });
+  const opening = await service.schedule({
+    opensInS: 0,
+    policy: { enter_within_s: 3_600 },
+    halls: { plans: {}, showings: [] },
+  });
   const context = await newContext(browser, PHONE);
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await waitForScene(page, "open");

@@ -15,7 +15,9 @@ const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\
 function referencedPaths(url, text) {
   // Strips JSDoc comments, whose type imports browsers never load.
   const code = text.replace(/\/\*\*.*?\*\//gs, "");
-  const languageTags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(([, tag]) => tag);
+  const languageTags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(
+    ([, tag]) => tag,
+  );
   return [...code.matchAll(REFERENCE_PATTERN)]
     .map(([, relative, absolute]) => relative ?? absolute)
     .flatMap((path) => (path.includes("${tag}") ? languageTags.map((tag) => path.replace("${tag}", tag)) : [path]))

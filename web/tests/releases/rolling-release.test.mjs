@@ -10,12 +10,16 @@ import { Service } from "../support/index.mjs";
 import { pageUrls } from "./page-urls.mjs";
 
 const FOLDER = new URL(".", import.meta.url);
-const RELEASES = readdirSync(FOLDER).filter((name) => name.endsWith(".txt")).map((name) => basename(name, ".txt"));
+const RELEASES = readdirSync(FOLDER)
+  .filter((name) => name.endsWith(".txt"))
+  .map((name) => basename(name, ".txt"));
 assert.notDeepEqual(RELEASES, []);
 
 /** @type {Service} */
 let service;
-before(async () => { service = await Service.start(); });
+before(async () => {
+  service = await Service.start();
+});
 after(() => service?.stop());
 
 /** Replaces the version hash in a path with a placeholder, because a release serves its files under any hash.
@@ -23,7 +27,9 @@ after(() => service?.stop());
 const withoutHash = (path) => path.replace(/^\/web\/v-\w+\//, "/web/v-HASH/");
 
 for (const release of RELEASES) {
-  const releasedPaths = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8").trim().split("\n");
+  const releasedPaths = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8")
+    .trim()
+    .split("\n");
 
   test(`this build serves every URL that the pages of ${release} request`, async () => {
     const missing = [];
@@ -38,6 +44,9 @@ for (const release of RELEASES) {
   test(`the pages of this build request only URLs that ${release} serves`, async () => {
     const served = new Set(releasedPaths.map(withoutHash));
     const requested = await pageUrls(service.base);
-    assert.deepEqual(requested.filter((path) => !served.has(withoutHash(path))), []);
+    assert.deepEqual(
+      requested.filter((path) => !served.has(withoutHash(path))),
+      [],
+    );
   });
 }

@@ -8,14 +8,27 @@ import { DESKTOP, inHours, joinAndEnter, newContext, openPage, startBrowserAndSe
 const { service, browser } = await startBrowserAndService();
 
 const row = (zone, name, y, { count = 4, ...fields } = {}) => ({
-  row_number: name, position: { x: 0, y }, ...fields,
-  seats: Array.from({ length: count }, (_, i) => ({ seat_guid: `${zone}-${name}-${i + 1}`, seat_number: `${i + 1}`, position: { x: 25 * i, y: 0 } })),
+  row_number: name,
+  position: { x: 0, y },
+  ...fields,
+  seats: Array.from({ length: count }, (_, i) => ({
+    seat_guid: `${zone}-${name}-${i + 1}`,
+    seat_number: `${i + 1}`,
+    position: { x: 25 * i, y: 0 },
+  })),
 });
 const plan = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
 
 /** Schedules an opening with the given zones and showings, and returns a page that has entered its seat window. */
-async function openSeatWindow(zones, showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }]) {
-  const opening = await service.schedule({ opensInS: 1, policy: { sold_until_s: 0 }, halls: { plans: { theatre: plan(zones) }, details: {}, showings } });
+async function openSeatWindow(
+  zones,
+  showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }],
+) {
+  const opening = await service.schedule({
+    opensInS: 1,
+    policy: { sold_until_s: 0 },
+    halls: { plans: { theatre: plan(zones) }, details: {}, showings },
+  });
   const page = await openPage(await newContext(browser, DESKTOP), `${service.base}/openings/${opening}`);
   await joinAndEnter(page);
   await page.waitForSelector("[data-seat][data-state=free]");
@@ -38,14 +51,22 @@ test("when two floors both have a row A, seat labels and the hold name the floor
 });
 
 test("seats at a table use the plan's custom row and seat labels", async () => {
-  const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] }]);
+  const page = await openSeatWindow([
+    { name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] },
+  ]);
   await page.click("[data-seat=t-3-2]");
   assert.match(await page.getAttribute("[data-seat=t-3-2]", "aria-label"), /^Table 3, Chair 2/);
   assert.equal(await holdAndReadHeading(page), "Held for you: Table 3 Chair 2");
 });
 
 test("when the stage is drawn at the bottom, best seats are measured from there", async () => {
-  const stage = { shape: "rectangle", color: "#cccccc", position: { x: 0, y: 150 }, rectangle: { width: 75, height: 30 }, text: { text: "Stage", position: { x: 37, y: 15 } } };
+  const stage = {
+    shape: "rectangle",
+    color: "#cccccc",
+    position: { x: 0, y: 150 },
+    rectangle: { width: 75, height: 30 },
+    text: { text: "Stage", position: { x: 37, y: 15 } },
+  };
   const rows = ["A", "B", "C", "D"].map((name, i) => row("m", name, 25 * i));
   const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
   assert.deepEqual(await page.locator("#map .area-text").allTextContents(), ["Stage"]);
@@ -61,11 +82,17 @@ test("when the stage is drawn at the bottom, best seats are measured from there"
 });
 
 test("blocks that overlap in the plan are drawn without overlap", async () => {
-  const block = (name, x) => ({ name, position: { x, y: 0 }, rows: [row(name, "1", 0, { count: 12 }), row(name, "2", 25, { count: 12 })] });
+  const block = (name, x) => ({
+    name,
+    position: { x, y: 0 },
+    rows: [row(name, "1", 0, { count: 12 }), row(name, "2", 25, { count: 12 })],
+  });
   const page = await openSeatWindow([block("Left", 0), block("Right", 150)]);
   const overlapCount = await page.evaluate(() => {
     const boxes = [...document.querySelectorAll("#map .seat .shape")].map((seat) => seat.getBoundingClientRect());
-    const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    const overlap = (a, b) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
     return boxes.filter((box, i) => boxes.some((other, j) => i !== j && overlap(box, other))).length;
   });
   assert.equal(overlapCount, 0);

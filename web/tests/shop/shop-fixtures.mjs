@@ -13,13 +13,17 @@ const SHOP_SCRIPT = new URL("../../../examples/shop/shop.mjs", import.meta.url).
 export const WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
 /** Returns the `webhooks.receivers` setting that sends webhooks to the shop at `base`. @param {string} base */
-export const webhookReceiversSetting = (base) => `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
+export const webhookReceiversSetting = (base) =>
+  `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
 
 /** @param {string} directory @param {string} usherUrl */
-export const startShop = (directory, usherUrl) => startServer(
-  process.execPath, [SHOP_SCRIPT],
-  { USHER: usherUrl, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200" },
-  /open at http:\/\/(\S+)\n/);
+export const startShop = (directory, usherUrl) =>
+  startServer(
+    process.execPath,
+    [SHOP_SCRIPT],
+    { USHER: usherUrl, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200" },
+    /open at http:\/\/(\S+)\n/,
+  );
 
 /** Forwards requests to `target`, and drops the connection while that is null or unreachable. */
 export class Relay {
@@ -50,8 +54,13 @@ export class Relay {
     return new Promise((resolve, reject) => {
       if (!this.target) throw new Error("the target is down");
       request(this.target + path, { method, headers, agent: false }, (reply) => {
-        buffer(reply).then((content) => resolve({ status: Number(reply.statusCode), headers: reply.headers, body: content }), reject);
-      }).on("error", reject).end(body);
+        buffer(reply).then(
+          (content) => resolve({ status: Number(reply.statusCode), headers: reply.headers, body: content }),
+          reject,
+        );
+      })
+        .on("error", reject)
+        .end(body);
     });
   }
 }

@@ -8,7 +8,13 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Database } from "../../../examples/shop/database.mjs";
 import {
-  MERCHANT_KEY, OPERATOR_KEY, eventually, inHours, newCredentials, startUsher, tempDir,
+  MERCHANT_KEY,
+  OPERATOR_KEY,
+  eventually,
+  inHours,
+  newCredentials,
+  startUsher,
+  tempDir,
 } from "../support/index.mjs";
 import { Relay, WEBHOOK_SECRET, webhookReceiversSetting, startShop } from "./shop-fixtures.mjs";
 
@@ -24,10 +30,12 @@ const PRICES = { adult: 1_995, youth: 1_247, infant: 0 };
 const directory = tempDir();
 const relays = { usher: new Relay(), shop: new Relay() };
 const launchers = {
-  usher: () => startUsher({
-    USHER_DATA__DIR: join(directory, "usher"), USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY,
-    USHER_WEBHOOKS__RECEIVERS: webhookReceiversSetting(relays.shop.base),
-  }),
+  usher: () =>
+    startUsher({
+      USHER_DATA__DIR: join(directory, "usher"),
+      USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY,
+      USHER_WEBHOOKS__RECEIVERS: webhookReceiversSetting(relays.shop.base),
+    }),
   shop: () => startShop(directory, relays.usher.base),
 };
 /** @type {{usher?: import("./shop-fixtures.mjs").Running, shop?: import("./shop-fixtures.mjs").Running}} */
@@ -35,11 +43,12 @@ const running = {};
 let restartQueue = Promise.resolve();
 
 /** @param {"shop" | "usher"} name */
-const restart = (name) => (restartQueue = restartQueue.then(async () => {
-  relays[name].target = null;
-  await running[name]?.stop("SIGKILL");
-  relays[name].target = (running[name] = await launchers[name]()).base;
-}));
+const restart = (name) =>
+  (restartQueue = restartQueue.then(async () => {
+    relays[name].target = null;
+    await running[name]?.stop("SIGKILL");
+    relays[name].target = (running[name] = await launchers[name]()).base;
+  }));
 
 before(async () => {
   await Promise.all([relays.usher.listen(), relays.shop.listen()]);
@@ -59,7 +68,8 @@ after(async () => {
  */
 function randomFor(name) {
   let counter = 0;
-  return (upperBound) => createHash("sha256").update(`${SEED}/${name}/${counter++}`).digest().readUInt32BE() % upperBound;
+  return (upperBound) =>
+    createHash("sha256").update(`${SEED}/${name}/${counter++}`).digest().readUInt32BE() % upperBound;
 }
 
 /**
@@ -73,7 +83,11 @@ function randomFor(name) {
 function send(method, url, body, extraHeaders = {}) {
   const headers = { "content-type": "application/json", "idempotency-key": randomUUID(), ...extraHeaders };
   return eventually(async () => {
-    const response = await fetch(url, { method, headers, body: typeof body === "string" ? body : JSON.stringify(body) });
+    const response = await fetch(url, {
+      method,
+      headers,
+      body: typeof body === "string" ? body : JSON.stringify(body),
+    });
     const json = await response.json();
     assert.notEqual(response.status, 503, url);
     return { status: response.status, json };
@@ -88,11 +102,13 @@ async function sendOk(...request) {
 }
 
 /** @type {(method: string, path: string, body?: unknown, key?: string) => Promise<any>} */
-const callUsher = (method, path, body, key = OPERATOR_KEY) => sendOk(method, `${relays.usher.base}/v1/openings/${path}`, body, { authorization: `Bearer ${key}` });
+const callUsher = (method, path, body, key = OPERATOR_KEY) =>
+  sendOk(method, `${relays.usher.base}/v1/openings/${path}`, body, { authorization: `Bearer ${key}` });
 /** @type {(path: string, body: unknown) => Promise<any>} */
 const callShop = (path, body) => sendOk("POST", relays.shop.base + path, body);
 /** @type {(opening: string) => Promise<any[]>} */
-const ordersOf = async (opening) => (await sendOk("GET", `${relays.shop.base}/orders`)).filter((/** @type {any} */ order) => order.opening === opening);
+const ordersOf = async (opening) =>
+  (await sendOk("GET", `${relays.shop.base}/orders`)).filter((/** @type {any} */ order) => order.opening === opening);
 const sum = (/** @type {number[]} */ amounts) => amounts.reduce((total, amount) => total + amount, 0);
 
 /** Schedules an opening with one four-seat showing per customer.
@@ -101,10 +117,22 @@ const sum = (/** @type {number[]} */ amounts) => amounts.reduce((total, amount) 
 function schedule(opening, showings) {
   const categoryPrices = (/** @type {string} */ type) => ({ All: { amount: PRICES[type], currency: "EUR" } });
   const seats = ["A1", "A2", "A3", "A4"].map((seat) => ({ seat_guid: seat, category: "All" }));
-  const types = [{ name: "adult" }, ...["youth", "infant"].map((name) => ({ name, category_prices: categoryPrices(name) }))];
+  const types = [
+    { name: "adult" },
+    ...["youth", "infant"].map((name) => ({ name, category_prices: categoryPrices(name) })),
+  ];
   return callUsher("PUT", opening, {
-    title: opening, opens_at: inHours(0), closes_at: inHours(9),
-    policy: { payment: "merchant", enter_within_s: 3_600, stay_for_s: 3_600, hold_for_s: 3_600, cancel_until_s: 0, max_payment_s: 86_400 },
+    title: opening,
+    opens_at: inHours(0),
+    closes_at: inHours(9),
+    policy: {
+      payment: "merchant",
+      enter_within_s: 3_600,
+      stay_for_s: 3_600,
+      hold_for_s: 3_600,
+      cancel_until_s: 0,
+      max_payment_s: 86_400,
+    },
     plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] } },
     details: { hall: { category_prices: categoryPrices("adult"), ticket_types: types } },
     showings: showings.map((showing) => ({ showing, title: showing, starts_at: inHours(24), plan: "hall" })),
@@ -121,7 +149,7 @@ class Customer {
    * @param {string[]} [types] The ticket type of each seat. The default is an adult and up to three random types.
    */
   constructor(opening, showing, types) {
-    const random = this.random = randomFor(`${opening}/${showing}`);
+    const random = (this.random = randomFor(`${opening}/${showing}`));
     const { secret, ticket } = newCredentials();
     this.secret = secret;
     this.ticket = ticket;
@@ -145,14 +173,16 @@ class Customer {
 
   /** @returns {Promise<string>} the reference of a new order */
   async checkout() {
-    return (await callShop("/checkout", { opening: this.opening, hold: this.hold, payment: randomUUID(), pass: this.pass })).reference;
+    return (
+      await callShop("/checkout", { opening: this.opening, hold: this.hold, payment: randomUUID(), pass: this.pass })
+    ).reference;
   }
 
   /** Submits the payment twice concurrently, like a double click, and returns the order's reference.
    * @param {string} [card]
    * @param {string} [existingReference] The order to pay. By default, a new order is created. */
   async pay(card = ["good", "twice", "timeout"][this.random(3)], existingReference) {
-    const body = { reference: existingReference ?? await this.checkout(), card, discount: this.discount };
+    const body = { reference: existingReference ?? (await this.checkout()), card, discount: this.discount };
     await Promise.all([callShop("/pay", body), callShop("/pay", body)]);
     return body.reference;
   }
@@ -188,7 +218,8 @@ const SCENARIOS = {
   async "cancels-seats"(customer) {
     const booking = await customer.buy("timeout");
     const count = 1 + customer.random(customer.seats.length);
-    for (const seat of customer.seats.slice(0, count)) await callUsher("DELETE", `${booking}/seats/${seat}`, undefined, customer.secret);
+    for (const seat of customer.seats.slice(0, count))
+      await callUsher("DELETE", `${booking}/seats/${seat}`, undefined, customer.secret);
     return [customer.total, sum(customer.amounts.slice(count))];
   },
   async "loses-a-seat-then-the-showing"(customer) {
@@ -202,7 +233,8 @@ const SCENARIOS = {
     return [customer.total, customer.total];
   },
   async "pays-in-two-tabs"(customer) {
-    for (const reference of [await customer.checkout(), await customer.checkout()]) await customer.pay(undefined, reference);
+    for (const reference of [await customer.checkout(), await customer.checkout()])
+      await customer.pay(undefined, reference);
     return [2 * customer.total, customer.total];
   },
   async "transfers-after-leaving"(customer) {
@@ -221,19 +253,33 @@ const SCENARIOS = {
     const reference = await customer.pay("transfer");
     await customer.leave();
     await callShop("/bank", { reference, transfer: "fails" });
-    await eventually(async () => assert.equal((await callUsher("GET", `${customer.opening}/holds/${customer.hold}`)).state, "expired"));
+    await eventually(async () =>
+      assert.equal((await callUsher("GET", `${customer.opening}/holds/${customer.hold}`)).state, "expired"),
+    );
     return [0, 0];
   },
 };
 
-const [BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, LIST_REFUNDS_ROUTE, MARK_REFUND_ROUTE] = [/^PUT .*\/bookings\//, /^PUT .*\/payments\//, /^DELETE .*\/payments\//, /refunds\?payment_ref/, /^PUT .*\/refunds\//];
+const [BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, LIST_REFUNDS_ROUTE, MARK_REFUND_ROUTE] = [
+  /^PUT .*\/bookings\//,
+  /^PUT .*\/payments\//,
+  /^DELETE .*\/payments\//,
+  /refunds\?payment_ref/,
+  /^PUT .*\/refunds\//,
+];
 /** The faults to inject into the shop's calls to usher. The scenarios make each of these calls at least three times.
  * @type {Fault[]} */
 const FAULTS = [
   ...[BOOK_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "shop", when: "before", route })),
-  ...[BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "shop", when: "after", route })),
-  ...[BOOK_ROUTE, START_PAYMENT_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "usher", when: "after", route })),
-  ...[BOOK_ROUTE, LIST_REFUNDS_ROUTE, MARK_REFUND_ROUTE].map((route) => /** @type {Fault} */ ({ target: "key", route })),
+  ...[BOOK_ROUTE, START_PAYMENT_ROUTE, END_PAYMENT_ROUTE, MARK_REFUND_ROUTE].map(
+    (route) => /** @type {Fault} */ ({ target: "shop", when: "after", route }),
+  ),
+  ...[BOOK_ROUTE, START_PAYMENT_ROUTE, MARK_REFUND_ROUTE].map(
+    (route) => /** @type {Fault} */ ({ target: "usher", when: "after", route }),
+  ),
+  ...[BOOK_ROUTE, LIST_REFUNDS_ROUTE, MARK_REFUND_ROUTE].map(
+    (route) => /** @type {Fault} */ ({ target: "key", route }),
+  ),
 ];
 
 /**
@@ -247,10 +293,18 @@ function injectFaults(faults, random) {
   const pendingFaults = new Set(faults.map((fault) => ({ ...fault, skip: random(3) })));
   relays.usher.handle = async (call) => {
     const isShop = call.headers.authorization === `Bearer ${MERCHANT_KEY}`;
-    const fault = isShop && [...pendingFaults].find((candidate) => candidate.route.test(`${call.method} ${call.path}`) && candidate.skip-- === 0);
+    const fault =
+      isShop &&
+      [...pendingFaults].find(
+        (candidate) => candidate.route.test(`${call.method} ${call.path}`) && candidate.skip-- === 0,
+      );
     if (!fault) return relays.usher.forward(call);
     pendingFaults.delete(fault);
-    if (fault.target === "key") return relays.usher.forward({ ...call, headers: { ...call.headers, authorization: `Bearer not-${MERCHANT_KEY}` } });
+    if (fault.target === "key")
+      return relays.usher.forward({
+        ...call,
+        headers: { ...call.headers, authorization: `Bearer not-${MERCHANT_KEY}` },
+      });
     if (fault.when === "after") await relays.usher.forward(call).catch(() => {});
     await restart(fault.target);
     throw new Error("killed");
@@ -274,8 +328,15 @@ function recordWebhooks(dropWebhooks) {
 /** Delivers a webhook again with a new timestamp and signature, as usher does for a retry. @param {Call} webhook */
 function redeliver({ headers, body }) {
   const [id, timestamp] = [String(headers["webhook-id"]), String(Math.floor(Date.now() / 1_000))];
-  const signature = createHmac("sha256", Buffer.from(WEBHOOK_SECRET.slice(6), "base64")).update(`${id}.${timestamp}.${body}`).digest("base64");
-  const signedHeaders = { "webhook-id": id, "webhook-timestamp": timestamp, "webhook-signature": `v1,${signature}`, "x-repeated": "yes" };
+  const signature = createHmac("sha256", Buffer.from(WEBHOOK_SECRET.slice(6), "base64"))
+    .update(`${id}.${timestamp}.${body}`)
+    .digest("base64");
+  const signedHeaders = {
+    "webhook-id": id,
+    "webhook-timestamp": timestamp,
+    "webhook-signature": `v1,${signature}`,
+    "x-repeated": "yes",
+  };
   return sendOk("POST", `${relays.shop.base}/usher`, body.toString(), signedHeaders);
 }
 
@@ -284,7 +345,8 @@ let providerDatabase;
 /** Reads the charged and refunded totals from the payment provider's database, independently of the shop's records. */
 function providerTotals() {
   providerDatabase ??= new Database(join(directory, "provider.db"), "");
-  const [{ taken, refunded }] = providerDatabase.all(`SELECT (SELECT total(amount) FROM charges WHERE outcome = 'succeeded') AS taken,
+  const [{ taken, refunded }] =
+    providerDatabase.all(`SELECT (SELECT total(amount) FROM charges WHERE outcome = 'succeeded') AS taken,
     (SELECT total(amount) FROM refunds) AS refunded`);
   return { taken, refunded };
 }
@@ -297,22 +359,39 @@ function providerTotals() {
  * @param {number} booked
  * @returns {Promise<Set<string>>} the ids of the refunds
  */
-const waitUntilSettled = (opening, charged, booked) => eventually(async () => {
-  const totalOf = (/** @type {any[]} */ rows) => sum(rows.map((row) => row.amount.amount));
-  assert.equal(totalOf((await callUsher("GET", `${opening}/bookings?state=booked`)).bookings), booked, "booked in usher");
-  const orders = await ordersOf(opening);
-  const isFinal = (/** @type {any} */ order) => ["booked", "declined", "paid back"].includes(order.state) && !order.problem;
-  assert.deepEqual(orders.filter((order) => !isFinal(order)), []);
-  const { refunds } = await callUsher("GET", `${opening}/refunds`);
-  assert.deepEqual(refunds.filter((/** @type {any} */ refund) => refund.state !== "paid"), []);
-  assert.deepEqual(orders.flatMap((order) => order.refunds).filter(({ state }) => state === "due" || state === "sent"), []);
-  assert.equal(totalOf(refunds), charged - booked, "refunded in usher");
-  return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
-});
+const waitUntilSettled = (opening, charged, booked) =>
+  eventually(async () => {
+    const totalOf = (/** @type {any[]} */ rows) => sum(rows.map((row) => row.amount.amount));
+    assert.equal(
+      totalOf((await callUsher("GET", `${opening}/bookings?state=booked`)).bookings),
+      booked,
+      "booked in usher",
+    );
+    const orders = await ordersOf(opening);
+    const isFinal = (/** @type {any} */ order) =>
+      ["booked", "declined", "paid back"].includes(order.state) && !order.problem;
+    assert.deepEqual(
+      orders.filter((order) => !isFinal(order)),
+      [],
+    );
+    const { refunds } = await callUsher("GET", `${opening}/refunds`);
+    assert.deepEqual(
+      refunds.filter((/** @type {any} */ refund) => refund.state !== "paid"),
+      [],
+    );
+    assert.deepEqual(
+      orders.flatMap((order) => order.refunds).filter(({ state }) => state === "due" || state === "sent"),
+      [],
+    );
+    assert.equal(totalOf(refunds), charged - booked, "refunded in usher");
+    return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
+  });
 
 test(`charges equal bookings plus refunds despite crashes and duplicate messages (SEED=${SEED})`, async () => {
   const random = randomFor("faults");
-  const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) })).toSorted((a, b) => a.rank - b.rank).map(({ fault }) => fault);
+  const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) }))
+    .toSorted((a, b) => a.rank - b.rank)
+    .map(({ fault }) => fault);
   const [initialTotals, lossyRound] = [providerTotals(), random(3)];
   let [charged, booked] = [0, 0];
   for (const round of [0, 1, 2]) {
@@ -320,16 +399,29 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
     await schedule(opening, Object.keys(SCENARIOS));
     const webhooks = recordWebhooks(round === lossyRound);
     const pendingFaults = injectFaults(faults.slice(4 * round, 4 * round + 4), random);
-    const results = await Promise.all(Object.entries(SCENARIOS).map(async ([name, scenario]) => scenario(await new Customer(opening, name).holdSeats())));
+    const results = await Promise.all(
+      Object.entries(SCENARIOS).map(async ([name, scenario]) =>
+        scenario(await new Customer(opening, name).holdSeats()),
+      ),
+    );
     const [roundCharged, roundBooked] = [0, 1].map((column) => sum(results.map((result) => result[column])));
     const refunds = await waitUntilSettled(opening, roundCharged, roundBooked);
     assert.deepEqual([...pendingFaults], [], "every fault has struck");
 
     const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
     // After a kill, retries of an earlier round's webhooks can still arrive.
-    const announcedRefunds = () => webhooks.map(dataOf).filter((data) => data.opening === opening && data.refund).map((data) => data.refund);
+    const announcedRefunds = () =>
+      webhooks
+        .map(dataOf)
+        .filter((data) => data.opening === opening && data.refund)
+        .map((data) => data.refund);
     await eventually(async () => assert.deepEqual(new Set(announcedRefunds()), refunds));
-    await Promise.all(webhooks.filter((webhook) => dataOf(webhook).refund).toReversed().map(redeliver));
+    await Promise.all(
+      webhooks
+        .filter((webhook) => dataOf(webhook).refund)
+        .toReversed()
+        .map(redeliver),
+    );
     for (const { charge } of await ordersOf(opening)) await callShop("/provider", { charge });
     await waitUntilSettled(opening, roundCharged, roundBooked);
 
@@ -367,7 +459,8 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
     ["/pay", { reference, card: "transfer" }, 409],
     ["/usher", { type: "refund.due", data: {} }, 401],
   ];
-  for (const [path, body, status] of badRequests) assert.equal((await send("POST", relays.shop.base + path, body)).status, status, `${path} ${status}`);
+  for (const [path, body, status] of badRequests)
+    assert.equal((await send("POST", relays.shop.base + path, body)).status, status, `${path} ${status}`);
   await callShop("/provider", { charge: "ch_unknown" });
   await freeCustomer.waitForOrderState(await freeCustomer.pay("good", reference), "booked");
 
@@ -378,6 +471,11 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
   const { as_of: markedAsOf } = await callUsher("PUT", `${opening}/refunds/${refund}/payment`);
   await callUsher("GET", `${opening}/refunds?after=${markedAsOf}`);
   await restart("shop");
-  await eventually(async () => assert.deepEqual((await ordersOf(opening)).flatMap((order) => order.refunds), [{ refund, state: "manual", amount: manualRefundCustomer.total }]));
+  await eventually(async () =>
+    assert.deepEqual(
+      (await ordersOf(opening)).flatMap((order) => order.refunds),
+      [{ refund, state: "manual", amount: manualRefundCustomer.total }],
+    ),
+  );
   assert.deepEqual(providerTotals(), initialTotals);
 });

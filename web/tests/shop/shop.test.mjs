@@ -4,8 +4,20 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, PHONE, assertAccessible, closeContexts, eventually, joinAndEnter, joinAndHold, newContext,
-  openPage, startBrowserAndService, tempDir, twoHalls, waitForScene,
+  DESKTOP,
+  MERCHANT_KEY,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  eventually,
+  joinAndEnter,
+  joinAndHold,
+  newContext,
+  openPage,
+  startBrowserAndService,
+  tempDir,
+  twoHalls,
+  waitForScene,
 } from "../support/index.mjs";
 import { Relay, webhookReceiversSetting, startShop } from "./shop-fixtures.mjs";
 
@@ -27,12 +39,13 @@ after(async () => {
 });
 
 /** Waits until the opening's latest order is in `state`, and returns the order. */
-const waitForOrder = (opening, state) => eventually(async () => {
-  const orders = await (await fetch(`${shop.base}/orders`)).json();
-  const latest = orders.findLast((candidate) => candidate.opening === opening);
-  assert.equal(latest?.state, state);
-  return latest;
-});
+const waitForOrder = (opening, state) =>
+  eventually(async () => {
+    const orders = await (await fetch(`${shop.base}/orders`)).json();
+    const latest = orders.findLast((candidate) => candidate.opening === opening);
+    assert.equal(latest?.state, state);
+    return latest;
+  });
 
 /**
  * Keeps a short hold from expiring while a slow browser navigates to the shop, by starting a payment that is hidden
@@ -58,7 +71,11 @@ async function startPlaceholderPayment(context, opening) {
 
 /** Schedules an opening in which the shop takes payments, and holds G7 and G8 in a new visitor's browser. */
 async function holdTwoSeats(device, policy = {}) {
-  const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
+  const opening = await service.schedule({
+    opensInS: 1,
+    policy: { payment: "merchant", ...policy },
+    halls: twoHalls(),
+  });
   const context = await newContext(browser, device);
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await joinAndEnter(page);
@@ -76,7 +93,8 @@ async function goToPaymentPage(page) {
   await page.waitForSelector("#cards:not([hidden])");
 }
 
-const waitForBooking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
+const waitForBooking = (page) =>
+  page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
 
 test("a visitor books at a discount by bank transfer, and cancelling refunds the discounted amount", async () => {
   const { opening, context, page } = await holdTwoSeats(DESKTOP, { max_payment_s: 86_400 });
@@ -124,7 +142,10 @@ test("after a declined card, the visitor keeps the hold and can pay with another
 });
 
 test("a payment that completes after the hold's original deadline still books the seats", async () => {
-  const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
+  const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, {
+    hold_for_s: 5,
+    late_payment_grace_s: 0,
+  });
   await goToPaymentPage(page);
   await endPlaceholderPayment();
   await page.click("[value=slow]");
@@ -136,7 +157,12 @@ test("a payment that completes after the hold's original deadline still books th
 });
 
 test("the shop notifies a waitlisted visitor who closed the page when a seat becomes available", async () => {
-  const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
+  const policy = {
+    payment: "merchant",
+    only_while_seats_last: true,
+    waitlist_enter_within_s: 3_600,
+    enter_within_s: 3_600,
+  };
   const opening = await service.schedule({ opensInS: 0, policy });
   const { hold } = await joinAndHold(service, opening, ["G6", "G7", "G8"]);
   const { booking } = await service.settle(opening, hold);

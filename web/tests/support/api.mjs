@@ -19,11 +19,15 @@ export async function pollOpening(service, opening, path = "", predicate = () =>
   const [url, headers] = [`${service.base}/v1/openings/${opening}${path}`, { authorization: `Bearer ${OPERATOR_KEY}` }];
   /** @type {any} */
   let body;
-  await waitUntil(() => `${url} is as expected; it is ${JSON.stringify(body)}`, async () => {
-    const response = await fetch(url, { headers });
-    body = await response.json();
-    return response.ok && predicate(body);
-  }, 50);
+  await waitUntil(
+    () => `${url} is as expected; it is ${JSON.stringify(body)}`,
+    async () => {
+      const response = await fetch(url, { headers });
+      body = await response.json();
+      return response.ok && predicate(body);
+    },
+    50,
+  );
   return body;
 }
 
@@ -99,5 +103,5 @@ export async function joinAndHold(service, opening, seats, { showing = "evening"
 export async function joinAndBook(service, opening, seats, { payment, ...options } = {}) {
   const { ticket, secret, send, hold } = await joinAndHold(service, opening, seats, options);
   const [path, body] = [`${opening}/bookings/${randomUUID()}`, { hold, payment_reference: payment ?? "none" }];
-  return { ticket, send, ...await service.operate("PUT", path, body, payment ? MERCHANT_KEY : secret) };
+  return { ticket, send, ...(await service.operate("PUT", path, body, payment ? MERCHANT_KEY : secret)) };
 }

@@ -31,8 +31,12 @@ export async function joinAndEnter(page) {
 }
 
 /** Serves a plain image at the poster's URL. @param {import("playwright-core").BrowserContext} context */
-export const stubPoster = (context) => context.route(POSTER_URL, (route) => route.fulfill({
-  contentType: "image/svg+xml",
-  body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600">'
-    + '<rect width="400" height="600" fill="peru"/></svg>',
-}));
+export const stubPoster = (context) =>
+  context.route(POSTER_URL, (route) =>
+    route.fulfill({
+      contentType: "image/svg+xml",
+      body:
+        '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600">' +
+        '<rect width="400" height="600" fill="peru"/></svg>',
+    }),
+  );

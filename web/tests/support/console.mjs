@@ -49,17 +49,21 @@ export async function goToList(page, list) {
 /** Waits until an element that matches `selector` contains `text`. The element need not be visible.
  * @param {Page} page @param {string} selector @param {string | RegExp} text */
 export async function waitForText(page, selector, text) {
-  await page.locator(selector, { hasText: text }).first().waitFor({ state: "attached" }).catch(async (cause) => {
-    const actual = await page.locator(selector).or(page.locator(".notices")).allTextContents();
-    throw new Error(`${selector} does not contain ${text}, but: ${actual.join(" | ")}`, { cause });
-  });
+  await page
+    .locator(selector, { hasText: text })
+    .first()
+    .waitFor({ state: "attached" })
+    .catch(async (cause) => {
+      const actual = await page.locator(selector).or(page.locator(".notices")).allTextContents();
+      throw new Error(`${selector} does not contain ${text}, but: ${actual.join(" | ")}`, { cause });
+    });
 }
 
 /** Confirms the open dialog, after typing any number that it requires as a safeguard. @param {Page} page */
 export async function confirmDialog(page) {
   await page.waitForSelector("dialog[open]");
   for (const field of await page.locator("dialog[open] [data-sure]").all()) {
-    await field.fill(await field.getAttribute("data-sure") ?? "");
+    await field.fill((await field.getAttribute("data-sure")) ?? "");
   }
   await page.click("dialog[open] [value=yes]");
 }
@@ -82,11 +86,14 @@ export const utf16 = (text) => Buffer.from(`\ufeff${text}`, "utf16le");
 /** Drops a file on an element, as if dragged from a file manager.
  * @param {Page} page @param {string} selector @param {string} name @param {string | Buffer} content */
 export async function dropFile(page, selector, name, content) {
-  const dataTransfer = await page.evaluateHandle(({ name, bytes }) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([new Uint8Array(bytes)], name));
-    return transfer;
-  }, { name, bytes: [...Buffer.from(content)] });
+  const dataTransfer = await page.evaluateHandle(
+    ({ name, bytes }) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([new Uint8Array(bytes)], name));
+      return transfer;
+    },
+    { name, bytes: [...Buffer.from(content)] },
+  );
   await page.dispatchEvent(selector, "drop", { dataTransfer });
 }
 

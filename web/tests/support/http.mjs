@@ -34,7 +34,11 @@ export function forward(response, url, { body, rewrite, onError = () => response
     if (!rewrite) reply.pipe(response);
     else if (reply.headers["content-type"]?.startsWith("text/event-stream")) {
       reply.setEncoding("utf8").on("data", (chunk) => response.write(rewrite(chunk)));
-    } else text(reply).then((content) => response.end(rewrite(content)), () => response.destroy());
+    } else
+      text(reply).then(
+        (content) => response.end(rewrite(content)),
+        () => response.destroy(),
+      );
   });
   response.on("close", () => response.writableEnded || upstream.destroy());
   upstream.on("error", onError);

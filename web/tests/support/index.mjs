@@ -3,10 +3,22 @@
 
 export { largeHall, oneSmallHall, twoHalls } from "../halls.mjs";
 export {
-  BINARY, DESKTOP, MERCHANT_KEY, PHONE, Service, freePort,
-  KEY as OPERATOR_KEY, PATIENCE_MS as TIMEOUT_MS, done as closeContexts, launch as launchBrowser,
-  looksWell as assertAccessible, open as openPage, scene as waitForScene, speak as selectLanguage,
-  visitor as newContext, withoutLongTimers as disableLongTimers,
+  BINARY,
+  DESKTOP,
+  MERCHANT_KEY,
+  PHONE,
+  Service,
+  freePort,
+  KEY as OPERATOR_KEY,
+  PATIENCE_MS as TIMEOUT_MS,
+  done as closeContexts,
+  launch as launchBrowser,
+  looksWell as assertAccessible,
+  open as openPage,
+  scene as waitForScene,
+  speak as selectLanguage,
+  visitor as newContext,
+  withoutLongTimers as disableLongTimers,
 } from "../service.mjs";
 export * from "./api.mjs";
 export * from "./browser.mjs";

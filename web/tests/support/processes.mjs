@@ -17,9 +17,19 @@ export class Subprocess {
   /** @param {string} command @param {string[]} args @param {{env: Record<string, string>, cwd?: string}} options */
   constructor(command, args, options) {
     this.#child = spawn(command, args, { ...options, stdio: ["ignore", "pipe", "pipe"] });
-    this.#child.stdout.setEncoding("utf8").on("data", (text) => { this.stdout += text; });
-    this.#child.stderr.setEncoding("utf8").on("data", (text) => { this.stderr += text; });
-    this.#child.on("error", (error) => { this.stderr += error; }).on("close", () => { this.#hasExited = true; });
+    this.#child.stdout.setEncoding("utf8").on("data", (text) => {
+      this.stdout += text;
+    });
+    this.#child.stderr.setEncoding("utf8").on("data", (text) => {
+      this.stderr += text;
+    });
+    this.#child
+      .on("error", (error) => {
+        this.stderr += error;
+      })
+      .on("close", () => {
+        this.#hasExited = true;
+      });
     this.#exitCode = new Promise((resolve) => this.#child.on("close", resolve));
   }
 
@@ -30,12 +40,16 @@ export class Subprocess {
    */
   waitUntil(condition, probe) {
     const describe = () => `${condition}; output of ${this.#child.spawnargs.join(" ")}:\n${this.stdout}${this.stderr}`;
-    return waitUntil(describe, async () => {
-      const hadExited = this.#hasExited;
-      const result = await probe();
-      if (!result && hadExited) throw new Error(`the process exited before ${describe()}`);
-      return result;
-    }, 20);
+    return waitUntil(
+      describe,
+      async () => {
+        const hadExited = this.#hasExited;
+        const result = await probe();
+        if (!result && hadExited) throw new Error(`the process exited before ${describe()}`);
+        return result;
+      },
+      20,
+    );
   }
 
   /** Sends `signal`, waits for the process to exit, and returns its exit code. @param {NodeJS.Signals} [signal] */
@@ -61,9 +75,13 @@ export async function startServer(command, args, env, addressPattern) {
 }
 
 /** Starts `usher serve` on a free port. It may not be ready for commands yet. @param {Record<string, string>} env */
-export const startUsher = (env) => startServer(
-  BINARY, ["serve"], { USHER_HTTP__LISTEN: "127.0.0.1:0", USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY, ...env },
-  / listening .*?(127\.0\.0\.1:\d+)\D/);
+export const startUsher = (env) =>
+  startServer(
+    BINARY,
+    ["serve"],
+    { USHER_HTTP__LISTEN: "127.0.0.1:0", USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY, ...env },
+    / listening .*?(127\.0\.0\.1:\d+)\D/,
+  );
 
 /** An API client for an usher that the test started without `Service.start`. @param {string} base */
 export const serviceAt = (base) => Object.assign(new Service(), { base });
@@ -73,8 +91,9 @@ export const serviceAt = (base) => Object.assign(new Service(), { base });
  * @param {string[]} args @param {{cwd?: string, env?: Record<string, string>, signal?: AbortSignal}} [options]
  * @returns {Promise<{code: number | string, stdout: string, stderr: string}>}
  */
-export const runUsher = (args, options) => new Promise((resolve) => {
-  execFile(BINARY, args, { env: {}, ...options }, (error, stdout, stderr) => {
-    resolve({ code: error?.code ?? error?.signal ?? 0, stdout, stderr });
+export const runUsher = (args, options) =>
+  new Promise((resolve) => {
+    execFile(BINARY, args, { env: {}, ...options }, (error, stdout, stderr) => {
+      resolve({ code: error?.code ?? error?.signal ?? 0, stdout, stderr });
+    });
   });
-});

@@ -27,6 +27,10 @@ export async function waitUntil(condition, probe, intervalMs = 100) {
  */
 export async function eventually(check) {
   let lastError = new Error();
-  const attempt = () => check().then((value) => ({ value }), (error) => void (lastError = error));
+  const attempt = () =>
+    check().then(
+      (value) => ({ value }),
+      (error) => void (lastError = error),
+    );
   return (await waitUntil(() => `this check passes: ${lastError.stack}`, attempt)).value;
 }

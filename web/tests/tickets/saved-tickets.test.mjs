@@ -4,8 +4,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, POSTER_URL, assertAccessible, closeContexts, forward, joinAndEnter, listen, newContext, openPage,
-  pollOpening, startBrowserAndService, stubPoster, waitForScene, waitForState, waitForText, waitUntil,
+  DESKTOP,
+  PHONE,
+  POSTER_URL,
+  assertAccessible,
+  closeContexts,
+  forward,
+  joinAndEnter,
+  listen,
+  newContext,
+  openPage,
+  pollOpening,
+  startBrowserAndService,
+  stubPoster,
+  waitForScene,
+  waitForState,
+  waitForText,
+  waitUntil,
 } from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -50,15 +65,25 @@ async function startFlakyProxy(t) {
 function waitForCachedRelease(page, previousRelease = "") {
   /** @type {string[]} */
   let urls = [];
-  return waitUntil(() => `one release is cached; the cache has:\n${urls.join("\n")}`, async () => {
-    urls = await page.evaluate(async () => (await (await caches.open("usher-tickets")).keys()).map(({ url }) => url));
-    const releases = new Set(urls.flatMap((url) => url.match(/v-\w+(?=\/)/) ?? []));
-    return urls.includes(page.url()) && releases.size === 1 && !releases.has(previousRelease) && [...releases][0];
-  });
+  return waitUntil(
+    () => `one release is cached; the cache has:\n${urls.join("\n")}`,
+    async () => {
+      urls = await page.evaluate(async () => (await (await caches.open("usher-tickets")).keys()).map(({ url }) => url));
+      const releases = new Set(urls.flatMap((url) => url.match(/v-\w+(?=\/)/) ?? []));
+      return urls.includes(page.url()) && releases.size === 1 && !releases.has(previousRelease) && [...releases][0];
+    },
+  );
 }
 
 test("a saved ticket is listed at /, works offline after an upgrade, and is voided on cancellation", async (t) => {
-  const [proxy, opening] = await Promise.all([startFlakyProxy(t), service.schedule({ opensInS: 0, titles: { ko: "노던 라이츠" }, policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 } })]);
+  const [proxy, opening] = await Promise.all([
+    startFlakyProxy(t),
+    service.schedule({
+      opensInS: 0,
+      titles: { ko: "노던 라이츠" },
+      policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 },
+    }),
+  ]);
   await waitForState(service, opening, "", "open");
   const context = await newContext(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
   const page = await openPage(context, `${proxy.base}/openings/${opening}`);
@@ -67,11 +92,17 @@ test("a saved ticket is listed at /, works offline after an upgrade, and is void
   await page.click('#map [data-seat="G7"]');
   await page.click("#hold");
   await page.waitForSelector("#held [name^=confirm]");
-  assert.deepEqual(proxy.paths.filter((path) => /ticket-worker|saved-tickets/.test(path)), [], "nothing is loaded before a booking");
+  assert.deepEqual(
+    proxy.paths.filter((path) => /ticket-worker|saved-tickets/.test(path)),
+    [],
+    "nothing is loaded before a booking",
+  );
   await page.click("#held [name^=confirm]");
   const qrPath = await page.getAttribute("#bookings .code path", "d");
   const firstRelease = await waitForCachedRelease(page);
-  const scopes = await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope));
+  const scopes = await page.evaluate(async () =>
+    (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope),
+  );
   assert.deepEqual(scopes, [`${proxy.base}/openings/`]);
 
   proxy.release = "v-next";
@@ -87,13 +118,15 @@ test("a saved ticket is listed at /, works offline after an upgrade, and is void
     proxy.setState(state);
     await page.reload();
     await page.waitForSelector("#saved .code");
-    assert.match(await page.getAttribute("script", "src") ?? "", /v-next/);
+    assert.match((await page.getAttribute("script", "src")) ?? "", /v-next/);
     assert.equal(await page.getAttribute("#saved .code path", "d"), qrPath);
     await waitForText(page, "#saved", /최신 정보가 아닐 수 있습니다.*G7/);
   }
   await assertAccessible(page, "ticket-offline-phone");
 
-  const { bookings: [{ booking }] } = await pollOpening(service, opening, "/bookings");
+  const {
+    bookings: [{ booking }],
+  } = await pollOpening(service, opening, "/bookings");
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
   await waitForState(service, opening, `/bookings/${booking}`, "cancelled");
   proxy.setState("up");
@@ -118,22 +151,37 @@ test("the start page lists unclosed openings with state, time and poster, or say
   await page.reload();
   await waitForText(page, "#none", "could not be loaded");
 
-  const [laterOpening, soonerOpening, onSaleOpening, closedOpening] = await Promise.all([1_200, 600, 0, 600].map((opensInS) => service.schedule({ opensInS, title: `In ${opensInS}`, poster: opensInS === 600 ? POSTER_URL : undefined })));
+  const [laterOpening, soonerOpening, onSaleOpening, closedOpening] = await Promise.all(
+    [1_200, 600, 0, 600].map((opensInS) =>
+      service.schedule({ opensInS, title: `In ${opensInS}`, poster: opensInS === 600 ? POSTER_URL : undefined }),
+    ),
+  );
   await waitForState(service, onSaleOpening, "", "open");
   // The server caches the list for a second.
   const listUrl = `${service.base}/v1/openings?closed=false&compact=true&limit=100`;
   await service.operate("POST", `${closedOpening}/close`);
   let states = new Map();
-  await waitUntil(() => `the list is current; it has ${[...states]}`, async () => {
-    const { openings } = await (await fetch(listUrl)).json();
-    states = new Map(openings.map((/** @type {any} */ { opening, state }) => [opening, state]));
-    return !states.has(closedOpening) && states.has(laterOpening) && states.has(soonerOpening) && states.get(onSaleOpening) === "open";
-  });
+  await waitUntil(
+    () => `the list is current; it has ${[...states]}`,
+    async () => {
+      const { openings } = await (await fetch(listUrl)).json();
+      states = new Map(openings.map((/** @type {any} */ { opening, state }) => [opening, state]));
+      return (
+        !states.has(closedOpening) &&
+        states.has(laterOpening) &&
+        states.has(soonerOpening) &&
+        states.get(onSaleOpening) === "open"
+      );
+    },
+  );
   await page.unroute(isListRequest);
   await page.click("#retry");
   await page.waitForSelector(`[href$="${soonerOpening}"] img`);
   const rows = await page.locator("#list a", { hasText: /^In / }).allTextContents();
-  assert.match(rows.join("\n"), /^In 0On saleSales end .*\(GMT\+9\)\nIn 600Coming upOpens .*\(GMT\+9\)\nIn 1200Coming up.*$/);
+  assert.match(
+    rows.join("\n"),
+    /^In 0On saleSales end .*\(GMT\+9\)\nIn 600Coming upOpens .*\(GMT\+9\)\nIn 1200Coming up.*$/,
+  );
   assert.equal(await page.isVisible("#mine"), false);
   await assertAccessible(page, "list-desktop");
   await closeContexts(context);

@@ -3,7 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, assertAccessible, closeContexts, joinAndEnter, newContext, openPage, startBrowserAndService,
+  DESKTOP,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  joinAndEnter,
+  newContext,
+  openPage,
+  startBrowserAndService,
   waitForScene,
 } from "../support/index.mjs";
 
@@ -49,18 +56,24 @@ test("an invalid ticket link shows an error message", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, `${service.base}/openings/${opening}#ticket=eyJhbGciOiJub25lIn0.e30.`);
-  await page.waitForFunction(() => document.getElementById("seat-notice").textContent === "This link belongs to no ticket.");
+  await page.waitForFunction(
+    () => document.getElementById("seat-notice").textContent === "This link belongs to no ticket.",
+  );
   await waitForScene(page, "before");
   await closeContexts(context);
 });
 
 test("the seat map shows released house seats and added seats live, and a ticket shows a seat move", async () => {
-  const seating = (...ids) => ({ name: "Hall", zones: [{ rows: [{ row_number: "G", seats: ids.map((id) => ({ seat_guid: id })) }] }] });
+  const seating = (...ids) => ({
+    name: "Hall",
+    zones: [{ rows: [{ row_number: "G", seats: ids.map((id) => ({ seat_guid: id })) }] }],
+  });
   const halls = { plans: { hall: seating("G6", "G7") }, details: { hall: { kinds: { G6: "house" } } } };
   const opening = await service.schedule({ opensInS: 1, halls });
   const context = await newContext(browser, DESKTOP);
   const page = await openPage(context, `${service.base}/openings/${opening}`);
-  const waitForSeat = (id, state) => page.waitForSelector(`#map [data-seat="${id}"][data-state="${state}"]`, { state: "attached" });
+  const waitForSeat = (id, state) =>
+    page.waitForSelector(`#map [data-seat="${id}"][data-state="${state}"]`, { state: "attached" });
   await waitForScene(page, "open");
   await joinAndEnter(page);
   await waitForSeat("G6", "blocked");
@@ -75,7 +88,10 @@ test("the seat map shows released house seats and added seats live, and a ticket
   await waitForSeat("G5", "free");
   await waitForSeat("G6", "mine");
   await page.click("#second-action");
-  const [bookingResponse] = await Promise.all([page.waitForResponse(/\/bookings\/[^/]+$/), page.click("#held [name^=confirm]")]);
+  const [bookingResponse] = await Promise.all([
+    page.waitForResponse(/\/bookings\/[^/]+$/),
+    page.click("#held [name^=confirm]"),
+  ]);
   await service.operate("PATCH", `${opening}/bookings/${(await bookingResponse.json()).booking}`, { seats: ["G5"] });
   await page.reload();
   await page.waitForFunction(() => document.getElementById("bookings").textContent.includes("G5"));

@@ -4,7 +4,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, HOUR_S, assertAccessible, closeContexts, inHours, joinQueue, newContext, openPage, startBrowserAndService,
+  DESKTOP,
+  HOUR_S,
+  assertAccessible,
+  closeContexts,
+  inHours,
+  joinQueue,
+  newContext,
+  openPage,
+  startBrowserAndService,
   waitForScene,
 } from "../support/index.mjs";
 
@@ -16,13 +24,22 @@ const { service, browser } = await startBrowserAndService((base) => ({
   USHER_PAGES__SIGN_IN_URL: `${base}/web/shared/icon.svg?opening={opening}&language={language}`,
 }));
 
-const clickAction = (/** @type {Page} */ page, /** @type {string} */ action) => page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
-const waitForAnnouncement = (/** @type {Page} */ page, /** @type {string} */ hasText) => page.locator("#live", { hasText }).waitFor({ state: "attached" });
+const clickAction = (/** @type {Page} */ page, /** @type {string} */ action) =>
+  page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
+const waitForAnnouncement = (/** @type {Page} */ page, /** @type {string} */ hasText) =>
+  page.locator("#live", { hasText }).waitFor({ state: "attached" });
 
 test("a visitor over the source limit joins automatically after the draw, even after a reload", async () => {
-  const opening = await service.schedule({ opensInS: HOUR_S / 2, policy: { ...LONG_DEADLINES, max_per_source: 1, max_per_source_after_draw: 2 } });
+  const opening = await service.schedule({
+    opensInS: HOUR_S / 2,
+    policy: { ...LONG_DEADLINES, max_per_source: 1, max_per_source_after_draw: 2 },
+  });
   await joinQueue(service, opening);
-  const context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "ko-KR", reducedMotion: "reduce" });
+  const context = await newContext(browser, {
+    viewport: { width: 390, height: 664 },
+    locale: "ko-KR",
+    reducedMotion: "reduce",
+  });
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await clickAction(page, "join");
   await waitForAnnouncement(page, "로그인하면 이 제한을 받지 않습니다");
@@ -38,9 +55,13 @@ test("a visitor over the source limit joins automatically after the draw, even a
 
 test("a presale refusal names the next phase, and a buyer can sign in again to book more seats", async () => {
   const phases = [{ starts_at: inHours(0.5), join: "claim" }];
-  const opening = await service.schedule({ opensInS: 0, policy: { ...LONG_DEADLINES, join: "claim", groups: ["fan-club"], max_seats: 3, rejoin: true, phases } });
+  const opening = await service.schedule({
+    opensInS: 0,
+    policy: { ...LONG_DEADLINES, join: "claim", groups: ["fan-club"], max_seats: 3, rejoin: true, phases },
+  });
   const context = await newContext(browser, { ...DESKTOP, reducedMotion: "reduce" });
-  const signedInUrl = () => `${service.base}/openings/${opening}#claim=${service.frontend.claim("kim", { expiresInS: HOUR_S })}`;
+  const signedInUrl = () =>
+    `${service.base}/openings/${opening}#claim=${service.frontend.claim("kim", { expiresInS: HOUR_S })}`;
   const page = await openPage(context, signedInUrl());
   const completeSignIn = async () => {
     await clickAction(page, "signIn");

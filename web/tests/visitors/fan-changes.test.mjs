@@ -6,13 +6,34 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, PHONE, POSTER_URL, assertAccessible, closeContexts, hallsWithTicketTypes, inHours,
-  joinAndEnter, krw, newContext, openPage, pollOpening, startBrowserAndService, stubPoster, twoHalls, waitForScene,
+  DESKTOP,
+  MERCHANT_KEY,
+  PHONE,
+  POSTER_URL,
+  assertAccessible,
+  closeContexts,
+  hallsWithTicketTypes,
+  inHours,
+  joinAndEnter,
+  krw,
+  newContext,
+  openPage,
+  pollOpening,
+  startBrowserAndService,
+  stubPoster,
+  twoHalls,
+  waitForScene,
 } from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, timezoneId: "Asia/Seoul" };
+const SMALL_PHONE = {
+  ...PHONE,
+  viewport: { width: 390, height: 664 },
+  hasTouch: true,
+  isMobile: true,
+  timezoneId: "Asia/Seoul",
+};
 
 const { service, browser } = await startBrowserAndService({
   USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}&total={total}",
@@ -20,13 +41,21 @@ const { service, browser } = await startBrowserAndService({
 
 /** Waits until a visible element that matches `selector` contains `text`.
  * @type {(page: Page, selector: string, text: string) => Promise<void>} */
-const waitForVisibleText = (page, selector, text) => page.locator(selector, { hasText: text }).locator("visible=true").first().waitFor();
+const waitForVisibleText = (page, selector, text) =>
+  page.locator(selector, { hasText: text }).locator("visible=true").first().waitFor();
 /** Simulates a return to the tab, which makes the page refresh at once instead of at its next poll. */
-const returnToTab = (/** @type {Page} */ page) => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+const returnToTab = (/** @type {Page} */ page) =>
+  page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
 
 function hallsWithVenue() {
   const halls = hallsWithTicketTypes();
-  Object.assign(halls.showings[0], { title: "Evening", venue: "Lumen Gangnam", region: "Seoul", time_zone: "Asia/Seoul", ends_at: inHours(26) });
+  Object.assign(halls.showings[0], {
+    title: "Evening",
+    venue: "Lumen Gangnam",
+    region: "Seoul",
+    time_zone: "Asia/Seoul",
+    ends_at: inHours(26),
+  });
   return halls;
 }
 
@@ -40,21 +69,27 @@ async function openSeatWindow(context, opening) {
 }
 
 test("per-seat ticket types keep their held price, and a fan can rejoin after a cancelled showing", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600, hold_for_s: 900, stay_for_s: 900 }, halls: hallsWithVenue(), poster: POSTER_URL });
+  const opening = await service.schedule({
+    opensInS: 1,
+    policy: { cancel_until_s: 3_600, hold_for_s: 900, stay_for_s: 900 },
+    halls: hallsWithVenue(),
+    poster: POSTER_URL,
+  });
   const context = await newContext(browser, SMALL_PHONE);
   await stubPoster(context);
   const page = await openSeatWindow(context, opening);
-  const patchShowing = (/** @type {object} */ change) => service.operate("PATCH", `${opening}/showings/evening`, change);
+  const patchShowing = (/** @type {object} */ change) =>
+    service.operate("PATCH", `${opening}/showings/evening`, change);
   const mapHeightShare = async () => ((await page.locator("#map").boundingBox())?.height ?? 0) / 664;
-  assert.ok(await mapHeightShare() >= 0.55, `${await mapHeightShare()} before choosing`);
+  assert.ok((await mapHeightShare()) >= 0.55, `${await mapHeightShare()} before choosing`);
   for (const id of ["G7", "G8"]) await page.click(`[data-seat="${id}"]`);
   await page.selectOption("#chosen [name=type-G8]", "Youth");
   await waitForVisibleText(page, "#choice-total", "47,000원");
   await patchShowing({ prices: { category_prices: { Prime: krw(30_000) } } });
   await waitForVisibleText(page, "#choice-total", "50,000원");
   await waitForVisibleText(page, "#prices", "30,000원");
-  assert.match(await page.getAttribute('[data-seat="G6"]', "aria-label") ?? "", /30,000원/);
-  assert.ok(await mapHeightShare() >= 0.55, `${await mapHeightShare()} while choosing`);
+  assert.match((await page.getAttribute('[data-seat="G6"]', "aria-label")) ?? "", /30,000원/);
+  assert.ok((await mapHeightShare()) >= 0.55, `${await mapHeightShare()} while choosing`);
   await assertAccessible(page, "types-chosen-phone");
   await patchShowing({ prices: { category_prices: { Prime: krw(30_000) }, ticket_types: [{ name: "Adult" }] } });
   await waitForVisibleText(page, "#seat-notice", "권종");
@@ -69,9 +104,15 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
   await page.waitForSelector("#bookings .code");
   await page.waitForSelector("#poster");
   await assertAccessible(page, "types-ticket-phone");
-  assert.match(decodeURIComponent(await page.getAttribute('[download="ticket.html"]', "href") ?? ""), /Lumen Gangnam, Seoul.*성인 30,000원.*청소년 20,000원.*50,000원/);
+  assert.match(
+    decodeURIComponent((await page.getAttribute('[download="ticket.html"]', "href")) ?? ""),
+    /Lumen Gangnam, Seoul.*성인 30,000원.*청소년 20,000원.*50,000원/,
+  );
 
-  const storedHold = await page.evaluate((key) => JSON.parse(localStorage.getItem(key) ?? "")[0], `usher:${opening}:holds`);
+  const storedHold = await page.evaluate(
+    (key) => JSON.parse(localStorage.getItem(key) ?? "")[0],
+    `usher:${opening}:holds`,
+  );
   const booking = `${opening}/bookings/${storedHold.bookingId}`;
   await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: storedHold.code.code, seats: ["G7"] });
   await page.click("#bookings [name^=cancel]");
@@ -94,7 +135,11 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
 });
 
 test("a hold with a pending payment survives leaving, and the booking appears once it is paid", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", max_payment_s: 259_200 }, halls: hallsWithVenue() });
+  const opening = await service.schedule({
+    opensInS: 1,
+    policy: { payment: "merchant", max_payment_s: 259_200 },
+    halls: hallsWithVenue(),
+  });
   const context = await newContext(browser, DESKTOP);
   const page = await openSeatWindow(context, opening);
   await page.check("#prices [aria-label^=Prime]", { force: true });
@@ -103,7 +148,12 @@ test("a hold with a pending payment survives leaving, and the booking appears on
   await page.waitForSelector('#held a.main[href$="total=47000"]');
   await assertAccessible(page, "types-held-desktop");
   const hold = await page.getAttribute("#held section", "data-hold");
-  await service.operate("PUT", `${opening}/holds/${hold}/payments/${randomUUID()}`, { pay_by: inHours(20) }, MERCHANT_KEY);
+  await service.operate(
+    "PUT",
+    `${opening}/holds/${hold}/payments/${randomUUID()}`,
+    { pay_by: inHours(20) },
+    MERCHANT_KEY,
+  );
   await waitForVisibleText(page, "#figure-label", "Pay by");
   assert.equal(await page.locator("#held :is(select, [name^=extend])").count(), 0);
   await page.click("#main-action");
@@ -125,17 +175,30 @@ test("a hold with a pending payment survives leaving, and the booking appears on
 test("the picker filters showings, shows availability, and keeps a cancelled showing selected", async () => {
   const { plans, details } = twoHalls();
   Object.assign(details.small, { kinds: { A1: "house", A2: "house", A3: "house" } });
-  const showings = [["Seoul", "Lumen Gangnam"], ["Busan", "Lumen Haeundae"]].flatMap(([region, venue]) => [24, 27, 48, 51, 72].map((hours) => (
-    { showing: `${region.toLowerCase()}-${hours}`, title: "Hall 2", venue, region, plan: "small", starts_at: inHours(hours) }
-  )));
+  const showings = [
+    ["Seoul", "Lumen Gangnam"],
+    ["Busan", "Lumen Haeundae"],
+  ].flatMap(([region, venue]) =>
+    [24, 27, 48, 51, 72].map((hours) => ({
+      showing: `${region.toLowerCase()}-${hours}`,
+      title: "Hall 2",
+      venue,
+      region,
+      plan: "small",
+      starts_at: inHours(hours),
+    })),
+  );
   const opening = await service.schedule({ opensInS: 1_800, halls: { plans, details, showings } });
   const context = await newContext(browser, { ...SMALL_PHONE, locale: "en-US" });
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await page.click("#showing");
   await page.fill("#picker-search", "busan");
-  await page.selectOption("#picker-day", { index: await page.locator("#picker-day option").count() - 1 });
+  await page.selectOption("#picker-day", { index: (await page.locator("#picker-day option").count()) - 1 });
   await waitForVisibleText(page, "#picker [value=busan-72]", "21 left");
-  await service.operate("PATCH", `${opening}/showings/busan-72/seats`, { block: [..."BCD"].flatMap((row) => [1, 2, 3, 4, 5, 6].map((seat) => row + seat)).concat("A4", "A5", "A6"), reason: "stage" });
+  await service.operate("PATCH", `${opening}/showings/busan-72/seats`, {
+    block: [..."BCD"].flatMap((row) => [1, 2, 3, 4, 5, 6].map((seat) => row + seat)).concat("A4", "A5", "A6"),
+    reason: "stage",
+  });
   await waitForVisibleText(page, "#picker [value=busan-72]", "Sold out");
   await assertAccessible(page, "picker-phone");
   await page.click("#picker [value=busan-72]");
@@ -153,7 +216,11 @@ test("with site data blocked, the page gets live updates and warns that a reload
   // Simulates Chromium with all cookies blocked: localStorage and Web Locks throw a SecurityError.
   await context.addInitScript(() => {
     const securityError = () => new DOMException("Access is denied", "SecurityError");
-    Object.defineProperty(window, "localStorage", { get() { throw securityError(); } });
+    Object.defineProperty(window, "localStorage", {
+      get() {
+        throw securityError();
+      },
+    });
     if (navigator.locks) navigator.locks.request = () => Promise.reject(securityError());
   });
   const page = await context.newPage();
@@ -169,15 +236,28 @@ test("with site data blocked, the page gets live updates and warns that a reload
 
 test("`seats_left` excludes held, house and cancelled seats, and holds keep `showings_version`", async () => {
   const opening = await service.schedule({ opensInS: 1_800, halls: twoHalls() });
-  const listShowingsAfter = async (/** @type {{as_of: string}} */ { as_of: asOf }) => pollOpening(service, opening, `/showings?seats_left=true&after=${asOf}`);
-  const createHold = (/** @type {string} */ showing, /** @type {string[]} */ seats) => service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing, seats });
+  const listShowingsAfter = async (/** @type {{as_of: string}} */ { as_of: asOf }) =>
+    pollOpening(service, opening, `/showings?seats_left=true&after=${asOf}`);
+  const createHold = (/** @type {string} */ showing, /** @type {string[]} */ seats) =>
+    service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing, seats });
   // Of the large hall's 216 seats, one is blocked and one (A3) is a house seat, which is not on public sale.
   const afterFirstHold = await listShowingsAfter(await createHold("late", ["A1", "A2"]));
   assert.deepEqual(afterFirstHold.seats_left, { evening: 214, late: 22 });
   const afterSecondHold = await listShowingsAfter(await createHold("evening", ["G7"]));
-  assert.deepEqual([afterSecondHold.seats_left, afterSecondHold.showings_version], [{ evening: 213, late: 22 }, afterFirstHold.showings_version]);
-  assert.equal((await listShowingsAfter(await service.operate("PATCH", `${opening}/showings/evening/seats`, { free: ["A3"] }))).seats_left.evening, 214);
-  assert.deepEqual((await listShowingsAfter(await service.operate("PATCH", `${opening}/showings/late`, { cancelled: true }))).seats_left, { evening: 214, late: 0 });
+  assert.deepEqual(
+    [afterSecondHold.seats_left, afterSecondHold.showings_version],
+    [{ evening: 213, late: 22 }, afterFirstHold.showings_version],
+  );
+  assert.equal(
+    (await listShowingsAfter(await service.operate("PATCH", `${opening}/showings/evening/seats`, { free: ["A3"] })))
+      .seats_left.evening,
+    214,
+  );
+  assert.deepEqual(
+    (await listShowingsAfter(await service.operate("PATCH", `${opening}/showings/late`, { cancelled: true })))
+      .seats_left,
+    { evening: 214, late: 0 },
+  );
   assert.equal((await pollOpening(service, opening, "/showings")).seats_left, undefined);
   assert.equal((await pollOpening(service, opening)).cancelled, undefined, "one showing is still on");
 });

@@ -4,7 +4,13 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import {
-  HOUR_S, MERCHANT_KEY, inHours, oneSmallHall, visitorClient, waitForState, waitUntil,
+  HOUR_S,
+  MERCHANT_KEY,
+  inHours,
+  oneSmallHall,
+  visitorClient,
+  waitForState,
+  waitUntil,
 } from "../support/index.mjs";
 
 /**
@@ -21,8 +27,13 @@ import {
 
 const [BOOKING_COMPLETE, BOOKING_CANCELLED] = ["Your booking is complete.", "This booking was cancelled."];
 const CONTROLS = {
-  join: "[data-does=join]", again: "[data-does=again]", enter: "[data-does=enter]", choose: "#best-take", pay: "#held a.main",
-  release: "#held [name^=release]", code: ".code",
+  join: "[data-does=join]",
+  again: "[data-does=again]",
+  enter: "[data-does=enter]",
+  choose: "#best-take",
+  pay: "#held a.main",
+  release: "#held [name^=release]",
+  code: ".code",
 };
 
 /**
@@ -49,14 +60,46 @@ async function createFan(service, opening, { targetState = "admitted", holds = [
  */
 export async function createSale(service) {
   const { plans, details } = oneSmallHall();
-  const showings = [["evening", 24], ["late", 27]].map(([showing, hours]) => ({ showing, title: "Hall 2", venue: "Lumen Hongdae", plan: "small", starts_at: inHours(Number(hours)) }));
-  const policy = { payment: "merchant", capacity: 3, max_payment_s: 72 * HOUR_S, enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
-  const [opening, lobbyOpening] = await Promise.all([0, HOUR_S].map((opensInS) => service.schedule({ opensInS, closes_at: inHours(2), policy, halls: { plans, details, showings } })));
+  const showings = [
+    ["evening", 24],
+    ["late", 27],
+  ].map(([showing, hours]) => ({
+    showing,
+    title: "Hall 2",
+    venue: "Lumen Hongdae",
+    plan: "small",
+    starts_at: inHours(Number(hours)),
+  }));
+  const policy = {
+    payment: "merchant",
+    capacity: 3,
+    max_payment_s: 72 * HOUR_S,
+    enter_within_s: HOUR_S,
+    stay_for_s: HOUR_S,
+    hold_for_s: HOUR_S,
+    away_after_s: HOUR_S,
+  };
+  const [opening, lobbyOpening] = await Promise.all(
+    [0, HOUR_S].map((opensInS) =>
+      service.schedule({ opensInS, closes_at: inHours(2), policy, halls: { plans, details, showings } }),
+    ),
+  );
   const booked = await createFan(service, opening, { holds: [["A1", "A2"]] });
   const { booking } = await service.settle(opening, booked.holdRecords[0].hold);
-  const [paying, absent] = [await createFan(service, opening, { holds: [["B1"]] }), await createFan(service, opening, { holds: [["B2"]] })];
-  for (const { holdRecords: [{ hold }], leave } of [paying, absent]) {
-    await service.operate("PUT", `${opening}/holds/${hold}/payments/${randomUUID()}`, { pay_by: inHours(20) }, MERCHANT_KEY);
+  const [paying, absent] = [
+    await createFan(service, opening, { holds: [["B1"]] }),
+    await createFan(service, opening, { holds: [["B2"]] }),
+  ];
+  for (const {
+    holdRecords: [{ hold }],
+    leave,
+  } of [paying, absent]) {
+    await service.operate(
+      "PUT",
+      `${opening}/holds/${hold}/payments/${randomUUID()}`,
+      { pay_by: inHours(20) },
+      MERCHANT_KEY,
+    );
     await leave();
   }
   const fans = {
@@ -66,7 +109,9 @@ export async function createSale(service) {
     choosing: await createFan(service, opening, { enters: true }),
     called: await createFan(service, opening, {}),
     waiting: await createFan(service, opening, { targetState: "waiting" }),
-    paying, absent, booked,
+    paying,
+    absent,
+    booked,
     friend: { opening },
   };
   return { opening, lobbyOpening, booking: `${opening}/bookings/${booking}`, fans };
@@ -75,11 +120,19 @@ export async function createSale(service) {
 /** Runs in the browser, and returns the current scene, visible controls, visible text and live region text.
  * @param {Record<string, string>} controls */
 function readPageState(controls) {
-  const visible = (/** @type {string} */ selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]).filter((element) => element.checkVisibility());
-  const text = (/** @type {string} */ selector) => visible(selector).map(({ innerText }) => innerText).join("\n");
+  const visible = (/** @type {string} */ selector) =>
+    /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]).filter((element) =>
+      element.checkVisibility(),
+    );
+  const text = (/** @type {string} */ selector) =>
+    visible(selector)
+      .map(({ innerText }) => innerText)
+      .join("\n");
   return {
     scene: document.body?.dataset.scene,
-    controls: Object.keys(controls).filter((name) => visible(controls[name]).length > 0).join(" "),
+    controls: Object.keys(controls)
+      .filter((name) => visible(controls[name]).length > 0)
+      .join(" "),
     visibleText: text(".room, .paper"),
     liveRegionText: text("[aria-live], [role=alert], [role=status]"),
   };
@@ -87,18 +140,31 @@ function readPageState(controls) {
 
 /** Waits until the page has the expected scene, controls and texts. `label` identifies the check in a failure.
  * @param {Page} page @param {Expected} expected @param {string} label */
-export async function waitForPageState(page, { scene, controls, notices, announcement, visibleTexts, hiddenTexts }, label) {
+export async function waitForPageState(
+  page,
+  { scene, controls, notices, announcement, visibleTexts, hiddenTexts },
+  label,
+) {
   const expected = { scene, controls, notVisible: [], notAnnounced: [], unexpected: [] };
   let lastState = {};
-  await waitUntil(() => `${label} shows ${scene} (${controls}); found ${JSON.stringify(lastState, null, 2)}`, async () => {
-    const { visibleText, liveRegionText, ...state } = await page.evaluate(readPageState, CONTROLS);
-    const actual = {
-      ...state,
-      notVisible: [...notices, ...visibleTexts].filter((text) => !visibleText.includes(text)),
-      notAnnounced: [...notices, announcement].filter((text) => !liveRegionText.includes(text)),
-      unexpected: [...hiddenTexts.filter((text) => visibleText.includes(text)), ...[BOOKING_COMPLETE].filter((text) => liveRegionText.includes(text) && visibleText.includes(BOOKING_CANCELLED))],
-    };
-    lastState = { ...actual, visibleText, liveRegionText };
-    return isDeepStrictEqual(actual, expected);
-  }, 200);
+  await waitUntil(
+    () => `${label} shows ${scene} (${controls}); found ${JSON.stringify(lastState, null, 2)}`,
+    async () => {
+      const { visibleText, liveRegionText, ...state } = await page.evaluate(readPageState, CONTROLS);
+      const actual = {
+        ...state,
+        notVisible: [...notices, ...visibleTexts].filter((text) => !visibleText.includes(text)),
+        notAnnounced: [...notices, announcement].filter((text) => !liveRegionText.includes(text)),
+        unexpected: [
+          ...hiddenTexts.filter((text) => visibleText.includes(text)),
+          ...[BOOKING_COMPLETE].filter(
+            (text) => liveRegionText.includes(text) && visibleText.includes(BOOKING_CANCELLED),
+          ),
+        ],
+      };
+      lastState = { ...actual, visibleText, liveRegionText };
+      return isDeepStrictEqual(actual, expected);
+    },
+    200,
+  );
 }

@@ -5,7 +5,12 @@
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import {
-  assertAccessible, inHours, newContext, pollOpening, startBrowserAndService, waitForState,
+  assertAccessible,
+  inHours,
+  newContext,
+  pollOpening,
+  startBrowserAndService,
+  waitForState,
 } from "../support/index.mjs";
 import { createSale, waitForPageState } from "./fan-fixtures.mjs";
 
@@ -32,7 +37,12 @@ const INITIAL_STATES = {
   waiting: { scene: "waiting", visibleTexts: ["Lumen Hongdae"] },
   called: { scene: "turn", controls: "enter", visibleTexts: ["Lumen Hongdae"] },
   choosing: { scene: "inside", controls: "choose", visibleTexts: ["Lumen Hongdae"] },
-  holding: { scene: "inside", controls: "pay release", announcement: "C1 held for you", visibleTexts: ["Lumen Hongdae"] },
+  holding: {
+    scene: "inside",
+    controls: "pay release",
+    announcement: "C1 held for you",
+    visibleTexts: ["Lumen Hongdae"],
+  },
   "paying absent": { scene: "paying", controls: "release", visibleTexts: ["Pay by", "₩18,000"] },
   "booked friend": { scene: "done", controls: "code", visibleTexts: ["A1 and A2"] },
 };
@@ -52,42 +62,88 @@ let context;
 const tabs = {};
 
 /** @type {(method: string, path: string, body?: object) => Row["perform"]} */
-const inBothOpenings = (method, path, body) => async ({ opening, lobbyOpening }) => {
-  await service.operate(method, `${lobbyOpening}/${path}`, body);
-  return service.operate(method, `${opening}/${path}`, body);
-};
+const inBothOpenings =
+  (method, path, body) =>
+  async ({ opening, lobbyOpening }) => {
+    await service.operate(method, `${lobbyOpening}/${path}`, body);
+    return service.operate(method, `${opening}/${path}`, body);
+  };
 /** @type {(verb: string) => Row["perform"]} */
-const controlOpening = (verb) => ({ opening }) => service.operate("POST", `${opening}/${verb}`);
+const controlOpening =
+  (verb) =>
+  ({ opening }) =>
+    service.operate("POST", `${opening}/${verb}`);
 /** @type {(fan: {opening: string, holdRecords: {hold: string}[]}) => Promise<any>} */
 const releaseHold = ({ opening, holdRecords }) => service.operate("DELETE", `${opening}/holds/${holdRecords[0].hold}`);
-const ticketFragment = async (/** @type {string} */ booking) => `#ticket=${(await service.operate("POST", `${booking}/code`)).code}`;
+const ticketFragment = async (/** @type {string} */ booking) =>
+  `#ticket=${(await service.operate("POST", `${booking}/code`)).code}`;
 
 /** @type {Record<string, Row>} */
 const STAFF_ACTIONS = {
-  message: { perform: inBothOpenings("PUT", "message", { message: "Doors open at six." }), cells: { [ALL_FANS]: { notices: ["Doors open at six."] } } },
-  postpone: { perform: inBothOpenings("PATCH", "showings/evening", { starts_at: inHours(48) }), cells: { [ALL_FANS]: { notices: ["The time has changed. It was"], announcement: "" } } },
+  message: {
+    perform: inBothOpenings("PUT", "message", { message: "Doors open at six." }),
+    cells: { [ALL_FANS]: { notices: ["Doors open at six."] } },
+  },
+  postpone: {
+    perform: inBothOpenings("PATCH", "showings/evening", { starts_at: inHours(48) }),
+    cells: { [ALL_FANS]: { notices: ["The time has changed. It was"], announcement: "" } },
+  },
   relocate: {
     perform: inBothOpenings("PATCH", "showings/evening", { venue: "Lumen Sinchon" }),
-    cells: { [ALL_FANS]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] } },
+    cells: {
+      [ALL_FANS]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] },
+    },
   },
   reprice: {
-    perform: inBothOpenings("PATCH", "showings/evening", { prices: { category_prices: { Front: { amount: 99_000, currency: "KRW" } } } }),
-    cells: { "lobby waiting called choosing": { visibleTexts: ["₩99,000"] }, "holding paying absent booked friend": { hiddenTexts: ["₩99,000"] } },
+    perform: inBothOpenings("PATCH", "showings/evening", {
+      prices: { category_prices: { Front: { amount: 99_000, currency: "KRW" } } },
+    }),
+    cells: {
+      "lobby waiting called choosing": { visibleTexts: ["₩99,000"] },
+      "holding paying absent booked friend": { hiddenTexts: ["₩99,000"] },
+    },
   },
   move: {
-    perform: ({ booking }) => service.operate("PATCH", booking, { seats: ["A5", "A6"] }), isPolled: true,
-    cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed", "The time has changed", "The venue has changed"], visibleTexts: ["A5 and A6"], hiddenTexts: ["₩99,000"] } },
+    perform: ({ booking }) => service.operate("PATCH", booking, { seats: ["A5", "A6"] }),
+    isPolled: true,
+    cells: {
+      "booked friend": {
+        resetTexts: true,
+        notices: ["Your seats have changed", "The time has changed", "The venue has changed"],
+        visibleTexts: ["A5 and A6"],
+        hiddenTexts: ["₩99,000"],
+      },
+    },
   },
   pause: { perform: controlOpening("pause"), cells: { waiting: { scene: "paused", notices: ["The line is paused"] } } },
-  resume: { perform: controlOpening("resume"), cells: { waiting: { resetTexts: true, scene: "waiting", hiddenTexts: ["paused"] } } },
+  resume: {
+    perform: controlOpening("resume"),
+    cells: { waiting: { resetTexts: true, scene: "waiting", hiddenTexts: ["paused"] } },
+  },
   "cancel the showing": {
     perform: inBothOpenings("PATCH", "showings/evening", { cancelled: true }),
     cells: {
-      "browsing lobby waiting called choosing holding": { resetTexts: true, notices: [`${CANCELLED_TEXT} Please choose another showing.`], visibleTexts: ["Lumen Sinchon"], hiddenTexts: AVAILABILITY_TEXTS },
+      "browsing lobby waiting called choosing holding": {
+        resetTexts: true,
+        notices: [`${CANCELLED_TEXT} Please choose another showing.`],
+        visibleTexts: ["Lumen Sinchon"],
+        hiddenTexts: AVAILABILITY_TEXTS,
+      },
       choosing: { controls: "" },
       holding: { controls: "", notices: ["Your hold on C1 was released."] },
-      "paying absent": { resetTexts: true, scene: "left", controls: "again", notices: [RELEASED_TEXT, CANCELLED_TEXT, "was released", "you get your money back"], hiddenTexts: ["You have left"] },
-      "booked friend": { resetTexts: true, controls: "again", notices: [CANCELLED_TEXT, "This booking was cancelled."], visibleTexts: ["The organiser refunds what you paid."] },
+      "paying absent": {
+        resetTexts: true,
+        scene: "left",
+        controls: "again",
+        notices: [RELEASED_TEXT, CANCELLED_TEXT, "was released", "you get your money back"],
+        hiddenTexts: ["You have left"],
+      },
+      "booked friend": {
+        resetTexts: true,
+        controls: "again",
+        notices: [CANCELLED_TEXT, "This booking was cancelled."],
+        visibleTexts: ["The organiser refunds what you paid."],
+      },
     },
   },
   "cancel the event": {
@@ -95,7 +151,11 @@ const STAFF_ACTIONS = {
     cells: {
       "browsing lobby waiting called choosing holding": { resetTexts: true, hiddenTexts: AVAILABILITY_TEXTS },
       "paying absent": { resetTexts: true, notices: [CANCELLED_TEXT, "was released", "you get your money back"] },
-      "browsing lobby waiting called choosing holding paying absent": { scene: "called-off", controls: "", notices: ["This event is cancelled"] },
+      "browsing lobby waiting called choosing holding paying absent": {
+        scene: "called-off",
+        controls: "",
+        notices: ["This event is cancelled"],
+      },
       "booked friend": { controls: "" },
     },
   },
@@ -121,25 +181,45 @@ const STAFF_ACTIONS = {
       await assert.rejects(service.operate("DELETE", `${booked.opening}/${booked.ticketPath}?reason=Booked`), /: 410 /);
       let response;
       for (const { opening, ticketPath } of [lobby, waiting, called, choosing, holding]) {
-        response = await service.operate("DELETE", `${opening}/${ticketPath}?reason=${encodeURIComponent(REMOVAL_REASON)}`);
-        await pollOpening(service, opening, `/${ticketPath}`, (/** @type {any} */ { state } = {}) => ["spent", "done"].includes(state));
+        response = await service.operate(
+          "DELETE",
+          `${opening}/${ticketPath}?reason=${encodeURIComponent(REMOVAL_REASON)}`,
+        );
+        await pollOpening(service, opening, `/${ticketPath}`, (/** @type {any} */ { state } = {}) =>
+          ["spent", "done"].includes(state),
+        );
       }
       return response;
     },
     isPolled: true,
     cells: {
-      "lobby waiting called choosing holding": { resetTexts: true, scene: "removed", controls: "again", notices: ["The organiser removed you from the line", `Reason: ${REMOVAL_REASON}`] },
+      "lobby waiting called choosing holding": {
+        resetTexts: true,
+        scene: "removed",
+        controls: "again",
+        notices: ["The organiser removed you from the line", `Reason: ${REMOVAL_REASON}`],
+      },
     },
   },
   "cancel a seat": {
-    perform: ({ booking }) => service.operate("DELETE", `${booking}/seats/A2`), isPolled: true,
+    perform: ({ booking }) => service.operate("DELETE", `${booking}/seats/A2`),
+    isPolled: true,
     cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed"], hiddenTexts: ["A1 and A2"] } },
   },
   "replace the code": {
-    perform: ({ booking }) => service.operate("DELETE", `${booking}/code`), isPolled: true,
-    cells: { booked: { notices: ["This ticket has a new code"] }, friend: { resetTexts: true, scene: "open", controls: "join", notices: ["code was replaced"] } },
+    perform: ({ booking }) => service.operate("DELETE", `${booking}/code`),
+    isPolled: true,
+    cells: {
+      booked: { notices: ["This ticket has a new code"] },
+      friend: { resetTexts: true, scene: "open", controls: "join", notices: ["code was replaced"] },
+    },
   },
-  drain: { perform: controlOpening("drain"), cells: { "browsing friend": { resetTexts: true, scene: "draining", controls: "", notices: ["The line is closed"] } } },
+  drain: {
+    perform: controlOpening("drain"),
+    cells: {
+      "browsing friend": { resetTexts: true, scene: "draining", controls: "", notices: ["The line is closed"] },
+    },
+  },
   "send the new link": {
     perform: async ({ opening, booking }) => {
       await tabs.friend.goto(`${service.base}/web/shared/icon.svg`);
@@ -150,15 +230,42 @@ const STAFF_ACTIONS = {
   close: {
     // Fans with a hold see no change, because a hold can still be paid for after the opening closes.
     perform: inBothOpenings("POST", "close"),
-    cells: { "browsing lobby waiting called choosing": { resetTexts: true, scene: "closed", controls: "", notices: ["Ticket sales have ended"] } },
+    cells: {
+      "browsing lobby waiting called choosing": {
+        resetTexts: true,
+        scene: "closed",
+        controls: "",
+        notices: ["Ticket sales have ended"],
+      },
+    },
   },
   "release unpaid holds": {
-    perform: async ({ fans }) => { await releaseHold(fans.paying); return releaseHold(fans.absent); }, isPolled: true,
-    cells: { "paying absent": { resetTexts: true, scene: "left", controls: "", notices: [RELEASED_TEXT, "was released", "you get your money back"], hiddenTexts: ["You have left"] } },
+    perform: async ({ fans }) => {
+      await releaseHold(fans.paying);
+      return releaseHold(fans.absent);
+    },
+    isPolled: true,
+    cells: {
+      "paying absent": {
+        resetTexts: true,
+        scene: "left",
+        controls: "",
+        notices: [RELEASED_TEXT, "was released", "you get your money back"],
+        hiddenTexts: ["You have left"],
+      },
+    },
   },
   "cancel the booking": {
-    perform: ({ booking }) => service.operate("DELETE", booking), isPolled: true,
-    cells: { "booked friend": { resetTexts: true, controls: "", notices: ["This booking was cancelled."], visibleTexts: ["pays back"] } },
+    perform: ({ booking }) => service.operate("DELETE", booking),
+    isPolled: true,
+    cells: {
+      "booked friend": {
+        resetTexts: true,
+        controls: "",
+        notices: ["This booking was cancelled."],
+        visibleTexts: ["pays back"],
+      },
+    },
   },
 };
 
@@ -168,16 +275,26 @@ const STAFF_ACTIONS = {
  */
 const SCENARIOS = {
   "an event that changes and is then cancelled": [
-    ["message", "postpone", "relocate", "reprice", "move", "pause"], ["resume", "cancel the showing"], ["cancel the event"], ["sell the showing again"],
+    ["message", "postpone", "relocate", "reprice", "move", "pause"],
+    ["resume", "cancel the showing"],
+    ["cancel the event"],
+    ["sell the showing again"],
     ["remove the visitors"],
   ],
   "a sale that the box office corrects and that then closes": [
-    ["cancel a seat", "replace the code", "drain"], ["send the new link", "close"], ["release unpaid holds", "cancel the booking"],
+    ["cancel a seat", "replace the code", "drain"],
+    ["send the new link", "close"],
+    ["release unpaid holds", "cancel the booking"],
   ],
 };
 
 before(async () => {
-  context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
+  context = await newContext(browser, {
+    viewport: { width: 390, height: 664 },
+    locale: "en-US",
+    reducedMotion: "reduce",
+    serviceWorkers: "block",
+  });
   // Maps localStorage to sessionStorage, so that each tab acts as a separate device without the cost of a context.
   await context.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => sessionStorage }));
   for (const name of FANS) tabs[name] = await context.newPage();
@@ -185,10 +302,18 @@ before(async () => {
 
 /** @param {Record<string, Expected>} expected @param {Record<string, Cell>} cells */
 function applyCells(expected, cells) {
-  for (const [names, { resetTexts, notices = [], visibleTexts = [], hiddenTexts = [], ...state }] of Object.entries(cells)) {
+  for (const [names, { resetTexts, notices = [], visibleTexts = [], hiddenTexts = [], ...state }] of Object.entries(
+    cells,
+  )) {
     for (const name of names.split(" ")) {
       const previous = { ...expected[name], ...(resetTexts ? { notices: [], visibleTexts: [], hiddenTexts: [] } : {}) };
-      expected[name] = { ...previous, ...state, notices: [...previous.notices, ...notices], visibleTexts: [...previous.visibleTexts, ...visibleTexts], hiddenTexts: [...previous.hiddenTexts, ...hiddenTexts] };
+      expected[name] = {
+        ...previous,
+        ...state,
+        notices: [...previous.notices, ...notices],
+        visibleTexts: [...previous.visibleTexts, ...visibleTexts],
+        hiddenTexts: [...previous.hiddenTexts, ...hiddenTexts],
+      };
     }
   }
 }
@@ -197,16 +322,29 @@ for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
   test(`every fan's page shows the correct state during ${scenario}`, async () => {
     const sale = await createSale(service);
     /** @type {Record<string, Expected>} */
-    const expected = Object.fromEntries(FANS.map((name) => [name, { scene: "", controls: "", announcement: "", notices: [], visibleTexts: [], hiddenTexts: [] }]));
+    const expected = Object.fromEntries(
+      FANS.map((name) => [
+        name,
+        { scene: "", controls: "", announcement: "", notices: [], visibleTexts: [], hiddenTexts: [] },
+      ]),
+    );
     applyCells(expected, INITIAL_STATES);
-    const checkTabs = (/** @type {string} */ label, names = FANS) => Promise.all(names.map((name) => waitForPageState(tabs[name], expected[name], `${name}, ${label}`)));
+    const checkTabs = (/** @type {string} */ label, names = FANS) =>
+      Promise.all(names.map((name) => waitForPageState(tabs[name], expected[name], `${name}, ${label}`)));
     const blankUrl = `${service.base}/web/shared/icon.svg`;
     const link = await ticketFragment(sale.booking);
     for (const [name, fan] of Object.entries(sale.fans)) {
       await tabs[name].goto(blankUrl);
-      await tabs[name].evaluate((/** @type {any} */ { opening, secret, holdRecords }) => {
-        if (secret) Object.assign(sessionStorage, { [`usher:${opening}`]: secret, [`usher:${opening}:holds`]: JSON.stringify(holdRecords) });
-      }, JSON.parse(JSON.stringify(fan)));
+      await tabs[name].evaluate(
+        (/** @type {any} */ { opening, secret, holdRecords }) => {
+          if (secret)
+            Object.assign(sessionStorage, {
+              [`usher:${opening}`]: secret,
+              [`usher:${opening}:holds`]: JSON.stringify(holdRecords),
+            });
+        },
+        JSON.parse(JSON.stringify(fan)),
+      );
       await tabs[name].goto(`${service.base}/openings/${fan.opening}${name === "friend" ? link : ""}`);
     }
     await checkTabs("at the start");
@@ -219,7 +357,9 @@ for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
         const response = await perform(sale);
         if (isPolled) {
           await pollOpening(service, sale.opening, `?after=${response.as_of}`);
-          await Promise.all(openTabs.map((name) => tabs[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange")))));
+          await Promise.all(
+            openTabs.map((name) => tabs[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange")))),
+          );
         }
         applyCells(expected, cells);
         await checkTabs(`live after "${action}"`, openTabs);

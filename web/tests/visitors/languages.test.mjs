@@ -5,10 +5,17 @@ import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
 const folder = new URL("../../languages/", import.meta.url);
-const translations = Object.fromEntries(await Promise.all(readdirSync(folder).map(async (file) => [file.replace(".js", ""), (await import(new URL(file, folder))).default])));
+const translations = Object.fromEntries(
+  await Promise.all(
+    readdirSync(folder).map(async (file) => [file.replace(".js", ""), (await import(new URL(file, folder))).default]),
+  ),
+);
 
 /** Flattens nested messages into [dotted key, message] pairs. */
-const flatten = (messages, prefix = "") => Object.entries(messages).flatMap(([key, value]) => (typeof value === "object" ? flatten(value, `${prefix}${key}.`) : [[`${prefix}${key}`, value]]));
+const flatten = (messages, prefix = "") =>
+  Object.entries(messages).flatMap(([key, value]) =>
+    typeof value === "object" ? flatten(value, `${prefix}${key}.`) : [[`${prefix}${key}`, value]],
+  );
 
 for (const tag of Object.keys(translations)) {
   test(`${tag} has the same message keys and parameter counts as English`, () => {

@@ -5,8 +5,19 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { figure } from "../../seats/figures.js";
 import {
-  DESKTOP, PHONE, assertAccessible, closeContexts, getJson, joinAndEnter, largeHall, newContext, openPage,
-  startBrowserAndService, twoHalls, waitForScene, waitForText,
+  DESKTOP,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  getJson,
+  joinAndEnter,
+  largeHall,
+  newContext,
+  openPage,
+  startBrowserAndService,
+  twoHalls,
+  waitForScene,
+  waitForText,
 } from "../support/index.mjs";
 
 const TOUCH_PHONE = { ...PHONE, hasTouch: true, isMobile: true };
@@ -18,12 +29,19 @@ const openingUrl = (opening) => `${service.base}/openings/${opening}`;
 /** Draws `text` with the lit seats of a hall whose rows have blocks of five, nine and five seats. Returns ASCII art. */
 function renderInSeats(text, rows = 11) {
   const hall = {
-    left: 0, gap: 25,
-    rows: Array.from({ length: rows }, (_, row) => ({ seats: [...Array(21).keys()].filter((x) => x !== 5 && x !== 15).map((x) => ({ x: x * 25, y: row * 25 })) })),
+    left: 0,
+    gap: 25,
+    rows: Array.from({ length: rows }, (_, row) => ({
+      seats: [...Array(21).keys()].filter((x) => x !== 5 && x !== 15).map((x) => ({ x: x * 25, y: row * 25 })),
+    })),
   };
   const litSeats = figure(hall, text);
-  const cellChar = (row, x) => (litSeats.some((seat) => seat.x === x * 25 && seat.y === row * 25) ? "#" : x === 5 || x === 15 ? " " : ".");
-  return litSeats && hall.rows.slice(1, 10).map((_, row) => Array.from({ length: 21 }, (_, x) => cellChar(row + 1, x)).join(""));
+  const cellChar = (row, x) =>
+    litSeats.some((seat) => seat.x === x * 25 && seat.y === row * 25) ? "#" : x === 5 || x === 15 ? " " : ".";
+  return (
+    litSeats &&
+    hall.rows.slice(1, 10).map((_, row) => Array.from({ length: 21 }, (_, x) => cellChar(row + 1, x)).join(""))
+  );
 }
 
 test("digits are drawn with lit seats, and no digit crosses an aisle", () => {
@@ -47,28 +65,37 @@ test("the waiting room's seat map shows the countdown, then the drawn number, th
   const opening = await service.schedule({ opensInS: 58, policy: { capacity: 1 }, halls: twoHalls() });
   const [otherContext, context] = [await newContext(browser, DESKTOP), await newContext(browser, TOUCH_PHONE)];
   const pages = [await openPage(otherContext, openingUrl(opening)), await openPage(context, openingUrl(opening))];
-  await Promise.all(pages.map(async (page) => {
-    await page.waitForSelector("#lights .lit");
-    assert.match(await page.textContent("#figure"), /^0:\d\d$/, "the same is said to screen readers");
-    await page.click("#main-action");
-    await waitForScene(page, "lobby");
-  }));
+  await Promise.all(
+    pages.map(async (page) => {
+      await page.waitForSelector("#lights .lit");
+      assert.match(await page.textContent("#figure"), /^0:\d\d$/, "the same is said to screen readers");
+      await page.click("#main-action");
+      await waitForScene(page, "lobby");
+    }),
+  );
   await assertAccessible(pages[1], "lights-phone");
   await service.openNow(opening);
-  const [admittedPage, waitingPage] = await Promise.any(pages.map((page, i) => waitForScene(page, "turn").then(() => [page, pages[1 - i]])));
+  const [admittedPage, waitingPage] = await Promise.any(
+    pages.map((page, i) => waitForScene(page, "turn").then(() => [page, pages[1 - i]])),
+  );
   await waitForScene(waitingPage, "drawn");
   assert.equal(await waitingPage.textContent("#figure"), "2");
   await waitingPage.waitForSelector("#lights .cheer");
   await assertAccessible(waitingPage, "drawn");
   // The page leaves the draw result by itself after a short time, so click only if it is still shown.
-  await waitingPage.evaluate(() => document.body.dataset.scene === "drawn" && document.getElementById("main-action").click());
+  await waitingPage.evaluate(
+    () => document.body.dataset.scene === "drawn" && document.getElementById("main-action").click(),
+  );
   await waitForScene(waitingPage, "waiting");
   const seatsLeftText = () => waitingPage.textContent("#hall-aside");
   const initialText = await seatsLeftText();
   await admittedPage.click("#main-action");
   await waitForScene(admittedPage, "inside");
   await admittedPage.click("#best-take");
-  await waitingPage.waitForFunction((before) => document.getElementById("hall-aside").textContent !== before, initialText);
+  await waitingPage.waitForFunction(
+    (before) => document.getElementById("hall-aside").textContent !== before,
+    initialText,
+  );
   assert.equal(parseInt(await seatsLeftText()), parseInt(initialText) - 2);
   await closeContexts(otherContext, context);
 });
@@ -90,7 +117,10 @@ test("a visitor who chose seat preferences while waiting holds matching seats wi
   const { seats } = await getJson(service, `${opening}/showings/evening/seats`);
   const held = seats.filter(({ state }) => state === "held").map(({ seat }) => seat);
   assert.equal(held.length, 3);
-  assert.ok(held.every((seat) => /^[JKL]/.test(seat)), held);
+  assert.ok(
+    held.every((seat) => /^[JKL]/.test(seat)),
+    held,
+  );
   await closeContexts(context);
 });
 
@@ -107,7 +137,9 @@ test("a category is marked sold out while other categories still have seats", as
     const free = batch.filter((seat) => !["A3", "A18"].includes(seat));
     await service.operate("PUT", `${opening}/holds/${crypto.randomUUID()}`, { showing: "evening", seats: free });
   }
-  await page.waitForFunction(() => [...document.querySelectorAll("#wish-seats label")].some(({ textContent }) => /Front.*Sold out/.test(textContent)));
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll("#wish-seats label")].some(({ textContent }) => /Front.*Sold out/.test(textContent)),
+  );
   await closeContexts(context);
 });
 
@@ -118,7 +150,9 @@ test("a large hall shows sections with price and availability, and opening a sec
   await joinAndEnter(page);
   await page.waitForSelector("#map .section");
   await assertAccessible(page, "sections-desktop");
-  const sections = await page.locator("#map .section").evaluateAll((elements) => elements.map((section) => section.getAttribute("aria-label")));
+  const sections = await page
+    .locator("#map .section")
+    .evaluateAll((elements) => elements.map((section) => section.getAttribute("aria-label")));
   assert.deepEqual(sections.slice(0, 2), ["Block 1, front, ₩50,000, 200 left", "Block 1, standard, ₩30,000, 800 left"]);
   await page.locator("#map .section-label", { hasText: "Block 1₩30,000800 left" }).waitFor();
   assert.ok(await page.isHidden("#zoom-whole"));

@@ -4,8 +4,16 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, closeContexts, disableLongTimers, joinAndEnter, newContext, openPage, startBrowserAndService,
-  waitForScene, waitForState,
+  DESKTOP,
+  PHONE,
+  closeContexts,
+  disableLongTimers,
+  joinAndEnter,
+  newContext,
+  openPage,
+  startBrowserAndService,
+  waitForScene,
+  waitForState,
 } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
@@ -14,7 +22,9 @@ const openingUrl = (opening) => `${service.base}/openings/${opening}`;
 /** Adds `count` visitors to the queue. */
 const fillQueue = async (opening, count) => {
   for (let i = 0; i < count; i += 1) {
-    const response = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, { method: "PUT" });
+    const response = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, {
+      method: "PUT",
+    });
     assert.equal(response.status, 201);
   }
 };
@@ -56,7 +66,9 @@ test("a page that deferred loading the seats loads them as soon as the visitor i
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, DESKTOP);
   // Makes the page choose its longest random delay for loading the seats, 20 seconds.
-  await context.addInitScript(() => { Math.random = () => 0.999; });
+  await context.addInitScript(() => {
+    Math.random = () => 0.999;
+  });
   await disableLongTimers(context, 15_000);
   const page = await openPage(context, openingUrl(opening));
   await page.click("#main-action");
@@ -84,7 +96,9 @@ test("a visitor can enter and hold seats over plain HTTP, outside a secure conte
 test("a browser that cannot run the page's scripts shows a fallback notice", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await newContext(browser, PHONE);
-  await context.route(/\/web\/.*\.js$/, (route) => route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }));
+  await context.route(/\/web\/.*\.js$/, (route) =>
+    route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }),
+  );
   const page = await context.newPage();
   await page.goto(openingUrl(opening));
   await page.waitForSelector("#late", { state: "visible" });

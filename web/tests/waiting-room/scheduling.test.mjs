@@ -89,9 +89,13 @@ test("after a draw, front pages fetch their number at once and back pages show a
   const crowd = await crowdInLobby(t, { sample: 500, streamingShare: 1 });
   const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(1);
-  const [frontPages, backPages] = [crowd.pages.filter(({ number }) => number <= 2_000), crowd.pages.filter(({ number }) => number > 10_000)];
+  const [frontPages, backPages] = [
+    crowd.pages.filter(({ number }) => number <= 2_000),
+    crowd.pages.filter(({ number }) => number > 10_000),
+  ];
   assert.ok(frontPages.length > 0 && backPages.length > 0);
-  for (const { numberKnownAt, place } of frontPages) assert.deepEqual([numberKnownAt, place.estimatedNumber], [drawnAt, null]);
+  for (const { numberKnownAt, place } of frontPages)
+    assert.deepEqual([numberKnownAt, place.estimatedNumber], [drawnAt, null]);
   for (const { numberKnownAt, number, place } of backPages) {
     assert.equal(numberKnownAt, Infinity);
     assert.ok(Math.abs(place.estimatedNumber - number) < 1_500, `${place.estimatedNumber} for ${number}`);
@@ -110,7 +114,8 @@ test("a draw of a million visitors and a pause stay within 20,000 uncacheable re
   const crowd = await crowdInLobby(t, { size: 1_000_000, sample: 1_000, streamingShare: 0.2 });
   const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(660);
-  for (const kind of ["proof", "receipt"]) assert.equal(crowd.requests.filter((request) => request.kind === kind).length, 1_000, kind);
+  for (const kind of ["proof", "receipt"])
+    assert.equal(crowd.requests.filter((request) => request.kind === kind).length, 1_000, kind);
   crowd.updateOpening({ state: "paused" });
   await crowd.run(60);
   const peak = Math.max(...crowd.rates(UNCACHEABLE_KINDS, drawnAt, 30));

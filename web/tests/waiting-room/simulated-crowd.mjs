@@ -50,7 +50,8 @@ class VirtualClock {
   };
 
   constructor() {
-    for (const [name, value] of Object.entries(this.#fakeGlobals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+    for (const [name, value] of Object.entries(this.#fakeGlobals))
+      Object.defineProperty(globalThis, name, { value, configurable: true });
     Date.now = () => this.now;
   }
 
@@ -112,13 +113,18 @@ class SimulatedPage {
       place.told({ ticket, state: "lobby", number: null });
       feed.start();
       new Heartbeat(session, place).start();
-      new SeatFeed(session, feed, "evening", { onSeats: () => {}, onTrouble, every: () => crowd.status().poll_after_ms }).start();
+      new SeatFeed(session, feed, "evening", {
+        onSeats: () => {},
+        onTrouble,
+        every: () => crowd.status().poll_after_ms,
+      }).start();
     };
   }
 
   #ticketResponse() {
     const { crowd, ticket, number } = this;
-    if (crowd.state === "scheduled") return { ticket, state: "lobby", number: null, ahead: null, poll_after_ms: 10_000 };
+    if (crowd.state === "scheduled")
+      return { ticket, state: "lobby", number: null, ahead: null, poll_after_ms: 10_000 };
     const isPassed = number <= crowd.servingNumber;
     if (isPassed && !this.isSkipped) return { ticket, state: "admitted", number, ahead: null, poll_after_ms: 2_000 };
     const ahead = number - 1 - (isPassed ? 0 : crowd.servingNumber);
@@ -137,13 +143,17 @@ class SimulatedPage {
     };
     return {
       ticket: this.ticket,
-      get wasSignedIn() { return wasSignedIn(); },
+      get wasSignedIn() {
+        return wasSignedIn();
+      },
       now: () => Date.now(),
       remember: (/** @type {string} */ name, /** @type {unknown} */ value) => stored.set(name, value),
       recall: (/** @type {string} */ name) => stored.get(name) ?? null,
       status: mockEndpoint("status", () => ({ status: crowd.status(), madeAt: Date.now() })),
       request: mockEndpoint("seats", () => null),
-      draw: mockEndpoint("draw", () => (crowd.state === "scheduled" ? { ...crowd.draw, seed: null, order_root: null } : crowd.draw)),
+      draw: mockEndpoint("draw", () =>
+        crowd.state === "scheduled" ? { ...crowd.draw, seed: null, order_root: null } : crowd.draw,
+      ),
       ticketNow: mockEndpoint("ticket", () => this.#ticketResponse()),
       heartbeat: mockEndpoint("heartbeat", () => {
         const { state, ahead } = this.#ticketResponse();
@@ -177,25 +187,39 @@ export class SimulatedCrowd {
     this.pollWithinMs = pollWithinMs;
     this.weight = size / sample;
     const [seed, root, randomness] = ["01", "02", "03"].map(sha256);
-    this.draw = { seed, seed_commitment: sha256(seed), cohort_root: root, order_root: root, beacon: { round: 1, randomness }, count: size };
+    this.draw = {
+      seed,
+      seed_commitment: sha256(seed),
+      cohort_root: root,
+      order_root: root,
+      beacon: { round: 1, randomness },
+      count: size,
+    };
     // Runs the real draw algorithm over the whole lobby, so that the pages' number estimates have a realistic error.
     const ticketOf = (/** @type {number} */ index) => index.toString(16).padStart(64, "0");
     const hashPrefix = createHash("sha256").update(seed + root + randomness, "hex");
-    const sortKeys = Float64Array.from({ length: size }, (_, index) => hashPrefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6));
+    const sortKeys = Float64Array.from({ length: size }, (_, index) =>
+      hashPrefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6),
+    );
     const sampleIndexByKey = new Map(Array.from(sortKeys.subarray(0, sample), (key, index) => [key, index]));
     /** The simulated pages, sorted by queue number. @type {SimulatedPage[]} */
     this.pages = [];
     sortKeys.sort().forEach((key, rank) => {
       const index = sampleIndexByKey.get(key);
-      if (index !== undefined) this.pages.push(new SimulatedPage(this, ticketOf(index), rank + 1, index < streamingShare * sample));
+      if (index !== undefined)
+        this.pages.push(new SimulatedPage(this, ticketOf(index), rank + 1, index < streamingShare * sample));
     });
     for (const page of this.pages) setTimeout(page.join, Math.random() * joinS * 1_000);
   }
 
   status() {
     return {
-      state: this.state, serving_number: this.servingNumber, opens_at: new Date(0).toISOString(),
-      poll_after_ms: intervals.statusMs(this.size, this.pollWithinMs), poll_jitter: 0.25, poll_within_ms: this.pollWithinMs,
+      state: this.state,
+      serving_number: this.servingNumber,
+      opens_at: new Date(0).toISOString(),
+      poll_after_ms: intervals.statusMs(this.size, this.pollWithinMs),
+      poll_jitter: 0.25,
+      poll_within_ms: this.pollWithinMs,
     };
   }
 
@@ -226,5 +250,7 @@ export class SimulatedCrowd {
     return rates;
   }
 
-  stop() { this.#clock.restore(); }
+  stop() {
+    this.#clock.restore();
+  }
 }
