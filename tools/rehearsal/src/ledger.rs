@@ -1,10 +1,12 @@
 //! Records the responses that visitors received, so that they can be checked against the log.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use usher_events::time::Timestamp;
 
 use super::request::{Eta, RequestKind};
+use super::verdict::Rule;
 
 /// Maximum number of inconsistencies that are stored. Further ones are only counted.
 const MAX_STORED_INCONSISTENCIES: usize = 1_000;
@@ -33,6 +35,16 @@ pub(super) enum Inconsistency {
     TicketForgotten { kind: RequestKind },
     HoldForgotten,
     DifferentResponse { kind: RequestKind, answer: String },
+}
+
+impl Inconsistency {
+    /// The rule that this inconsistency violates.
+    pub(super) fn rule(&self) -> Rule {
+        match self {
+            Self::DifferentResponse { .. } => Rule::Once,
+            Self::NumberChanged { .. } | Self::TicketForgotten { .. } | Self::HoldForgotten => Rule::Kept,
+        }
+    }
 }
 
 impl fmt::Display for Inconsistency {
@@ -80,7 +92,8 @@ pub(super) struct ResponseLedger {
     pub(super) admissions_seen: Vec<(u32, u64)>,
     /// The first inconsistencies, each with its visitor.
     pub(super) inconsistencies: Vec<(u32, Inconsistency)>,
-    pub(super) inconsistency_count: u64,
+    /// The number of further inconsistencies, by rule.
+    pub(super) unstored_inconsistencies: BTreeMap<Rule, u64>,
 }
 
 impl ResponseLedger {
@@ -93,9 +106,10 @@ impl ResponseLedger {
     }
 
     pub(super) fn record_inconsistency(&mut self, visitor: u32, inconsistency: Inconsistency) {
-        self.inconsistency_count += 1;
         if self.inconsistencies.len() < MAX_STORED_INCONSISTENCIES {
             self.inconsistencies.push((visitor, inconsistency));
+        } else {
+            *self.unstored_inconsistencies.entry(inconsistency.rule()).or_default() += 1;
         }
     }
 }

@@ -15,7 +15,7 @@ use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition};
 
 use super::error::LogError;
-use super::ledger::{Acknowledgement, Inconsistency, ResponseLedger};
+use super::ledger::{Acknowledgement, ResponseLedger};
 use super::request_factory::RequestFactory;
 use super::seats::FreeSeatHistory;
 
@@ -266,11 +266,7 @@ impl LogVerifier {
             }
         }
         for (visitor, inconsistency) in &ledger.inconsistencies {
-            let rule = match inconsistency {
-                Inconsistency::DifferentResponse { .. } => Rule::Once,
-                _ => Rule::Kept,
-            };
-            add(rule, format!("ticket {}: {inconsistency}", script.ticket(*visitor)));
+            add(inconsistency.rule(), format!("ticket {}: {inconsistency}", script.ticket(*visitor)));
         }
         for (visitor, logged) in (0..).zip(&self.logged_visitors) {
             for (what, times) in
@@ -282,11 +278,15 @@ impl LogVerifier {
             }
         }
         // Also count the violations that exceeded the storage limits.
-        let stored_count = self.validator.referee.violations().len() as u64;
-        findings.entry(Rule::Order).or_default().broken +=
-            self.validator.referee.violation_count() - stored_count;
-        let stored_count = ledger.inconsistencies.len() as u64;
-        findings.entry(Rule::Kept).or_default().broken += ledger.inconsistency_count - stored_count;
+        let checker = &self.validator.referee;
+        for rule in audit::Rule::ALL {
+            let stored = checker.violations().iter().filter(|found| found.broken.rule() == rule).count();
+            findings.entry(Rule::from_audit_rule(rule)).or_default().broken +=
+                checker.violations_of_rule(rule) - stored as u64;
+        }
+        for (rule, count) in &ledger.unstored_inconsistencies {
+            findings.entry(*rule).or_default().broken += count;
+        }
         findings
     }
 

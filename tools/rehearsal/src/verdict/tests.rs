@@ -12,6 +12,7 @@ use usher_log::tenure::{FencingToken, tenure_id};
 use uuid::Uuid;
 
 use super::*;
+use crate::ledger::Inconsistency;
 use crate::report::Verdict;
 use crate::{EXIT_NO_VERDICT, EXIT_VIOLATION, exit_code};
 
@@ -308,6 +309,21 @@ fn inconsistent_responses_count_as_violations() {
     let script = request_factory();
     let found = violation_counts(&verdict_for(&script, three_waiting(&script), &ledger));
     assert_eq!(found, BTreeMap::from([(Rule::Kept, 1), (Rule::Once, 1)]));
+}
+
+#[test]
+fn violations_beyond_the_storage_limits_count_under_their_own_rule() {
+    let mut ledger = ResponseLedger::default();
+    let kind = crate::request::RequestKind::Hold;
+    for _ in 0..1_500 {
+        ledger.record_inconsistency(1, Inconsistency::DifferentResponse { kind, answer: "201".to_owned() });
+    }
+    let script = request_factory();
+    let mut events = three_waiting(&script);
+    events.extend(std::iter::repeat_n(entered(&script, 0), 1_500));
+    let found = violation_counts(&verdict_for(&script, events, &ledger));
+    assert_eq!((found.get(&Rule::Once), found.get(&Rule::Order)), (Some(&1_500), None), "{found:?}");
+    assert!(found[&Rule::Entry] >= 1_500, "{found:?}");
 }
 
 #[test]

@@ -383,7 +383,7 @@ fn a_repeated_command_that_does_not_return_200_is_an_inconsistency() {
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     assert_eq!(harness.next_request(), RequestKind::Join);
     harness.respond(RequestKind::Join, 200, json!({"state": "waiting", "number": 7}));
-    assert_eq!((harness.ledger.inconsistency_count, harness.next_request()), (0, RequestKind::Place));
+    assert_eq!((harness.ledger.inconsistencies.len(), harness.next_request()), (0, RequestKind::Place));
 
     let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
@@ -405,7 +405,7 @@ fn a_repeated_entry_may_return_410_after_an_outage() {
     harness.deliver(RequestKind::Entry, RequestOutcome::NoResponse(NoResponse::NoConnection));
     assert_eq!(harness.next_request(), RequestKind::Entry);
     harness.respond(RequestKind::Entry, 410, problem("gone"));
-    assert_eq!((harness.ledger.inconsistency_count, harness.next_request()), (0, RequestKind::SeatMap));
+    assert_eq!((harness.ledger.inconsistencies.len(), harness.next_request()), (0, RequestKind::SeatMap));
 }
 
 #[test]
