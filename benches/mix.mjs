@@ -31,13 +31,13 @@ const SIMULATED_VISITORS = 100;
 /** The status polling interval that usher uses for a queue of 80,000 visitors. */
 const POLL_AFTER_MS = 10_000;
 /** How long requests are counted after the draw. Every visitor has requested a receipt by then. */
-const AFTER_DRAW_MS = 80_000;
+const COUNT_AFTER_DRAW_MS = 80_000;
 /**
  * The allowed relative difference between the mean request counts of real pages and of simulated visitors, in addition
  * to sampling error.
  */
-const TOLERANCE = 0.15;
-const STANDARD_ERRORS = 3;
+const RELATIVE_TOLERANCE = 0.15;
+const ALLOWED_STANDARD_ERRORS = 3;
 
 /** @type {Record<string, RegExp>} */
 const REQUEST_KINDS = {
@@ -54,10 +54,10 @@ const PERIODIC_KINDS = ["heartbeat", "status"];
  * Requests that the rehearsal does not simulate: the event stream, and cacheable resources that are the same for all
  * visitors.
  */
-const NOT_SIMULATED = /^GET (\/(web|openings|\.well-known)\/|.*\/(updates|showings|plans)\b)/;
+const UNSIMULATED_REQUEST_PATTERN = /^GET (\/(web|openings|\.well-known)\/|.*\/(updates|showings|plans)\b)/;
 
 /** @param {string} content */
-const withLongPollInterval = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_ms":${POLL_AFTER_MS}`);
+const withSlowPolling = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_ms":${POLL_AFTER_MS}`);
 
 /**
  * Starts a proxy to `origin` that records each request as "METHOD URL".
@@ -74,7 +74,7 @@ async function countingProxy(origin, rewrite = (_, body) => body) {
     if (url.includes("/updates")) return void response.writeHead(503).end();
     const body = rewrite(requestLine, await text(request));
     const headers = { ...request.headers, "content-length": Buffer.byteLength(body), "accept-encoding": "identity" };
-    forward(response, origin + url, { headers, body, rewrite: withLongPollInterval });
+    forward(response, origin + url, { headers, body, rewrite: withSlowPolling });
   });
   proxy.server.unref();
   return { ...proxy, requestLines };
@@ -106,7 +106,7 @@ const [browser, rehearsalProxy] = [await launchBrowser(), await countingProxy(se
 const disabledBehaviours = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map(
   (behaviour) => `--${behaviour}=0`,
 );
-const flags = [
+const rehearsalFlags = [
   `--url=${rehearsalProxy.base}`,
   `--opening=${OPENING}`,
   `--visitors=${SIMULATED_VISITORS}`,
@@ -114,9 +114,11 @@ const flags = [
   "--over=4",
   ...disabledBehaviours,
 ];
-const rehearsal = new Subprocess(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY } });
+const rehearsalProcess = new Subprocess(BINARY, ["rehearse", ...rehearsalFlags], {
+  env: { USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY },
+});
 try {
-  await rehearsal.waitUntil(
+  await rehearsalProcess.waitUntil(
     "the simulated visitors have joined",
     () => countRequests(rehearsalProxy, 0, "draw") >= SIMULATED_VISITORS,
   );
@@ -137,7 +139,7 @@ try {
     rehearsalProxy.requestLines.length,
     pages.map(({ requestLines }) => requestLines.length),
   ];
-  await sleep(AFTER_DRAW_MS);
+  await sleep(COUNT_AFTER_DRAW_MS);
 
   console.log("| Requests per visitor | Chromium | Rehearsal | Agree |\n|---|--:|--:|---|");
   for (const kind of Object.keys(REQUEST_KINDS)) {
@@ -148,7 +150,8 @@ try {
     ];
     const standardError = Math.sqrt(mean(counts.map((count) => (count - browserMean) ** 2)) / (PAGE_COUNT - 1));
     const isWithinTolerance =
-      Math.abs(browserMean - simulatedMean) <= TOLERANCE * simulatedMean + STANDARD_ERRORS * standardError;
+      Math.abs(browserMean - simulatedMean) <=
+      RELATIVE_TOLERANCE * simulatedMean + ALLOWED_STANDARD_ERRORS * standardError;
     console.log(
       `| ${kind} | ${browserMean.toFixed(2)} ± ${standardError.toFixed(2)} | ${simulatedMean.toFixed(2)} | ${isWithinTolerance ? "yes" : "**no**"} |`,
     );
@@ -161,14 +164,14 @@ try {
     `| files, hall and receipt keys | ${(otherRequests.length / PAGE_COUNT).toFixed(2)} | 0 | not simulated |`,
   );
   assert.deepEqual(
-    otherRequests.filter((requestLine) => !NOT_SIMULATED.test(requestLine)),
+    otherRequests.filter((requestLine) => !UNSIMULATED_REQUEST_PATTERN.test(requestLine)),
     [],
     "the page sends requests that the rehearsal lacks",
   );
   await closeContexts(...pages.map(({ context }) => context));
   pages.forEach((page) => page.close());
 } finally {
-  await rehearsal.stop("SIGKILL");
+  await rehearsalProcess.stop("SIGKILL");
   rehearsalProxy.close();
   await browser.close();
   await service.stop();

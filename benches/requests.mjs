@@ -37,7 +37,7 @@ const STREAMING_SHARE = 0.2;
  * Queue positions to measure. Polling intervals reach their maximum at the last one, so it represents all later
  * positions.
  */
-const POSITIONS = [0, 300, 2_000, 15_000, 45_000, 95_000];
+const QUEUE_POSITIONS = [0, 300, 2_000, 15_000, 45_000, 95_000];
 /** A page sends all its one-time requests within this many seconds of learning its queue number. */
 const ONE_TIME_REQUESTS_S = 65;
 /** After this many periodic requests, measurement stops and the rest of the hour is extrapolated. */
@@ -50,7 +50,7 @@ const PEAK_WINDOW_S = 10;
  * Installs a virtual clock in the browser page. Time passes only in `advance`, and is frozen while a request is in
  * flight.
  */
-function installClock() {
+function installVirtualClock() {
   /** @type {Map<number, {dueAt: number, run: () => void, intervalMs: number | null}>} */
   const timers = new Map();
   const [realFetch, realTimeout] = [fetch, setTimeout];
@@ -148,7 +148,7 @@ async function runDraw(service, opening) {
 }
 
 /** Fails if the simulation's polling intervals differ from those that a real usher returns. @param {Service} service */
-async function checkIntervals(service) {
+async function checkPollIntervals(service) {
   const opening = await service.schedule({ opensInS: 0, policy: { capacity: 1 } });
   const join = () => joinQueue(service, opening);
   for (let batch = 0; batch < 11; batch++) await Promise.all(Array.from({ length: 50 }, join));
@@ -165,13 +165,13 @@ async function checkIntervals(service) {
 /** Counts the requests of one visitor who joins just before the draw and waits for an hour.
  * @param {Service} service @param {import("../web/tests/node_modules/playwright-core").Browser} browser
  * @param {number} ahead @param {boolean} allowsStreams */
-async function visitorHour(service, browser, ahead, allowsStreams) {
+async function measureVisitorHour(service, browser, ahead, allowsStreams) {
   const opening = await service.schedule({ opensInS: HOUR_S / 2 });
   const [proxy, context] = [
     await countingProxy(service.base, ahead, allowsStreams),
     await newContext(browser, DESKTOP),
   ];
-  await context.addInitScript(installClock);
+  await context.addInitScript(installVirtualClock);
   const page = await context.newPage();
   await page.goto(`${proxy.base}/openings/${opening}`);
   await page.waitForSelector("#hall");
@@ -207,7 +207,7 @@ async function visitorHour(service, browser, ahead, allowsStreams) {
 const formatInteger = (value) => Math.round(value).toLocaleString("en");
 
 /** @param {string} label @param {number} value @param {string} unit @param {number} [atMost] */
-function report(label, value, unit, atMost) {
+function printResult(label, value, unit, atMost) {
   const target = atMost ? ` (target: at most ${formatInteger(atMost)}, ${value <= atMost ? "met" : "missed"})` : "";
   console.log(`${label}: ${formatInteger(value)} ${unit}${target}`);
   const result = { what: label, usher: Math.round(value), unit, at_most: atMost };
@@ -219,13 +219,13 @@ async function measureVisitorHours() {
   /** @type {{ahead: number, all: number, uncacheable: number}[]} */
   const rows = [];
   try {
-    await checkIntervals(service);
+    await checkPollIntervals(service);
     console.log(
       "| Ahead | Requests with events | uncacheable | Requests without | uncacheable |\n|---|---|---|---|---|",
     );
-    for (const ahead of POSITIONS) {
+    for (const ahead of QUEUE_POSITIONS) {
       const [streaming, polling] = await Promise.all(
-        [true, false].map((allowsStreams) => visitorHour(service, browser, ahead, allowsStreams)),
+        [true, false].map((allowsStreams) => measureVisitorHour(service, browser, ahead, allowsStreams)),
       );
       console.log(
         `| ${[ahead, streaming.all, streaming.uncacheable, polling.all, polling.uncacheable].map(formatInteger).join(" | ")} |`,
@@ -249,14 +249,14 @@ async function measureVisitorHours() {
       return sum + ((row[kind] + next[kind]) / 2) * ((next.ahead - row.ahead) / QUEUE_SIZE);
     }, 0);
   console.log();
-  report("Requests per visitor-hour in a queue of a million, uncacheable", mean("uncacheable"), "requests");
-  report("Requests per visitor-hour in a queue of a million, in all", mean("all"), "requests");
+  printResult("Requests per visitor-hour in a queue of a million, uncacheable", mean("uncacheable"), "requests");
+  printResult("Requests per visitor-hour in a queue of a million, in all", mean("all"), "requests");
 }
 
 /** Prints the peak rate of uncacheable requests after a draw and the steady rates that follow, and returns the peak.
  * @param {number} size @param {number} sample
  * @param {number} oneTimeRequestsS Seconds after the draw by which all one-time requests have been sent. */
-async function crowdRates(size, sample, oneTimeRequestsS) {
+async function measureCrowdRates(size, sample, oneTimeRequestsS) {
   const crowd = new SimulatedCrowd({ size, sample, streamingShare: STREAMING_SHARE });
   try {
     await crowd.run(61);
@@ -277,8 +277,13 @@ await measureVisitorHours();
 console.log(
   "\n| Visitors | Peak of uncacheable requests a second | Later: heartbeats | tickets | cacheable |\n|---|---|---|---|---|",
 );
-await crowdRates(10_000, SAMPLE_SIZE / 10, 80);
-await crowdRates(100_000, SAMPLE_SIZE / 5, 130);
-const peak = await crowdRates(QUEUE_SIZE, SAMPLE_SIZE, 620);
+await measureCrowdRates(10_000, SAMPLE_SIZE / 10, 80);
+await measureCrowdRates(100_000, SAMPLE_SIZE / 5, 130);
+const peakRequestsPerS = await measureCrowdRates(QUEUE_SIZE, SAMPLE_SIZE, 620);
 console.log();
-report("Peak of uncacheable requests after a million-visitor draw", peak, "requests/s", PEAK_TARGET_PER_S);
+printResult(
+  "Peak of uncacheable requests after a million-visitor draw",
+  peakRequestsPerS,
+  "requests/s",
+  PEAK_TARGET_PER_S,
+);

@@ -29,7 +29,7 @@ export class Database {
    * @returns {any[]}
    */
   all(sql, ...values) {
-    return this.#prepared(sql).all(values);
+    return this.#prepareCached(sql).all(values);
   }
 
   /**
@@ -38,11 +38,11 @@ export class Database {
    * @returns {boolean} whether a row changed
    */
   run(sql, ...values) {
-    return this.#prepared(sql).run(values).changes > 0;
+    return this.#prepareCached(sql).run(values).changes > 0;
   }
 
   /** @param {string} sql */
-  #prepared(sql) {
+  #prepareCached(sql) {
     const statement = this.#statements.get(sql) ?? this.#sqlite.prepare(sql);
     this.#statements.set(sql, statement);
     return statement;

@@ -65,7 +65,7 @@ export class Orders {
       payment,
       JSON.stringify(details),
     );
-    return this.#where("opening = ? AND hold = ? AND payment = ?", opening, hold, payment)[0];
+    return this.#selectWhere("opening = ? AND hold = ? AND payment = ?", opening, hold, payment)[0];
   }
 
   /**
@@ -101,12 +101,12 @@ export class Orders {
 
   /** @param {string} reference */
   get(reference) {
-    return this.#where("reference = ?", reference).at(0);
+    return this.#selectWhere("reference = ?", reference).at(0);
   }
 
   /** @param {string} charge */
   findByCharge(charge) {
-    return this.#where("charge = ?", charge).at(0);
+    return this.#selectWhere("charge = ?", charge).at(0);
   }
 
   /**
@@ -114,22 +114,22 @@ export class Orders {
    * @param {string} booking
    */
   findByBooking(opening, booking) {
-    return this.#where("opening = ? AND booking = ?", opening, booking).at(0);
+    return this.#selectWhere("opening = ? AND booking = ?", opening, booking).at(0);
   }
 
   all() {
-    return this.#where("TRUE");
+    return this.#selectWhere("TRUE");
   }
 
   /** Returns the orders that have a payment, booking or refund step for the shop to perform. */
   unfinished() {
-    return this.#where(`state IN ('reserving', 'charging', 'paid', 'ending')
+    return this.#selectWhere(`state IN ('reserving', 'charging', 'paid', 'ending')
       OR reference IN (SELECT reference FROM refunds WHERE state IN ('due', 'sent'))`);
   }
 
   /** Returns the orders that are waiting for the payment provider's result. */
   pending() {
-    return this.#where("state = 'pending'");
+    return this.#selectWhere("state = 'pending'");
   }
 
   /** @returns {string[]} the openings in which a refund can become due */
@@ -171,7 +171,7 @@ export class Orders {
    * @param {string[]} values
    * @returns {Order[]}
    */
-  #where(condition, ...values) {
+  #selectWhere(condition, ...values) {
     const rows = this.#database.all(`SELECT * FROM orders WHERE ${condition} ORDER BY rowid`, ...values);
     return rows.map(({ details, ...row }) => Object.assign(row, JSON.parse(details)));
   }

@@ -11,7 +11,7 @@ export const DISCOUNTS = new Map([
 ]);
 
 /** The currencies that do not have two decimals in ISO 4217. `Intl` uses different defaults for some of them. */
-const DECIMALS = new Map([
+const DECIMALS_BY_CURRENCY = new Map([
   [0, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"],
   [3, "BHD IQD JOD KWD LYD OMR TND"],
   [4, "CLF UYW"],
@@ -42,7 +42,7 @@ export const totalOf = (amounts) =>
 
 /** @param {Money} money */
 export function formatMoney({ amount, currency }) {
-  const decimals = [...DECIMALS].find(([, codes]) => codes.includes(currency))?.[0] ?? 2;
+  const decimals = [...DECIMALS_BY_CURRENCY].find(([, codes]) => codes.includes(currency))?.[0] ?? 2;
   return new Intl.NumberFormat("en", { style: "currency", currency, minimumFractionDigits: decimals }).format(
     amount / 10 ** decimals,
   );

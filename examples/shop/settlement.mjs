@@ -15,7 +15,7 @@ export class Settlement {
   #usher;
   #provider;
   /** The most recently queued `advance` call for each order reference. @type {Map<string, Promise<void>>} */
-  #runs = new Map();
+  #lastRunByOrder = new Map();
 
   /**
    * @param {import("./orders.mjs").Orders} orders
@@ -33,11 +33,11 @@ export class Settlement {
    * @param {Order} order
    */
   advance({ reference }) {
-    const run = (this.#runs.get(reference) ?? Promise.resolve())
-      .then(() => this.#run(reference))
+    const run = (this.#lastRunByOrder.get(reference) ?? Promise.resolve())
+      .then(() => this.#processOrder(reference))
       .catch((error) => console.error(`order ${reference}:`, error))
-      .finally(() => this.#runs.get(reference) === run && this.#runs.delete(reference));
-    this.#runs.set(reference, run);
+      .finally(() => this.#lastRunByOrder.get(reference) === run && this.#lastRunByOrder.delete(reference));
+    this.#lastRunByOrder.set(reference, run);
     return run;
   }
 
@@ -73,12 +73,12 @@ export class Settlement {
   }
 
   /** @param {string} reference */
-  async #run(reference) {
+  async #processOrder(reference) {
     const loadOrder = () => /** @type {Order} */ (this.#orders.get(reference));
     try {
-      for (let order = loadOrder(), changes; (changes = await this.#step(order)); order = loadOrder())
+      for (let order = loadOrder(), changes; (changes = await this.#performNextStep(order)); order = loadOrder())
         this.#orders.update(order, changes);
-      for (const refund of this.#orders.refundsOf(loadOrder())) await this.#refund(loadOrder(), refund);
+      for (const refund of this.#orders.refundsOf(loadOrder())) await this.#payRefund(loadOrder(), refund);
       this.#orders.setProblem(reference, null);
     } catch (error) {
       if (this.#orders.setProblem(reference, String(error)))
@@ -90,10 +90,10 @@ export class Settlement {
    * @param {Order} order
    * @returns {Promise<Pick<Order, "state"> & Partial<Order> | null>} the order's changes, or null if no step is due
    */
-  async #step(order) {
+  async #performNextStep(order) {
     switch (order.state) {
       case "reserving":
-        return (await this.#reserve(order)) ? { state: "charging" } : { state: "open", slow: undefined };
+        return (await this.#holdForTransfer(order)) ? { state: "charging" } : { state: "open", slow: undefined };
       case "charging": {
         const total = totalOf(order.paid);
         if (total.amount === 0) return { state: "paid" };
@@ -121,7 +121,7 @@ export class Settlement {
    * harmless.
    * @param {Order} order
    */
-  async #reserve(order) {
+  async #holdForTransfer(order) {
     try {
       const hold = await this.#usher.startSlowPayment(order, /** @type {NonNullable<Order["slow"]>} */ (order.slow));
       return hold.state === "live";
@@ -154,7 +154,7 @@ export class Settlement {
    * @param {Order} order
    * @param {import("./orders.mjs").Refund} refund
    */
-  async #refund(order, { refund, state, amount }) {
+  async #payRefund(order, { refund, state, amount }) {
     if (state === "due") {
       // The webhook may be days old, so check in usher's refund list whether staff have paid the refund since.
       const listedRefund = await this.#fetchRefund(order, refund);

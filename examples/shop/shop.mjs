@@ -25,20 +25,20 @@ const {
   DATA_DIR = "data",
   RETRY_MS = "2000",
 } = process.env;
-const retryMs = Number(RETRY_MS);
-if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryMs > 0)) {
+const retryIntervalMs = Number(RETRY_MS);
+if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryIntervalMs > 0)) {
   console.error("Set MERCHANT_KEY and WEBHOOK_SECRET. RETRY_MS, if set, must be a positive number.");
   process.exit(2);
 }
 /**
  * The time allowed for a bank transfer. Plus `REPORTING_MARGIN_MS`, it must not exceed the policy's `max_payment_s`.
  */
-const TRANSFER_MS = 3_600_000;
-const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
-const OPENING_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
-const JWT = /^[\w-]+\.[\w-]+\.[\w-]+$/;
-const TICKET_ID = /^[0-9a-f]{64}$/;
-const EMAIL = /^[^\s@\p{C}]{1,64}@[^\s@\p{C}]{1,189}$/u;
+const BANK_TRANSFER_MS = 3_600_000;
+const UUID_PATTERN = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const OPENING_ID_PATTERN = /^[a-z0-9][a-z0-9-]{0,63}$/;
+const JWT_PATTERN = /^[\w-]+\.[\w-]+\.[\w-]+$/;
+const TICKET_ID_PATTERN = /^[0-9a-f]{64}$/;
+const EMAIL_PATTERN = /^[^\s@\p{C}]{1,64}@[^\s@\p{C}]{1,189}$/u;
 const DISCOUNT_CODES = [...DISCOUNTS.keys()];
 
 const orders = new Orders(join(DATA_DIR, "orders.db"));
@@ -46,7 +46,7 @@ const provider = new Provider(join(DATA_DIR, "provider.db"));
 const waitlist = new Waitlist(join(DATA_DIR, "waitlist.db"));
 const usher = new Usher(USHER, MERCHANT_KEY);
 const settlement = new Settlement(orders, usher, provider);
-const webhook = new Webhook(WEBHOOK_SECRET);
+const webhookVerifier = new Webhook(WEBHOOK_SECRET);
 const paymentPage = readFileSync(new URL("shop.html", import.meta.url));
 const waitlistPage = readFileSync(new URL("waitlist.html", import.meta.url));
 
@@ -63,10 +63,10 @@ function requireOrder(reference) {
  */
 async function checkout(request) {
   const { pass, discount, ...ids } = parseFields(request, {
-    opening: OPENING_ID,
-    hold: UUID,
-    payment: UUID,
-    pass: JWT,
+    opening: OPENING_ID_PATTERN,
+    hold: UUID_PATTERN,
+    payment: UUID_PATTERN,
+    pass: JWT_PATTERN,
     discount: DISCOUNT_CODES,
   });
   const hold = await usher.startPayment(ids, pass).catch((error) => {
@@ -93,14 +93,14 @@ async function checkout(request) {
  */
 async function pay(request) {
   const { reference, card, discount } = parseFields(request, {
-    reference: UUID,
+    reference: UUID_PATTERN,
     card: CARDS,
     discount: DISCOUNT_CODES,
   });
   const order = requireOrder(reference);
   if (order.state === "open") {
     // A bank transfer needs a new payment id, because `order.payment` was already started without a deadline.
-    const payBy = new Date(Date.now() + TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
+    const payBy = new Date(Date.now() + BANK_TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
     const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
     orders.update(order, {
       state: slow ? "reserving" : "charging",
@@ -140,7 +140,11 @@ function handleProviderCallback(request) {
 
 /** @param {Incoming} request */
 async function addContact(request) {
-  const { email, ...visitor } = parseFields(request, { opening: OPENING_ID, ticket: TICKET_ID, email: EMAIL });
+  const { email, ...visitor } = parseFields(request, {
+    opening: OPENING_ID_PATTERN,
+    ticket: TICKET_ID_PATTERN,
+    email: EMAIL_PATTERN,
+  });
   const { state } = await usher.ticket(visitor).catch((error) => {
     throw error instanceof UsherError && error.status === 404
       ? new HttpError(404, "There is no such queue ticket")
@@ -172,7 +176,7 @@ const notifyAdmitted = (admitted) =>
 async function handleUsherWebhook({ text, headers }) {
   let event;
   try {
-    event = /** @type {{type: string, data: any}} */ (webhook.verify(text, headers));
+    event = /** @type {{type: string, data: any}} */ (webhookVerifier.verify(text, headers));
   } catch {
     throw new HttpError(401, "Invalid signature");
   }
@@ -193,7 +197,7 @@ const demoRoutes = {
       return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
     }),
   "POST /bank": (/** @type {Incoming} */ request) => {
-    const { reference, transfer } = parseFields(request, { reference: UUID, transfer: ["arrives", "fails"] });
+    const { reference, transfer } = parseFields(request, { reference: UUID_PATTERN, transfer: ["arrives", "fails"] });
     const { charge } = requireOrder(reference);
     if (!charge) throw new HttpError(409, "No transfer is expected");
     provider.settleTransfer(charge, transfer === "arrives");
@@ -224,7 +228,7 @@ const server = serve({
 await once(server.listen(Number(PORT), "127.0.0.1"), "listening");
 const baseUrl = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
 console.log(`the shop is open at ${baseUrl}`);
-void runPeriodically(retryMs, () => settlement.retry());
-void runPeriodically(retryMs * 15, () => settlement.reconcile());
+void runPeriodically(retryIntervalMs, () => settlement.retry());
+void runPeriodically(retryIntervalMs * 15, () => settlement.reconcile());
 void runPeriodically(3_600_000, async () => waitlist.deleteExpired());
 void runPeriodically(250, () => provider.sendCallbacks(`${baseUrl}/provider`));

@@ -7,7 +7,7 @@ const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
   opening TEXT NOT NULL, ticket TEXT NOT NULL, email TEXT NOT NULL, added TEXT NOT NULL DEFAULT (datetime()),
   PRIMARY KEY (opening, ticket, email))`;
 /** Email addresses per queue ticket. Queue tickets are public, so a new address must never replace an earlier one. */
-const MAX_CONTACTS = 3;
+const MAX_EMAILS_PER_TICKET = 3;
 /** Email addresses of visitors who are never admitted are deleted after this many days. */
 const RETENTION_DAYS = 180;
 
@@ -24,10 +24,10 @@ export class Waitlist {
    * @returns {boolean} false if the ticket has too many addresses
    */
   add({ opening, ticket, email }) {
-    const existing = this.#emails(opening, ticket);
+    const existing = this.#emailsForTicket(opening, ticket);
     if (existing.includes(email)) return true;
     return (
-      existing.length < MAX_CONTACTS &&
+      existing.length < MAX_EMAILS_PER_TICKET &&
       this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email)
     );
   }
@@ -39,7 +39,7 @@ export class Waitlist {
    * @param {(email: string) => Promise<void>} send
    */
   async notify({ opening, ticket }, send) {
-    for (const email of this.#emails(opening, ticket)) {
+    for (const email of this.#emailsForTicket(opening, ticket)) {
       await send(email);
       this.#database.run("DELETE FROM contacts WHERE opening = ? AND ticket = ? AND email = ?", opening, ticket, email);
     }
@@ -54,7 +54,7 @@ export class Waitlist {
    * @param {string} ticket
    * @returns {string[]}
    */
-  #emails(opening, ticket) {
+  #emailsForTicket(opening, ticket) {
     return this.#database
       .all("SELECT email FROM contacts WHERE opening = ? AND ticket = ?", opening, ticket)
       .map(({ email }) => email);

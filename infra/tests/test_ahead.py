@@ -25,17 +25,17 @@ def opening(minutes: int, state: str = "scheduled", **counts: int) -> dict[str, 
     return {"opening": "concert", "state": state, "opens_at": opens_at, "rate": rate, **people}
 
 
-def test_expected_visitors_count_from_15_minutes_before_to_10_minutes_after_opening() -> None:
+def test_scaling_uses_the_forecast_from_15_minutes_before_to_10_minutes_after_opening() -> None:
     expected = {"default": 1_000, "concert": 400_000}
     counted = {minutes: ahead.visitors(opening(minutes, lobby=70), expected, NOW) for minutes in (16, 15, 0, -10, -11)}
     assert counted == {16: 70, 15: 400_000, 0: 400_000, -10: 400_000, -11: 70}
 
 
-def test_actual_visitors_count_when_they_exceed_the_expected_number() -> None:
+def test_scaling_uses_the_actual_visitor_count_when_it_exceeds_the_forecast() -> None:
     assert ahead.visitors(opening(5, lobby=2_000), {"default": 1_000}, NOW) == 2_000
 
 
-def test_instance_count_is_clamped_to_the_limits() -> None:
+def test_instance_count_stays_between_the_configured_minimum_and_maximum() -> None:
     wanted = [ahead.instances(crowd, LIMITS["query"]) for crowd in (0, 100_001, 9_000_000)]
     assert wanted == [2, 3, 40]
 
@@ -113,7 +113,7 @@ def test_minimum_capacity_covers_the_visitors_of_all_openings(
     assert (metrics["Visitors"], metrics["LinesThatStandStill"], metrics["Environment"]) == (250_000, 1, "usher-prod")
 
 
-def test_unreachable_usher_fails_the_function_and_leaves_capacity_unchanged(
+def test_scaling_fails_and_leaves_capacity_unchanged_when_usher_is_unreachable(
     aws: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     register_scalable_service(aws)

@@ -34,7 +34,7 @@ def test_a_total_outage_raises_alarms() -> None:
         assert alarms()[f"{function.values['function_name'].removeprefix('usher-prod-')}-errors"]
 
 
-def test_refused_event_streams_do_not_roll_a_release_back() -> None:
+def test_refused_event_streams_do_not_count_towards_the_rollback_alarm() -> None:
     tf_state = root("prod")
     [streams] = [it.values for it in tf_state.all("aws_lb_listener_rule") if "/updates" in json.dumps(it.values)]
     [query] = [it.values for it in tf_state.all("aws_ecs_service") if it.values["name"] == "query"]
@@ -91,7 +91,7 @@ def received(aws: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[tuple[s
         server.shutdown()
 
 
-def test_stalled_queues_are_sent_to_datadog(received: list[tuple[str, Any]]) -> None:
+def test_the_count_of_stalled_queues_is_sent_to_datadog(received: list[tuple[str, Any]]) -> None:
     ahead._publish_metrics(5000, 1, datetime.fromtimestamp(60, UTC))  # noqa: SLF001
     series = {"metric": "usher.queues_stalled", "points": [{"timestamp": 60, "value": 1}], "tags": ["env:usher-prod"]}
     assert received == [("/api.datadoghq.eu/series", {"series": [series]})]

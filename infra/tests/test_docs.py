@@ -27,7 +27,7 @@ def test_documented_tfvars_set_all_required_variables_and_no_unknown_ones(root: 
     assert {name for name, needed in declared.items() if needed} <= named <= set(declared)
 
 
-def test_prod_requires_the_variables_of_dev_with_alarm_mail_instead_of_time_zone() -> None:
+def test_prod_and_dev_require_the_same_variables_except_alarm_mail_and_time_zone() -> None:
     needed = {root: {name for name, needed in variables(root).items() if needed} for root in ("dev", "prod")}
     assert needed["prod"] == needed["dev"] - {"time_zone"} | {"alarm_mail"}
 

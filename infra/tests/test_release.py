@@ -132,7 +132,7 @@ def test_release_builds_snapshots_with_the_new_image_as_the_command_role() -> No
         assert any(fnmatch(f"{CLUSTER}-{role}:1", arn.rpartition("/")[2]) for arn in may_run), "the pipeline cannot"
 
 
-def test_no_service_is_touched_when_snapshots_fail_unless_they_are_skipped() -> None:
+def test_failed_snapshot_step_stops_the_release_and_can_be_skipped() -> None:
     ecs = Ecs(failing="snapshot")
     with pytest.raises(tasks.DeployError, match=r"snapshot failed.*/usher-prod/command.*--skip-snapshots"):
         rollout.release(ecs, CLUSTER, NEW)
@@ -179,7 +179,7 @@ def test_release_updates_the_standby_follower_to_the_replicated_image(monkeypatc
     assert updates == [("eu-west-1", "usher-dr-log", "follow", replica)]
 
 
-def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_release_starts_a_sleeping_dev_environment_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:
     functions = boto3.client("lambda")
     monkeypatch.setattr(boto3, "client", lambda _: functions)
     monkeypatch.setattr(tasks, "POLL_INTERVAL_S", 0)

@@ -101,7 +101,7 @@ def test_cost_model_matches_the_real_size_of_the_waiting_room_page(prod: Deploym
     assert measured == pytest.approx([int(number) for number in modelled.groups()], rel=0.2), "update infra/costs"
 
 
-def test_command_may_upload_snapshots_and_other_roles_may_not_read_them(prod: Deployment, opening: str) -> None:
+def test_command_role_can_upload_snapshots_and_other_roles_cannot_read_them(prod: Deployment, opening: str) -> None:
     Visitor(opening).join()
     task = prod.start("snapshot", prod.containers["command"] | {"command": ["snapshot"]})
     assert task.child.wait() == 0 and "uploaded a snapshot" in task.log.read_text(), task.log.read_text()
@@ -111,13 +111,13 @@ def test_command_may_upload_snapshots_and_other_roles_may_not_read_them(prod: De
             assert superuser.run(query, role=role) == [[False]]
 
 
-def test_the_brokers_accept_the_session_timeout_of_command(prod: Deployment) -> None:
+def test_kafka_brokers_allow_the_session_timeout_that_the_command_role_uses(prod: Deployment) -> None:
     properties = prod.tf_state.one("aws_msk_configuration")["server_properties"]
     minimum = dict(line.split("=") for line in properties.splitlines())["group.min.session.timeout.ms"]
     assert int(minimum) <= int(prod.setting("USHER_KAFKA__SESSION_TIMEOUT_MS"))
 
 
-def test_only_the_analyst_signs_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_the_analyst_database_user_can_sign_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
     migrate = prod.start("migrate", prod.containers["migrate"] | {"command": ["migrate", "--analyst"]})
     assert migrate.child.wait() == 0, migrate.log.read_text()
     monkeypatch.setenv("POSTGRES_ADMIN", "rds!db")

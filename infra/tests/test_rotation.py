@@ -76,7 +76,7 @@ def test_old_password_stays_valid_until_the_second_rotation() -> None:
         connect(first)
 
 
-def test_repeated_initialisation_keeps_the_first_value() -> None:
+def test_initialising_a_secret_twice_keeps_its_first_value() -> None:
     arn = initialise_secret("query/postgres")
     first = value(arn)
     rotation.handler({"begin": arn}, None)
@@ -119,7 +119,7 @@ def keys(arn: str) -> list[str]:
     return [key["id"] for key in json.loads(value(arn)["keys"])]
 
 
-def test_new_key_is_in_the_ring_for_one_rotation_before_it_signs() -> None:
+def test_new_key_joins_the_key_ring_one_rotation_before_it_becomes_active() -> None:
     for kind in ("draw", "pass", "receipt"):
         arn = initialise_secret(f"command/{kind}")
         rings = [keys(arn)]
@@ -131,7 +131,7 @@ def test_new_key_is_in_the_ring_for_one_rotation_before_it_signs() -> None:
             assert before[0] in after, "and the last one is still known"
 
 
-def test_draw_key_stays_in_the_ring_after_twelve_rotations() -> None:
+def test_first_draw_key_is_still_in_the_key_ring_after_twelve_rotations() -> None:
     arn = initialise_secret("command/draw")
     first = keys(arn)[0]
     for _ in range(12):

@@ -91,7 +91,7 @@ def test_all_data_at_rest_is_encrypted_with_our_kms_key(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
-def test_servers_require_tls(name: str) -> None:
+def test_data_stores_load_balancer_and_cloudfront_require_tls(name: str) -> None:
     tf_state = root(name)
     for it in tf_state.all("aws_msk_cluster"):
         assert it.values["encryption_info"][0]["encryption_in_transit"] == [
@@ -137,7 +137,7 @@ def test_each_secret_is_read_by_one_role(name: str) -> None:
     assert {secret: readers[secret] for secret in secrets} == dict.fromkeys(secrets, 1)
 
 
-def test_the_log_survives_a_lost_zone() -> None:
+def test_kafka_replication_survives_the_loss_of_an_availability_zone() -> None:
     for name in ENVIRONMENTS:
         [broker] = root(name).all("aws_msk_configuration")
         properties = dict(line.split("=") for line in broker.values["server_properties"].splitlines())
@@ -228,7 +228,7 @@ def test_a_role_has_the_kafka_permissions_that_it_needs(role: str, resource: str
     assert {f"kafka-cluster:{action}" for action in actions} <= allowed
 
 
-def test_functions_that_scale_have_the_permissions_that_aws_validates() -> None:
+def test_scaling_lambdas_have_the_iam_permissions_that_autoscaling_requires() -> None:
     needed = {"application-autoscaling:RegisterScalableTarget", "ecs:DescribeServices", "ecs:UpdateService"}
     needed |= {"cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"}
     for function in ("module.ahead", "module.sleep"):
@@ -242,14 +242,14 @@ def test_redis_never_evicts_keys() -> None:
     assert {"name": "maxmemory-policy", "value": "noeviction"} in parameters
 
 
-def test_small_brokers_do_not_use_kraft() -> None:
+def test_kafka_uses_kraft_mode_except_on_t3_small_brokers() -> None:
     for name in ENVIRONMENTS:
         cluster = root(name).one("aws_msk_cluster")
         is_small = cluster["broker_node_group_info"][0]["instance_type"] == "kafka.t3.small"
         assert cluster["kafka_version"].endswith(".kraft") != is_small
 
 
-def test_cloudfront_caches_only_what_usher_allows_and_separately_for_each_key() -> None:
+def test_cloudfront_caches_only_what_usher_allows_and_separately_per_credential() -> None:
     policy = root("prod").one("aws_cloudfront_cache_policy")
     assert (policy["min_ttl"], policy["default_ttl"]) == (0, 0)
     [key] = policy["parameters_in_cache_key_and_forwarded_to_origin"]
@@ -260,7 +260,7 @@ def test_cloudfront_caches_only_what_usher_allows_and_separately_for_each_key() 
     assert distribution["price_class"] == "PriceClass_All"
 
 
-def test_gitlab_is_routed_in_both_directions_and_the_pipeline_uses_that_network() -> None:
+def test_peered_gitlab_network_has_routes_both_ways_and_the_pipeline_uses_them() -> None:
     tf_state = root("account", "applies_with_a_peered_gitlab")
     assert {it.values["destination_cidr_block"] for it in tf_state.all("aws_route")} == {
         "10.39.0.0/24",

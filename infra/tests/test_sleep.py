@@ -54,7 +54,7 @@ def test_sleep_stops_services_and_database_and_suspends_autoscaling() -> None:
         assert state() == ({"command": 0, "query": 0}, 0, True, "stopped")
 
 
-def test_wake_restores_the_state_from_before_sleep() -> None:
+def test_waking_an_environment_restores_its_state_from_before_sleep() -> None:
     before = state()
     sleep.handler({"act": "sleep"}, None)
     for found in ("stopped", "available"):

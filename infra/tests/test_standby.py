@@ -28,25 +28,25 @@ def test_the_log_its_backups_and_the_keys_are_guarded_against_deletion() -> None
     assert not guarded(root("dev"))
 
 
-def test_every_secret_but_the_passwords_is_replicated_and_restored() -> None:
+def test_every_secret_except_passwords_is_replicated_to_the_standby_and_restored() -> None:
     secrets = {it.values["name"]: it.values["replica"] for it in root("prod").all("aws_secretsmanager_secret")}
     needed = {name for name in secrets if not name.endswith(("/postgres", "/redis"))}
     assert {name for name, replicas in secrets.items() if replicas} == needed
     assert {f"usher-prod/{name}" for name in runpy.run_path(str(INFRA / "failover"))["REPLICATED"]} == needed
 
 
-def test_nothing_starts_in_the_standby_before_the_restore() -> None:
+def test_standby_region_starts_no_service_before_the_restore() -> None:
     tf_state = root("dr", "applies_when_activated")
     assert {it.values["desired_count"] for it in tf_state.all("aws_ecs_service")} == {0}
     assert {it.values["service_namespace"] for it in tf_state.all("aws_appautoscaling_target")} == {"kafka"}
 
 
-def test_the_standby_owns_none_of_prods_dns_records() -> None:
+def test_standby_region_manages_no_dns_records() -> None:
     assert not [
         it.address for it in root("dr", "applies_when_serving_the_domain").resources if it.type == "aws_route53_record"
     ]
 
 
-def test_the_standby_reads_the_replica_of_datadogs_key() -> None:
+def test_standby_region_reads_the_datadog_key_from_its_replicated_secret() -> None:
     logs = dict(root("dr", "applies_when_serving_the_domain").containers())["command"]["logConfiguration"]
     assert logs["secretOptions"][0]["valueFrom"] == "arn:aws:secretsmanager:eu-west-1:123456789012:secret:datadog"

@@ -11,7 +11,7 @@ def test_root_module_validates_without_warnings(root: str) -> None:
     assert "Warning" not in shared_workspace().run(root, "validate")
 
 
-def test_a_guard_refuses_deletion_and_replacement() -> None:
+def test_guard_module_makes_terraform_refuse_to_destroy_or_replace_guarded_resources() -> None:
     shared_workspace().run("modules/guard", "apply", "-auto-approve", '-var=ids=["log"]')
     for change in (["-destroy", '-var=ids=["log"]'], ['-var=ids=["another"]']):
         assert "Instance cannot be destroyed" in shared_workspace().terraform("modules/guard", "plan", *change).stderr

@@ -9,17 +9,17 @@ import { say as localize } from "./localization/localization.js";
 import { Shell } from "./shell/shell.js";
 import { languageButtons } from "../shared/language.js";
 
-const root = document.documentElement;
+const rootElement = document.documentElement;
 /** @type {Shell | null} */
 let shell = null;
 
-const isDark = () =>
-  root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
+const isDarkTheme = () =>
+  rootElement.dataset.theme ? rootElement.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
 
 /** @param {string | null | undefined} name */
 function showTheme(name) {
-  if (name) root.dataset.theme = name;
-  byId("theme").textContent = isDark() ? localize("Light", "밝게") : localize("Dark", "어둡게");
+  if (name) rootElement.dataset.theme = name;
+  byId("theme").textContent = isDarkTheme() ? localize("Light", "밝게") : localize("Dark", "어둡게");
 }
 
 /** @param {HTMLInputElement} input */
@@ -73,11 +73,11 @@ addEventListener("unhandledrejection", (event) => {
   showNotice("answer", errorMessage(event.reason), true);
 });
 byId("theme").addEventListener("click", () => {
-  showTheme(isDark() ? "light" : "dark");
-  theme.keep(root.dataset.theme);
+  showTheme(isDarkTheme() ? "light" : "dark");
+  theme.keep(rootElement.dataset.theme);
 });
 languageButtons(() => {
-  showTheme(root.dataset.theme ?? new URLSearchParams(location.search).get("theme") ?? theme.read());
+  showTheme(rootElement.dataset.theme ?? new URLSearchParams(location.search).get("theme") ?? theme.read());
   if (shell) shell.mount();
   else askForKey();
 });

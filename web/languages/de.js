@@ -1,6 +1,6 @@
 // The German messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "In die Lobby",
   opensIn: "Vorverkauf startet in",
   beforeText:
@@ -167,7 +167,7 @@ const page = {
   liveAhead: (ahead, estimate) => `Vor Ihnen: ${ahead}. ${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "Vorverkauf",
   current: "Im Verkauf und demnächst",
   none: "Zurzeit gibt es keinen Vorverkauf.",
@@ -187,7 +187,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "Vorstellung",
   changeShowing: "Vorstellung wählen",
   search: "Suche",
@@ -349,7 +349,7 @@ const seats = {
   stay: "Bleiben",
 };
 
-const story = {
+const historyMessages = {
   why: "Verlauf",
   title: "Was mit Ihrem Platz geschah",
   close: "Schließen",
@@ -412,4 +412,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

@@ -1,6 +1,6 @@
 // The English messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "Get in line",
   opensIn: "Tickets open in",
   beforeText:
@@ -162,7 +162,7 @@ const page = {
   liveAhead: (ahead, estimate) => `${ahead} people are ahead of you. ${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "Ticket openings",
   current: "On sale and coming up",
   none: "There are no ticket openings now.",
@@ -182,7 +182,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "Showing",
   changeShowing: "Choose a showing",
   search: "Search",
@@ -342,7 +342,7 @@ const seats = {
   stay: "Stay",
 };
 
-const story = {
+const historyMessages = {
   why: "History",
   title: "What happened to your place",
   close: "Close",
@@ -400,4 +400,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

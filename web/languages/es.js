@@ -1,6 +1,6 @@
 // The Spanish messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "Entrar en la sala de espera",
   opensIn: "La venta empieza en",
   beforeText:
@@ -160,7 +160,7 @@ const page = {
   liveAhead: (ahead, estimate) => `Hay ${ahead} personas delante de ti. ${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "Venta de entradas",
   current: "A la venta y próximamente",
   none: "Ahora no hay ninguna venta.",
@@ -180,7 +180,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "Función",
   changeShowing: "Elegir función",
   search: "Buscar",
@@ -344,7 +344,7 @@ const seats = {
   stay: "Quedarme",
 };
 
-const story = {
+const historyMessages = {
   why: "Historial",
   title: "Qué pasó con tu sitio",
   close: "Cerrar",
@@ -404,4 +404,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

@@ -1,6 +1,6 @@
 // The Japanese messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "待合室に入る",
   opensIn: "販売開始まで",
   beforeText: "販売開始までに待合室に入った方の順番を抽選します。今入っても直前に入っても、チャンスは同じです。",
@@ -156,7 +156,7 @@ const page = {
   liveAhead: (ahead, estimate) => `前に${ahead}人います。${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "チケット販売",
   current: "販売中・販売予定",
   none: "現在、販売はありません。",
@@ -176,7 +176,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "上映回",
   changeShowing: "上映回を選ぶ",
   search: "検索",
@@ -333,7 +333,7 @@ const seats = {
   stay: "続ける",
 };
 
-const story = {
+const historyMessages = {
   why: "履歴",
   title: "あなたの順番の記録",
   close: "閉じる",
@@ -391,4 +391,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

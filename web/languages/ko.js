@@ -1,6 +1,6 @@
 // The Korean messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "대기실 입장",
   opensIn: "티켓 오픈까지",
   beforeText:
@@ -156,7 +156,7 @@ const page = {
   liveAhead: (ahead, estimate) => `내 앞에 ${ahead}명이 있습니다. ${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "예매 목록",
   current: "판매 중·오픈 예정",
   none: "지금은 예매가 없습니다.",
@@ -176,7 +176,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "회차",
   changeShowing: "회차 선택",
   search: "검색",
@@ -330,7 +330,7 @@ const seats = {
   stay: "계속하기",
 };
 
-const story = {
+const historyMessages = {
   why: "내 기록",
   title: "내 순서 기록",
   close: "닫기",
@@ -388,4 +388,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

@@ -1,6 +1,6 @@
 // The Chinese messages of the visitors' pages.
 
-const page = {
+const waitingRoomMessages = {
   joinEarly: "进入候场区",
   opensIn: "距开票",
   beforeText: "开票前进入候场区，即可参加抽签排号。现在进入和最后一分钟进入，机会相同。",
@@ -148,7 +148,7 @@ const page = {
   liveAhead: (ahead, estimate) => `前面还有${ahead}人。${estimate}`,
 };
 
-const list = {
+const startPageMessages = {
   title: "售票",
   current: "在售及即将开售",
   none: "目前没有售票。",
@@ -168,7 +168,7 @@ const list = {
   },
 };
 
-const seats = {
+const seatWindowMessages = {
   showing: "场次",
   changeShowing: "选择场次",
   search: "搜索",
@@ -322,7 +322,7 @@ const seats = {
   stay: "留下",
 };
 
-const story = {
+const historyMessages = {
   why: "记录",
   title: "您的排队记录",
   close: "关闭",
@@ -374,4 +374,9 @@ const story = {
   },
 };
 
-export default { list, page, seats, story };
+export default {
+  list: startPageMessages,
+  page: waitingRoomMessages,
+  seats: seatWindowMessages,
+  story: historyMessages,
+};

@@ -14,16 +14,16 @@ import { called as titleInLanguage, localMoment as formatLocalDateTime } from ".
 
 const TIMEOUT_MS = 15_000;
 const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const pathOf = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
+const openingPath = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
 
-let tag = "en";
+let languageTag = "en";
 /** @type {typeof import("../languages/en.js").default} */
 let messages;
 /** @type {Listed[] | "loading" | "failed"} */
 let openings = "loading";
 
 /** @param {Listed} opening @returns {keyof typeof messages.list.states} */
-function stateOf({ state, cancelled, sold_out: isSoldOut }) {
+function displayedState({ state, cancelled, sold_out: isSoldOut }) {
   if (cancelled) return "cancelled";
   if (state === "scheduled" || state === "draining") return state;
   if (isSoldOut) return "soldOut";
@@ -32,8 +32,8 @@ function stateOf({ state, cancelled, sold_out: isSoldOut }) {
 
 /** @param {Listed} opening */
 function openingRow(opening) {
-  const [words, state] = [messages.list, stateOf(opening)];
-  const formatTime = (/** @type {string} */ time) => formatLocalDateTime(tag, Date.parse(time));
+  const [words, state] = [messages.list, displayedState(opening)];
+  const formatTime = (/** @type {string} */ time) => formatLocalDateTime(languageTag, Date.parse(time));
   const timeText =
     state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
   // If the poster fails to load, remove it to reveal the default artwork.
@@ -50,12 +50,12 @@ function openingRow(opening) {
     {},
     element(
       "a",
-      { href: pathOf(opening.opening) },
+      { href: openingPath(opening.opening) },
       element("span", { class: "artwork" }, poster),
       element(
         "span",
         { class: "lines" },
-        element("b", { textContent: titleInLanguage(tag, opening) }),
+        element("b", { textContent: titleInLanguage(languageTag, opening) }),
         element("span", { class: "state", "data-state": state, textContent: words.states[state] }),
         state === "cancelled" ? null : element("span", { class: "soft", textContent: timeText }),
       ),
@@ -67,8 +67,8 @@ function openingRow(opening) {
 function ticketRow(ticket) {
   const { opening, link, showing, seats, reference, isCancelled } = ticket;
   const details = [
-    showing && formatStart(tag, showing),
-    showing && [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · "),
+    showing && formatStart(languageTag, showing),
+    showing && [titleInLanguage(languageTag, showing), showing.venue].filter(Boolean).join(" · "),
     [seats, reference].filter(Boolean).join(" · "),
   ];
   return element(
@@ -76,11 +76,11 @@ function ticketRow(ticket) {
     {},
     element(
       "a",
-      { href: `${pathOf(opening)}${link ? `#ticket=${link}` : ""}` },
+      { href: `${openingPath(opening)}${link ? `#ticket=${link}` : ""}` },
       element(
         "span",
         { class: "lines" },
-        element("b", { textContent: titleInLanguage(tag, ticket) }),
+        element("b", { textContent: titleInLanguage(languageTag, ticket) }),
         isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
         ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
       ),
@@ -88,7 +88,7 @@ function ticketRow(ticket) {
   );
 }
 
-function render() {
+function renderStartPage() {
   const words = messages.list;
   document.title = [words.title, organiser].filter(Boolean).join(" · ");
   const tickets = storedTickets(Date.now());
@@ -117,9 +117,9 @@ function render() {
   $("list").replaceChildren(...listed.map(openingRow));
 }
 
-async function load() {
+async function loadOpenings() {
   openings = "loading";
-  render();
+  renderStartPage();
   try {
     const found = await fetchCurrentOpenings(async (url) => {
       const response = await fetch(url, { credentials: "omit", signal: timeoutSignal(TIMEOUT_MS) });
@@ -133,15 +133,15 @@ async function load() {
   } catch {
     openings = "failed";
   }
-  render();
+  renderStartPage();
 }
 
 applyBranding();
 await languageMenu((newTag, newMessages) => {
-  [tag, messages] = [newTag, newMessages];
-  render();
+  [languageTag, messages] = [newTag, newMessages];
+  renderStartPage();
 });
-$("retry").addEventListener("click", load);
+$("retry").addEventListener("click", loadOpenings);
 // Reload the list when the back button restores this page from the browser's cache, since it may predate a booking.
-addEventListener("pageshow", ({ persisted }) => persisted && load());
-await load();
+addEventListener("pageshow", ({ persisted }) => persisted && loadOpenings());
+await loadOpenings();

@@ -15,7 +15,7 @@ import { draw as svgElement } from "./element.js";
 const safeColor = (color) => (/^#(?:[0-9a-f]{3}|[0-9a-f]{6})$/i.test(color) ? color : "#999999");
 
 /** @param {Area} area */
-function shapeOf({ shape, rectangle, circle, ellipse, polygon, color, border_color: border }) {
+function drawShape({ shape, rectangle, circle, ellipse, polygon, color, border_color: border }) {
   const attributes = { class: "area", fill: safeColor(color), stroke: border ? safeColor(border) : "none" };
   if (shape === "rectangle" && rectangle) return svgElement("rect", { ...attributes, ...rectangle });
   if (shape === "circle" && circle) return svgElement("circle", { ...attributes, r: circle.radius });
@@ -75,7 +75,7 @@ export function drawAreas(areas) {
           text.text,
         )
       : null;
-    const parts = [shapeOf(area), label].filter((part) => part !== null);
+    const parts = [drawShape(area), label].filter((part) => part !== null);
     return svgElement("g", { transform: `translate(${x} ${y}) rotate(${rotation})` }, ...parts);
   });
   return svgElement("g", { "aria-hidden": "true" }, ...elements);

@@ -20,11 +20,11 @@ export class Auditorium {
   /** The selected showing's hall; null until its seat states have loaded. */
   hall = null;
   /** Whether the visitor is choosing seats, and so needs seat changes without delay. */
-  #isUrgent = false;
+  #isChoosingSeats = false;
   #freeByCategory = null;
   /** The selected showing's plan name, and the ids of its house seats that have been released for sale. */
-  #plan = null;
-  #released = new Set();
+  #planName = null;
+  #releasedHouseSeats = new Set();
 
   /** Calls `onHall` when another hall is selected and again when it has loaded, `onShowings` when the list of showings
    * changes, and `onSeats` with the seats that changed. Calls `onTrouble` with each failure, and with null on
@@ -44,8 +44,8 @@ export class Auditorium {
   /** Set to true when the visitor enters. That polls the seats at once, since a waiting page's seat states can be
    * minutes old. */
   set hurries(isUrgent) {
-    if (isUrgent && !this.#isUrgent && !this.feed.live) this.#seatFeed?.wake();
-    this.#isUrgent = isUrgent;
+    if (isUrgent && !this.#isChoosingSeats && !this.feed.live) this.#seatFeed?.wake();
+    this.#isChoosingSeats = isUrgent;
   }
 
   get showings() {
@@ -65,18 +65,18 @@ export class Auditorium {
   #applyShowingChanges() {
     const details = this.showingOf(this.showing);
     if (!details) return;
-    if (details.plan !== this.#plan) {
+    if (details.plan !== this.#planName) {
       this.showing = null;
       return void this.look(details.showing);
     }
-    this.#reprice();
-    const touched = [...this.#released, ...(details.released ?? [])];
-    this.#released = new Set(details.released);
+    this.#applyShowingPrices();
+    const touched = [...this.#releasedHouseSeats, ...(details.released ?? [])];
+    this.#releasedHouseSeats = new Set(details.released);
     if (touched.length > 0) this.#applySeatChanges(this.#seatFeed, touched);
   }
 
   /** Applies the selected showing's prices to the hall object, which all showings with the same plan share. */
-  #reprice() {
+  #applyShowingPrices() {
     this.hall?.reprice(this.showingOf(this.showing).prices);
   }
 
@@ -132,7 +132,7 @@ export class Auditorium {
     Object.assign(this, { showing, hall: null });
     const details = this.showingOf(showing);
     if (!this.#hallRequests.has(details?.plan)) this.#halls.delete(showing);
-    [this.#plan, this.#released] = [details?.plan, new Set(details?.released)];
+    [this.#planName, this.#releasedHouseSeats] = [details?.plan, new Set(details?.released)];
     this.onHall();
     // Keep the event stream open without a showing, because it also delivers status updates.
     if (showing === null) return void this.feed.watch(null);
@@ -141,7 +141,7 @@ export class Auditorium {
       onSeats: (ids) => this.#applySeatChanges(feed, ids),
       onTrouble: this.onTrouble,
       // Waiting visitors poll at the server's interval, which grows with the crowd.
-      every: () => (this.#isUrgent ? 0 : this.#status.poll_after_ms),
+      every: () => (this.#isChoosingSeats ? 0 : this.#status.poll_after_ms),
     });
     this.#seatFeed = feed;
     feed.start();
@@ -164,7 +164,7 @@ export class Auditorium {
     this.#freeByCategory = null;
     if (this.hall) return void this.onSeats(hall.seatsOf(ids));
     this.hall = hall;
-    this.#reprice();
+    this.#applyShowingPrices();
     this.onHall();
   }
 
@@ -191,7 +191,7 @@ export class Auditorium {
 
   stateOf = (seat) => this.#seatFeed?.states.get(seat.id);
   /** Whether a visitor can choose the seat. House seats count only once they are released. */
-  isFree = (seat) => (!seat.isHouse || this.#released.has(seat.id)) && this.stateOf(seat) === "free";
+  isFree = (seat) => (!seat.isHouse || this.#releasedHouseSeats.has(seat.id)) && this.stateOf(seat) === "free";
 
   /** The number of free seats in each category. */
   get left() {

@@ -4,7 +4,7 @@
 /** @param {string} text */
 const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "\\n");
 /** @param {number} ms */
-const utc = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
+const formatUtcTimestamp = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
 
 /**
  * Folds a line to iCalendar's limit of 75 bytes. Continuation lines start with a space.
@@ -31,9 +31,9 @@ export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
     "PRODID:-//usher//booking//EN",
     "BEGIN:VEVENT",
     `UID:${id}`,
-    `DTSTAMP:${utc(now)}`,
-    `DTSTART:${utc(startsAt)}`,
-    ...(endsAt ? [`DTEND:${utc(endsAt)}`] : []),
+    `DTSTAMP:${formatUtcTimestamp(now)}`,
+    `DTSTART:${formatUtcTimestamp(startsAt)}`,
+    ...(endsAt ? [`DTEND:${formatUtcTimestamp(endsAt)}`] : []),
     `SUMMARY:${escapeText(title)}`,
     `LOCATION:${escapeText(where)}`,
     `DESCRIPTION:${escapeText(note)}`,

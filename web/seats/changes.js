@@ -8,7 +8,7 @@ import { beginning as formatStart } from "./showings.js";
 
 export class Changes {
   /** @type {Map<string, Snapshot>} */
-  #firstSeen = new Map();
+  #firstSnapshotById = new Map();
 
   /** @param {import("../shared/session.js").Session} session */
   constructor(session) {
@@ -25,10 +25,10 @@ export class Changes {
    */
   of({ words, tag }, id, showing, booking) {
     const current = { startsAt: showing.starts_at, venue: showing.venue ?? "", ...booking };
-    const stored = this.#firstSeen.get(id) ?? this.session.recall(`seen:${id}`) ?? {};
+    const stored = this.#firstSnapshotById.get(id) ?? this.session.recall(`seen:${id}`) ?? {};
     const firstSeen = { ...current, ...stored };
     if (Object.keys(firstSeen).length > Object.keys(stored).length) this.session.remember(`seen:${id}`, firstSeen);
-    this.#firstSeen.set(id, firstSeen);
+    this.#firstSnapshotById.set(id, firstSeen);
     return [
       firstSeen.startsAt !== current.startsAt &&
         words.timeChanged(formatStart(tag, { ...showing, starts_at: firstSeen.startsAt })),

@@ -11,15 +11,15 @@ const EXPIRY_WARNING_MS = 60_000;
 /** The shortest interval between checks for a payment at the merchant's site. */
 const PAYMENT_POLL_MS = 5_000;
 /** Bookings and slow payments are polled slowly, because they rarely change and many pages stay open showing one. */
-const REVIEW_EVERY_MS = 30_000;
+const RELOAD_HOLDS_EVERY_MS = 30_000;
 /** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
 
 export class Checkout {
   busy = false;
   #lastPaymentPollAt = 0;
-  #lastReviewAt = Date.now();
-  #warnedHolds = new Set();
+  #lastHoldsReloadAt = Date.now();
+  #holdsWarnedOfExpiry = new Set();
 
   /** `page` is the seat window's controller, which renders the state and announces messages. */
   constructor(session, page) {
@@ -76,7 +76,7 @@ export class Checkout {
   /** Creates a hold. `request` is `{showing, seats}` or `{showing, best}`. */
   async take(request) {
     const holdRecord = await this.holds.take(request);
-    this.#warnedHolds.delete(holdRecord.hold);
+    this.#holdsWarnedOfExpiry.delete(holdRecord.hold);
     this.holds.forgetLost();
     this.page.onHeld(holdRecord);
     this.page.say(this.page.words.heldNow(this.#seatNames(holdRecord)));
@@ -89,7 +89,7 @@ export class Checkout {
   confirm(holdRecord) {
     return this.doing(async () => {
       await this.holds.confirm(holdRecord);
-      await this.#handleBooked(holdRecord);
+      await this.#handleBookedHold(holdRecord);
     });
   }
 
@@ -110,7 +110,7 @@ export class Checkout {
     );
   }
 
-  async #handleBooked(holdRecord) {
+  async #handleBookedHold(holdRecord) {
     this.#loadDoorCode(holdRecord);
     await this.page.onTicket(holdRecord.booking.as_of ?? holdRecord.asOf);
     this.page.update();
@@ -175,18 +175,18 @@ export class Checkout {
     }
     // A hold that the visitor released on this page has already been removed from `holds.all`.
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
-      this.#handleEnded(holdRecord, previousState);
+      this.#handleEndedHold(holdRecord, previousState);
     if (previousState === "expired" && holdRecord.booking) {
       this.page.notice(null);
       this.holds.forgetLost();
     }
-    if (previousState !== "unknown" && !hadBooking && holdRecord.booking) await this.#handleBooked(holdRecord);
+    if (previousState !== "unknown" && !hadBooking && holdRecord.booking) await this.#handleBookedHold(holdRecord);
     else if (holdRecord.booking) this.#loadDoorCode(holdRecord);
     this.page.showAll();
     this.page.update();
   }
 
-  #handleEnded(holdRecord, previousState) {
+  #handleEndedHold(holdRecord, previousState) {
     const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
     // Keep an expired hold during the grace period if a payment was started, since it may still arrive and book the
     // seats.
@@ -207,7 +207,7 @@ export class Checkout {
 
   /** Reloads all holds and bookings, to pick up changes made by staff or the shop. */
   review() {
-    this.#lastReviewAt = Date.now();
+    this.#lastHoldsReloadAt = Date.now();
     const isOpen = ({ booking }) => booking?.state !== "cancelled";
     // Skip a hold whose creation is still in flight: it has no state yet.
     const reviewable = this.holds.all.filter(
@@ -221,14 +221,17 @@ export class Checkout {
 
   /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
-    if (!document.hidden && Date.now() - this.#lastReviewAt > Math.max(REVIEW_EVERY_MS, this.page.status.poll_after_ms))
+    if (
+      !document.hidden &&
+      Date.now() - this.#lastHoldsReloadAt > Math.max(RELOAD_HOLDS_EVERY_MS, this.page.status.poll_after_ms)
+    )
       this.review();
     if (!isInside) return;
     const now = this.session.now();
     for (const holdRecord of this.holds.live) {
       const remainingMs = Date.parse(holdRecord.expiresAt) - now;
-      if (remainingMs < EXPIRY_WARNING_MS && remainingMs > 0 && !this.#warnedHolds.has(holdRecord.hold)) {
-        this.#warnedHolds.add(holdRecord.hold);
+      if (remainingMs < EXPIRY_WARNING_MS && remainingMs > 0 && !this.#holdsWarnedOfExpiry.has(holdRecord.hold)) {
+        this.#holdsWarnedOfExpiry.add(holdRecord.hold);
         this.page.say(this.page.words.lastMinute(formatDuration(remainingMs)));
       }
     }

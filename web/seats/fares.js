@@ -14,7 +14,7 @@
  * @param {Record<string, Money> | undefined} prices
  * @param {string} name
  */
-const priceOf = (prices, name) => (prices && Object.hasOwn(prices, name) ? prices[name] : null);
+const lookUpPrice = (prices, name) => (prices && Object.hasOwn(prices, name) ? prices[name] : null);
 
 export class Fares {
   /**
@@ -40,12 +40,12 @@ export class Fares {
 
   /** @param {string} category */
   ofCategory(category) {
-    return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category);
+    return lookUpPrice(this.showing.category_prices, category) ?? lookUpPrice(this.plan.category_prices, category);
   }
 
   /** @param {string} seat */
   #seatPrice(seat) {
-    return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat);
+    return lookUpPrice(this.showing.seat_prices, seat) ?? lookUpPrice(this.plan.seat_prices, seat);
   }
 
   /**
@@ -65,7 +65,7 @@ export class Fares {
    */
   offers(seat, category) {
     return this.types.flatMap(({ name, category_prices: prices }, index) => {
-      const price = index === 0 ? this.ofCategory(category) : priceOf(prices, category);
+      const price = index === 0 ? this.ofCategory(category) : lookUpPrice(prices, category);
       return index === 0 || price ? [{ type: name, price: this.#seatPrice(seat) ?? price }] : [];
     });
   }

@@ -48,7 +48,7 @@ const MAX_PIXEL_SIZE = 8;
  * @param {number} size
  * @returns {{lights: (Seat[] | undefined)[][], width: number}}
  */
-function gridOf(hall, size) {
+function pixelGrid(hall, size) {
   const rows = [...hall.rows].sort((a, b) => a.seats[0].y - b.seats[0].y);
   /** @type {Seat[][][]} */
   const blocks = [];
@@ -118,7 +118,7 @@ export function seatsForText(hall, text) {
     size > 0;
     size -= 1
   ) {
-    const { lights, width } = gridOf(hall, size);
+    const { lights, width } = pixelGrid(hall, size);
     const top = Math.floor((lights.length - GLYPH_HEIGHT) / 2);
     const fits = (/** @type {number} */ start, /** @type {number} */ glyphWidth) => {
       for (let row = top; row < top + GLYPH_HEIGHT; row += 1) {

@@ -7,12 +7,12 @@ import { figure as seatsForText } from "./figures.js";
 
 /** The distance between seats in SVG units, regardless of the plan's units. */
 const SEAT_PITCH = 25;
-const MARGIN = 13;
+const DRAWING_MARGIN = 13;
 /** The drawing's minimum width, in SVG units. */
-const MIN_WIDTH = 14 * SEAT_PITCH;
+const MIN_DRAWING_WIDTH = 14 * SEAT_PITCH;
 /** The number of frames in the animation that reveals the visitor's number after the draw. */
 const ANIMATION_STEPS = 16;
-const STEP_MS = 120;
+const ANIMATION_STEP_MS = 120;
 
 /**
  * @typedef {{id: string, x: number, y: number, category: number}} Seat
@@ -28,7 +28,7 @@ export class LiveHall {
   /** @type {Map<number, Element>} */
   #sections = new Map();
   /** @type {(seat: Seat) => string | undefined} */
-  #stateOf = () => undefined;
+  #seatStateOf = () => undefined;
   #animationTimer = 0;
 
   /** @param {SVGSVGElement} svg */
@@ -47,10 +47,10 @@ export class LiveHall {
       const scale = SEAT_PITCH / hall.gap;
       const [width, height] = [(hall.right - hall.left) * scale, (hall.bottom - hall.top) * scale];
       // Pad a very small hall, so that its seats are not drawn larger than those of a normal one.
-      const sideMargin = Math.max(MIN_WIDTH - width, 0) / 2 + MARGIN;
+      const sideMargin = Math.max(MIN_DRAWING_WIDTH - width, 0) / 2 + DRAWING_MARGIN;
       this.svg.setAttribute(
         "viewBox",
-        [-sideMargin, -MARGIN, width + 2 * sideMargin, height + 2 * MARGIN].map(Math.round).join(" "),
+        [-sideMargin, -DRAWING_MARGIN, width + 2 * sideMargin, height + 2 * DRAWING_MARGIN].map(Math.round).join(" "),
       );
     }
     [this.#hall, this.#contentKey] = [hall, contentKey];
@@ -62,7 +62,7 @@ export class LiveHall {
    * @param {string} className
    * @param {Seat[]} seats
    */
-  #layer(className, seats) {
+  #seatLayer(className, seats) {
     const { left = 0, top = 0, gap = 1 } = this.#hall ?? {};
     const scale = SEAT_PITCH / gap;
     const dotPath = (/** @type {Seat} */ { x, y }) =>
@@ -74,12 +74,12 @@ export class LiveHall {
    * @param {Seat[]} lit
    * @param {string} otherClass
    */
-  #drawLit(lit, otherClass) {
+  #drawLitSeats(lit, otherClass) {
     const litSet = new Set(lit);
     const others = (this.#hall?.seats ?? []).filter((seat) => !litSet.has(seat));
     this.svg.replaceChildren(
-      this.#layer(otherClass, others),
-      ...["halo far", "halo", "lit"].map((className) => this.#layer(className, lit)),
+      this.#seatLayer(otherClass, others),
+      ...["halo far", "halo", "lit"].map((className) => this.#seatLayer(className, lit)),
     );
   }
 
@@ -92,7 +92,7 @@ export class LiveHall {
     const contentKey = `figure ${text}`;
     if (this.#hall === hall && this.#contentKey === contentKey) return true;
     const lit = seatsForText(hall, text);
-    if (lit && this.#switchContent(hall, contentKey)) this.#drawLit(lit, "unlit");
+    if (lit && this.#switchContent(hall, contentKey)) this.#drawLitSeats(lit, "unlit");
     return Boolean(lit);
   }
 
@@ -110,12 +110,12 @@ export class LiveHall {
     const order = [...lit].sort(() => Math.random() - 0.5);
     let step = matchMedia("(prefers-reduced-motion: reduce)").matches ? ANIMATION_STEPS : 0;
     const nextFrame = () => {
-      if (step >= ANIMATION_STEPS) return this.#drawLit(lit, "cheer");
+      if (step >= ANIMATION_STEPS) return this.#drawLitSeats(lit, "cheer");
       const settledCount = Math.floor((lit.length * step) / ANIMATION_STEPS);
       const flickering = hall.seats.filter(() => Math.random() < (lit.length - settledCount) / hall.seats.length);
-      this.#drawLit([...new Set([...order.slice(0, settledCount), ...flickering])], "unlit");
+      this.#drawLitSeats([...new Set([...order.slice(0, settledCount), ...flickering])], "unlit");
       step += 1;
-      this.#animationTimer = window.setTimeout(nextFrame, STEP_MS);
+      this.#animationTimer = window.setTimeout(nextFrame, ANIMATION_STEP_MS);
     };
     nextFrame();
     return true;
@@ -127,7 +127,7 @@ export class LiveHall {
    * @param {(seat: Seat) => string | undefined} stateOf
    */
   seats(hall, stateOf) {
-    this.#stateOf = stateOf;
+    this.#seatStateOf = stateOf;
     if (!this.#switchContent(hall, "seats")) return;
     for (const section of hall.sections) this.#sections.set(section.at, svgElement("g", {}));
     this.svg.replaceChildren(...this.#sections.values());
@@ -150,7 +150,7 @@ export class LiveHall {
     /** @type {Map<string, Seat[]>} */
     const seatsByClass = new Map();
     for (const seat of seats) {
-      const state = this.#stateOf(seat);
+      const state = this.#seatStateOf(seat);
       const className =
         state === "free"
           ? `free tone-${this.#hall?.categories[seat.category].tone}`
@@ -163,7 +163,7 @@ export class LiveHall {
     }
     this.#sections
       .get(at)
-      ?.replaceChildren(...[...seatsByClass].map(([className, group]) => this.#layer(className, group)));
+      ?.replaceChildren(...[...seatsByClass].map(([className, group]) => this.#seatLayer(className, group)));
   }
 
   /**
@@ -175,11 +175,11 @@ export class LiveHall {
     if (!this.#switchContent(hall, `own ${ownSeats.map(({ id }) => id).join(" ")}`)) return;
     const ownSet = new Set(ownSeats);
     this.svg.replaceChildren(
-      this.#layer(
+      this.#seatLayer(
         "gone",
         hall.seats.filter((seat) => !ownSet.has(seat)),
       ),
-      ...["halo far", "halo", "mine"].map((className) => this.#layer(className, ownSeats)),
+      ...["halo far", "halo", "mine"].map((className) => this.#seatLayer(className, ownSeats)),
     );
   }
 }

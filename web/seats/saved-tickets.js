@@ -42,11 +42,11 @@ export class SavedTickets {
     this.session = session;
     // Show a ticket that came from a shared link only when the page is opened by that link, which is needed to verify
     // it.
-    this.shown = this.#all.filter(({ link }) => !link || link === ticketCode());
+    this.shown = this.#storedTickets.filter(({ link }) => !link || link === ticketCode());
   }
 
   /** @returns {SavedTicket[]} */
-  get #all() {
+  get #storedTickets() {
     return this.session.recall("tickets") ?? [];
   }
 
@@ -64,7 +64,7 @@ export class SavedTickets {
     const { opening } = this.session;
     this.shown = this.shown.filter(isStillNeeded);
     this.session.remember("tickets", [
-      ...this.#all.filter(isStillNeeded),
+      ...this.#storedTickets.filter(isStillNeeded),
       ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() })),
     ]);
     if (this.#isPageStored || tickets.length === 0) return;

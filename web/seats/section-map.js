@@ -20,14 +20,15 @@ const [SECTION_PX, SEAT_PX] = [40, 8];
 
 /** An upper estimate of a text's width in pixels. Measuring would force a layout on every seat change.
  * @param {string} text */
-const widthOf = (text) =>
+const estimateTextWidth = (text) =>
   [...text].reduce(
     (sum, letter) => sum + (letter >= "\u2e80" ? 1 : /[ ,.]/.test(letter) ? 0.35 : /[MW₩]/.test(letter) ? 1 : 0.66),
     0,
   ) * FONT_PX;
 
 /** @param {Area} a @param {Area} b */
-const overlap = (a, b) => Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height;
+const rectanglesOverlap = (a, b) =>
+  Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.abs(a.y - b.y) * 2 < a.height + b.height;
 
 /**
  * Chooses the label lines that fit in each section. The first line may overflow its section, but labels never overlap.
@@ -44,11 +45,11 @@ export function fitLabels(sections) {
       const candidateLines = lines.slice(0, lineIndex + 1);
       const label = {
         ...area,
-        width: Math.max(...candidateLines.map(widthOf)),
+        width: Math.max(...candidateLines.map(estimateTextWidth)),
         height: candidateLines.length * LINE_PX,
       };
-      if (lineIndex > 0 && (widthOf(lines[lineIndex]) > area.width || label.height > area.height)) return;
-      if (labelAreas.some((other, index) => other && index !== sectionIndex && overlap(label, other))) return;
+      if (lineIndex > 0 && (estimateTextWidth(lines[lineIndex]) > area.width || label.height > area.height)) return;
+      if (labelAreas.some((other, index) => other && index !== sectionIndex && rectanglesOverlap(label, other))) return;
       [labelAreas[sectionIndex], fittedLines[sectionIndex]] = [label, candidateLines];
     });
   }
@@ -57,7 +58,7 @@ export function fitLabels(sections) {
 
 export class SectionMap {
   /** Screen pixels per unit of the plan. */
-  #scale = 0;
+  #pixelsPerPlanUnit = 0;
 
   /**
    * @param {HTMLElement} box
@@ -112,12 +113,12 @@ export class SectionMap {
       .sort((/** @type {number} */ a, /** @type {number} */ b) => a - b);
     const minScale = Math.min(SECTION_PX / widths[Math.floor(widths.length / 2)], SEAT_PX / gap);
     this.sizes = new ResizeObserver(() => {
-      const isFirst = this.#scale === 0;
-      this.#scale = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), minScale);
+      const isFirst = this.#pixelsPerPlanUnit === 0;
+      this.#pixelsPerPlanUnit = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), minScale);
       const { style } = /** @type {SVGElement} */ (this.svg);
       Object.assign(style, { minWidth: `${width * minScale}px`, minHeight: `${height * minScale}px` });
       // `--pixel` keeps the text at the same screen size at every scale.
-      style.setProperty("--pixel", `${1 / this.#scale}px`);
+      style.setProperty("--pixel", `${1 / this.#pixelsPerPlanUnit}px`);
       if (isFirst) box.scrollTo((box.scrollWidth - box.clientWidth) / 2, 0);
       this.#renderLabels();
     });
@@ -164,7 +165,7 @@ export class SectionMap {
   }
 
   #renderLabels() {
-    const scale = this.#scale;
+    const scale = this.#pixelsPerPlanUnit;
     if (scale === 0) return;
     const inPixels = (/** @type {Area} */ { x, y, width, height }) => ({
       x: x * scale,

@@ -10,12 +10,12 @@ import { called as titleInLanguage, number } from "../shared/words.js";
 /** @typedef {{showing: Showing, at: number, venue: string, day: string, text: string}} Entry */
 
 /** Up to this many showings are listed without filters. */
-const MAX_UNFILTERED = 8;
-const COUNT_EVERY_MS = 5_000;
+const MAX_UNFILTERED_SHOWINGS = 8;
+const SEAT_COUNT_POLL_MS = 5_000;
 const DEBOUNCE_MS = 300;
 const $ = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
-const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
-const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
+const normalizeForSearch = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
+const venueLabel = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
 
 /**
  * The showings sorted by start time, each with the texts that the filters match.
@@ -23,11 +23,11 @@ const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].fi
  * @param {string} tag
  * @returns {Entry[]}
  */
-function entriesOf(showings, tag) {
+function buildSearchEntries(showings, tag) {
   return showings
     .map((showing) => {
-      const [venue, day] = [venueOf(showing), dayOf(tag, showing)];
-      const text = normalize([showing.title, ...Object.values(showing.titles ?? {}), venue, day].join(" "));
+      const [venue, day] = [venueLabel(showing), dayOf(tag, showing)];
+      const text = normalizeForSearch([showing.title, ...Object.values(showing.titles ?? {}), venue, day].join(" "));
       return { showing, at: Date.parse(showing.starts_at), venue, day, text };
     })
     .sort((a, b) => a.at - b.at);
@@ -51,16 +51,16 @@ export class ShowingPicker {
   #pollController = new AbortController();
   /** Cached per list and language, because the picker renders every second and may have thousands of showings.
    * @type {{showings?: Showing[], tag?: string, entries: Entry[]}} */
-  #index = { entries: [] };
+  #searchIndex = { entries: [] };
   /** @type {string[]} */
-  #listed = [];
+  #listedShowings = [];
   #debounceTimer = 0;
 
   /** @param {import("./auditorium.js").Auditorium} auditorium */
   constructor(auditorium) {
     this.auditorium = auditorium;
     this.dialog = /** @type {HTMLDialogElement} */ (document.getElementById("picker"));
-    $("showing").addEventListener("click", () => this.#open());
+    $("showing").addEventListener("click", () => this.#openDialog());
     $("picker-search").addEventListener("input", () => this.#applyFilters());
     for (const name of /** @type {const} */ (["venue", "day"])) {
       $(`picker-${name}`).addEventListener("change", () => {
@@ -73,23 +73,23 @@ export class ShowingPicker {
   /** @param {{words: any, tag: string}} language */
   render(language) {
     this.#language = language;
-    if (this.dialog.open) this.#show();
+    if (this.dialog.open) this.#render();
   }
 
-  #open() {
+  #openDialog() {
     const current = this.auditorium.showingOf(this.auditorium.showing);
-    if (current) this.#filters = { venue: venueOf(current), day: dayOf(this.#language.tag, current) };
+    if (current) this.#filters = { venue: venueLabel(current), day: dayOf(this.#language.tag, current) };
     $("picker-search").value = "";
     this.#seatsLeft.clear();
-    this.#show();
+    this.#render();
     this.dialog.showModal();
     void this.#pollSeatCounts();
   }
 
   #applyFilters() {
-    this.#show();
+    this.#render();
     clearTimeout(this.#debounceTimer);
-    if (!this.#listed.every((showing) => this.#seatsLeft.has(showing)))
+    if (!this.#listedShowings.every((showing) => this.#seatsLeft.has(showing)))
       this.#debounceTimer = window.setTimeout(() => this.#pollSeatCounts(), DEBOUNCE_MS);
   }
 
@@ -100,19 +100,19 @@ export class ShowingPicker {
     const { signal } = this.#pollController;
     while (this.dialog.open && !signal.aborted) {
       try {
-        const left = await this.auditorium.seatsLeft(this.#listed);
+        const left = await this.auditorium.seatsLeft(this.#listedShowings);
         if (signal.aborted) return;
         this.#seatsLeft = new Map(Object.entries(left));
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
         this.#seatsLeft.clear();
       }
-      this.#show();
-      await pause(pollIn(Math.max(COUNT_EVERY_MS, this.auditorium.pollAfterMs)), signal);
+      this.#render();
+      await pause(pollIn(Math.max(SEAT_COUNT_POLL_MS, this.auditorium.pollAfterMs)), signal);
     }
   }
 
-  #show() {
+  #render() {
     const { words, tag } = this.#language;
     const { auditorium } = this;
     const texts = {
@@ -124,18 +124,18 @@ export class ShowingPicker {
     };
     for (const [id, text] of Object.entries(texts)) setText($(`picker-${id}`), text);
     const { showings } = auditorium;
-    if (this.#index.showings !== showings || this.#index.tag !== tag)
-      this.#index = { showings, tag, entries: entriesOf(showings, tag) };
-    let { entries } = this.#index;
-    $("picker-filters").hidden = entries.length <= MAX_UNFILTERED;
-    if (entries.length > MAX_UNFILTERED) {
-      const matchers = normalize($("picker-search").value).split(/\s+/).map(wordMatcher);
+    if (this.#searchIndex.showings !== showings || this.#searchIndex.tag !== tag)
+      this.#searchIndex = { showings, tag, entries: buildSearchEntries(showings, tag) };
+    let { entries } = this.#searchIndex;
+    $("picker-filters").hidden = entries.length <= MAX_UNFILTERED_SHOWINGS;
+    if (entries.length > MAX_UNFILTERED_SHOWINGS) {
+      const matchers = normalizeForSearch($("picker-search").value).split(/\s+/).map(wordMatcher);
       entries = entries.filter(({ text }) => matchers.every((matches) => matches(text)));
-      entries = this.#filter("venue", entries, new Intl.Collator(tag, { numeric: true }).compare);
-      entries = this.#filter("day", entries, () => 0);
+      entries = this.#applyMenuFilter("venue", entries, new Intl.Collator(tag, { numeric: true }).compare);
+      entries = this.#applyMenuFilter("day", entries, () => 0);
     }
     const listed = entries.map(({ showing }) => showing);
-    this.#listed = listed.map(({ showing }) => showing);
+    this.#listedShowings = listed.map(({ showing }) => showing);
     setText($("picker-none"), listed.length === 0 ? words.noShowings : null);
     const isOverByIndex = listed.map((showing) => auditorium.isOver(showing));
     renderIfChanged($("picker-times"), [tag, listed, isOverByIndex, auditorium.showing], () =>
@@ -179,7 +179,7 @@ export class ShowingPicker {
    * @param {Entry[]} entries
    * @param {(a: string, b: string) => number} order
    */
-  #filter(name, entries, order) {
+  #applyMenuFilter(name, entries, order) {
     const values = [...new Set(entries.map((entry) => entry[name]))].sort(order);
     const chosen = values.includes(this.#filters[name]) ? this.#filters[name] : values[0];
     const menu = $(`picker-${name}`);

@@ -3,7 +3,7 @@
 
 import { element } from "./element.js";
 
-const STYLE = `body { margin: 2rem auto; max-width: 24rem; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; text-align: center; color: #000; background: #fff }
+const TICKET_CSS = `body { margin: 2rem auto; max-width: 24rem; padding: 0 1rem; font: 1rem/1.5 system-ui, sans-serif; text-align: center; color: #000; background: #fff }
 svg { width: 16rem } path { fill: none; stroke: #000 } .reference { font-size: 2rem; font-weight: 700 } dl { text-align: left } dt { color: #444 } dd { margin: 0 0 0.5rem; font-weight: 700 }`;
 
 /**
@@ -32,5 +32,5 @@ export function ticketFile({ words, tag, title, reference, facts, picture }) {
     ),
   );
   // This page's Content Security Policy forbids inline styles, so the style is added to the serialised text.
-  return `<!doctype html>${page.documentElement.outerHTML.replace("</head>", `<style>${STYLE}</style></head>`)}`;
+  return `<!doctype html>${page.documentElement.outerHTML.replace("</head>", `<style>${TICKET_CSS}</style></head>`)}`;
 }

@@ -28,7 +28,7 @@ import { called as titleInLanguage } from "../shared/words.js";
  * @param {any} words
  * @param {{qr: string, size: number}} code
  */
-const doorCode = (words, { qr, size }) =>
+const doorQrCode = (words, { qr, size }) =>
   svgElement(
     "svg",
     { class: "code", viewBox: `-4 -4 ${size + 8} ${size + 8}`, role: "img", "aria-label": words.code },
@@ -66,9 +66,9 @@ export function showTickets(context, booked, isCancelled) {
     mayCancel(context, holdRecord),
   ]);
   renderIfChanged(area, [tag, titleInLanguage(tag, status), renderKey], () => {
-    area.tickets = booked.map((holdRecord) => ticketOf(context, holdRecord, isCancelled(holdRecord)));
+    area.tickets = booked.map((holdRecord) => renderTicket(context, holdRecord, isCancelled(holdRecord)));
     return area.tickets.map((ticket, index) =>
-      ticketCard(words, ticket, ticket.isCancelled ? null : actions(context, booked[index], ticket)),
+      ticketCard(words, ticket, ticket.isCancelled ? null : ticketActions(context, booked[index], ticket)),
     );
   });
   return area.tickets;
@@ -80,7 +80,7 @@ export function showTickets(context, booked, isCancelled) {
  * @param {boolean} isCancelled
  * @returns {Ticket}
  */
-function ticketOf(context, holdRecord, isCancelled) {
+function renderTicket(context, holdRecord, isCancelled) {
   const { words, status, auditorium, changesOf } = context;
   const { booking: id, reference } = holdRecord.booking;
   const { showing, names, whereAndWhen, prices, sum } = new Purchase(context, holdRecord, auditorium);
@@ -120,7 +120,7 @@ export const ticketCard = (words, { id, reference, isCancelled, changes, refund,
     }),
     ...warnings(changes),
     refund ? element("p", { textContent: refund }) : null,
-    code ? doorCode(words, code) : null,
+    code ? doorQrCode(words, code) : null,
     element(
       "p",
       { class: "reference" },
@@ -137,7 +137,7 @@ export const ticketCard = (words, { id, reference, isCancelled, changes, refund,
  * @param {any} holdRecord
  * @param {Ticket} ticket
  */
-function actions(context, holdRecord, { id, reference, showing, code, facts }) {
+function ticketActions(context, holdRecord, { id, reference, showing, code, facts }) {
   const { words, tag, status, checkout } = context;
   const title = titleInLanguage(tag, status);
   return element(
@@ -148,7 +148,7 @@ function actions(context, holdRecord, { id, reference, showing, code, facts }) {
           "ticket.html",
           words.save,
           "text/html",
-          ticketFile({ words, tag, title, reference, facts, picture: doorCode(words, code) }),
+          ticketFile({ words, tag, title, reference, facts, picture: doorQrCode(words, code) }),
         )
       : null,
     code?.code ? button(`send-${id}`, words.send, () => checkout.send(holdRecord), { class: "link" }) : null,

@@ -6,15 +6,15 @@
 const TICKET_CACHE = "usher-tickets";
 /** After this timeout the cached page is used, since a visitor at a crowded door cannot wait longer. */
 const NETWORK_TIMEOUT_MS = 4_000;
-const MAX_PAGES = 50;
-const VERSIONED_FILE = /^\/web\/v-\w+\//;
-let storeQueue = Promise.resolve();
+const MAX_CACHED_PAGES = 50;
+const VERSIONED_FILE_PATTERN = /^\/web\/v-\w+\//;
+let cacheWriteQueue = Promise.resolve();
 
 /** @param {string} url */
-const pathOf = (url) => new URL(url, location.origin).pathname.replace(/\/$/, "");
+const normalizedPath = (url) => new URL(url, location.origin).pathname.replace(/\/$/, "");
 /** @param {string} url */
 const fromCache = (url) =>
-  caches.match(pathOf(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
+  caches.match(normalizedPath(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
 
 /** @param {Request} request */
 async function networkFirst(request) {
@@ -35,7 +35,7 @@ addEventListener("fetch", (/** @type {any} */ event) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
   if (request.mode === "navigate") event.respondWith(networkFirst(request));
-  else if (VERSIONED_FILE.test(pathname))
+  else if (VERSIONED_FILE_PATTERN.test(pathname))
     event.respondWith(fromCache(request.url).then((copy) => copy ?? fetch(request)));
 });
 
@@ -43,14 +43,14 @@ addEventListener("fetch", (/** @type {any} */ event) => {
  * Caches the current release's files, and only then deletes those of the previous release.
  * @param {{path: string, imports: string[]}} message `imports` are the files that the page loads on demand.
  */
-async function store({ path, imports }) {
+async function cachePage({ path, imports }) {
   const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), fetch(path)]);
   if (!response.ok) return;
   const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)]
     .map(([, name]) => name)
-    .filter((name) => VERSIONED_FILE.test(name));
-  const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(VERSIONED_FILE)}${name}`)]);
-  const cachedPaths = (await cache.keys()).map(({ url }) => pathOf(url));
+    .filter((name) => VERSIONED_FILE_PATTERN.test(name));
+  const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(VERSIONED_FILE_PATTERN)}${name}`)]);
+  const cachedPaths = (await cache.keys()).map(({ url }) => normalizedPath(url));
   await Promise.all(
     [...files]
       .filter((name) => !cachedPaths.includes(name))
@@ -64,9 +64,9 @@ async function store({ path, imports }) {
   );
   // All openings share the same HTML, so this response also updates the other cached pages.
   const pages = [
-    ...cachedPaths.filter((name) => !VERSIONED_FILE.test(name) && name !== pathOf(path)),
-    pathOf(path),
-  ].slice(-MAX_PAGES);
+    ...cachedPaths.filter((name) => !VERSIONED_FILE_PATTERN.test(name) && name !== normalizedPath(path)),
+    normalizedPath(path),
+  ].slice(-MAX_CACHED_PAGES);
   for (const name of pages) await cache.put(name, response.clone());
   await Promise.all(
     cachedPaths
@@ -77,8 +77,8 @@ async function store({ path, imports }) {
 
 addEventListener("message", (/** @type {any} */ event) => {
   // If caching fails, the previous copy stays and the next visit tries again.
-  storeQueue = storeQueue.then(() => store(event.data)).catch(() => {});
-  event.waitUntil(storeQueue);
+  cacheWriteQueue = cacheWriteQueue.then(() => cachePage(event.data)).catch(() => {});
+  event.waitUntil(cacheWriteQueue);
 });
 
 addEventListener("install", () => Reflect.get(globalThis, "skipWaiting")());

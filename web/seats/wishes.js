@@ -32,7 +32,7 @@ export class SeatPreferences {
   }
 
   /** @returns {StoredPreference} */
-  get #stored() {
+  get #storedPreference() {
     return this.session.recall("wish") ?? { seats: "", count: 2 };
   }
 
@@ -42,7 +42,7 @@ export class SeatPreferences {
    * @returns {{count: number, category: string | null} | null}
    */
   of(hall) {
-    const { seats, count } = this.#stored;
+    const { seats, count } = this.#storedPreference;
     if (seats === ANY_CATEGORY) return { count, category: null };
     return hall?.categories.some(({ name }) => name !== "" && name === seats) ? { count, category: seats } : null;
   }
@@ -51,7 +51,7 @@ export class SeatPreferences {
    * @param {{words: any, tag: string, hall: any, left: number[], most: number}} state
    */
   render({ words, tag, hall, left: seatsLeft, most: maxSeats }) {
-    const { seats, count } = this.#stored;
+    const { seats, count } = this.#storedPreference;
     const preferred = this.of(hall) ? seats : "";
     const namedCategories = hall.used.filter(
       (/** @type {number} */ categoryIndex) => hall.categories[categoryIndex].name,

@@ -23,12 +23,12 @@ export function openEventSource(url) {
 
 class SharedEventSource extends EventTarget {
   /** @type {EventSource | null} */
-  #source = null;
+  #ownEventSource = null;
   #closeController = new AbortController();
   /** When the last event arrived, from this tab's stream or from another tab. */
   #lastEventAt = 0;
   /** @type {ReturnType<typeof setInterval> | undefined} */
-  #timer;
+  #silenceCheckTimer;
 
   /** @param {string} url */
   constructor(url) {
@@ -38,22 +38,23 @@ class SharedEventSource extends EventTarget {
     this.channel = new BroadcastChannel(this.name);
     this.channel.addEventListener("message", ({ data: { kind, data } }) => this.#dispatch(kind, data));
     this.#requestLock({});
-    this.#timer = setInterval(() => {
+    this.#silenceCheckTimer = setInterval(() => {
       // The tab that owns the stream seems to be suspended, so steal its lock.
-      if (!this.#source && Date.now() - this.#lastEventAt > SILENCE_TIMEOUT_MS) this.#requestLock({ steal: true });
+      if (!this.#ownEventSource && Date.now() - this.#lastEventAt > SILENCE_TIMEOUT_MS)
+        this.#requestLock({ steal: true });
     }, SILENCE_TIMEOUT_MS);
   }
 
   get readyState() {
     if (this.#closeController.signal.aborted) return EventSource.CLOSED;
-    if (this.#source) return this.#source.readyState;
+    if (this.#ownEventSource) return this.#ownEventSource.readyState;
     return Date.now() - this.#lastEventAt < SILENCE_TIMEOUT_MS ? EventSource.OPEN : EventSource.CONNECTING;
   }
 
   close() {
     this.#closeController.abort();
-    clearInterval(this.#timer);
-    this.#source?.close();
+    clearInterval(this.#silenceCheckTimer);
+    this.#ownEventSource?.close();
     this.channel.close();
   }
 
@@ -66,7 +67,7 @@ class SharedEventSource extends EventTarget {
     const closed = new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));
     const holdStream = () => {
       if (signal.aborted) return undefined;
-      this.#open();
+      this.#openStream();
       return closed;
     };
     // The Web Locks API does not allow `steal` together with an abort signal.
@@ -75,15 +76,15 @@ class SharedEventSource extends EventTarget {
       // A browser that blocks site data rejects every lock request, so this tab opens its own stream.
       if (error.name !== "AbortError") return void holdStream();
       // This source was closed while waiting for the lock, or another tab stole the lock.
-      this.#source?.close();
-      this.#source = null;
+      this.#ownEventSource?.close();
+      this.#ownEventSource = null;
       if (!signal.aborted) this.#requestLock({});
     });
   }
 
-  #open() {
+  #openStream() {
     const source = new EventSource(this.url);
-    this.#source = source;
+    this.#ownEventSource = source;
     for (const kind of EVENT_TYPES) {
       source.addEventListener(kind, ({ data }) => {
         this.#dispatch(kind, data);

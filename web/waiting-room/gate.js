@@ -10,10 +10,10 @@ const ENDED_OPENING_SCENES = ["draining", "closed"];
 
 export class Gate {
   #opening;
-  #origin;
-  #query = new URLSearchParams(location.search);
+  #protectedSiteOrigin;
+  #queryParams = new URLSearchParams(location.search);
   /** The automatic steps already taken. Each runs once, so that a refusal leads to a button instead of a loop. */
-  #stepsTaken = new Set();
+  #automaticStepsTaken = new Set();
 
   /**
    * The gate configured for `opening` or for one of its predecessors; null if there is none.
@@ -29,7 +29,7 @@ export class Gate {
   /** @param {string} opening @param {string} origin */
   constructor(opening, origin) {
     this.#opening = opening;
-    this.#origin = origin;
+    this.#protectedSiteOrigin = origin;
   }
 
   /**
@@ -39,34 +39,36 @@ export class Gate {
    * @returns {"join" | "again" | "enter" | "askGate" | null}
    */
   next(scene, state) {
-    const once = (/** @type {string} */ step) => !this.#stepsTaken.has(step) && Boolean(this.#stepsTaken.add(step));
+    const once = (/** @type {string} */ step) =>
+      !this.#automaticStepsTaken.has(step) && Boolean(this.#automaticStepsTaken.add(step));
     const hasEnded = ENDED_OPENING_SCENES.includes(state ?? "");
     if (ENDED_OPENING_SCENES.includes(scene) || (FINISHED_TICKET_SCENES.includes(scene) && hasEnded)) {
       // Do not redirect visitors who have just left or missed their turn, so that they can read the explanation.
       const staysOnPage =
-        this.#query.has("over") || (FINISHED_TICKET_SCENES.includes(scene) && this.#stepsTaken.has("join"));
+        this.#queryParams.has("over") ||
+        (FINISHED_TICKET_SCENES.includes(scene) && this.#automaticStepsTaken.has("join"));
       return !staysOnPage && once("askGate") ? "askGate" : null;
     }
     // Join automatically only if the visitor was redirected here from the protected site.
-    const hasReturnPath = this.#query.has("return");
+    const hasReturnPath = this.#queryParams.has("return");
     if (JOINABLE_SCENES.includes(scene) && hasReturnPath && once("join")) return "join";
     if (FINISHED_TICKET_SCENES.includes(scene)) return hasReturnPath && once("join") ? "again" : null;
-    if (scene !== "loading" && !JOINABLE_SCENES.includes(scene)) this.#stepsTaken.add("join");
+    if (scene !== "loading" && !JOINABLE_SCENES.includes(scene)) this.#automaticStepsTaken.add("join");
     // A hidden tab notifies the visitor instead of entering, because the visit would expire unused.
     const mayEnter = (scene === "turn" || scene === "inside") && document.visibilityState === "visible";
-    if (scene === "away") this.#stepsTaken.delete("enter");
+    if (scene === "away") this.#automaticStepsTaken.delete("enter");
     return mayEnter && once("enter") ? "enter" : null;
   }
 
   get #returnPath() {
-    const target = this.#query.get("return") ?? "";
+    const target = this.#queryParams.get("return") ?? "";
     return target.startsWith("/") ? target : "/";
   }
 
   /** Redirects to the gate, which finds the opening that currently accepts joins and validates the return path. */
   askAgain() {
     location.replace(
-      `${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`,
+      `${this.#protectedSiteOrigin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`,
     );
   }
 
@@ -77,6 +79,6 @@ export class Gate {
   enter(pass) {
     const query = new URLSearchParams({ opening: this.#opening, return: this.#returnPath });
     const fragment = new URLSearchParams({ pass, anchor: location.hash.slice(1) });
-    location.replace(`${this.#origin}/.usher/enter?${query}#${fragment}`);
+    location.replace(`${this.#protectedSiteOrigin}/.usher/enter?${query}#${fragment}`);
   }
 }

@@ -55,29 +55,29 @@ export class HallView {
     if (ownHall) {
       const seats = ownHall.seatsOf(ownPurchase.seats);
       this.lights.own(ownHall, seats);
-      this.#caption(this.#title(ownPurchase.showing, tag), seatList(tag, seats));
+      this.#setCaption(this.#showingTitle(ownPurchase.showing, tag), seatList(tag, seats));
       return false;
     }
     if (scene.counts > 0) {
       const { figure, text } = countdown(tag, scene.counts);
-      this.#caption([scene.unit, text].filter(Boolean).join(" "), scene.aside);
+      this.#setCaption([scene.unit, text].filter(Boolean).join(" "), scene.aside);
       if (this.lights.figure(hall, figure)) return true;
     } else if (scene.number && this.lights.gather(hall, String(scene.number))) {
-      this.#caption(scene.unit, "");
+      this.#setCaption(scene.unit, "");
       return true;
     } else {
-      this.#caption("", auditorium.free > 0 ? words.left(number(tag, auditorium.free)) : words.soldOut);
+      this.#setCaption("", auditorium.free > 0 ? words.left(number(tag, auditorium.free)) : words.soldOut);
     }
     this.lights.seats(hall, auditorium.stateOf);
     return false;
   }
 
-  #title(showing, tag) {
+  #showingTitle(showing, tag) {
     const details = this.auditorium.showingOf(showing);
     return details ? `${titleInLanguage(tag, details)}, ${formatStart(tag, details)}` : "";
   }
 
-  #caption(text, aside) {
+  #setCaption(text, aside) {
     setText($("hall-title"), text);
     setText($("hall-aside"), aside);
   }

@@ -5,11 +5,11 @@
 import { digest } from "../shared/digest.js";
 
 /** Visitors within this many numbers of the serving number make their requests without delay. */
-const UNDELAYED_NUMBERS = 2_000;
+const UNDELAYED_VISITOR_COUNT = 2_000;
 /** The delay per number further back, which spreads the requests at 2,000 visitors per second. */
-const MS_PER_NUMBER = 0.5;
+const DELAY_MS_PER_NUMBER = 0.5;
 /** The safety margin in standard deviations. Only one visitor in a billion has a number further below the estimate. */
-const DEVIATIONS = 6;
+const MARGIN_STANDARD_DEVIATIONS = 6;
 
 /** @typedef {{seed: string, cohort_root: string, beacon: {randomness: string} | null, count: number}} Draw */
 
@@ -25,7 +25,7 @@ export async function estimateRank({ seed, cohort_root: root, beacon, count }, t
   const key = await digest(Uint8Array.from(input.match(/../g) ?? [], (byte) => parseInt(byte, 16)));
   const share = key.subarray(0, 6).reduce((value, byte) => value * 256 + byte, 0) / 2 ** 48;
   const expected = share * count;
-  return { expected, lowest: expected - DEVIATIONS * Math.sqrt(expected * (1 - share)) };
+  return { expected, lowest: expected - MARGIN_STANDARD_DEVIATIONS * Math.sqrt(expected * (1 - share)) };
 }
 
 /**
@@ -35,4 +35,4 @@ export async function estimateRank({ seed, cohort_root: root, beacon, count }, t
  * @param {number} servingNumber
  */
 export const backDelayMs = (number, servingNumber) =>
-  Math.max(number - servingNumber - UNDELAYED_NUMBERS, 0) * MS_PER_NUMBER;
+  Math.max(number - servingNumber - UNDELAYED_VISITOR_COUNT, 0) * DELAY_MS_PER_NUMBER;

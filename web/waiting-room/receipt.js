@@ -14,9 +14,10 @@ const MAX_JITTER_MS = 60_000;
  */
 
 /** @param {string} text */
-const bytesOf = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
+const decodeBase64Url = (text) =>
+  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
 /** @param {string} part */
-const jsonOf = (part) => JSON.parse(new TextDecoder().decode(bytesOf(part)));
+const decodeBase64Json = (part) => JSON.parse(new TextDecoder().decode(decodeBase64Url(part)));
 
 /**
  * Verifies that one of the published keys signed the receipt, and that it is for this opening and queue ticket.
@@ -27,8 +28,8 @@ const jsonOf = (part) => JSON.parse(new TextDecoder().decode(bytesOf(part)));
  */
 export async function verifyReceipt(receipt, published, place) {
   const [header, claims, signature] = receipt.split(".");
-  const { opening, ticket } = jsonOf(claims);
-  const jwk = published.keys.find(({ kid }) => kid === jsonOf(header).kid);
+  const { opening, ticket } = decodeBase64Json(claims);
+  const jwk = published.keys.find(({ kid }) => kid === decodeBase64Json(header).kid);
   if (opening !== place.opening || ticket !== place.ticket || !jwk) return "broken";
   let key;
   try {
@@ -38,7 +39,7 @@ export async function verifyReceipt(receipt, published, place) {
     return "unchecked";
   }
   const signed = new TextEncoder().encode(`${header}.${claims}`);
-  return (await crypto.subtle.verify("Ed25519", key, bytesOf(signature), signed)) ? "checked" : "broken";
+  return (await crypto.subtle.verify("Ed25519", key, decodeBase64Url(signature), signed)) ? "checked" : "broken";
 }
 
 export class ReceiptKeeper {

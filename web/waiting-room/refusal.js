@@ -6,7 +6,7 @@
  * once. */
 const MAX_JITTER_MS = 5_000;
 /** How far the clocks of two servers may differ. */
-const SKEW_MS = 2_000;
+const MAX_CLOCK_SKEW_MS = 2_000;
 /** The refusals that may no longer apply once the next phase starts. */
 export const PHASE_REFUSALS = ["claim-needed", "not-in-group"];
 
@@ -20,7 +20,7 @@ export class Refusal {
   /** When the next phase starts, according to the last status. @type {string | undefined} */
   #nextPhaseAt;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
+  #deferredJoinTimer;
 
   /**
    * @param {Pick<import("../shared/session.js").Session, "remember" | "recall" | "forget">} session
@@ -55,8 +55,8 @@ export class Refusal {
   /** Clears the refusal and cancels any deferred join. Called when a join gets a response. */
   settle() {
     this.clear();
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    clearTimeout(this.#deferredJoinTimer);
+    this.#deferredJoinTimer = undefined;
     this.session.forget("deferred");
   }
 
@@ -68,13 +68,14 @@ export class Refusal {
   follow({ state, server_time: now, rules: { next_phase_at: next } }) {
     const awaited = this.#nextPhaseAt;
     this.#nextPhaseAt = next;
-    const hasStarted = awaited && next !== awaited && (!next || Date.parse(awaited) <= Date.parse(now) + SKEW_MS);
+    const hasStarted =
+      awaited && next !== awaited && (!next || Date.parse(awaited) <= Date.parse(now) + MAX_CLOCK_SKEW_MS);
     if (hasStarted && PHASE_REFUSALS.includes(this.kind ?? "")) this.clear();
     if (state === "scheduled") return;
     if (state === "draining" || state === "closed") return void this.session.forget("deferred");
     // After the draw there is nothing to defer: the visitor can simply join.
     if (this.mayDefer) this.clear();
-    if (this.isDeferred) this.#timer ??= setTimeout(this.join, Math.random() * MAX_JITTER_MS);
+    if (this.isDeferred) this.#deferredJoinTimer ??= setTimeout(this.join, Math.random() * MAX_JITTER_MS);
   }
 }
 

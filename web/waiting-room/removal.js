@@ -4,7 +4,7 @@
 
 import { Problem, pause, spread as withJitter } from "../shared/session.js";
 
-const ATTEMPTS = 5;
+const MAX_ATTEMPTS = 5;
 const FIRST_RETRY_MS = 2_000;
 
 export class Removal {
@@ -23,25 +23,25 @@ export class Removal {
   }
 
   /** @returns {{reason: string | null} | null} */
-  get #stored() {
+  get #storedRemoval() {
     const stored = this.session.recall("removal");
     return stored && stored.ticket === this.session.ticket ? stored : null;
   }
 
   /** The operator's reason; null if the ticket was not removed. */
   get reason() {
-    return this.#stored?.reason ?? null;
+    return this.#storedRemoval?.reason ?? null;
   }
 
   /** Looks up the removal reason once the queue ticket has ended, retrying with backoff.
    * @param {{state: string, as_of?: string}} place */
   async follow({ state, as_of: asOf }) {
     const { ticket = "" } = this.session;
-    if (!["spent", "done"].includes(state) || this.#requestedTicket === ticket || this.#stored) return;
+    if (!["spent", "done"].includes(state) || this.#requestedTicket === ticket || this.#storedRemoval) return;
     this.#requestedTicket = ticket;
     this.isLoading = true;
-    for (let attempt = 0; attempt < ATTEMPTS && ticket === this.session.ticket; attempt++) {
-      const isAnswered = await this.#read(ticket, asOf);
+    for (let attempt = 0; attempt < MAX_ATTEMPTS && ticket === this.session.ticket; attempt++) {
+      const isAnswered = await this.#fetchRemovalReason(ticket, asOf);
       this.isLoading = false;
       this.onChange();
       if (isAnswered) return;
@@ -54,7 +54,7 @@ export class Removal {
    * @param {string | undefined} asOf
    * @returns {Promise<boolean>} False if the request failed temporarily and should be retried.
    */
-  async #read(ticket, asOf) {
+  async #fetchRemovalReason(ticket, asOf) {
     try {
       /** @type {import("./story.js").History} */
       const { events } = await this.session.history(asOf);

@@ -79,15 +79,15 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
     // Skip events that this page's version does not know, or that are irrelevant to this visitor.
     return text ? [{ at: time.format(Date.parse(entry.at)), says: text, record: entry.record }] : [];
   });
-  const last = history.events.findLast(({ event }) => event in STATE_AFTER_EVENT)?.event ?? "";
+  const last = history.events.findLast(({ event }) => event in WAIT_STATE_AFTER_EVENT)?.event ?? "";
   const isWaiting =
-    history.number !== null && STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
+    history.number !== null && WAIT_STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
   const end = isWaiting ? words.notYet(formatNumber(history.serving_number), formatNumber(history.number ?? 0)) : null;
   return { told: sentences, end };
 }
 
 /** Whether the visitor is still waiting after each kind of event. @type {Record<string, "waits" | "over">} */
-const STATE_AFTER_EVENT = {
+const WAIT_STATE_AFTER_EVENT = {
   VisitorJoined: "waits",
   TicketMoved: "waits",
   DrawHeld: "waits",
@@ -107,7 +107,7 @@ const STATE_AFTER_EVENT = {
 export class HistoryDialog {
   #language = "en";
   /** @type {HistoryMessages | null} */
-  #words = null;
+  #messages = null;
 
   /**
    * @param {import("../shared/session.js").Session} session
@@ -126,7 +126,7 @@ export class HistoryDialog {
    * @param {HistoryMessages} words
    */
   render(language, words) {
-    [this.#language, this.#words] = [language, words];
+    [this.#language, this.#messages] = [language, words];
     for (const [id, text] of Object.entries({
       why: words.why,
       "story-title": words.title,
@@ -139,7 +139,7 @@ export class HistoryDialog {
   }
 
   async open() {
-    const words = this.#words;
+    const words = this.#messages;
     const [list, end] = [this.dialog.querySelector("ol"), document.getElementById("story-end")];
     if (!words || !list || !end) return;
     list.replaceChildren();

@@ -168,7 +168,7 @@ def add_autoscaling() -> None:
 
 
 @pytest.mark.usefixtures("aws")
-def test_a_failover_from_a_running_primary_stops_it_and_loses_nothing(cleanup: ExitStack, tmp_path: Path) -> None:
+def test_failover_stops_a_running_primary_region_and_loses_no_data(cleanup: ExitStack, tmp_path: Path) -> None:
     add_autoscaling()
     regions = Regions(cleanup, tmp_path)
     plane, sale = regions.plane, regions.sale
@@ -201,7 +201,7 @@ def test_a_failover_from_a_running_primary_stops_it_and_loses_nothing(cleanup: E
 
 @pytest.mark.usefixtures("aws")
 @pytest.mark.parametrize("interruptions", [[], INTERRUPTIONS], ids=["at once", "interrupted"])
-def test_tickets_sold_before_a_failover_scan_after_it(
+def test_admission_tickets_sold_before_a_failover_are_accepted_after_it(
     cleanup: ExitStack, tmp_path: Path, interruptions: list[str]
 ) -> None:
     regions = Regions(cleanup, tmp_path)

@@ -21,7 +21,7 @@ MISTAKES = {
         ),
         "cloudfront_caches": ("edge/main.tf", '["Authorization"]', '["Accept"]'),
         "security_groups": ("firewall/flows.json", '"query", "to": "redis"', '"watch", "to": "redis"'),
-        "nothing_starts": ("services/main.tf", "var.start ?", "true ?"),
+        "starts_no_service": ("services/main.tf", "var.start ?", "true ?"),
         "are_guarded": ("region/main.tf", "[module.kafka.arn, ", "["),
         "is_replicated": (
             "secrets/main.tf",

@@ -58,7 +58,7 @@ def workspace(aws: str) -> Workspace:
     return workspace
 
 
-def test_every_root_can_be_planned_in_an_empty_account(workspace: Workspace) -> None:
+def test_terraform_plan_succeeds_for_every_root_module_in_an_empty_account(workspace: Workspace) -> None:
     for root, *options in (["account"], ["dev"], ["prod"], ["dr"], ["dr", "-var=awake=true"]):
         print(root, *options, *re.findall(r"Plan: \d+ to add", workspace.run(root, "plan", *options)))
 

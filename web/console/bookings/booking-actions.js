@@ -46,7 +46,7 @@ export const awaitingPaymentText = (payBy, zone) =>
   localize(`awaiting payment until ${formatDateTime(payBy, zone)}`, `입금 대기, ${formatDateTime(payBy, zone)}까지`);
 
 /** @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places */
-function refundLine({ status }, { ticket }, places) {
+function refundSentence({ status }, { ticket }, places) {
   const amount = formatTotals(places.map(({ price }) => price));
   if (places.every(({ price }) => price?.amount === 0))
     return localize("Nothing was paid, so no refund is due.", "결제 금액이 없어 환불은 없습니다.");
@@ -61,12 +61,12 @@ function refundLine({ status }, { ticket }, places) {
 }
 
 /** @param {Shell} shell */
-const delaysReturns = ({ watch: monitor, status }) =>
+const withholdsReturnedSeats = ({ watch: monitor, status }) =>
   Boolean(monitor.policy?.return_within_s) && status.state !== "closed";
 
 /** Lists the consequences of cancelling `places`.
  * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock */
-function consequences(shell, booking, places, willBlock) {
+function cancellationConsequences(shell, booking, places, willBlock) {
   const [seats, checkedInNames] = [
     placeNames(places),
     placeNames(places.filter(({ seat }) => checkedInSeats(booking.check_ins, [seat]).length > 0)),
@@ -83,13 +83,13 @@ function consequences(shell, booking, places, willBlock) {
       ),
     willBlock
       ? localize(`${seats} will be blocked, and not go on sale.`, `${seats} 좌석은 풀리지 않고 판매 중지됩니다.`)
-      : delaysReturns(shell)
+      : withholdsReturnedSeats(shell)
         ? localize(
             `${seats} will go on sale again after a random delay.`,
             `${seats} 좌석은 무작위 시간이 지난 뒤 다시 풀립니다.`,
           )
         : localize(`${seats} will be free again at once.`, `${seats} 좌석이 바로 다시 풀립니다.`),
-    refundLine(shell, booking, places),
+    refundSentence(shell, booking, places),
     localize("This can't be undone.", "되돌릴 수 없습니다."),
   ];
 }
@@ -102,7 +102,7 @@ function cancellationForm(shell, booking, places) {
   function show() {
     redraw(
       consequenceList,
-      consequences(shell, booking, places(), blockReasonInput.value.trim() !== "").map(
+      cancellationConsequences(shell, booking, places(), blockReasonInput.value.trim() !== "").map(
         (line) => line && html("li", {}, line),
       ),
     );
@@ -171,7 +171,7 @@ export async function releaseUnpaid(shell, { hold, places }) {
         "The buyer has not paid yet. The seats will be free again at once.",
         "아직 입금되지 않았습니다. 좌석이 바로 다시 풀립니다.",
       ),
-      delaysReturns(shell) &&
+      withholdsReturnedSeats(shell) &&
         localize(
           "If the showing is sold out, they return after a random delay instead.",
           "매진된 회차라면 무작위 시간이 지난 뒤에 풀립니다.",

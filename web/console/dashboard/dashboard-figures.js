@@ -23,7 +23,7 @@ import { draw as svgElement } from "../../seats/element.js";
 const countList = (rows) => definitionList(rows.map(([term, count]) => [term, count !== undefined && number(count)]));
 
 /** @param {string} id @param {string} title @param {import("../widgets/markup.js").Content[]} content */
-const panel = (id, title, ...content) => html("div", { id }, html("h3", {}, title), ...content);
+const titledPanel = (id, title, ...content) => html("div", { id }, html("h3", {}, title), ...content);
 
 /** @param {Shell} shell */
 function flowChart({
@@ -128,7 +128,7 @@ export function detailedFigures(shell) {
     watch: { flowing: flowDocument },
   } = shell;
   return [
-    panel(
+    titledPanel(
       "counts",
       localize("Now", "현재"),
       countList([
@@ -139,7 +139,7 @@ export function detailedFigures(shell) {
         [localize("Inside", "입장 중"), status.inside],
       ]),
     ),
-    panel(
+    titledPanel(
       "totals",
       localize("Since it was published", "누적"),
       countList([
@@ -152,10 +152,10 @@ export function detailedFigures(shell) {
         [localize("Out without a booking", "예매 없이 종료"), status.spent],
       ]),
     ),
-    panel("flow", localize("Flow a minute", "분당 흐름"), flowChart(shell)),
-    panel("views", localize("How far the views are", "조회 화면의 지연"), viewLagList(shell)),
+    titledPanel("flow", localize("Flow a minute", "분당 흐름"), flowChart(shell)),
+    titledPanel("views", localize("How far the views are", "조회 화면의 지연"), viewLagList(shell)),
     shell.showings.length > 0 &&
-      panel("sales", localize("By showing and category", "회차별·등급별 판매"), salesTable(shell)),
+      titledPanel("sales", localize("By showing and category", "회차별·등급별 판매"), salesTable(shell)),
   ];
 }
 

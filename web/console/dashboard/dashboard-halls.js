@@ -19,7 +19,7 @@ const MAX_DRAWN_HALLS = 42;
 const FORCED_REFRESH_MS = 10_000;
 
 /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {boolean} isDrawn */
-function tile(shell, showing, isDrawn) {
+function createHallTile(shell, showing, isDrawn) {
   const [seatsLeft, categories] = [html("p"), html("table")];
   const link = html(
     "a",
@@ -80,14 +80,14 @@ function tile(shell, showing, isDrawn) {
 /** @param {Shell} shell */
 export function hallTiles(shell) {
   const list = html("ul", { class: "halls" });
-  /** @type {ReturnType<typeof tile>[]} */
+  /** @type {ReturnType<typeof createHallTile>[]} */
   let tiles = [];
   let renderedShowings = "";
   async function refresh() {
     const showings = listedShowings(shell);
     if (renderedShowings !== JSON.stringify(showings)) {
       renderedShowings = JSON.stringify(showings);
-      tiles = showings.map((showing, index) => tile(shell, showing, index < MAX_DRAWN_HALLS));
+      tiles = showings.map((showing, index) => createHallTile(shell, showing, index < MAX_DRAWN_HALLS));
       list.classList.toggle("many", tiles.length >= COMPACT_FROM_HALLS);
       list.replaceChildren(...tiles.map(({ item }) => item));
     }

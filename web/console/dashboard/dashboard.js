@@ -104,7 +104,7 @@ function webhookSummary(shell) {
 }
 
 /** @param {Shell} shell */
-function health(shell) {
+function serviceHealthList(shell) {
   const { instances } = shell.watch;
   const sum = (/** @type {"requests_per_s" | "errors_per_s"} */ name) =>
     instances.reduce((total, instance) => total + instance[name], 0);
@@ -136,7 +136,7 @@ function health(shell) {
 }
 
 /** @param {Shell} shell @param {Total} total */
-function charts(shell, { free, held, booked }) {
+function queueAndSalesCharts(shell, { free, held, booked }) {
   const {
     status,
     watch: {
@@ -175,7 +175,7 @@ function charts(shell, { free, held, booked }) {
       names.slice(0, count).map((name) => html("li", {}, name)),
     ),
     html("div", {}, [queueChart, salesChart].slice(0, count)),
-    health(shell),
+    serviceHealthList(shell),
   ];
 }
 
@@ -203,7 +203,7 @@ export function mount(section, shell) {
   function show() {
     const total = shell.watch.sales?.total;
     if (total) redraw(pipeline, salesPipeline(shell, total));
-    if (total) redraw(chartArea, charts(shell, total));
+    if (total) redraw(chartArea, queueAndSalesCharts(shell, total));
     if (figuresDetails.open) redraw(figuresArea, detailedFigures(shell));
   }
   return {

@@ -36,7 +36,7 @@ const LIST_RETENTION_MS = 14 * 86_400_000;
 /** The format version of stored booking lists. A list with another version is downloaded again. */
 const LIST_FORMAT_VERSION = 2;
 /** @type {Record<string, Outcome>} */
-const OUTCOMES = {
+const OUTCOME_BY_PROBLEM_KIND = {
   "already-in": "already",
   "other-showing": "elsewhere",
   "booking-cancelled": "cancelled",
@@ -53,7 +53,7 @@ const isUnavailable = (error) =>
  * @param {unknown} error @returns {error is ApiError} */
 const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 422].includes(error.status);
 /** @param {ApiError} error */
-const outcomeOf = (error) => OUTCOMES[problemKind(error.document)] ?? "invalid";
+const checkInOutcome = (error) => OUTCOME_BY_PROBLEM_KIND[problemKind(error.document)] ?? "invalid";
 
 /** @param {DoorBooking} guest */
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
@@ -93,12 +93,12 @@ export class CheckInRegister {
   /** The bookings as the server last reported them, by normalised reference. @type {Map<string, DoorBooking>} */
   #bookings = new Map();
   /** @type {JsonWebKey[]} */
-  #keys = [];
+  #verificationKeys = [];
   /** The log position of this door's last command. A downloaded list must include it. */
-  #asOf = "";
+  #lastCommandPosition = "";
   /** Ids of bookings that a check-in response updated during a list download. Their rows in that list are stale.
    * @type {Set<string>} */
-  #updatedDuringRead = new Set();
+  #idsUpdatedDuringDownload = new Set();
   #shell;
   #opening;
   #showing;
@@ -110,7 +110,7 @@ export class CheckInRegister {
     this.#showing = showing;
   }
 
-  get #listKey() {
+  get #listStorageKey() {
     return `door/${this.#opening}/${this.#showing}`;
   }
   get #offlineKeyPrefix() {
@@ -122,18 +122,18 @@ export class CheckInRegister {
     for (const list of await listStored("door/")) {
       if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS)
         await deleteStored(list.name);
-      else if (list.name === this.#listKey)
-        ({ guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt } = list);
+      else if (list.name === this.#listStorageKey)
+        ({ guests: this.#bookings, keys: this.#verificationKeys, types: this.types, listedAt: this.listedAt } = list);
     }
   }
 
   /** Saves the booking list. A failure is only logged, so that a phone with full storage can still check tickets. */
   #saveList() {
     const list = {
-      name: this.#listKey,
+      name: this.#listStorageKey,
       version: LIST_FORMAT_VERSION,
       guests: this.#bookings,
-      keys: this.#keys,
+      keys: this.#verificationKeys,
       types: this.types,
       listedAt: this.listedAt,
     };
@@ -160,18 +160,18 @@ export class CheckInRegister {
   }
 
   /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
-  #offlineKey({ id, undo }) {
+  #offlineStorageKey({ id, undo }) {
     return this.#offlineKeyPrefix + id + (undo ? "/undo" : "");
   }
 
   /** @param {OfflineCheckIn} record */
   #saveOffline(record) {
-    localStorage.setItem(this.#offlineKey(record), JSON.stringify(record));
+    localStorage.setItem(this.#offlineStorageKey(record), JSON.stringify(record));
   }
 
   /** Deletes an offline check-in from this browser. @param {Pick<OfflineCheckIn, "id" | "undo">} record */
   forget(record) {
-    localStorage.removeItem(this.#offlineKey(record));
+    localStorage.removeItem(this.#offlineStorageKey(record));
   }
 
   /** @param {any} booking A row of the bookings list, or the response to a check-in @returns {DoorBooking} */
@@ -191,8 +191,8 @@ export class CheckInRegister {
     const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, {
       timeoutMs: REQUEST_TIMEOUT_MS,
     });
-    this.#asOf = response.as_of;
-    this.#updatedDuringRead.add(response.booking);
+    this.#lastCommandPosition = response.as_of;
+    this.#idsUpdatedDuringDownload.add(response.booking);
     if (response.showing === this.#showing) this.#storeBooking(response);
     return response;
   }
@@ -214,7 +214,7 @@ export class CheckInRegister {
    * @param {string[]} [seats] Defaults to all seats that are not checked in yet @returns {Promise<Verdict>} */
   async check(credential, door, seats) {
     const [id, showing] = [uuid(), this.#showing];
-    const claims = "code" in credential ? await readCode(credential.code, this.#keys) : null;
+    const claims = "code" in credential ? await readCode(credential.code, this.#verificationKeys) : null;
     if ("code" in credential && claims?.opening !== this.#opening) return { outcome: "invalid" };
     const key = normalizeReference("code" in credential ? (claims?.reference ?? "") : credential.reference);
 
@@ -227,7 +227,7 @@ export class CheckInRegister {
         if (isRejection(error)) {
           const problem = error.document;
           return {
-            outcome: outcomeOf(error),
+            outcome: checkInOutcome(error),
             guest: this.#bookings.get(key),
             entry: { at: problem.at, door: problem.door, seats: [] },
             showing: problem.showing,
@@ -292,7 +292,7 @@ export class CheckInRegister {
   /** Uploads this door's offline check-ins, and downloads those of the other doors. */
   async catchUp() {
     try {
-      for (const record of this.unsent) await this.#upload(record);
+      for (const record of this.unsent) await this.#uploadCheckIn(record);
       // Longer lists are downloaded less often: every 20 s for a thousand bookings.
       const isDue = Math.abs(this.#shell.now() - this.listedAt) >= Math.min(this.#bookings.size * 20, 60_000);
       if (isDue || this.aloneSince) await this.#downloadList();
@@ -307,7 +307,7 @@ export class CheckInRegister {
   /** Uploads an offline check-in. The server records it even if the ticket had become invalid; the record is then kept
    * and marked `refused`, so that door staff find out.
    * @param {OfflineCheckIn} record */
-  async #upload(record) {
+  async #uploadCheckIn(record) {
     const { id, shown: credential, showing, door, at, seats = [], undo } = record;
     /** @type {Outcome | undefined} */
     let refused;
@@ -319,7 +319,7 @@ export class CheckInRegister {
     } catch (error) {
       if (!isRejection(error)) throw error;
       // `id-reused` means that the online attempt, which listed no seats, was recorded and only its response was lost.
-      if (problemKind(error.document) !== "id-reused") refused = outcomeOf(error);
+      if (problemKind(error.document) !== "id-reused") refused = checkInOutcome(error);
     }
     if (refused && !undo) this.#saveOffline({ ...record, refused });
     else this.forget(record);
@@ -327,16 +327,16 @@ export class CheckInRegister {
 
   async #downloadList() {
     const shell = this.#shell;
-    this.#updatedDuringRead.clear();
+    this.#idsUpdatedDuringDownload.clear();
     const bookings = await allBookings(shell.desk, this.#opening, {
       showing: this.#showing,
-      ...(this.#asOf && { after: this.#asOf }),
+      ...(this.#lastCommandPosition && { after: this.#lastCommandPosition }),
     });
-    for (const booking of bookings.filter((row) => !this.#updatedDuringRead.has(row.booking)))
+    for (const booking of bookings.filter((row) => !this.#idsUpdatedDuringDownload.has(row.booking)))
       this.#storeBooking(booking);
     this.types = await shell.ticketTypes({ showing: this.#showing, places: bookings.flatMap(({ places }) => places) });
     try {
-      this.#keys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
+      this.#verificationKeys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
     } catch (error) {
       // A server without receipt keys issues no ticket codes either, so no keys are needed.
       if (!isRejection(error)) throw error;

@@ -9,14 +9,14 @@ const canReadCodes = BarcodeDetector !== undefined;
 
 const SCAN_EVERY_MS = 120;
 /** A code that stays in view counts once. It counts again after this many consecutive frames without a code. */
-const RESCAN_AFTER_MISSES = 25;
+const EMPTY_FRAMES_BEFORE_RESCAN = 25;
 
 /** Shows the rear camera in `video` and calls `onCode` for each scanned code. Returns a function that stops the camera.
  * @param {HTMLVideoElement} video
  * @param {(code: string) => Promise<unknown>} onCode
  * @param {() => void} onEnded Called when the stream ends, including when the phone's screen lock stops it
  * @returns {Promise<() => void>} */
-async function scan(video, onCode, onEnded) {
+async function startScanning(video, onCode, onEnded) {
   const reader = BarcodeDetector && new BarcodeDetector({ formats: ["qr_code"] });
   const stream = await navigator.mediaDevices.getUserMedia({
     video: { facingMode: "environment", width: { ideal: 1280 } },
@@ -38,7 +38,7 @@ async function scan(video, onCode, onEnded) {
   async function scanNextFrame() {
     if (!stream.active) return onEnded();
     const code = await readFrame();
-    const isNew = code !== "" && (code !== lastCode || misses >= RESCAN_AFTER_MISSES);
+    const isNew = code !== "" && (code !== lastCode || misses >= EMPTY_FRAMES_BEFORE_RESCAN);
     [lastCode, misses] = code ? [code, 0] : [lastCode, misses + 1];
     try {
       if (isNew) await onCode(code);
@@ -61,7 +61,7 @@ export function cameraPanel(onCode) {
     async () => {
       startButton.hidden = true;
       try {
-        stop = await scan(video, onCode, () => {
+        stop = await startScanning(video, onCode, () => {
           [startButton.hidden, video.hidden, hint.textContent] = [false, true, ""];
         });
         // The user left the screen while the browser was asking for camera permission.

@@ -38,7 +38,7 @@ export const shortPlaceNames = (places) =>
   placeNames(places.slice(0, MAX_NAMED_SEATS)) + (places.length > MAX_NAMED_SEATS ? " …" : "");
 
 /** The text "1 of 4 in", for a party that arrives separately. @param {DoorBooking} guest */
-function partyProgress(guest) {
+function partyArrivalText(guest) {
   const [arrived, total] = [checkedInSeats(guest.entries, seatsOf(guest)).length, guest.places.length];
   return arrived < total || guest.entries.length > 1
     ? localize(`, ${arrived} of ${total} in`, `, ${total}명 중 ${arrived}명 입장`)
@@ -57,7 +57,11 @@ export function verdictTexts(shell, verdict) {
   const toBoxOffice = localize("Send them to the box office.", "매표소로 안내하세요.");
   switch (outcome) {
     case "admitted":
-      return [localize(`Let ${count} in`, `${count}명 입장`), names, guest && guest.reference + partyProgress(guest)];
+      return [
+        localize(`Let ${count} in`, `${count}명 입장`),
+        names,
+        guest && guest.reference + partyArrivalText(guest),
+      ];
     case "undone":
       return [
         localize("Check-in undone", "입장 취소됨"),

@@ -32,38 +32,38 @@ function nullIfNotFound(error) {
 }
 
 /** @param {Shell} shell @param {string} list @param {import("../shell/shell.js").QueryParams} filter @returns {Promise<any[]>} */
-const fetchRows = async (shell, list, filter) =>
+const fetchListRows = async (shell, list, filter) =>
   (await shell.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
 
 /** Converts a booking or refund row to a search result. @param {Booking} row @returns {Match} */
-const matchOf = (
+const toSearchResult = (
   { reference, ticket, booking, places, payment_reference: payment },
   description = placeNames(places),
 ) => ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
 
 /** @param {Shell} shell @param {string} text */
-async function byBooking(shell, text) {
+async function searchByBooking(shell, text) {
   const found = await shell.fresh(`/bookings/${encodeURIComponent(text)}`).catch(nullIfNotFound);
   if (!found?.booking) return [];
   // Only the bookings list includes the booking's queue ticket.
-  const rows = await fetchRows(
+  const rows = await fetchListRows(
     shell,
     "bookings",
     found.reference ? { reference: found.reference } : { payment_reference: found.payment_reference, limit: null },
   );
-  return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => matchOf(row));
+  return rows.filter((row) => referenceOf(row) === referenceOf(found)).map((row) => toSearchResult(row));
 }
 
 /** @param {Shell} shell @param {string} text */
-async function byPayment(shell, text) {
+async function searchByPayment(shell, text) {
   const rows = await Promise.all(
-    ["bookings", "refunds"].map((list) => fetchRows(shell, list, { payment_reference: text })),
+    ["bookings", "refunds"].map((list) => fetchListRows(shell, list, { payment_reference: text })),
   );
-  return rows.flat().map((row) => matchOf(row));
+  return rows.flat().map((row) => toSearchResult(row));
 }
 
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */
-async function byTicket(shell, text) {
+async function searchByTicket(shell, text) {
   const ticket = text.replace(/\s/g, "").toLowerCase();
   const history =
     /^[0-9a-f]{64}$/.test(ticket) &&
@@ -95,13 +95,13 @@ async function matchesForSeat(shell, showing, seat) {
           ]
         : [],
     );
-  return [...(booking ? [matchOf(booking, seatDescription)] : []), ...formerHolders];
+  return [...(booking ? [toSearchResult(booking, seatDescription)] : []), ...formerHolders];
 }
 
 /** Searches by seat: "G7" in every showing, and "Hongdae G7" in those whose title or venue contains "Hongdae". Each
  * showing costs requests, so in an opening with thousands only the next matching ones are searched.
  * @param {Shell} shell @param {string} text */
-async function bySeat(shell, text) {
+async function searchBySeat(shell, text) {
   const words = text.split(/[\s,]+/);
   const found = [];
   const prefixes = words.map((_, index) => words.slice(0, index).join(" ")).reverse();
@@ -142,12 +142,12 @@ export async function resolveScannedCode(shell, text) {
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */
 export async function search(shell, text) {
   const [bookings, visitors, payments] = await Promise.all(
-    [byBooking, byTicket, byPayment].map((finder) => finder(shell, text)),
+    [searchByBooking, searchByTicket, searchByPayment].map((finder) => finder(shell, text)),
   );
   // A seat search loads every plan, so skip it if the text matched a booking reference or a queue ticket.
   const exactMatches = [...bookings, ...visitors];
   /** @type {Match[]} */
-  const all = [...exactMatches, ...payments, ...(exactMatches.length > 0 ? [] : await bySeat(shell, text))];
+  const all = [...exactMatches, ...payments, ...(exactMatches.length > 0 ? [] : await searchBySeat(shell, text))];
   const idOf = (/** @type {Match} */ { booking, ticket }) => booking ?? ticket;
   return all
     .filter((match, index) => all.findIndex((other) => idOf(other) === idOf(match)) === index)

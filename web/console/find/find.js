@@ -47,7 +47,7 @@ import { story as describeHistory } from "../../waiting-room/story.js";
  *   history: import("../../waiting-room/story.js").History | null, isLive: boolean}} VisitorRecord
  */
 
-const LIVE_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
+const ACTIVE_TICKET_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
 
 /** @param {Shell} shell @param {Match} match @returns {Promise<VisitorRecord>} */
 async function loadVisitorRecord(shell, { ticket, booking, payment, reference }) {
@@ -67,7 +67,7 @@ async function loadVisitorRecord(shell, { ticket, booking, payment, reference })
     booking: matchingBooking,
     refunds: isStaffBooking ? refunds.filter(isMatchingBooking) : refunds,
     history,
-    isLive: LIVE_STATES.includes(queueTicket?.state),
+    isLive: ACTIVE_TICKET_STATES.includes(queueTicket?.state),
     unpaid: holds.filter((/** @type {VisitorRecord["unpaid"][number]} */ hold) => hold.pay_by),
     types: matchingBooking ? typeCounts(await shell.ticketTypes(matchingBooking), matchingBooking.places) : "",
   };
@@ -118,7 +118,7 @@ function removalText(history) {
 
 /** Returns a one-sentence summary for staff (`says`), and the text to read to the visitor (`tell`).
  * @param {Shell} shell @param {VisitorRecord} record @param {string | undefined} fallbackAdvice */
-function summarize(shell, { booking, refunds, unpaid, history }, fallbackAdvice) {
+function summarizeVisitor(shell, { booking, refunds, unpaid, history }, fallbackAdvice) {
   const removal = removalText(history);
   const notes = [
     ...(removal ? [removal] : []),
@@ -192,13 +192,13 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
 }
 
 /** @param {Shell} shell @param {Match} match @param {VisitorRecord} record */
-function renderRecord(shell, match, record) {
+function renderVisitorRecord(shell, match, record) {
   const { booking, history } = record;
   const words = /** @type {import("../../waiting-room/story.js").HistoryMessages} */ (
     language() === "ko" ? ko.story : en.story
   );
   const { told: steps = [], end = null } = history ? describeHistory(history, language(), words, shell.zone) : {};
-  const { says: summary, tell: advice } = summarize(shell, record, end ?? steps.at(-1)?.says);
+  const { says: summary, tell: advice } = summarizeVisitor(shell, record, end ?? steps.at(-1)?.says);
   const mayRemove = record.isLive && shell.may("manage");
   const actions = [
     ...actionButtons(shell, record),
@@ -321,7 +321,7 @@ export async function mount(section, shell) {
   );
   return {
     async refresh() {
-      const rendered = renderRecord(shell, match, await loadVisitorRecord(shell, match));
+      const rendered = renderVisitorRecord(shell, match, await loadVisitorRecord(shell, match));
       redraw(summary, rendered.answer);
       redraw(adviceArea, rendered.advice);
     },

@@ -103,7 +103,7 @@ export function drawOverview(hall, classify) {
 /** Row labels for both sides of the map. Only horizontal rows get one, and only if no differently named row has the
  * same y.
  * @param {Seat[]} seats @param {ReturnType<typeof coordinateFrame>} frame */
-function rowNames(seats, { corner, width }) {
+function drawRowLabels(seats, { corner, width }) {
   /** @type {Map<number, string>} */
   const names = new Map();
   for (const seat of seats.filter(({ row }) => row.seats[0].y === row.seats.at(-1)?.y)) {
@@ -154,7 +154,7 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
       svgElement("text", { class: "row", x: width / 2, y: -4 }, localize("Front", "앞")),
     );
   }
-  svg.append(...rowNames(seats, frame), ...groups.values());
+  svg.append(...drawRowLabels(seats, frame), ...groups.values());
   svg.style.setProperty("--units", String(width + 56));
   svg.style.setProperty("--shape", String((width + 56) / (height + 42)));
   const show = (/** @type {SeatClassifier} */ classOf) =>

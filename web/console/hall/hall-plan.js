@@ -17,9 +17,9 @@ export class HallPlan {
   figure = html("figure", { class: "plan" });
   #detailContainer = html("div", { class: "near" });
   /** @type {ReturnType<typeof drawDetailed> | null} */
-  #detail = null;
+  #detailedMap = null;
   /** @type {ReturnType<typeof drawOverview> | null} */
-  #overview = null;
+  #overviewMap = null;
   /** The seat that has the keyboard focus. @type {Seat} */
   #focusedSeat;
   #hall;
@@ -34,7 +34,7 @@ export class HallPlan {
     this.#screen = screen;
     this.#focusedSeat = hall.seats[0];
     if (hall.seats.length > MAX_DETAILED_SEATS) {
-      const overview = (this.#overview = drawOverview(hall, screen.look));
+      const overview = (this.#overviewMap = drawOverview(hall, screen.look));
       overview.svg.addEventListener("click", (event) => this.reveal(nearest(hall.seats, overview.pointedAt(event))));
       this.figure.append(
         html(
@@ -47,20 +47,20 @@ export class HallPlan {
     }
     this.figure.append(this.#detailContainer);
     this.#detailContainer.addEventListener("click", (event) => {
-      const seat = this.#seatOf(event);
+      const seat = this.#seatFromEvent(event);
       if (seat) screen.pick((this.#focusedSeat = seat), event.shiftKey);
     });
     this.#detailContainer.addEventListener("keydown", (event) => this.#handleKey(event));
   }
 
   /** @param {Event} event @returns {Seat | undefined} */
-  #seatOf({ target }) {
+  #seatFromEvent({ target }) {
     return this.#hall.byId.get(/** @type {Element} */ (target).closest("[data-seat]")?.getAttribute("data-seat"));
   }
 
   /** @param {KeyboardEvent} event */
   #handleKey(event) {
-    const seat = this.#seatOf(event);
+    const seat = this.#seatFromEvent(event);
     const isSelectKey = event.key === "Enter" || event.key === " ";
     const next = seat && (isSelectKey ? seat : this.#hall.step(seat, event.key));
     if (!next) return;
@@ -72,31 +72,31 @@ export class HallPlan {
   /** Scrolls a seat into view, redrawing the detailed map around it if necessary. @param {Seat} seat */
   reveal(seat) {
     this.#focusedSeat = seat;
-    if (!this.#detail?.groups.has(seat)) this.#drawAround(seat);
+    if (!this.#detailedMap?.groups.has(seat)) this.#drawDetailAround(seat);
     this.mark();
-    const group = this.#detail?.groups.get(seat);
+    const group = this.#detailedMap?.groups.get(seat);
     group?.scrollIntoView({ block: "nearest", inline: "nearest" });
     return group;
   }
 
   /** @param {Seat} seat */
-  #drawAround(seat) {
+  #drawDetailAround(seat) {
     const { seats, pitch = 1 } = this.#hall;
     const isNear = (/** @type {Seat} */ { x, y }) =>
       Math.abs(x - seat.x) <= DETAIL_RADIUS_SEATS * pitch && Math.abs(y - seat.y) <= DETAIL_RADIUS_ROWS * pitch;
-    this.#detail = drawDetailed(
+    this.#detailedMap = drawDetailed(
       this.#hall,
       this.#screen.look,
-      this.#overview ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats,
+      this.#overviewMap ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats,
     );
-    this.#detailContainer.replaceChildren(this.#detail.svg);
+    this.#detailContainer.replaceChildren(this.#detailedMap.svg);
     this.show();
   }
 
   /** Redraws the seats after their states have changed. */
   show() {
-    const [{ look: stateOf }, names, detail] = [this.#screen, seatStateLabels(), this.#detail];
-    this.#overview?.show((seat) => (detail?.groups.has(seat) ? `${stateOf(seat)} within` : stateOf(seat)));
+    const [{ look: stateOf }, names, detail] = [this.#screen, seatStateLabels(), this.#detailedMap];
+    this.#overviewMap?.show((seat) => (detail?.groups.has(seat) ? `${stateOf(seat)} within` : stateOf(seat)));
     detail?.show(stateOf);
     detail?.groups.forEach((group, seat) => {
       group.setAttribute("role", "button");
@@ -109,7 +109,7 @@ export class HallPlan {
 
   /** Updates the highlights and the tab stop after the selection has changed. */
   mark() {
-    this.#detail?.groups.forEach((group, seat) => {
+    this.#detailedMap?.groups.forEach((group, seat) => {
       const marks = this.#screen.marks(seat);
       const attributes = {
         class: marks,

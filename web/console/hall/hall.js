@@ -64,16 +64,16 @@ class HallScreen {
   #selectedSeats = [];
   /** The server's details of the most recently selected seat. @type {import("./seat-panel.js").SeatDetails | null} */
   #seatDetails = null;
-  #latestRequest = 0;
+  #latestRequestNumber = 0;
   /** @type {ReturnType<typeof startMove> | null} */
-  #move = null;
+  #pendingMove = null;
   /** The index of the category to highlight, or null for all. @type {number | null} */
   #categoryFilter = null;
   #showingList = html("ul", { "data-showings": true });
-  #categories = html("ul", { class: "categories" });
+  #categoryList = html("ul", { class: "categories" });
   #legend = html("ul", { class: "legend" });
-  #panel = html("div", { id: "seat" });
-  #multiSelect = html("input", { type: "checkbox", name: "several" });
+  #seatPanel = html("div", { id: "seat" });
+  #multiSelectCheckbox = html("input", { type: "checkbox", name: "several" });
 
   /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} liveSeats */
   constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats) {
@@ -88,7 +88,7 @@ class HallScreen {
     this.plan = new HallPlan(hall, {
       look: liveSeats.look,
       marks: (seat) => this.#highlightOf(seat),
-      pick: (seat, extendsSelection) => this.#pick(seat, extendsSelection),
+      pick: (seat, extendsSelection) => this.#handleSeatPick(seat, extendsSelection),
     });
   }
 
@@ -121,7 +121,7 @@ class HallScreen {
             ),
           ),
         html("h2", {}, localize("Left by category", "등급별 잔여석")),
-        this.#categories,
+        this.#categoryList,
         html("h2", {}, localize("What a seat shows", "좌석 표시")),
         this.#legend,
       ),
@@ -129,7 +129,7 @@ class HallScreen {
       html(
         "div",
         { class: "seat" },
-        this.#panel,
+        this.#seatPanel,
         form(
           { id: "named", class: "fields" },
           () => this.#selectByName(seatInput.value),
@@ -138,7 +138,7 @@ class HallScreen {
           html(
             "label",
             { class: "tick" },
-            this.#multiSelect,
+            this.#multiSelectCheckbox,
             localize("Choose several (or hold Shift)", "여러 좌석 선택 (또는 Shift)"),
           ),
         ),
@@ -167,20 +167,20 @@ class HallScreen {
 
   /** @param {Seat} seat @returns {string} */
   #highlightOf(seat) {
-    if (this.#move) return this.#move.marks(seat);
+    if (this.#pendingMove) return this.#pendingMove.marks(seat);
     if (this.#selectedSeats.includes(seat)) return "open";
     if ((this.#seatDetails?.booking ?? this.#seatDetails?.hold)?.seats.includes(seat.id)) return "with";
     return this.#categoryFilter === null || this.#categoryFilter === seat.category ? "" : "faint";
   }
 
   /** @param {Seat} seat @param {boolean} extendsSelection */
-  async #pick(seat, extendsSelection) {
-    if (this.#move) {
-      this.#move.pick(seat);
-      return this.#show();
+  async #handleSeatPick(seat, extendsSelection) {
+    if (this.#pendingMove) {
+      this.#pendingMove.pick(seat);
+      return this.#render();
     }
-    if (!extendsSelection && !this.#multiSelect.checked) return this.#select([seat]);
-    await this.#select(
+    if (!extendsSelection && !this.#multiSelectCheckbox.checked) return this.#selectSeats([seat]);
+    await this.#selectSeats(
       this.#selectedSeats.includes(seat)
         ? this.#selectedSeats.filter((other) => other !== seat)
         : [...this.#selectedSeats, seat],
@@ -197,29 +197,29 @@ class HallScreen {
       );
     }
     this.shell.tell("");
-    for (const seat of seats) this.#move?.pick(seat);
+    for (const seat of seats) this.#pendingMove?.pick(seat);
     this.plan.reveal(seats[0]);
-    if (!this.#move) await this.#select(seats);
+    if (!this.#pendingMove) await this.#selectSeats(seats);
   }
 
   /** @param {Seat[]} seats */
-  #select(seats) {
-    [this.#selectedSeats, this.#seatDetails, this.#move] = [seats, null, null];
-    this.#show();
+  #selectSeats(seats) {
+    [this.#selectedSeats, this.#seatDetails, this.#pendingMove] = [seats, null, null];
+    this.#render();
     return this.#loadSeatDetails();
   }
 
   async #loadSeatDetails() {
-    const [seat, requestNumber] = [this.#selectedSeats.at(-1), ++this.#latestRequest];
+    const [seat, requestNumber] = [this.#selectedSeats.at(-1), ++this.#latestRequestNumber];
     const details = seat
       ? await this.shell.fresh(`/showings/${this.showing}/seats/${encodeURIComponent(seat.id)}`)
       : null;
-    if (requestNumber !== this.#latestRequest) return;
+    if (requestNumber !== this.#latestRequestNumber) return;
     this.#seatDetails = details;
-    this.#show();
+    this.#render();
   }
 
-  #show() {
+  #render() {
     const {
       shell,
       showing,
@@ -229,16 +229,16 @@ class HallScreen {
     } = this;
     const move = (/** @type {import("../bookings/booking-actions.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#move = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) =>
-        this.#select(seats.slice(0, 1)),
+      this.#pendingMove = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) =>
+        this.#selectSeats(seats.slice(0, 1)),
       );
-      this.#panel.replaceChildren(this.#move.panel);
+      this.#seatPanel.replaceChildren(this.#pendingMove.panel);
       this.plan.reveal(from[0])?.focus();
     };
     this.plan.mark();
-    if (!this.#move)
+    if (!this.#pendingMove)
       redraw(
-        this.#panel,
+        this.#seatPanel,
         seatPanel({
           shell,
           showing,
@@ -270,7 +270,7 @@ class HallScreen {
         legendItem("free", localize("Wheelchair place", "휠체어석"), wheelchairCount, "wheelchair"),
     );
     redraw(
-      this.#categories,
+      this.#categoryList,
       hall.used.map((categoryIndex) =>
         html(
           "li",
@@ -284,7 +284,7 @@ class HallScreen {
             () => {
               this.#categoryFilter = this.#categoryFilter === categoryIndex ? null : categoryIndex;
               this.#renderCounts();
-              this.#show();
+              this.#render();
             },
             { name: `category-${categoryIndex}`, "aria-pressed": String(this.#categoryFilter === categoryIndex) },
           ),

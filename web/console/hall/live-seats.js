@@ -22,11 +22,11 @@ export const categoryTitle = (hall, index) =>
 
 export class LiveSeats {
   /** @type {Map<string, string>} */
-  #states = new Map();
+  #seatStates = new Map();
   /** Ids of the house seats that have been released for sale. */
-  #released = new Set();
+  #releasedHouseSeats = new Set();
   /** @type {number | null} */
-  #version = null;
+  #seatStatesVersion = null;
   #shell;
   #showing;
 
@@ -38,23 +38,23 @@ export class LiveSeats {
 
   /** The state to display for a seat, which is also its CSS class. @param {Seat} seat */
   look = ({ id, isHouse }) => {
-    const state = this.#states.get(id) ?? "blocked";
-    return state === "free" && isHouse && !this.#released.has(id) ? "house" : state;
+    const state = this.#seatStates.get(id) ?? "blocked";
+    return state === "free" && isHouse && !this.#releasedHouseSeats.has(id) ? "house" : state;
   };
 
   /** Fetches the changes since the last call. Returns whether there were any. */
   async read() {
     const fetchSeats = (/** @type {number | null} */ since) =>
       this.#shell.fresh(`/showings/${this.#showing}/seats`, { since });
-    const { seats, version } = await fetchSeats(this.#version).catch((error) => {
+    const { seats, version } = await fetchSeats(this.#seatStatesVersion).catch((error) => {
       // A rebuilt view does not know the old version, so reload all seats.
       if (error instanceof ApiError && error.status === 404) return fetchSeats(null);
       throw error;
     });
     const released = new Set(this.#shell.showings.find(({ showing }) => showing === this.#showing)?.released);
-    const changed = seats.length > 0 || released.size !== this.#released.size;
-    for (const { seat, state } of seats) this.#states.set(seat, state);
-    [this.#version, this.#released] = [version, released];
+    const changed = seats.length > 0 || released.size !== this.#releasedHouseSeats.size;
+    for (const { seat, state } of seats) this.#seatStates.set(seat, state);
+    [this.#seatStatesVersion, this.#releasedHouseSeats] = [version, released];
     return changed;
   }
 }

@@ -21,7 +21,7 @@ import { uuid } from "../../shared/digest.js";
  * @param {import("../localization/localization.js").Place} [heldPlace]
  *   A held seat keeps the fare that it was held at, even if the showing's prices have changed
  */
-function saleLine(prices, seat, heldPlace) {
+function seatSaleRow(prices, seat, heldPlace) {
   const [current, currency] = [faresOf(prices, seat.id), currencyOf(prices)];
   const initialFare = heldPlace ? { type: heldPlace.ticket_type ?? null, price: heldPlace.price ?? null } : current[0];
   const fares = [initialFare, ...current.filter(({ type }) => type !== initialFare.type)];
@@ -56,7 +56,7 @@ function saleLine(prices, seat, heldPlace) {
 export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   const [currency, hasTypes] = [currencyOf(prices), prices.ticket_types.length > 0];
   const lines = seats.map((seat) =>
-    saleLine(
+    seatSaleRow(
       prices,
       seat,
       staffHold?.places.find((place) => place.seat === seat.id),

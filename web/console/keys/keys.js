@@ -30,7 +30,7 @@ const permissionLabels = () => ({
 });
 
 /** @param {Shell} shell @param {Key} key */
-async function withdraw(shell, { name, role }) {
+async function withdrawKey(shell, { name, role }) {
   const isConfirmed = await confirmDialog({
     title: localize(`Withdraw the key “${name}”?`, `“${name}” 키를 회수할까요?`),
     lines: [
@@ -61,7 +61,7 @@ function keyStatusCell(shell, key) {
     return `${localize("withdrawn", "회수됨")}: ${formatShortTime(withdrawn.at, shell.zone)}, ${withdrawn.by}`;
   return name === shell.me.name
     ? localize("yours", "내 키")
-    : button(localize("Withdraw…", "회수…"), () => withdraw(shell, key), { name });
+    : button(localize("Withdraw…", "회수…"), () => withdrawKey(shell, key), { name });
 }
 
 /** @param {Shell} shell @param {Key[]} keys */

@@ -27,7 +27,7 @@ import { listed as listedShowings } from "../showings/showing-search.js";
  * @typedef {{title: string, filters: Filter[], columns: Column[]}} List
  */
 
-const valueLabels = () =>
+const columnValueLabels = () =>
   /** @type {Record<string, Record<string, string>>} */ ({
     booking: { booked: localize("booked", "예매됨"), cancelled: localize("cancelled", "취소됨") },
     came: {
@@ -79,7 +79,7 @@ export const showingChoices = (shell, chosen) =>
 
 /** @param {import("../shell/shell.js").Shell} shell @returns {Record<string, List>} */
 export function listDefinitions(shell) {
-  const labels = valueLabels();
+  const labels = columnValueLabels();
   const showingOf = (/** @type {string} */ id) =>
     shell.showings.filter(({ showing }) => showing === id).map(showingLabel)[0] ?? id;
   const searchLink = (/** @type {string} */ query, text = query) =>

@@ -27,11 +27,11 @@ const PAGE_SIZE = 50;
 /** Requests decimal commas in CSV if the browser's locale uses them. Spreadsheets parse numbers by the computer's
  * locale.
  * @returns {Record<string, string>} */
-const decimalParam = () => ((1.5).toLocaleString(navigator.language).includes(",") ? { decimal: "comma" } : {});
+const csvDecimalParam = () => ((1.5).toLocaleString(navigator.language).includes(",") ? { decimal: "comma" } : {});
 
 /** The headline above a list, with its count and totals.
  * @param {Shell} shell @param {string} name @param {number} total @param {boolean} isUnfiltered */
-async function summary(shell, name, total, isUnfiltered) {
+async function listHeadline(shell, name, total, isUnfiltered) {
   if (isUnfiltered && name === "refunds") {
     const { total: due, refunds, next } = await shell.fresh("/refunds", { state: "due" });
     if (due === 0) return localize("No refunds due", "환불할 결제가 없습니다");
@@ -60,7 +60,7 @@ async function summary(shell, name, total, isUnfiltered) {
 }
 
 /** @param {List} list @param {any[]} rows */
-const tableOf = ({ columns }, rows) =>
+const listTable = ({ columns }, rows) =>
   html(
     "table",
     { class: "rows" },
@@ -121,7 +121,7 @@ function mountList(section, heading, shell, name, list) {
       limit: String(PAGE_SIZE),
       ...(cursors.length > 0 && { cursor: cursors.at(-1) }),
     });
-    const headline = await summary(shell, name, page.total ?? total, Object.keys(filters).length === 0);
+    const headline = await listHeadline(shell, name, page.total ?? total, Object.keys(filters).length === 0);
     const rowsWithTypes = await Promise.all(
       page[name].map(async (/** @type {any} */ row) => ({
         ...row,
@@ -140,7 +140,7 @@ function mountList(section, heading, shell, name, list) {
       return refresh();
     };
     redraw(heading, headline);
-    redraw(rows, tableOf(list, rowsWithTypes));
+    redraw(rows, listTable(list, rowsWithTypes));
     redraw(
       pagination,
       page[name].length === 0
@@ -173,7 +173,7 @@ function mountList(section, heading, shell, name, list) {
         shell.tell("");
         return shell.save(
           `/${name}`,
-          { ...view.filters, format, ...(format === "csv" && decimalParam()) },
+          { ...view.filters, format, ...(format === "csv" && csvDecimalParam()) },
           `${shell.opening}-${name}.${format}`,
         );
       },
@@ -199,7 +199,7 @@ function mountList(section, heading, shell, name, list) {
 }
 
 /** @param {HTMLElement} section @param {HTMLElement} heading @param {Shell} shell */
-async function mountDoors(section, heading, shell) {
+async function mountDoorLists(section, heading, shell) {
   const showing = shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing"));
   if (showing) {
     redraw(heading, `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`);
@@ -248,5 +248,7 @@ export function mount(section, shell) {
       ),
     ),
   );
-  return name === "doors" ? mountDoors(section, heading, shell) : mountList(section, heading, shell, name, lists[name]);
+  return name === "doors"
+    ? mountDoorLists(section, heading, shell)
+    : mountList(section, heading, shell, name, lists[name]);
 }

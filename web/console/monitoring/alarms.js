@@ -16,15 +16,15 @@ import { concentration as dominantSource, liveTickets } from "../sources/source-
  * @typedef {(sale: SaleContext) => Banner | false | null | undefined} Alarm
  */
 
-const NO_ADMISSIONS_S = 120;
+const NO_ADMISSIONS_ALARM_S = 120;
 /** Visitors may wait this long despite free capacity. A short wait after joining a quiet queue is normal. */
 const FREE_CAPACITY_GRACE_MS = 10_000;
 const MAX_CLOCK_SKEW_MS = 2_000;
-const RECEIVER_FAILING_MS = 5 * 60_000;
+const WEBHOOK_FAILURE_ALARM_MS = 5 * 60_000;
 export const STALE_AFTER_MS = 15_000;
 const LONG_PAUSE_MS = 10 * 60_000;
 
-const seconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(ms) / 1_000));
+const formatSeconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(ms) / 1_000));
 
 /** How stale the queue and booking views are, which supply the numbers that visitors and staff see.
  * @param {SaleContext["watch"]} monitor */
@@ -32,7 +32,7 @@ export const viewAgeMs = ({ views }) => Math.max(views.queue?.ageMs ?? 0, views.
 
 /** @param {import("./sale-monitor.js").Receiver} receiver @param {number} now */
 export const isReceiverFailing = ({ next }, now) =>
-  next !== null && next.attempts > 0 && now - Date.parse(next.since) > RECEIVER_FAILING_MS;
+  next !== null && next.attempts > 0 && now - Date.parse(next.since) > WEBHOOK_FAILURE_ALARM_MS;
 
 /** The staff action that started the current pause, or null if there is none. @param {SaleContext} sale */
 export function currentPause({ status, watch: monitor }) {
@@ -81,7 +81,7 @@ function admissionsStuckAlarm(sale) {
   const free = number(status.rate.capacity - occupied);
   return (
     flowDocument.buckets
-      .slice(-NO_ADMISSIONS_S / flowDocument.bucket_s - 1)
+      .slice(-NO_ADMISSIONS_ALARM_S / flowDocument.bucket_s - 1)
       .every(({ admitted }) => admitted === 0) && {
       name: "stuck",
       says: localize("Nobody has been let in for 2 minutes.", "2분째 아무도 입장하지 못하고 있습니다."),
@@ -100,8 +100,8 @@ function serverClockAlarm({ watch: monitor }) {
     skewMs > MAX_CLOCK_SKEW_MS && {
       name: "clock",
       says: localize(
-        `A server's clock is ${seconds(skewMs)} seconds off.`,
-        `서버 시계가 ${seconds(skewMs)}초 틀립니다.`,
+        `A server's clock is ${formatSeconds(skewMs)} seconds off.`,
+        `서버 시계가 ${formatSeconds(skewMs)}초 틀립니다.`,
       ),
       more: localize("Turns and holds may end too early.", "입장 순서와 선점이 일찍 끝날 수 있습니다."),
     }
@@ -140,8 +140,8 @@ const viewLagAlarm = ({ watch: monitor }) =>
   viewAgeMs(monitor) > STALE_AFTER_MS && {
     name: "lagging",
     says: localize(
-      `These figures are ${seconds(viewAgeMs(monitor))} seconds old.`,
-      `화면의 숫자가 ${seconds(viewAgeMs(monitor))}초 전 것입니다.`,
+      `These figures are ${formatSeconds(viewAgeMs(monitor))} seconds old.`,
+      `화면의 숫자가 ${formatSeconds(viewAgeMs(monitor))}초 전 것입니다.`,
     ),
     more: localize("Visitors' pages lag behind, too.", "방문자의 화면도 늦습니다."),
   };
@@ -208,8 +208,8 @@ const deviceClockAlarm = ({ watch: { instances, serverAheadMs: skewMs } }) =>
   instances.every(({ clock_off_ms: ms }) => ms === null) && {
     name: "clock",
     says: localize(
-      `The server's clock and this device's are ${seconds(skewMs)} seconds apart.`,
-      `서버와 이 기기의 시계가 ${seconds(skewMs)}초 다릅니다.`,
+      `The server's clock and this device's are ${formatSeconds(skewMs)} seconds apart.`,
+      `서버와 이 기기의 시계가 ${formatSeconds(skewMs)}초 다릅니다.`,
     ),
     more: localize("One of them is wrong.", "둘 중 하나가 틀렸습니다."),
   };

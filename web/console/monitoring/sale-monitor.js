@@ -26,7 +26,7 @@ const SLOW_POLL_MS = 6_000;
 const REPORT_POLL_MS = 30_000;
 /** An instance that has not responded for this long is dropped from the list. */
 const INSTANCE_EXPIRY_MS = 30_000;
-const MAX_QUEUE_POINTS = 2_000;
+const MAX_QUEUE_LENGTH_SAMPLES = 2_000;
 
 export class SaleMonitor {
   flow = new Flow();
@@ -56,9 +56,9 @@ export class SaleMonitor {
    * @type {string | null} */
   earlierMessage = null;
   /** @type {Map<string, InstanceVitals>} */
-  #instances = new Map();
+  #vitalsByInstance = new Map();
   /** @type {import("./pace.js").SoldMinute[]} */
-  #soldMinutes = [];
+  #salesByMinute = [];
   #nextReadAt = { seldom: 0, report: 0 };
   #shell;
 
@@ -68,7 +68,7 @@ export class SaleMonitor {
   }
 
   get instances() {
-    return [...this.#instances.values()];
+    return [...this.#vitalsByInstance.values()];
   }
 
   /** Makes the next refresh reload the staff actions and the policy. Called after a command. */
@@ -83,8 +83,8 @@ export class SaleMonitor {
     const [flowDocument, sales] = await Promise.all([
       shell.fresh("/flow"),
       shell.fresh("/sales", listedShowingsParam(shell)),
-      this.#readViews(),
-      this.#readVitals().catch(ignoreApiError),
+      this.#readViewLag(),
+      this.#readInstanceVitals().catch(ignoreApiError),
       this.#readActionsAndPolicy(),
       shell
         .read("/webhooks")
@@ -99,14 +99,14 @@ export class SaleMonitor {
     [this.flowing, this.sales] = [flowDocument, sales];
     this.flow.add(flowDocument, status.serving_number, now);
     this.line.push([now, status.lobby + status.waiting]);
-    if (this.line.length > MAX_QUEUE_POINTS) this.line = this.line.filter((_, index) => index % 2 === 0);
+    if (this.line.length > MAX_QUEUE_LENGTH_SAMPLES) this.line = this.line.filter((_, index) => index % 2 === 0);
     const hasRoom =
       ["open", "draining"].includes(status.state) && status.admitted + status.inside < status.rate.capacity;
     this.roomSince = hasRoom && status.waiting > 0 ? (this.roomSince ?? now) : null;
     if (!status.sold_out) this.earlierMessage = status.message;
   }
 
-  async #readViews() {
+  async #readViewLag() {
     const requestedAt = Date.now();
     /** @type {Schemas["ViewsDocument"]} */
     const { views, server_time: time } = await this.#shell.read("/views");
@@ -128,13 +128,13 @@ export class SaleMonitor {
   }
 
   // The load balancer routes GET to a `query` instance and POST to a `command` instance, so both methods are used.
-  async #readVitals() {
-    for (const [name, { heardAt }] of this.#instances) {
-      if (Date.now() - heardAt > INSTANCE_EXPIRY_MS) this.#instances.delete(name);
+  async #readInstanceVitals() {
+    for (const [name, { heardAt }] of this.#vitalsByInstance) {
+      if (Date.now() - heardAt > INSTANCE_EXPIRY_MS) this.#vitalsByInstance.delete(name);
     }
     for (const method of ["GET", "POST"]) {
       const vitals = await this.#shell.desk.request(method, "/v1/vitals");
-      this.#instances.set(`${vitals.role} ${vitals.instance}`, { ...vitals, heardAt: Date.now() });
+      this.#vitalsByInstance.set(`${vitals.role} ${vitals.instance}`, { ...vitals, heardAt: Date.now() });
       if (vitals.role === "serve") return;
     }
   }
@@ -153,12 +153,12 @@ export class SaleMonitor {
     if (Date.now() < this.#nextReadAt.report) return;
     this.#nextReadAt.report = Date.now() + REPORT_POLL_MS;
     const report = await this.#shell.read("/report", listedShowingsParam(this.#shell)).catch(ignoreApiError);
-    if (report) [this.#soldMinutes, this.sold] = [report.sell_through, soldOverTime(report.sell_through)];
+    if (report) [this.#salesByMinute, this.sold] = [report.sell_through, soldOverTime(report.sell_through)];
   }
 
   get pace() {
     return paceOf(
-      this.#soldMinutes,
+      this.#salesByMinute,
       this.sales?.total ?? this.#shell.status.seats,
       this.#shell.status,
       this.#shell.now(),

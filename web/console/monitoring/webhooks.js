@@ -18,7 +18,7 @@ import {
 const messageCount = (/** @type {number} */ count) => formatCount(count, "message", "건");
 
 /** @param {Receiver[]} receivers */
-function headline(receivers) {
+function deliveryHeadline(receivers) {
   if (receivers.length === 0)
     return localize("Nobody is told: the settings name no receiver", "설정된 받는 곳이 없습니다");
   const sum = (/** @type {"waiting" | "dead_count"} */ name) =>
@@ -50,7 +50,7 @@ function receiverStatus(shell, receiver) {
 }
 
 /** @param {Shell} shell @param {Receiver} receiver */
-function deadLetters(shell, { receiver, dead, dead_count: count }) {
+function deadLettersSection(shell, { receiver, dead, dead_count: count }) {
   const title = localize(`What “${receiver}” refused`, `“${receiver}”에서 거절한 것`);
   const redrive = async () => {
     shell.tell("");
@@ -94,7 +94,7 @@ function deadLetters(shell, { receiver, dead, dead_count: count }) {
 }
 
 /** @param {Shell} shell */
-function page(shell) {
+function webhooksPage(shell) {
   const { receivers } = shell.watch;
   if (!receivers)
     return [html("h2", {}, localize("It is not known now what was delivered", "지금은 전달 상태를 알 수 없습니다"))];
@@ -104,7 +104,7 @@ function page(shell) {
     html("th", { scope: "col", class: "n" }, name),
   );
   return [
-    html("h2", {}, headline(receivers)),
+    html("h2", {}, deliveryHeadline(receivers)),
     receivers.length > 0 &&
       table(
         localize("Receivers", "받는 곳"),
@@ -117,9 +117,9 @@ function page(shell) {
         ]),
         "receivers",
       ),
-    receivers.filter(({ dead_count: dead }) => dead > 0).map((receiver) => deadLetters(shell, receiver)),
+    receivers.filter(({ dead_count: dead }) => dead > 0).map((receiver) => deadLettersSection(shell, receiver)),
   ];
 }
 
 /** @type {import("../screens.js").Mount} */
-export const mount = (section, shell) => ({ refresh: () => redraw(section, page(shell)) });
+export const mount = (section, shell) => ({ refresh: () => redraw(section, webhooksPage(shell)) });

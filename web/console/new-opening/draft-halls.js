@@ -73,7 +73,7 @@ function drawablePlan(encoded) {
 }
 
 /** @param {StepContext} context @param {import("./draft.js").Upload} upload */
-async function addFile(context, upload) {
+async function addHallFromFile(context, upload) {
   const { name: source, bytes, answers = {} } = upload;
   const name = source.replace(/\.\w+$/, "");
   const {
@@ -92,7 +92,7 @@ async function addFile(context, upload) {
 }
 
 /** @param {StepContext} context */
-function addLayout(context) {
+function addHallFromLayout(context) {
   const hallNumber = context.draft.halls.length + 1;
   addHall(context, "hall", {
     source: "",
@@ -138,7 +138,7 @@ function earlierHallPicker(context) {
 
 /** A form that marks special seats, because the plan editor's format has no wheelchair spaces or other seat kinds.
  * @param {StepContext} context @param {any} details @param {Seat[]} seats */
-function kindsForm({ shell, again: rerender }, details, seats) {
+function seatKindsForm({ shell, again: rerender }, details, seats) {
   const seatsInput = html("input", {
     name: "seats",
     required: true,
@@ -223,7 +223,7 @@ function importedHallPreview(context, { plan, faults, source, ignored }) {
           ...figures,
           [localize("Ignored", "읽지 않은 부분"), ignoredText(ignored)],
         ]),
-        kindsForm(context, plan.details, seats),
+        seatKindsForm(context, plan.details, seats),
       ),
   ];
 }
@@ -248,7 +248,7 @@ function fileErrors(context, { faults, source, upload }) {
       fileErrorList(
         upload ?? { name: source },
         faults,
-        (answers) => upload && addFile(context, { ...upload, answers }),
+        (answers) => upload && addHallFromFile(context, { ...upload, answers }),
       ),
       !needsAnswer(faults) &&
         html(
@@ -331,7 +331,7 @@ export function hallsStep(context) {
   ];
   if (context.draft.isRoomOnly) return heading;
   const { picker, dropping: dropAttributes } = fileInput(context, "plan", async (file) =>
-    addFile(context, { name: file.name, bytes: await base64(file) }),
+    addHallFromFile(context, { name: file.name, bytes: await base64(file) }),
   );
   return html(
     "div",
@@ -340,7 +340,7 @@ export function hallsStep(context) {
     html(
       "div",
       { class: "fields dropzone" },
-      button(localize("Make a hall", "상영관 직접 만들기"), () => addLayout(context), { name: "make-hall" }),
+      button(localize("Make a hall", "상영관 직접 만들기"), () => addHallFromLayout(context), { name: "make-hall" }),
       field(
         localize(
           "Or drop a list or grid of seats (CSV, xlsx), or a pretix plan",

@@ -50,7 +50,7 @@ import { instant as toTimestamp } from "../localization/venue-time.js";
  * @property {DraftHall[]} halls
  * @property {{hall: string, titles: Titles, starts: LocalTime, ends: LocalTime, externalId?: string}[]} showings
  * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
- * @property {Record<string, any>} policy The values as typed; `policyOf` returns the effective policy
+ * @property {Record<string, any>} policy The values as typed; `effectivePolicy` returns the effective policy
  * @property {import("../rules/phases.js").EditablePhase[]} phases
  * @property {any} [rehearsal] The last rehearsal's report; cleared when the halls, prices or rules change
  *
@@ -113,7 +113,7 @@ export const appliesTo =
     !isRoomOnly || Boolean(rule.ofQueue);
 
 /** @param {Draft} draft */
-function policyOf(draft) {
+function effectivePolicy(draft) {
   const policy = withoutInactiveRules(draft.policy);
   return Object.fromEntries(
     allRules()
@@ -224,7 +224,7 @@ function ruleError({ range, unit = 1, usual: defaultValue, says: label }, value)
  * @param {Draft} draft @param {number} now @param {string[]} takenIds The ids of other openings
  * @returns {Record<string, string[]>} */
 export function validateDraft(draft, now, takenIds) {
-  const [{ halls, showings, zone }, policy] = [draft, policyOf(draft)];
+  const [{ halls, showings, zone }, policy] = [draft, effectivePolicy(draft)];
   const [id, [opensAt, drainsAt, closesAt]] = [
     draftId(draft),
     [draft.opens, draft.drains, draft.closes].map((time) => toTimestamp(time, zone)),
@@ -361,7 +361,7 @@ export function requestBody(draft) {
     closes_at: isoTime(closes),
     ...(drains.local && { drains_at: isoTime(drains) }),
     ...(draft.hasBeacon && { beacon: beaconAfter(toTimestamp(opens, zone)) }),
-    policy: { ...policyOf(draft), phases: phasesOf(laterPhases(draft), zone) },
+    policy: { ...effectivePolicy(draft), phases: phasesOf(laterPhases(draft), zone) },
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),
     showings: showings.map((showing, i) => {

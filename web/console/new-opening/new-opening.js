@@ -46,7 +46,7 @@ const DRAFT_KEY_PREFIX = "draft/";
 const REHEARSED_STEPS = ["hall", "prices", "rules"];
 
 /** @param {Shell} shell @param {string} opening @param {import("./publishing.js").OpeningBody} body @param {Draft} [draft] */
-async function schedule(shell, opening, body, draft) {
+async function scheduleOpening(shell, opening, body, draft) {
   const response = await publishOpening(shell, opening, body).catch((error) => {
     if (!(error instanceof PartialPublishError)) throw error;
     shell.tell(error.message, true);
@@ -76,7 +76,7 @@ function jsonForm(shell) {
   const send = async () => {
     const json = (await file.files?.[0]?.text()) ?? text.value;
     try {
-      return schedule(shell, id.value.trim(), JSON.parse(json));
+      return scheduleOpening(shell, id.value.trim(), JSON.parse(json));
     } catch (error) {
       return shell.tell(
         localize("This is no JSON: ", "올바른 JSON이 아닙니다: ") + /** @type {Error} */ (error).message,
@@ -100,7 +100,7 @@ function jsonForm(shell) {
 }
 
 /** @param {StepContext} context */
-function whatStep(context) {
+function eventDetailsStep(context) {
   const { draft, live } = context;
   return [
     html("h2", {}, localize("What is it?", "무엇을 상영하나요?")),
@@ -168,7 +168,7 @@ function beaconSwitch({ draft, live, changed }) {
 }
 
 /** @param {StepContext} context */
-function whenStep(context) {
+function saleTimesStep(context) {
   const { draft, shell, live, changed } = context;
   const zones = [...new Set([draft.zone, "UTC", ...Intl.supportedValuesOf("timeZone")])].sort().map((zone) => [zone]);
   return [
@@ -257,7 +257,7 @@ function publishStep({ draft, shell }) {
         yes: localize("Publish anyway", "그래도 공개"),
       }));
     if (isConfirmed && (await acceptsDuplicates(shell.desk, draftId(draft), body.showings)))
-      await schedule(shell, draftId(draft), body, draft);
+      await scheduleOpening(shell, draftId(draft), body, draft);
   }
   return [
     html("h2", {}, localize("Ready: ", "준비되었습니다: "), inventorySummary(draft)),
@@ -295,12 +295,12 @@ function publishStep({ draft, shell }) {
  * @param {Draft} draft
  * @returns {{step: string, title: string, show: (context: StepContext) => Content, sum: () => string, needsAll?: true}[]}
  */
-const stepsOf = (draft) => [
-  { step: "what", title: localize("What", "무엇을"), show: whatStep, sum: () => displayTitle(draft.titles) },
+const wizardSteps = (draft) => [
+  { step: "what", title: localize("What", "무엇을"), show: eventDetailsStep, sum: () => displayTitle(draft.titles) },
   {
     step: "when",
     title: localize("When", "언제"),
-    show: whenStep,
+    show: saleTimesStep,
     sum: () => `${formatDateTime(toTimestamp(draft.opens, draft.zone), draft.zone)}, ${draft.zone}`,
   },
   {
@@ -335,7 +335,7 @@ const stepsOf = (draft) => [
 ];
 
 /** @param {Shell} shell @param {Draft[]} drafts */
-function otherDrafts(shell, drafts) {
+function otherDraftsList(shell, drafts) {
   const lines = drafts.map(({ key, titles }) => {
     const title = displayTitle(titles) || localize("No title", "제목 없음");
     const line = html(
@@ -374,7 +374,7 @@ export async function mount(section, shell) {
   const drafts = /** @type {Draft[]} */ (await listStored(DRAFT_KEY_PREFIX));
   const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop());
   const draft = withDefaults(drafts.find((candidate) => candidate.key === key) ?? empty, empty);
-  const steps = stepsOf(draft);
+  const steps = wizardSteps(draft);
   const currentStep = steps.find(({ step }) => step === shell.asked.get("step")) ?? steps[0];
   const next = steps[steps.indexOf(currentStep) + 1];
   const link = (/** @type {string} */ step) => shell.link("new-opening", { draft: key, step });
@@ -472,7 +472,7 @@ export async function mount(section, shell) {
           ),
         ),
       currentStep.step === "what" && [
-        otherDrafts(
+        otherDraftsList(
           shell,
           drafts.filter((other) => other.key !== key),
         ),

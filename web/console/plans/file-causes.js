@@ -8,7 +8,7 @@ import { say as localize } from "../localization/localization.js";
 
 /** Korean message templates. `{0}` is replaced by the error's first value. The type makes a missing cause a type error.
  * @type {Record<FileError["cause"], string>} */
-const KOREAN = {
+const KOREAN_MESSAGES = {
   unsupported: "{0} 형식은 지원하지 않습니다. 표(CSV, xlsx)를 쓰세요. 좌석 배치도는 pretix JSON도 됩니다.",
   "old-workbook": "xls 파일이거나 암호가 걸린 파일입니다. 암호 없는 xlsx나 CSV로 저장하세요.",
   "reduced-build": "이 서버는 엑셀 파일을 읽지 못합니다. CSV로 저장하거나 전체 빌드를 사용하세요.",
@@ -95,8 +95,8 @@ const KOREAN = {
 };
 
 /** Replacements for the API's English messages that mention a request field, for which the console has a control.
- * @type {Partial<typeof KOREAN>} */
-const ENGLISH = {
+ * @type {Partial<typeof KOREAN_MESSAGES>} */
+const ENGLISH_MESSAGES = {
   "no-currency": "choose the currency",
   "ambiguous-amount": "which amount is {0}?",
   "which-hall-column": "which column has each seat’s {0}?",
@@ -120,7 +120,7 @@ const COLUMN_ROLES = {
 /** The message for a file error, without its list of candidates, which the console shows as buttons.
  * @param {FileError} fileError */
 export function causeText({ cause, problem, values = [] }) {
-  const template = localize(ENGLISH[cause], KOREAN[cause]);
+  const template = localize(ENGLISH_MESSAGES[cause], KOREAN_MESSAGES[cause]);
   if (!template) return problem.replace(/\.? Candidates: .*$/s, "");
   const role = cause === "which-hall-column" && COLUMN_ROLES[values[0]];
   return template.replace(/\{(\d)\}/g, (_, position) => (role ? localize(role[0], role[1]) : (values[position] ?? "")));

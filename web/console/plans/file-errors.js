@@ -14,10 +14,10 @@ import { money, number, say as localize } from "../localization/localization.js"
  *   A file in base64, with the user's answers to the import's questions
  */
 
-const MAX_SHOWN = 20;
+const MAX_SHOWN_ERRORS = 20;
 
 /** @param {Candidate} candidate */
-function labelOf({ field, value, label }) {
+function answerLabel({ field, value, label }) {
   if (field === "plan_columns" && value.endsWith("=none")) return localize("None of them", "없음");
   const korean = {
     major: "적힌 그대로 (50은 50원)",
@@ -31,7 +31,7 @@ function labelOf({ field, value, label }) {
 
 /** Checkboxes for choosing the price columns. If several are chosen, each becomes a ticket type.
  * @param {Candidate[]} candidates @param {(columns: string[]) => unknown} onChoose */
-function priceColumns(candidates, onChoose) {
+function priceColumnPicker(candidates, onChoose) {
   const checkedColumns = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
   const useButton = button(localize("Use these prices", "이 가격 쓰기"), () => onChoose(checkedColumns()), {
     name: "use-columns",
@@ -51,15 +51,17 @@ function priceColumns(candidates, onChoose) {
 }
 
 /** @param {FileError} fileError @param {Answers} answers @param {(answers: Answers) => unknown} retry */
-function controls({ candidates = [], readings = [] }, answers, retry) {
+function answerControls({ candidates = [], readings = [] }, answers, retry) {
   const retryWith = (/** @type {Answers} */ newAnswers) => retry({ ...answers, ...newAnswers });
   if (candidates[0]?.field === "price_columns")
-    return priceColumns(candidates, (columns) => retryWith({ price_columns: columns }));
+    return priceColumnPicker(candidates, (columns) => retryWith({ price_columns: columns }));
   const choose = (/** @type {Candidate} */ { field, value }) =>
     retryWith({ [field]: field === "plan_columns" ? [...(answers.plan_columns ?? []), value] : value });
   return [
     ...readings.map(({ decimal, price }) => button(money(price), () => retryWith({ decimal }), { value: decimal })),
-    ...candidates.map((candidate) => button(labelOf(candidate), () => choose(candidate), { value: candidate.value })),
+    ...candidates.map((candidate) =>
+      button(answerLabel(candidate), () => choose(candidate), { value: candidate.value }),
+    ),
   ];
 }
 
@@ -81,14 +83,14 @@ export function fileErrorList({ name, answers = {} }, fileErrors, retry) {
       "li",
       {},
       fileErrorText(name, fileError),
-      needsAnswer([fileError]) && html("p", { class: "acts answers" }, controls(fileError, answers, retry)),
+      needsAnswer([fileError]) && html("p", { class: "acts answers" }, answerControls(fileError, answers, retry)),
     );
-  const hiddenCount = number(fileErrors.length - MAX_SHOWN);
+  const hiddenCount = number(fileErrors.length - MAX_SHOWN_ERRORS);
   return html(
     "ul",
     { class: "fault" },
-    fileErrors.slice(0, MAX_SHOWN).map(item),
-    fileErrors.length > MAX_SHOWN && html("li", {}, localize(`and ${hiddenCount} more`, `외 ${hiddenCount}건`)),
+    fileErrors.slice(0, MAX_SHOWN_ERRORS).map(item),
+    fileErrors.length > MAX_SHOWN_ERRORS && html("li", {}, localize(`and ${hiddenCount} more`, `외 ${hiddenCount}건`)),
     Object.keys(answers).length > 0 &&
       html(
         "li",
@@ -102,7 +104,7 @@ export function fileErrorList({ name, answers = {} }, fileErrors, retry) {
  * @param {{lines: number[], columns?: string[]}} [ignored] */
 export function ignoredText({ lines, columns = [] } = { lines: [] }) {
   const truncatedList = (/** @type {(string | number)[]} */ values) =>
-    values.slice(0, MAX_SHOWN).join(", ") + (values.length > MAX_SHOWN ? ", …" : "");
+    values.slice(0, MAX_SHOWN_ERRORS).join(", ") + (values.length > MAX_SHOWN_ERRORS ? ", …" : "");
   return [
     lines.length > 0 &&
       localize(`line${lines.length > 1 ? "s" : ""} ${truncatedList(lines)}`, `${truncatedList(lines)}번째 줄`),

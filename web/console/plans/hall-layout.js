@@ -10,7 +10,7 @@ import { say as localize } from "../localization/localization.js";
  * @property {string} name
  * @property {string} rows The number of rows
  * @property {string} seats The number of seats per row
- * @property {keyof typeof ALPHABETS} naming
+ * @property {keyof typeof ROW_NAME_ALPHABETS} naming
  * @property {string} aisles The seat positions that are followed by an aisle
  * @property {string} crossAisles The rows that are followed by an aisle
  * @property {string} gaps The positions without a seat
@@ -24,7 +24,11 @@ import { say as localize } from "../localization/localization.js";
  */
 
 export const [MOST_ROWS, MOST_SEATS] = [100, 100];
-const ALPHABETS = { letters: "ABCDEFGHIJKLMNOPQRSTUVWXYZ", "without-i-o": "ABCDEFGHJKLMNPQRSTUVWXYZ", numbers: "" };
+const ROW_NAME_ALPHABETS = {
+  letters: "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+  "without-i-o": "ABCDEFGHJKLMNPQRSTUVWXYZ",
+  numbers: "",
+};
 const SEAT_PITCH = 30;
 
 /** @param {string} name @returns {Layout} */
@@ -115,7 +119,7 @@ function buildGrid(layout) {
     MOST_SEATS,
     localize(`A row has 1 to ${MOST_SEATS} seats`, `한 열의 좌석 수는 1~${MOST_SEATS}입니다`),
   );
-  const rows = Array.from({ length: rowCount }, (_, index) => rowName(index, ALPHABETS[layout.naming]));
+  const rows = Array.from({ length: rowCount }, (_, index) => rowName(index, ROW_NAME_ALPHABETS[layout.naming]));
   const all = rows.flatMap((_, row) =>
     Array.from({ length: seatsPerRow }, (__, index) => ({ row, position: index + 1, number: index + 1 })),
   );
@@ -149,7 +153,7 @@ function buildGrid(layout) {
 }
 
 /** @param {Layout} layout */
-function build(layout) {
+function planFromLayout(layout) {
   const name = layout.name.trim();
   if (!name) throw new LayoutError(localize("The hall needs a name", "상영관 이름이 필요합니다"));
   const { rows, spots, x, y } = buildGrid(layout);
@@ -191,10 +195,10 @@ function build(layout) {
 }
 
 /** Returns the plan for a layout, or a `problem` message if the layout is invalid.
- * @param {Layout} layout @returns {{plan?: ReturnType<typeof build>, problem?: string}} */
+ * @param {Layout} layout @returns {{plan?: ReturnType<typeof planFromLayout>, problem?: string}} */
 export function buildPlan(layout) {
   try {
-    return { plan: build(layout) };
+    return { plan: planFromLayout(layout) };
   } catch (error) {
     if (error instanceof LayoutError) return { problem: error.message };
     throw error;

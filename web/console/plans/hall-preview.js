@@ -10,7 +10,7 @@ import { extentOf } from "../../seats/hall.js";
 /** @typedef {import("../hall/hall-drawing.js").Seat} Seat */
 
 /** The number of `tint-N` colours in before-and-after-sale.css. */
-const TINT_COUNT = 6;
+const CATEGORY_COLOUR_COUNT = 6;
 
 /** @returns {[import("./hall-layout.js").Kind, string][]} */
 export const kindNames = () => [
@@ -54,7 +54,7 @@ export function hallPreview(plan) {
   const hall = hallOf({ ...plan, front: plan.details?.front });
   const seats = /** @type {Seat[]} */ (hall.seats);
   const duplicateIds = new Set(seats.filter((seat) => hall.byId.get(seat.id) !== seat).map(({ id }) => id));
-  const tint = (/** @type {number} */ category) => `tint-${category % TINT_COUNT}`;
+  const tint = (/** @type {number} */ category) => `tint-${category % CATEGORY_COLOUR_COUNT}`;
   const { svg } = drawDetailed(hall, ({ id, reason, isHouse, category }) =>
     duplicateIds.has(id) ? "fault" : reason ? "blocked" : isHouse ? "house" : `free ${tint(category)}`,
   );

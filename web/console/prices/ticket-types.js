@@ -11,7 +11,7 @@ import { say as localize } from "../localization/localization.js";
  */
 
 const MAX_TICKET_TYPES = 20;
-const NAME_ATTRIBUTES = { maxlength: 60, size: 12, autocomplete: "off" };
+const NAME_INPUT_ATTRIBUTES = { maxlength: 60, size: 12, autocomplete: "off" };
 
 /** @param {TicketType[]} [types] @returns {EditableTicketType[]} */
 export const editableTypes = (types = []) =>
@@ -94,7 +94,7 @@ export function typesEditor(types, categories, keepsDefault = false) {
         localize("Name", "이름"),
         html("input", {
           name: "type",
-          ...NAME_ATTRIBUTES,
+          ...NAME_INPUT_ATTRIBUTES,
           value: type.name,
           oninput: ({ target }) => {
             type.name = target.value;
@@ -105,7 +105,7 @@ export function typesEditor(types, categories, keepsDefault = false) {
         localize("In Korean (optional)", "한국어 이름 (선택)"),
         html("input", {
           name: "type-ko",
-          ...NAME_ATTRIBUTES,
+          ...NAME_INPUT_ATTRIBUTES,
           value: type.titles.ko,
           oninput: ({ target }) => {
             type.titles.ko = target.value;

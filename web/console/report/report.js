@@ -74,7 +74,7 @@ function barChart(rows) {
 }
 
 /** @param {any} report */
-function funnel({ funnel: { joined, admitted, entered, held, booked }, total }) {
+function visitorFunnel({ funnel: { joined, admitted, entered, held, booked }, total }) {
   const dropOffNote = (/** @type {number} */ count, /** @type {string} */ en, /** @type {string} */ ko) =>
     count > 0 ? number(count) + localize(` ${en}`, `명은 ${ko}`) : "";
   const isKnown = total.no_shows !== null;
@@ -133,7 +133,7 @@ function revenueTable({ total }, venues, showingLabel) {
 }
 
 /** @param {Record<string, number>} figures */
-const onSale = ({ free, held, booked }) => free + held + booked;
+const sellableSeatCount = ({ free, held, booked }) => free + held + booked;
 
 /** @param {any} report @param {Venues} venues @param {(id: string) => string} showingLabel @param {Shell} shell */
 function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, { zone }) {
@@ -146,7 +146,7 @@ function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, 
   const showingChart = (/** @type {any} */ showing) => {
     const points = minutes
       .filter((row) => row.showing === showing.showing)
-      .map(({ at, sold }) => ({ at, share: Math.min(100, (100 * sold) / onSale(showing)) }));
+      .map(({ at, sold }) => ({ at, share: Math.min(100, (100 * sold) / sellableSeatCount(showing)) }));
     const last = points.at(-1)?.share ?? 0;
     const drawing = svgElement("svg", { "aria-hidden": "true" });
     // Keep the line flat during minutes without sales.
@@ -175,8 +175,8 @@ function sellThroughCharts({ sell_through: sellThrough }, venues, showingLabel, 
     );
   };
   const lines = venues.flatMap(({ venue, listed: rows }) => [
-    venue && rows.some(onSale) && html("li", {}, html("h4", {}, venue)),
-    ...rows.filter(onSale).map(showingChart),
+    venue && rows.some(sellableSeatCount) && html("li", {}, html("h4", {}, venue)),
+    ...rows.filter(sellableSeatCount).map(showingChart),
   ]);
   return html(
     "ul",
@@ -249,7 +249,7 @@ export async function mount(section, shell) {
   );
   const [sold, all, bookings] = [
     number(total.booked),
-    number(onSale(total)),
+    number(sellableSeatCount(total)),
     formatCount(total.bookings, "booking", "건"),
   ];
   const [opensAt, now] = [shell.status.opens_at, shell.now()].map((at) => formatDateTime(at, shell.zone));
@@ -289,7 +289,7 @@ export async function mount(section, shell) {
       ),
     ),
     fullest ? await saleOrderMap(shell, fullest) : "",
-    panel("funnel", localize("Who came, and who bought", "온 사람과 산 사람"), funnel(report)),
+    panel("funnel", localize("Who came, and who bought", "온 사람과 산 사람"), visitorFunnel(report)),
     panel("money", localize("Revenue", "매출"), searchField(shell, show), revenueArea),
     panel("through", localize("How fast it sold", "얼마나 빨리 팔렸나"), sellThroughArea),
     panel(

@@ -30,7 +30,7 @@ export const editablePhases = (phases, zone) =>
   }));
 
 /** @param {EditablePhase} phase @param {string} zone */
-function startOf({ starts, stored = "" }, zone) {
+function phaseStartMs({ starts, stored = "" }, zone) {
   const [entered, exact] = [toTimestamp(starts, zone), Date.parse(stored)];
   return exact - (exact % 60_000) === entered ? exact : entered;
 }
@@ -40,7 +40,7 @@ function startOf({ starts, stored = "" }, zone) {
 export const phasesOf = (phases, zone) =>
   phases
     .map((phase) => ({
-      starts_at: new Date(startOf(phase, zone)).toISOString(),
+      starts_at: new Date(phaseStartMs(phase, zone)).toISOString(),
       join: phase.join,
       groups: phase.join === "claim" ? phase.groups : [],
       max_seats: phase.maxSeats,
@@ -50,7 +50,7 @@ export const phasesOf = (phases, zone) =>
 /** The first validation error of each invalid phase.
  * @param {EditablePhase[]} phases @param {string} zone @param {number} now @param {number} closesAt */
 export function phaseErrors(phases, zone, now, closesAt) {
-  const starts = phases.map((phase) => startOf(phase, zone));
+  const starts = phases.map((phase) => phaseStartMs(phase, zone));
   return phases.flatMap(({ join, groups, maxSeats }, index) => {
     const error = [
       Number.isNaN(starts[index]) && localize("it needs a start time", "시작 시각이 필요합니다"),

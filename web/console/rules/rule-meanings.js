@@ -19,7 +19,7 @@ import { say as localize } from "../localization/localization.js";
  */
 
 const [MINUTE_S, HOUR_S] = [60, 3_600];
-const whileSeatsLast = (/** @type {Record<string, any>} */ policy) => policy.only_while_seats_last;
+const admitsOnlyWhileSeatsLast = (/** @type {Record<string, any>} */ policy) => policy.only_while_seats_last;
 
 /** The basic rules, which every venue needs to consider. @returns {Rule[]} */
 export const mainRules = () => [
@@ -146,7 +146,7 @@ export const protectiveRules = () => [
     usual: null,
     range: [1, 1_440],
     unit: MINUTE_S,
-    needs: whileSeatsLast,
+    needs: admitsOnlyWhileSeatsLast,
     says: localize(
       "minutes at most of random delay before cancelled seats return.",
       "분 이내의 무작위 시간 뒤에 취소표가 풀립니다.",
@@ -161,7 +161,7 @@ export const protectiveRules = () => [
     usual: null,
     range: [1, 1_440],
     unit: MINUTE_S,
-    needs: whileSeatsLast,
+    needs: admitsOnlyWhileSeatsLast,
     says: localize("minutes to come in for somebody on the waitlist.", "분 안에 취소표 대기자가 입장해야 합니다."),
     means: localize(
       "They may close the page, and the shop notifies them. Needs “only while seats last”. Empty: no waitlist.",

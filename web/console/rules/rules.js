@@ -26,8 +26,8 @@ import { number, say as localize } from "../localization/localization.js";
 /** @typedef {import("../shell/shell.js").Shell} Shell */
 
 /** The rules that operators typically change during a sale. The others are in a collapsed section. */
-const OFTEN_CHANGED = ["capacity", "admissions_per_minute"];
-const ID_ATTRIBUTES = {
+const OFTEN_CHANGED_RULES = ["capacity", "admissions_per_minute"];
+const ID_INPUT_ATTRIBUTES = {
   required: true,
   pattern: "[a-z0-9][a-z0-9\\-]{0,63}",
   spellcheck: "false",
@@ -35,7 +35,7 @@ const ID_ATTRIBUTES = {
 };
 
 /** @param {string} title @param {Node} content */
-const collapsible = (title, content) => html("details", {}, html("summary", {}, title), content);
+const collapsibleSection = (title, content) => html("details", {}, html("summary", {}, title), content);
 
 /** @param {Shell} shell @param {string} path @param {object} patch */
 function sendPatch(shell, path, patch) {
@@ -47,7 +47,7 @@ function sendPatch(shell, path, patch) {
 /** The input for one rule. It has no bounds and allows fractions, because the server validates the value, and one set
  * in seconds may be a fraction of a minute.
  * @param {import("./rule-meanings.js").Rule} rule */
-function ruleLine({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
+function ruleField({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
   const kind = range
     ? { type: "number", step: unit ? "any" : 1, required: defaultValue !== null }
     : isList
@@ -69,13 +69,13 @@ function policyForm(shell, current) {
     html(
       "ul",
       { class: "rules" },
-      rules.filter(({ name }) => OFTEN_CHANGED.includes(name) === isOftenChanged).map(ruleLine),
+      rules.filter(({ name }) => OFTEN_CHANGED_RULES.includes(name) === isOftenChanged).map(ruleField),
     );
   return form(
     { id: "policy" },
     send,
     list(true),
-    collapsible(localize("All rules", "모든 규칙"), list(false)),
+    collapsibleSection(localize("All rules", "모든 규칙"), list(false)),
     html("button", { class: "main" }, localize("Change the rules", "규칙 변경")),
   );
 }
@@ -111,7 +111,7 @@ const timesForm = (shell) =>
 /** @param {Shell} shell @param {HTMLInputElement} plan */
 function showingForm(shell, plan) {
   const [id, title] = [
-    html("input", { name: "showing", ...ID_ATTRIBUTES }),
+    html("input", { name: "showing", ...ID_INPUT_ATTRIBUTES }),
     html("input", { name: "title", required: true, maxlength: 200 }),
   ];
   const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
@@ -151,7 +151,7 @@ function showingForm(shell, plan) {
 /** @param {Shell} shell
  * @param {HTMLInputElement} showingPlanInput The showing form's plan input, which is set to the new plan's name */
 function planForm(shell, showingPlanInput) {
-  const [name, files] = [html("input", { name: "plan", ...ID_ATTRIBUTES }), planFileFields(shell)];
+  const [name, files] = [html("input", { name: "plan", ...ID_INPUT_ATTRIBUTES }), planFileFields(shell)];
   const add = async (/** @type {HTMLFormElement} */ submittedForm) => {
     if (
       !(await shell.send(
@@ -220,7 +220,7 @@ export async function mount(section, shell) {
   const actionLogArea = html("div", { id: "acts" });
   const updateDisabled = () => disableInactive(policy, { ...current(), ...editedValues(policy) });
   policy.addEventListener("input", updateDisabled);
-  const plan = html("input", { name: "plan", list: "plans", ...ID_ATTRIBUTES });
+  const plan = html("input", { name: "plan", list: "plans", ...ID_INPUT_ATTRIBUTES });
   const reason = html("input", {
     id: "reason",
     maxlength: 300,
@@ -229,7 +229,7 @@ export async function mount(section, shell) {
     },
   });
   const beaconSection =
-    beacon && collapsible(localize("Bring the draw's round", "추첨 난수 전달"), beaconForm(shell, beacon));
+    beacon && collapsibleSection(localize("Bring the draw's round", "추첨 난수 전달"), beaconForm(shell, beacon));
   section.append(
     html(
       "div",
@@ -237,10 +237,10 @@ export async function mount(section, shell) {
       title,
       policy,
       admitForm(shell),
-      collapsible(phasesTitle(), phases.node),
-      collapsible(localize("Title, poster and times", "제목, 포스터, 시간"), times),
-      collapsible(localize("Add a hall's plan", "좌석 배치도 추가"), planForm(shell, plan)),
-      collapsible(localize("Add a showing", "회차 추가"), showingForm(shell, plan)),
+      collapsibleSection(phasesTitle(), phases.node),
+      collapsibleSection(localize("Title, poster and times", "제목, 포스터, 시간"), times),
+      collapsibleSection(localize("Add a hall's plan", "좌석 배치도 추가"), planForm(shell, plan)),
+      collapsibleSection(localize("Add a showing", "회차 추가"), showingForm(shell, plan)),
       beaconSection,
     ),
     html(

@@ -6,7 +6,7 @@ import { current as fetchCurrentOpenings, page as fetchOpeningsPage } from "../.
 
 /** @typedef {import("./shell.js").Status} Status */
 
-const READ_EVERY_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 export class OpeningsList {
   hasMore = true;
@@ -14,7 +14,7 @@ export class OpeningsList {
   /** @type {Map<string, Status>} */
   #statusById = new Map();
   /** @type {string | null} */
-  #cursor = null;
+  #closedOpeningsCursor = null;
   #nextReadAt = 0;
   #pendingRead = Promise.resolve();
 
@@ -39,20 +39,20 @@ export class OpeningsList {
   #fetchPage = (/** @type {string} */ url) => this.#shell.desk.read(`${url}&rehearsals=true`);
 
   /** @param {import("../../shared/listing.js").Listed[]} statuses */
-  #store(statuses) {
+  #storeStatuses(statuses) {
     for (const status of statuses) this.#statusById.set(status.opening, /** @type {Status} */ (status));
   }
 
   /** Reloads the current and upcoming openings, unless they were read recently. */
   look() {
     if (Date.now() < this.#nextReadAt) return this.#pendingRead;
-    this.#nextReadAt = Date.now() + READ_EVERY_MS;
+    this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
     this.#pendingRead = fetchCurrentOpenings(this.#fetchPage).then((statuses) => {
       // An opening that is missing from the new list has closed.
       this.#statusById.forEach((status) => {
         status.state = "closed";
       });
-      this.#store(statuses);
+      this.#storeStatuses(statuses);
     });
     this.#pendingRead.catch(() => {
       this.#nextReadAt = 0;
@@ -62,9 +62,12 @@ export class OpeningsList {
 
   /** Loads the next page of closed openings. */
   async more() {
-    const { openings, next } = await fetchOpeningsPage(this.#fetchPage, { closed: true, cursor: this.#cursor });
-    this.#store(openings);
-    [this.#cursor, this.hasMore] = [next, Boolean(next)];
+    const { openings, next } = await fetchOpeningsPage(this.#fetchPage, {
+      closed: true,
+      cursor: this.#closedOpeningsCursor,
+    });
+    this.#storeStatuses(openings);
+    [this.#closedOpeningsCursor, this.hasMore] = [next, Boolean(next)];
   }
 
   /** The id of the opening to select by default: the one that opens closest to now, with rehearsals last. If no opening

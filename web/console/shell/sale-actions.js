@@ -18,7 +18,7 @@ import { uuid } from "../../shared/digest.js";
 // All visitors see the same message, so these presets contain both languages.
 const SOLD_OUT_MESSAGE =
   "모든 좌석이 판매되었습니다. 취소된 좌석이 나오면 순서대로 입장합니다.\nAll seats are sold. If seats come back, people are let in by their number.";
-const BREAK_MESSAGE =
+const PAUSE_MESSAGE =
   "잠시 멈췄습니다. 순서는 그대로 유지됩니다.\nWe have a short break. Everybody keeps their place in line.";
 
 /** States whether the opening is a rehearsal, so that an operator cannot mistake the real sale for one.
@@ -77,7 +77,7 @@ export async function message(shell) {
         "p",
         { class: "acts" },
         presetButton(localize("Sold out", "매진"), SOLD_OUT_MESSAGE),
-        presetButton(localize("A short break", "잠시 멈춤"), BREAK_MESSAGE),
+        presetButton(localize("A short break", "잠시 멈춤"), PAUSE_MESSAGE),
       ),
       loggedField(localize("The message", "안내 문구"), textarea),
     ],
@@ -94,7 +94,7 @@ export async function message(shell) {
 }
 
 /** @param {Shell} shell @param {ReturnType<typeof reasonField>} reason */
-async function drain(shell, reason) {
+async function confirmAndDrainQueue(shell, reason) {
   const isConfirmed = await confirmDialog({
     title: localize("Close the line?", "대기열을 마감할까요?"),
     lines: [
@@ -162,7 +162,7 @@ export async function close(shell) {
     yes: localize("End the sale", "판매 종료"),
   });
   if (decision === "pause") await pause(shell, reason.input.value);
-  if (decision === "drain") await drain(shell, reason);
+  if (decision === "drain") await confirmAndDrainQueue(shell, reason);
   if (decision === "yes")
     await shell.send(
       localize("The sale has ended.", "판매를 끝냈습니다."),

@@ -27,7 +27,7 @@ const REFRESH_EVERY_MS = 2_000;
  * instead of none. */
 const READ_YOUR_WRITES_MS = 15_000;
 /** Paths served by the history and analytics views. While those are deferred, waiting for a command is pointless. */
-const DEFERRABLE_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
+const DEFERRABLE_VIEW_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
 
 /** @param {QueryParams} params */
 function queryString(params) {
@@ -284,7 +284,8 @@ export class Shell {
    * @param {string} path @param {QueryParams} [params] */
   fresh(path, params = {}) {
     const { opening, asOf, until } = this.#lastCommand;
-    const isDeferred = DEFERRABLE_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
+    const isDeferred =
+      DEFERRABLE_VIEW_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
     return this.read(path, {
       after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null,
       ...params,

@@ -47,7 +47,7 @@ const shopNotificationText = (shell, text) =>
     : text;
 
 /** @param {ChangeImpact} impact */
-const bookingsStayText = ({ bookings }) =>
+const bookingsKeptText = ({ bookings }) =>
   bookings > 0 &&
   localize(
     `${formatCount(bookings, "booking", "")} will stay, with the same seats.`,
@@ -72,7 +72,7 @@ const confirmChange = (kind, impact, yes) =>
   });
 
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing @returns {ChangeKind} */
-const correction = (shell, showing) => ({
+const correctionChange = (shell, showing) => ({
   name: localize(
     ["Correct it", "the title, hall name, venue or id; bookings stay"],
     ["정정", "제목, 상영관 이름, 장소, ID, 예매는 그대로"],
@@ -85,7 +85,7 @@ const correction = (shell, showing) => ({
   deed: localize("Correct it", "정정하기"),
   follows: (impact) => [
     localize("Tickets and pages say the new name.", "티켓과 예매 페이지에 새 이름이 표시됩니다."),
-    bookingsStayText(impact),
+    bookingsKeptText(impact),
   ],
   async patch(impact) {
     const { hall: name, ...patch } = patchOf(impact.form, impact.showing);
@@ -98,7 +98,7 @@ const correction = (shell, showing) => ({
 });
 
 /** @param {Shell} shell @param {ChangeImpact["showing"]} showing @returns {ChangeKind} */
-const postponement = (shell, { time_zone: zone }) => ({
+const postponementChange = (shell, { time_zone: zone }) => ({
   name: localize(["Postpone it", "or correct its time; bookings stay"], ["연기", "또는 시각 정정, 예매는 그대로"]),
   fields: [
     timeField(localize("New time", "새 시각"), "starts_at", zone),
@@ -119,7 +119,7 @@ const postponement = (shell, { time_zone: zone }) => ({
           "Unless you change it, the end moves with the start.",
           "종료 시각은 따로 고치지 않으면 시작 시각과 함께 옮겨집니다.",
         ),
-      bookingsStayText(impact),
+      bookingsKeptText(impact),
       shopNotificationText(
         shell,
         localize(
@@ -140,7 +140,7 @@ const postponement = (shell, { time_zone: zone }) => ({
 });
 
 /** @param {Shell} shell @returns {ChangeKind} */
-const cancellation = (shell) => ({
+const cancellationChange = (shell) => ({
   name: localize(["Cancel it", "with all its bookings"], ["취소", "모든 예매도 취소"]),
   fields: [],
   deed: localize("Cancel the showing…", "회차 취소…"),
@@ -171,7 +171,7 @@ const cancellation = (shell) => ({
 });
 
 /** @param {Shell} shell @returns {ChangeKind} */
-const reopening = (shell) => ({
+const reopeningChange = (shell) => ({
   name: localize(["Sell it again", "without the old bookings"], ["다시 판매", "취소된 예매는 돌아오지 않음"]),
   fields: [],
   deed: localize("Put it on sale again", "다시 판매하기"),
@@ -202,7 +202,7 @@ function planReplacement(shell) {
         "Prices and kinds of seats that the files don't name stay as they are.",
         "파일에 없는 가격과 좌석 종류는 그대로 유지됩니다.",
       ),
-      bookingsStayText(impact),
+      bookingsKeptText(impact),
     ],
     async patch(impact) {
       const old = await shell.read(`/plans/${impact.showing.plan}`);
@@ -229,10 +229,10 @@ function planReplacement(shell) {
  * @param {import("../prices/fares.js").PriceList} prices The prices of the showing's plan
  * @returns {Record<string, ChangeKind>} */
 export const changeKinds = (shell, showing, prices) => ({
-  correct: correction(shell, showing),
+  correct: correctionChange(shell, showing),
   prices: priceChange(shell, showing, prices),
-  postpone: postponement(shell, showing),
-  ...(showing.cancelled ? { reopen: reopening(shell) } : { cancel: cancellation(shell) }),
+  postpone: postponementChange(shell, showing),
+  ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
   plan: planReplacement(shell),
 });
 

@@ -10,13 +10,13 @@ import { language, moment as formatDateTime, number, say as localize } from "../
  */
 
 /** An opening with up to this many showings lists them all, without a search field. */
-const SEARCH_THRESHOLD = 100;
-const MAX_LISTED = 42;
+const MAX_SHOWINGS_WITHOUT_SEARCH = 100;
+const MAX_LISTED_SHOWINGS = 42;
 /** A showing counts as upcoming for this long after its start. */
 const UPCOMING_GRACE_MS = 3_600_000;
 const DEBOUNCE_MS = 250;
 
-const normalize = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
+const normalizeForSearch = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
 /** Caches each showing's search text, because formatting thousands of dates on every keystroke would be slow.
  * @type {WeakMap<Showing, Record<string, string>>} */
 const searchTextCache = new WeakMap();
@@ -36,20 +36,20 @@ function searchText(showing) {
   } = showing;
   searchTextCache.set(showing, byLanguage);
   return (byLanguage[language()] ??=
-    ` ${normalize([id, title, ...Object.values(titles ?? {}), venue, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(
+    ` ${normalizeForSearch([id, title, ...Object.values(titles ?? {}), venue, region, external, formatDateTime(starts, zone)].join(" "))} `.replaceAll(
       ",",
       " ",
     ));
 }
 
 /** @param {Shell} shell */
-export const hasManyShowings = ({ showings }) => showings.length > SEARCH_THRESHOLD;
+export const hasManyShowings = ({ showings }) => showings.length > MAX_SHOWINGS_WITHOUT_SEARCH;
 
 /** The showings that match every word of `search`, upcoming ones first. Numbers must match exactly: "hall 1" does not
  * find "hall 12".
  * @param {Shell} shell @param {string} search */
 export function matchingShowings(shell, search) {
-  const words = normalize(search)
+  const words = normalizeForSearch(search)
     .split(/[\s,]+/)
     .filter(Boolean)
     .map((word) => (/^\d+$/.test(word) ? ` ${word} ` : word));
@@ -65,7 +65,7 @@ export function matchingShowings(shell, search) {
  * @param {Shell} shell @param {string | null} [selected] @param {string} [search] */
 export function listedShowings(shell, selected = shell.asked.get("showing"), search = shell.search) {
   if (!hasManyShowings(shell)) return shell.showings;
-  const found = matchingShowings(shell, search).slice(0, MAX_LISTED);
+  const found = matchingShowings(shell, search).slice(0, MAX_LISTED_SHOWINGS);
   return [
     ...shell.showings.filter((candidate) => candidate.showing === selected && !found.includes(candidate)),
     ...found,
@@ -88,7 +88,7 @@ export function searchField(shell, onChange) {
   const count = html("small", { role: "status" });
   const updateCount = () => {
     const { length } = matchingShowings(shell, shell.search);
-    const [shownCount, total] = [Math.min(length, MAX_LISTED), length].map(number);
+    const [shownCount, total] = [Math.min(length, MAX_LISTED_SHOWINGS), length].map(number);
     count.textContent =
       length > 0
         ? localize(`${shownCount} of ${total} showings`, `${total}개 회차 중 ${shownCount}개`)

@@ -9,7 +9,7 @@ import { without as ignoreApiError } from "../shell/api-client.js";
  */
 
 /** Polling is slow because the report comes from the opening's writer, which also decides every join and hold. */
-const READ_EVERY_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 /** Bounds on the ticket count that makes a source suspicious. Without a minimum, one household would be a large share
  * of an almost empty queue. */
 const [MIN_TICKET_THRESHOLD, MAX_TICKET_THRESHOLD] = [3, 10];
@@ -39,27 +39,32 @@ export class SourceReport {
   hasFailed = false;
   #nextReadAt = 0;
   /** Incremented on each change, so that a response requested before the change is discarded. */
-  #version = 0;
+  #latestUpdateNumber = 0;
 
   /** Fetches a new report if one is due. @param {import("../shell/shell.js").Shell} shell */
   async look({ desk: api, opening, status, watch: monitor }) {
     if (status.state === "closed" || !monitor.policy?.max_per_source) {
-      this.#version += 1;
+      this.#latestUpdateNumber += 1;
       this.report = null;
       return;
     }
     if (Date.now() < this.#nextReadAt || document.visibilityState !== "visible") return;
-    this.#nextReadAt = Date.now() + READ_EVERY_MS;
-    const version = ++this.#version;
+    this.#nextReadAt = Date.now() + POLL_INTERVAL_MS;
+    const version = ++this.#latestUpdateNumber;
     const report = await api
-      .request("POST", `/v1/openings/${encodeURIComponent(opening)}/source-reports`, {}, { timeoutMs: READ_EVERY_MS })
+      .request(
+        "POST",
+        `/v1/openings/${encodeURIComponent(opening)}/source-reports`,
+        {},
+        { timeoutMs: POLL_INTERVAL_MS },
+      )
       .catch(ignoreApiError);
-    if (version === this.#version) [this.report, this.hasFailed] = [report, report === null];
+    if (version === this.#latestUpdateNumber) [this.report, this.hasFailed] = [report, report === null];
   }
 
   /** Applies a command's result to the cached report, so that it shows before the next poll. @param {Source} changed */
   update(changed) {
-    this.#version += 1;
+    this.#latestUpdateNumber += 1;
     const existing = this.report?.sources.find(({ source }) => source === changed.source);
     if (!this.report || !existing) return;
     this.report.tickets += liveTickets(changed) - liveTickets(existing);

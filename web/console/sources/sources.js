@@ -11,7 +11,7 @@ import { concentration as dominantSource, liveTickets } from "./source-report.js
 /** @typedef {import("./source-report.js").Source} Source */
 
 /** @param {Shell} shell @param {string} source @param {Source["rule"]} rule @param {string} name */
-async function setRule(shell, source, rule, name) {
+async function setSourceRule(shell, source, rule, name) {
   const reason = reasonField();
   const effect = {
     exempt: localize(
@@ -38,7 +38,7 @@ async function setRule(shell, source, rule, name) {
 }
 
 /** @param {Shell} shell @param {Source} sourceStats */
-function actions(shell, sourceStats) {
+function sourceActionButtons(shell, sourceStats) {
   const { source, rule } = sourceStats;
   const { sources } = shell.watch;
   /** `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the source's
@@ -54,7 +54,7 @@ function actions(shell, sourceStats) {
       { name: `${name}-${source}`, "aria-label": `${text}: ${source}`, "data-for": JSON.stringify(sourceStats) },
     );
   const ruleButton = (/** @type {Source["rule"]} */ newRule, /** @type {string} */ text) =>
-    action(newRule, text, () => setRule(shell, source, newRule, text));
+    action(newRule, text, () => setSourceRule(shell, source, newRule, text));
   return html(
     "div",
     { class: "acts" },
@@ -93,7 +93,7 @@ function sourcesTable(shell, { tickets: total, sources }, largest) {
         ...[number(row.tickets), number(row.signed_in), share, number(row.held_seats ?? 0), number(row.removed)].map(
           (text, index) => html("td", { "data-label": headers[index + 1] }, text),
         ),
-        ...(mayAct ? [actions(shell, row)] : []),
+        ...(mayAct ? [sourceActionButtons(shell, row)] : []),
       ];
     }),
   );
@@ -110,7 +110,7 @@ const proxyHint = () =>
   );
 
 /** @param {Shell} shell */
-function content(shell) {
+function sourcesPage(shell) {
   const {
     status,
     watch: {
@@ -166,4 +166,4 @@ function content(shell) {
 }
 
 /** @type {import("../screens.js").Mount} */
-export const mount = (section, shell) => ({ refresh: () => redraw(section, content(shell)) });
+export const mount = (section, shell) => ({ refresh: () => redraw(section, sourcesPage(shell)) });

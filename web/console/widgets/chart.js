@@ -39,16 +39,16 @@ export function drawLineChart(svg, maxValue, width, points, dottedPoints = []) {
 }
 
 /** The largest fraction of a chart's width that a forecast may take. */
-const FORECAST_SHARE = 0.5;
+const MAX_FORECAST_WIDTH_SHARE = 0.5;
 
 /** Scales a series' times to the range 0 to 100, whatever the sale's duration. Extends it with a forecast towards
- * `target`, truncated so that the forecast takes at most `FORECAST_SHARE` of the width.
+ * `target`, truncated so that the forecast takes at most `MAX_FORECAST_WIDTH_SHARE` of the width.
  * @param {number[][]} points `[time, value]`, in order @param {number[] | null} [target] The forecast's last point */
 export function scaleSeries(points, target = null) {
   const last = points.at(-1);
   if (!last) return { past: [], ahead: [] };
   const [[from], [now, value]] = [points[0], last];
-  const to = target ? Math.min(target[0], from + (now - from) / (1 - FORECAST_SHARE)) : now;
+  const to = target ? Math.min(target[0], from + (now - from) / (1 - MAX_FORECAST_WIDTH_SHARE)) : now;
   const scale = (/** @type {number[][]} */ series) =>
     series.map(([time, y]) => [(100 * (time - from)) / (to - from || 1), y]);
   const ahead = target && to > now ? [last, [to, value + ((target[1] - value) * (to - now)) / (target[0] - now)]] : [];

@@ -9,7 +9,7 @@ import { instants as possibleTimestamps, wallClock } from "../localization/venue
 
 /** Each input's latest server value, as JSON. An input with a different value counts as edited.
  * @type {WeakMap<HTMLInputElement, string>} */
-const baselines = new WeakMap();
+const serverValueByInput = new WeakMap();
 
 /**
  * Converts an input's value to the API's format; an empty input gives null. `data-unit` is the seconds per unit of a
@@ -49,25 +49,25 @@ function writeInput(input, value) {
   else input.value = Array.isArray(value) ? value.join(", ") : value;
 }
 
-const isTouched = (/** @type {HTMLInputElement} */ input) =>
-  baselines.has(input) && JSON.stringify(readInput(input)) !== baselines.get(input);
+const isEdited = (/** @type {HTMLInputElement} */ input) =>
+  serverValueByInput.has(input) && JSON.stringify(readInput(input)) !== serverValueByInput.get(input);
 
 /** Writes the server's latest `values` to the inputs with matching names, except those that the user has edited.
  * @param {Element} form @param {Record<string, unknown>} values */
 export function syncForm(form, values) {
   for (const input of form.querySelectorAll("input")) {
     if (!(input.name in values)) continue;
-    const [touched, scratchInput] = [isTouched(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
+    const [touched, scratchInput] = [isEdited(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
     writeInput(scratchInput, values[input.name]);
-    baselines.set(input, JSON.stringify(readInput(scratchInput)));
-    if (!touched && isTouched(input)) writeInput(input, values[input.name]);
+    serverValueByInput.set(input, JSON.stringify(readInput(scratchInput)));
+    if (!touched && isEdited(input)) writeInput(input, values[input.name]);
   }
 }
 
 /** The values of the edited inputs, by input name. @param {Element} form @returns {Record<string, any>} */
 export const editedValues = (form) =>
   Object.fromEntries(
-    [...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, readInput(input)]),
+    [...form.querySelectorAll("input")].filter(isEdited).map((input) => [input.name, readInput(input)]),
   );
 
 /** A date and time input in the venue's time zone, or in the device's if no showing has one.

@@ -5,7 +5,7 @@
 /** @typedef {Child | (Child | Child[])[]} Content */
 /** @typedef {Record<string, string | number | boolean | null | undefined | ((event: any) => unknown)>} Attributes */
 
-const FOCUSABLE = "a, button, input, select, textarea, summary, [tabindex]";
+const FOCUSABLE_SELECTOR = "a, button, input, select, textarea, summary, [tabindex]";
 
 /** @param {string} id */
 export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -140,7 +140,7 @@ export function redraw(target, ...children) {
   if (!focused || focused.isConnected) return;
   const controlKey = (/** @type {Element} */ control) =>
     ["id", "href", "name", "aria-label"].map((name) => control.getAttribute(name)).find(Boolean) ?? control.textContent;
-  const replacement = [...target.querySelectorAll(FOCUSABLE)].find(
+  const replacement = [...target.querySelectorAll(FOCUSABLE_SELECTOR)].find(
     (control) => controlKey(control) === controlKey(focused),
   );
   if (replacement instanceof HTMLElement) replacement.focus({ preventScroll: true });

@@ -245,7 +245,7 @@ async function rehearse(t, flags) {
 }
 
 describe("usher rehearse", { concurrency: true }, () => {
-  test("caps a bot at the source limit and lets all fans join, given a presale draft", LONG_TIMEOUT, async (t) => {
+  test("rehearsing a presale caps a bot at the source limit and lets all fans join", LONG_TIMEOUT, async (t) => {
     const seats = Array.from({ length: 8 }, (_, index) => ({ seat_guid: `A${index}`, category: "All" }));
     const draftFile = join(tempDir(), "draft.json");
     writeFileSync(
@@ -288,27 +288,31 @@ describe("usher rehearse", { concurrency: true }, () => {
     assert.equal(fans.seats_booked + signedIn.seats_booked + script.seats_booked, report.verdict.totals.booked);
   });
 
-  test("disables the source limit, with a note, only if a proxy hides client addresses", LONG_TIMEOUT, async (t) => {
-    const service = await Service.start();
-    t.after(() => service.stop());
-    const proxy = await listen(({ url, headers }, response) => {
-      forward(response, service.base + url, { headers: { ...headers, "x-forwarded-for": BOT_ADDRESS } });
-    });
-    t.after(proxy.close);
-    const [direct, proxied] = await Promise.all(
-      [service.base, proxy.base].map((url, index) =>
-        rehearse(t, [
-          `--url=${url}`,
-          `--opening=rehearsal-${index}`,
-          "--visitors=5",
-          "--listen=0",
-          "--max-per-source=1",
-        ]),
-      ),
-    );
-    assert.deepEqual([direct.rehearsed.max_per_source, direct.rehearsed.notes], [1, []]);
-    assert.equal(proxied.rehearsed.max_per_source, null);
-    assert.match(proxied.rehearsed.notes[0], /`max_per_source` was turned off/);
-    for (const { ends: outcomes } of [direct, proxied]) assert.equal(outcomes["turned-away"], undefined);
-  });
+  test(
+    "a rehearsal disables the source limit, and says so, only if a proxy hides client addresses",
+    LONG_TIMEOUT,
+    async (t) => {
+      const service = await Service.start();
+      t.after(() => service.stop());
+      const proxy = await listen(({ url, headers }, response) => {
+        forward(response, service.base + url, { headers: { ...headers, "x-forwarded-for": BOT_ADDRESS } });
+      });
+      t.after(proxy.close);
+      const [direct, proxied] = await Promise.all(
+        [service.base, proxy.base].map((url, index) =>
+          rehearse(t, [
+            `--url=${url}`,
+            `--opening=rehearsal-${index}`,
+            "--visitors=5",
+            "--listen=0",
+            "--max-per-source=1",
+          ]),
+        ),
+      );
+      assert.deepEqual([direct.rehearsed.max_per_source, direct.rehearsed.notes], [1, []]);
+      assert.equal(proxied.rehearsed.max_per_source, null);
+      assert.match(proxied.rehearsed.notes[0], /`max_per_source` was turned off/);
+      for (const { ends: outcomes } of [direct, proxied]) assert.equal(outcomes["turned-away"], undefined);
+    },
+  );
 });

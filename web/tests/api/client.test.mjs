@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Service, tempDir } from "../support/index.mjs";
 
-const run = promisify(execFile);
+const execFileAsync = promisify(execFile);
 const ROOT = new URL("../../..", import.meta.url).pathname;
 
 const projectDir = tempDir();
@@ -31,14 +31,14 @@ test("the OpenAPI document is valid, has unique operation ids, and matches the g
     [],
   );
   assert.equal(document.info.license.identifier, "Apache-2.0");
-  await run(join(ROOT, "client/generate"), [service.base, "--check"]);
+  await execFileAsync(join(ROOT, "client/generate"), [service.base, "--check"]);
 });
 
 test("a program that uses the client holds a seat, and a wrong argument type fails type checking", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   const writeProjectFile = (name, text) => writeFile(join(projectDir, name), text);
   await writeProjectFile("package.json", JSON.stringify({ type: "module" }));
-  await run("npm", ["install", "--silent", "--no-audit", "--no-fund", ROOT], { cwd: projectDir });
+  await execFileAsync("npm", ["install", "--silent", "--no-audit", "--no-fund", ROOT], { cwd: projectDir });
   const programSource = (seats) => `
     import { createClient, newSecret, ticketOf } from "usher-client";
     const opening = ${JSON.stringify(opening)};
@@ -60,7 +60,7 @@ test("a program that uses the client holds a seat, and a wrong argument type fai
   await writeProjectFile("good.ts", programSource('["G7"]'));
   await writeProjectFile("wrong.ts", programSource('"G7"'));
   const typeCheck = (name) =>
-    run(
+    execFileAsync(
       join(ROOT, "node_modules/.bin/tsc"),
       ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name],
       { cwd: projectDir },
@@ -68,6 +68,6 @@ test("a program that uses the client holds a seat, and a wrong argument type fai
   await typeCheck("good.ts");
   await assert.rejects(typeCheck("wrong.ts"), ({ stdout }) => /'string' is not assignable/.test(stdout));
   await writeProjectFile("good.js", programSource('["G7"]'));
-  const { stdout } = await run(process.execPath, ["good.js"], { cwd: projectDir });
+  const { stdout } = await execFileAsync(process.execPath, ["good.js"], { cwd: projectDir });
   assert.equal(stdout.trim(), "G7");
 });

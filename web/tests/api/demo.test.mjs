@@ -86,53 +86,57 @@ async function sellOnlySmallHall(service, showings) {
   for (const { showing } of showings) await service.operate("PATCH", `demo/showings/${showing}`, { cancelled: true });
 }
 
-test("the demo survives a restart, leaves seats free and repeats on close", { timeout: 5 * TIMEOUT_MS }, async (t) => {
-  const cwd = tempDir("usher's demo ");
-  const firstRun = startDemo(t, cwd);
-  const { title, showings } = await waitForCrowd((await firstRun.nextInstructions()).service, "demo");
-  assert.match(title, /^Simulated/);
-  await firstRun.interrupt();
+test(
+  "the demo survives a restart, leaves seats free, and starts a new opening when one closes",
+  { timeout: 5 * TIMEOUT_MS },
+  async (t) => {
+    const cwd = tempDir("usher's demo ");
+    const firstRun = startDemo(t, cwd);
+    const { title, showings } = await waitForCrowd((await firstRun.nextInstructions()).service, "demo");
+    assert.match(title, /^Simulated/);
+    await firstRun.interrupt();
 
-  const secondRun = startDemo(t, cwd);
-  const { service, opening, auditCommand } = await secondRun.nextInstructions();
-  assert.equal(opening, "demo");
-  await sellOnlySmallHall(service, showings);
-  // On a slow machine the lobby may already have ended on schedule.
-  await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
+    const secondRun = startDemo(t, cwd);
+    const { service, opening, auditCommand } = await secondRun.nextInstructions();
+    assert.equal(opening, "demo");
+    await sellOnlySmallHall(service, showings);
+    // On a slow machine the lobby may already have ended on schedule.
+    await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
 
-  const { bookings } = await pollOpening(
-    service,
-    "demo",
-    "/bookings?showing=small&state=cancelled",
-    ({ total }) => total > 0,
-  );
-  assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
-  const { seats } = await pollOpening(service, "demo", "/showings/small/seats");
-  assert.ok(
-    seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6,
-    JSON.stringify(seats),
-  );
-  // Extends the admission deadline so that the test cannot miss it on a slow machine.
-  await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
-  const person = await joinQueue(service, "demo");
-  const { ticket, send } = person;
-  const { position, number } = await pollOpening(service, "demo", `/tickets/${ticket}`);
-  assert.ok(number > 0 && position <= 61, `number ${number} at position ${position}`);
-  const { stdout } = await promisify(execFile)("/bin/sh", ["-c", auditCommand], { cwd: "/", env: {} });
-  assert.match(stdout, /Every rule held/);
+    const { bookings } = await pollOpening(
+      service,
+      "demo",
+      "/bookings?showing=small&state=cancelled",
+      ({ total }) => total > 0,
+    );
+    assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
+    const { seats } = await pollOpening(service, "demo", "/showings/small/seats");
+    assert.ok(
+      seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6,
+      JSON.stringify(seats),
+    );
+    // Extends the admission deadline so that the test cannot miss it on a slow machine.
+    await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
+    const person = await joinQueue(service, "demo");
+    const { ticket, send } = person;
+    const { position, number } = await pollOpening(service, "demo", `/tickets/${ticket}`);
+    assert.ok(number > 0 && position <= 61, `number ${number} at position ${position}`);
+    const { stdout } = await promisify(execFile)("/bin/sh", ["-c", auditCommand], { cwd: "/", env: {} });
+    assert.match(stdout, /Every rule held/);
 
-  await service.operate("PATCH", "demo/policy", { admissions_per_minute: null });
-  const hold = await enterAndHold(service, "demo", person, { showing: "small", best: { count: 1, relax: "single" } });
-  assert.equal((await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
+    await service.operate("PATCH", "demo/policy", { admissions_per_minute: null });
+    const hold = await enterAndHold(service, "demo", person, { showing: "small", best: { count: 1, relax: "single" } });
+    assert.equal((await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
 
-  await service.operate("PUT", "demo-2", {
-    title: "An operator's own",
-    opens_at: inHours(1),
-    closes_at: showings[0].starts_at,
-  });
-  await service.operate("POST", "demo/close");
-  assert.equal((await secondRun.nextInstructions()).opening, "demo-3");
-  await waitForCrowd(service, "demo-3");
-  assert.equal((await pollOpening(service, "demo-2")).lobby, 0);
-  await secondRun.interrupt();
-});
+    await service.operate("PUT", "demo-2", {
+      title: "An operator's own",
+      opens_at: inHours(1),
+      closes_at: showings[0].starts_at,
+    });
+    await service.operate("POST", "demo/close");
+    assert.equal((await secondRun.nextInstructions()).opening, "demo-3");
+    await waitForCrowd(service, "demo-3");
+    assert.equal((await pollOpening(service, "demo-2")).lobby, 0);
+    await secondRun.interrupt();
+  },
+);

@@ -26,13 +26,13 @@ import {
 } from "../support/index.mjs";
 import { beaconAfter } from "../../console/rules/beacon.js";
 
-const dir = tempDir();
+const workDir = tempDir();
 const [BACKUP_FILE, EXTRACT_FILE] = ["backup.usher", "extract.usher"];
-const readFile = (file) => readFileSync(join(dir, file));
-const writeFile = (file, content) => writeFileSync(join(dir, file), content);
+const readFile = (file) => readFileSync(join(workDir, file));
+const writeFile = (file, content) => writeFileSync(join(workDir, file), content);
 
 /** Runs an usher command as an external auditor would: without settings, in a directory without keys. */
-const runCli = (...args) => runUsher(args, { cwd: dir });
+const runCli = (...args) => runUsher(args, { cwd: workDir });
 
 async function assertSucceeds(...args) {
   const { code, stdout, stderr } = await runCli(...args);
@@ -84,7 +84,7 @@ before(async () => {
  * Returns the forms in which a secret could leak: raw bytes, hex, a JSON byte array, and both base64 alphabets at each
  * alignment.
  */
-function encodings(bytes) {
+function secretEncodings(bytes) {
   const shifted = [0, 1, 2].map((offset) => bytes.subarray(offset, offset + 24));
   const texts = [bytes.toString("hex"), bytes.toString("hex").toUpperCase(), [...bytes].join(",")];
   return [
@@ -106,7 +106,7 @@ test("extracts from the CLI and the API contain no secret, staff key or record o
   const forbidden = [
     ...[...keys, ["the door's key hash", createHash("sha256").update(doorKey).digest()]].map(([name, bytes]) => [
       name,
-      encodings(bytes),
+      secretEncodings(bytes),
     ]),
     ...[otherOpening, "A private party", otherBuyer.ticket, "north-door", "KeysChanged", service.base].map((text) => [
       text,
@@ -174,7 +174,7 @@ test("audit reports, explanations and exports are byte-identical for an extract 
       check: { ...JSON.parse(await assertSucceeds("audit", "check", ...logArgs, "--json", "-")), log: null },
       why: await assertSucceeds("audit", "why", ...logArgs, "--ticket", buyer.ticket),
       whatIf: await assertSucceeds("audit", "what-if", ...logArgs, "--capacity", "1"),
-      tables: readdirSync(join(dir, `${log}.tables`), { recursive: true })
+      tables: readdirSync(join(workDir, `${log}.tables`), { recursive: true })
         .filter((name) => name.endsWith(".csv"))
         .sort()
         .map((name) => readFile(join(`${log}.tables`, name)).toString()),
@@ -278,10 +278,10 @@ test("an extract cannot be used for another opening, be restored as a backup, or
   );
   await assertFails(1, /is an extract for auditors/, "log", "copy", "--from", BACKUP_FILE, "--to", EXTRACT_FILE);
   assert.deepEqual(
-    ["never.usher", "restored"].filter((name) => existsSync(join(dir, name))),
+    ["never.usher", "restored"].filter((name) => existsSync(join(workDir, name))),
     [],
   );
-  mkdirSync(join(dir, "data"));
+  mkdirSync(join(workDir, "data"));
   writeFile("data/log.usher", readFile(EXTRACT_FILE));
   writeFile("serve.toml", '[http]\nlisten = "127.0.0.1:0"\n');
   await assertFails(1, /is an extract for auditors/, "serve", "--config", "serve.toml");

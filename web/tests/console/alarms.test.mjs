@@ -46,7 +46,7 @@ const webhooksFailingFor = (seconds) => ({
   receivers: [{ receiver: "shop", waiting: 3, dead_count: 0, next: { since: secondsAgo(seconds), attempts: 4 } }],
 });
 
-test("each alarm is raised above its threshold but not at it", () => {
+test("each alarm is raised only once its threshold is exceeded", () => {
   for (const [name, limit, alarmAfter] of [
     ["stuck", 120, (seconds) => alarmName(lastAdmissionAgo(Math.ceil(seconds / 10) * 10))],
     ["silent", 300, (seconds) => alarmName(webhooksFailingFor(seconds))],

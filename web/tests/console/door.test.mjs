@@ -90,7 +90,7 @@ async function bookWithCode(opening, seats, options) {
 }
 
 /** Corrects the last scan so that only the given seats are checked in. */
-async function checkInOnly(page, ...seats) {
+async function limitCheckInToSeats(page, ...seats) {
   await page.click("[name=some]");
   for (const seat of seats) await page.check(`[name=here][value=${seat}]`);
   await confirmDialog(page);
@@ -138,7 +138,7 @@ test("a ticket scanned by camera is admitted once, and another door reports it a
   await confirmDialog(desktop);
   await waitForText(desktop, ".in", "0 of 2 are in");
   assert.equal(await scanAtDoor(desktop, twoSeatBooking.code), "admitted");
-  await checkInOnly(desktop, "G8");
+  await limitCheckInToSeats(desktop, "G8");
   await waitForText(desktop, ".result", /^Let 1 in.*G8Youth.*1 of 2 in/);
   await pollOpening(
     service,
@@ -212,7 +212,7 @@ test("an offline door keeps checking in across a reload, and reports duplicates 
   await closeContexts(context);
 });
 
-test("an offline door admits a party in parts, undoes a scan, and refuses a replaced code", async (t) => {
+test("an offline door checks in part of a group, undoes a scan, and refuses a replaced code", async (t) => {
   const [opening, proxy] = await Promise.all([openSale(), startTcpProxy(t)]);
   const [partyBooking, leakedBooking, scannedByMistake] = await Promise.all([
     bookWithCode(opening, ["D1", "D2", "D3"], { types: { D2: "Youth" } }),
@@ -248,7 +248,7 @@ test("an offline door admits a party in parts, undoes a scan, and refuses a repl
   for (const scanned of [leakedBooking.code, leakedBooking.reference])
     assert.equal(await scanAtDoor(page, scanned), "replaced");
   assert.equal(await scanAtDoor(page, partyBooking.code), "admitted");
-  await checkInOnly(page, "D2");
+  await limitCheckInToSeats(page, "D2");
   await waitForText(page, ".result", /^Let 1 in.*D2Youth.*1 of 3 in/);
   assert.equal(await scanAtDoor(page, partyBooking.code), "admitted");
   await waitForText(page, ".result", /^Let 2 in.*D1, D3Adult × 2.*3 of 3 in/);

@@ -25,7 +25,7 @@ import {
 
 const { service, browser } = await startBrowserAndService();
 
-const YEAR = new Date().getFullYear() + 1;
+const NEXT_YEAR = new Date().getFullYear() + 1;
 
 /** Sends `count` joins from one address, and returns the queue tickets of those that were accepted.
  * @param {string} opening @param {string} address */
@@ -135,8 +135,8 @@ test("an operator can publish a presale without seats, then edit its phases and 
   await page.fill("[name=en]", "Room");
   await goToStep(page, "when");
   await page.selectOption("[name=zone]", "Europe/Berlin");
-  await page.fill("[name=opens]", `${YEAR - 2}-01-01T10:00`);
-  await page.fill("[name=closes]", `${YEAR}-12-01T18:00`);
+  await page.fill("[name=opens]", `${NEXT_YEAR - 2}-01-01T10:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-12-01T18:00`);
   await goToStep(page, "hall");
   await page.check("[name=room-only]");
   await goToStep(page, "rules");
@@ -145,7 +145,7 @@ test("an operator can publish a presale without seats, then edit its phases and 
   await page.fill("[name=groups]", "fan club, staff,");
   await page.click("[name=add-phase]");
   await waitForText(page, ".steps", "it needs a start time");
-  await page.fill("[name=phase-starts]", `${YEAR}-07-01T10:00`);
+  await page.fill("[name=phase-starts]", `${NEXT_YEAR}-07-01T10:00`);
   await assertAccessibleFullPage(page, "new-opening-phases");
   await goToStep(page, "publish");
   await waitForText(page, ".story", "10:00 Anyone may join.");
@@ -161,13 +161,13 @@ test("an operator can publish a presale without seats, then edit its phases and 
   const { groups, phases, max_per_source: limit } = await waitForPolicy(() => true);
   assert.deepEqual(
     [groups, limit, Date.parse(phases[0].starts_at)],
-    [["fan club", "staff"], 10, Date.parse(`${YEAR}-07-01T08:00Z`)],
+    [["fan club", "staff"], 10, Date.parse(`${NEXT_YEAR}-07-01T08:00Z`)],
   );
 
   await goToScreen(page, "rules");
   for (const selector of ["[name=join]", "#phases"]) await page.click(`details:has(${selector}) > summary`);
   await page.click("[name=add-phase]");
-  await page.fill("fieldset:last-of-type [name=phase-starts]", `${YEAR}-06-01T10:00`);
+  await page.fill("fieldset:last-of-type [name=phase-starts]", `${NEXT_YEAR}-06-01T10:00`);
   await page.selectOption("fieldset:last-of-type [name=phase-join]", "claim");
   await page.fill("fieldset:last-of-type [name=phase-groups]", "card");
   await page.click("#phases > button");

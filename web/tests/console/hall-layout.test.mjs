@@ -9,9 +9,9 @@ const buildLayout = ({ kinds, ...input }) => {
   const blank = blankLayout("Hall");
   return { ...blank, rows: "3", seats: "4", ...input, kinds: { ...blank.kinds, ...kinds } };
 };
-const rowsOf = (input) => planOf(buildLayout(input)).plan.seating.zones[0].rows;
+const generatedRows = (input) => planOf(buildLayout(input)).plan.seating.zones[0].rows;
 const seatIds = (input) =>
-  rowsOf(input)
+  generatedRows(input)
     .map(({ seats }) => seats.map((seat) => seat.seat_guid).join(" "))
     .join(" / ");
 
@@ -21,10 +21,10 @@ test("a generated plan names its rows, omits gaps, and has aisles one seat wide"
   assert.equal(seatIds({ gaps: "A1 B", skipsGaps: true }), "A1 A2 A3 / C1 C2 C3 C4");
   assert.equal(seatIds({ naming: "numbers", gaps: "1-2, 3:2-3" }), "3-1 3-4");
   assert.deepEqual(
-    [8, 12, 24].map((index) => rowsOf({ rows: "25", naming: "without-i-o" })[index].row_number),
+    [8, 12, 24].map((index) => generatedRows({ rows: "25", naming: "without-i-o" })[index].row_number),
     ["J", "N", "AA"],
   );
-  const rows = rowsOf({ aisles: "1, 3", crossAisles: "b" });
+  const rows = generatedRows({ aisles: "1, 3", crossAisles: "b" });
   assert.deepEqual(
     [rows[0].seats.map(({ position }) => position.x), rows.map(({ position }) => position.y)],
     [

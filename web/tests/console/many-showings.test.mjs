@@ -24,7 +24,7 @@ const [CINEMA_COUNT, HALLS_PER_CINEMA, DAY_COUNT] = [24, 3, 7];
 const { service, browser } = await startBrowserAndService();
 
 const inDays = (/** @type {number} */ days) => inHours(24 * days);
-const oneTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
+const numbersUpTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
 
 /** Returns the plans and showings of a cinema chain: 504 showings with 24 seats each. */
 function cinemaChain() {
@@ -32,9 +32,9 @@ function cinemaChain() {
     plans: { small },
     details,
   } = oneSmallHall();
-  const showings = oneTo(CINEMA_COUNT).flatMap((cinema) =>
-    oneTo(HALLS_PER_CINEMA).flatMap((hall) =>
-      oneTo(DAY_COUNT).map((day) => ({
+  const showings = numbersUpTo(CINEMA_COUNT).flatMap((cinema) =>
+    numbersUpTo(HALLS_PER_CINEMA).flatMap((hall) =>
+      numbersUpTo(DAY_COUNT).map((day) => ({
         showing: `c${cinema}-h${hall}-d${day}`,
         title: `Hall ${hall}`,
         venue: `Lumen C${cinema}x`,
@@ -44,11 +44,11 @@ function cinemaChain() {
     ),
   );
   const perHall = (/** @type {unknown} */ value) =>
-    Object.fromEntries(oneTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value]));
+    Object.fromEntries(numbersUpTo(HALLS_PER_CINEMA).map((hall) => [`hall-${hall}`, value]));
   return { plans: perHall(small), details: perHall(details.small), showings };
 }
 
-test("an opening too large for one request is published in parts, and resumes after a failure", async () => {
+test("an opening too large for one request is published in several, and publishing resumes on retry", async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
   const halls = cinemaChain();

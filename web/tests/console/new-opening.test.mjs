@@ -29,9 +29,9 @@ import { instants } from "../../console/localization/venue-time.js";
 
 const { service, browser } = await startBrowserAndService();
 
-const YEAR = new Date().getFullYear() + 1;
+const NEXT_YEAR = new Date().getFullYear() + 1;
 /** Returns the last Sunday of a month next year. In March and October, Berlin's clocks change on that day. */
-const lastSunday = (month) => `${YEAR}-${month}-${31 - new Date(`${YEAR}-${month}-31`).getUTCDay()}`;
+const lastSunday = (month) => `${NEXT_YEAR}-${month}-${31 - new Date(`${NEXT_YEAR}-${month}-31`).getUTCDay()}`;
 
 test("a local time maps to one instant, to none in a DST gap, and to two in a DST overlap", () => {
   const toUtc = (local, zone) => instants(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
@@ -71,7 +71,7 @@ test("a draft lists its validation errors, survives a reload, and is published a
   await dropFile(page, ".dropzone", "Studio.json", plan.replace('"B4"', '"B3"'));
   await waitForText(page, "ul.fault", "B3");
   assert.equal(await page.locator(".drop path.fault").count(), 2);
-  await page.fill("[name=starts]", `${YEAR}-12-01T19:30`);
+  await page.fill("[name=starts]", `${NEXT_YEAR}-12-01T19:30`);
   await assertAccessible(page, "new-opening-fault");
   await goToStep(page, "publish");
   assert.equal(await page.locator("[name=publish]").count(), 0);
@@ -81,10 +81,10 @@ test("a draft lists its validation errors, survives a reload, and is published a
   await page.click("[name=mark]");
   await page.selectOption("[name=earlier]", existingOpening);
   await page.click(".earlier [value=large]");
-  await page.fill("[data-hall=large] [name=starts]", `${YEAR}-12-02T19:30`);
-  await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T19:00`);
+  await page.fill("[data-hall=large] [name=starts]", `${NEXT_YEAR}-12-02T19:30`);
+  await page.fill("[data-hall=large] [name=ends]", `${NEXT_YEAR}-12-02T19:00`);
   await waitForText(page, ".steps", "must end after it begins");
-  await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T22:00`);
+  await page.fill("[data-hall=large] [name=ends]", `${NEXT_YEAR}-12-02T22:00`);
   await page.fill("[data-hall=large] [name=venue]", "Oper");
   await page.fill("[data-hall=large] [name=externalId]", " OPER-2");
 
@@ -148,7 +148,7 @@ test("a draft lists its validation errors, survives a reload, and is published a
   const { venue, ends_at: endsAt, external_id: externalId } = showings.find(({ plan }) => plan === "large");
   assert.deepEqual(
     [status.poster, venue, Date.parse(endsAt)],
-    ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)],
+    ["https://example.com/flute.jpg", "Oper", Date.parse(`${NEXT_YEAR}-12-02T21:00Z`)],
   );
   assert.equal(externalId, "OPER-2");
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
@@ -189,8 +189,8 @@ test("an operator with no files and default settings publishes a sale, and a fan
   const page = await openConsole(operatorContext, service, { screen: "new-opening" });
   await page.fill("[name=en]", "First night");
   await goToStep(page, "when");
-  await page.fill("[name=opens]", `${YEAR - 2}-01-01T10:00`);
-  await page.fill("[name=closes]", `${YEAR}-12-01T18:00`);
+  await page.fill("[name=opens]", `${NEXT_YEAR - 2}-01-01T10:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-12-01T18:00`);
 
   await goToStep(page, "hall");
   await page.click("[name=make-hall]");
@@ -205,7 +205,7 @@ test("an operator with no files and default settings publishes a sale, and a fan
   await page.fill("[name=category-seats]", "D4-E9");
   await waitForText(page, ".made .facts", /58 seats.*Standard \(46\).*Prime \(12\).*Wheelchair spaces2/);
   assert.equal(await page.locator(".drop [data-seat]").count(), 58);
-  await page.fill("[name=starts]", `${YEAR}-12-01T19:30`);
+  await page.fill("[name=starts]", `${NEXT_YEAR}-12-01T19:30`);
   await assertAccessible(page, "new-opening-made");
 
   await goToStep(page, "prices");
@@ -270,7 +270,11 @@ test("a draft is deleted after confirmation, and an opening can be created from 
   await waitForText(page, "#answer", "올바른 JSON이 아닙니다");
   await page.fill(
     ".json textarea",
-    JSON.stringify({ title: "Written", opens_at: `${YEAR}-02-01T10:00:00Z`, closes_at: `${YEAR}-02-01T12:00:00Z` }),
+    JSON.stringify({
+      title: "Written",
+      opens_at: `${NEXT_YEAR}-02-01T10:00:00Z`,
+      closes_at: `${NEXT_YEAR}-02-01T12:00:00Z`,
+    }),
   );
   await page.click(".json button");
   await waitForText(page, "h1", "Written");

@@ -34,7 +34,7 @@ import {
 } from "../support/index.mjs";
 
 const OPENING = "northern-lights";
-const YEAR = new Date().getFullYear() + 1;
+const NEXT_YEAR = new Date().getFullYear() + 1;
 const VENUES = {
   en: {
     device: DESKTOP,
@@ -120,11 +120,11 @@ async function createDraft({ page, language, venue, checkScreen }) {
   await page.fill("[name=id]", OPENING);
   await page.click("[rel=next]");
   await page.selectOption("[name=zone]", venue.zone);
-  await page.fill("[name=opens]", `${YEAR}-02-01T20:00`);
-  await page.fill("[name=closes]", `${YEAR}-02-01T22:00`);
+  await page.fill("[name=opens]", `${NEXT_YEAR}-02-01T20:00`);
+  await page.fill("[name=closes]", `${NEXT_YEAR}-02-01T22:00`);
   await page.click("[rel=next]");
   await dropFile(page, ".dropzone", "hall.json", utf16(JSON.stringify(oneSmallHall().plans.small)));
-  await page.fill("[name=starts]", `${YEAR}-02-10T19:00`);
+  await page.fill("[name=starts]", `${NEXT_YEAR}-02-10T19:00`);
   await page.fill(`.dates [name=${language}]`, venue.title);
   await checkScreen("where");
   await page.click("[rel=next]");
@@ -184,14 +184,14 @@ async function postpone({ page, service, shop, venue }) {
   await goToScreen(page, "hall");
   await page.click("#hall a[href*=change]");
   await page.check("[value=postpone]");
-  await page.fill("[name=starts_at]", `${YEAR}-02-17T19:30`);
+  await page.fill("[name=starts_at]", `${NEXT_YEAR}-02-17T19:30`);
   await page.click("[name=change]");
   await confirmDialog(page);
   await pollOpening(
     service,
     OPENING,
     "/showings",
-    ({ showings }) => Date.parse(showings[0].starts_at) === Date.parse(`${YEAR}-02-17T19:30${venue.utcOffset}`),
+    ({ showings }) => Date.parse(showings[0].starts_at) === Date.parse(`${NEXT_YEAR}-02-17T19:30${venue.utcOffset}`),
   );
   await shop.waitForWebhook("showing.changed");
 }

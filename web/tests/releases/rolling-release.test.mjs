@@ -9,8 +9,8 @@ import { after, before, test } from "node:test";
 import { Service } from "../support/index.mjs";
 import { pageUrls } from "./page-urls.mjs";
 
-const FOLDER = new URL(".", import.meta.url);
-const RELEASES = readdirSync(FOLDER)
+const URL_LISTS_FOLDER = new URL(".", import.meta.url);
+const RELEASES = readdirSync(URL_LISTS_FOLDER)
   .filter((name) => name.endsWith(".txt"))
   .map((name) => basename(name, ".txt"));
 assert.notDeepEqual(RELEASES, []);
@@ -27,7 +27,7 @@ after(() => service?.stop());
 const withoutHash = (path) => path.replace(/^\/web\/v-\w+\//, "/web/v-HASH/");
 
 for (const release of RELEASES) {
-  const releasedPaths = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8")
+  const releasedPaths = readFileSync(new URL(`${release}.txt`, URL_LISTS_FOLDER), "utf8")
     .trim()
     .split("\n");
 

@@ -7,7 +7,7 @@ import { DESKTOP, inHours, joinAndEnter, newContext, openPage, startBrowserAndSe
 
 const { service, browser } = await startBrowserAndService();
 
-const row = (zone, name, y, { count = 4, ...fields } = {}) => ({
+const seatRow = (zone, name, y, { count = 4, ...fields } = {}) => ({
   row_number: name,
   position: { x: 0, y },
   ...fields,
@@ -17,7 +17,7 @@ const row = (zone, name, y, { count = 4, ...fields } = {}) => ({
     position: { x: 25 * i, y: 0 },
   })),
 });
-const plan = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
+const planWithZones = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
 
 /** Schedules an opening with the given zones and showings, and returns a page that has entered its seat window. */
 async function openSeatWindow(
@@ -27,7 +27,7 @@ async function openSeatWindow(
   const opening = await service.schedule({
     opensInS: 1,
     policy: { sold_until_s: 0 },
-    halls: { plans: { theatre: plan(zones) }, details: {}, showings },
+    halls: { plans: { theatre: planWithZones(zones) }, details: {}, showings },
   });
   const page = await openPage(await newContext(browser, DESKTOP), `${service.base}/openings/${opening}`);
   await joinAndEnter(page);
@@ -42,8 +42,8 @@ const holdAndReadHeading = async (page) => {
 
 test("when two floors both have a row A, seat labels and the hold name the floor", async () => {
   const page = await openSeatWindow([
-    { name: "Stalls", position: { x: 0, y: 0 }, rows: [row("st", "A", 0)] },
-    { name: "Balcony", position: { x: 0, y: 100 }, rows: [row("ba", "A", 0)] },
+    { name: "Stalls", position: { x: 0, y: 0 }, rows: [seatRow("st", "A", 0)] },
+    { name: "Balcony", position: { x: 0, y: 100 }, rows: [seatRow("ba", "A", 0)] },
   ]);
   await page.click("[data-seat=ba-A-1]");
   assert.match(await page.getAttribute("[data-seat=ba-A-1]", "aria-label"), /^Balcony, row A, seat 1/);
@@ -52,7 +52,11 @@ test("when two floors both have a row A, seat labels and the hold name the floor
 
 test("seats at a table use the plan's custom row and seat labels", async () => {
   const page = await openSeatWindow([
-    { name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] },
+    {
+      name: "",
+      position: { x: 0, y: 0 },
+      rows: [seatRow("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })],
+    },
   ]);
   await page.click("[data-seat=t-3-2]");
   assert.match(await page.getAttribute("[data-seat=t-3-2]", "aria-label"), /^Table 3, Chair 2/);
@@ -67,7 +71,7 @@ test("when the stage is drawn at the bottom, best seats are measured from there"
     rectangle: { width: 75, height: 30 },
     text: { text: "Stage", position: { x: 37, y: 15 } },
   };
-  const rows = ["A", "B", "C", "D"].map((name, i) => row("m", name, 25 * i));
+  const rows = ["A", "B", "C", "D"].map((name, i) => seatRow("m", name, 25 * i));
   const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
   assert.deepEqual(await page.locator("#map .area-text").allTextContents(), ["Stage"]);
   assert.equal(await page.locator("#map .screen").count(), 0, "it has no screen besides");
@@ -85,7 +89,7 @@ test("blocks that overlap in the plan are drawn without overlap", async () => {
   const block = (name, x) => ({
     name,
     position: { x, y: 0 },
-    rows: [row(name, "1", 0, { count: 12 }), row(name, "2", 25, { count: 12 })],
+    rows: [seatRow(name, "1", 0, { count: 12 }), seatRow(name, "2", 25, { count: 12 })],
   });
   const page = await openSeatWindow([block("Left", 0), block("Right", 150)]);
   const overlapCount = await page.evaluate(() => {
@@ -99,7 +103,7 @@ test("blocks that overlap in the plan are drawn without overlap", async () => {
 });
 
 test("start times are shown in the venue's time zone, and a started showing cannot be selected", async () => {
-  const zones = [{ name: "", position: { x: 0, y: 0 }, rows: [row("m", "A", 0)] }];
+  const zones = [{ name: "", position: { x: 0, y: 0 }, rows: [seatRow("m", "A", 0)] }];
   const page = await openSeatWindow(zones, [
     { showing: "begun", title: "Afternoon", starts_at: inHours(-1), plan: "theatre" },
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },

@@ -27,27 +27,27 @@ const SEED = process.env.SEED ?? String(randomInt(2 ** 32));
  * @type {Record<string, number>} */
 const PRICES = { adult: 1_995, youth: 1_247, infant: 0 };
 
-const directory = tempDir();
+const dataDir = tempDir();
 const relays = { usher: new Relay(), shop: new Relay() };
-const launchers = {
+const processLaunchers = {
   usher: () =>
     startUsher({
-      USHER_DATA__DIR: join(directory, "usher"),
+      USHER_DATA__DIR: join(dataDir, "usher"),
       USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY,
       USHER_WEBHOOKS__RECEIVERS: webhookReceiversSetting(relays.shop.base),
     }),
-  shop: () => startShop(directory, relays.usher.base),
+  shop: () => startShop(dataDir, relays.usher.base),
 };
 /** @type {{usher?: import("./shop-fixtures.mjs").Running, shop?: import("./shop-fixtures.mjs").Running}} */
-const running = {};
+const runningProcesses = {};
 let restartQueue = Promise.resolve();
 
 /** @param {"shop" | "usher"} name */
 const restart = (name) =>
   (restartQueue = restartQueue.then(async () => {
     relays[name].target = null;
-    await running[name]?.stop("SIGKILL");
-    relays[name].target = (running[name] = await launchers[name]()).base;
+    await runningProcesses[name]?.stop("SIGKILL");
+    relays[name].target = (runningProcesses[name] = await processLaunchers[name]()).base;
   }));
 
 before(async () => {
@@ -58,7 +58,7 @@ before(async () => {
 after(async () => {
   Object.values(relays).forEach((relay) => relay.close());
   await restartQueue.catch(() => {});
-  await Promise.all(Object.values(running).map((server) => server.stop("SIGKILL")));
+  await Promise.all(Object.values(runningProcesses).map((server) => server.stop("SIGKILL")));
 });
 
 /**
@@ -66,7 +66,7 @@ after(async () => {
  * @param {string} name
  * @returns {Random}
  */
-function randomFor(name) {
+function seededRandomFor(name) {
   let counter = 0;
   return (upperBound) =>
     createHash("sha256").update(`${SEED}/${name}/${counter++}`).digest().readUInt32BE() % upperBound;
@@ -95,7 +95,7 @@ function send(method, url, body, extraHeaders = {}) {
 }
 
 /** @param {Parameters<typeof send>} request */
-async function sendOk(...request) {
+async function sendExpectingSuccess(...request) {
   const { status, json } = await send(...request);
   assert.ok(status < 300, `${request[0]} ${request[1]}: ${status} ${JSON.stringify(json)}`);
   return json;
@@ -103,18 +103,20 @@ async function sendOk(...request) {
 
 /** @type {(method: string, path: string, body?: unknown, key?: string) => Promise<any>} */
 const callUsher = (method, path, body, key = OPERATOR_KEY) =>
-  sendOk(method, `${relays.usher.base}/v1/openings/${path}`, body, { authorization: `Bearer ${key}` });
+  sendExpectingSuccess(method, `${relays.usher.base}/v1/openings/${path}`, body, { authorization: `Bearer ${key}` });
 /** @type {(path: string, body: unknown) => Promise<any>} */
-const callShop = (path, body) => sendOk("POST", relays.shop.base + path, body);
+const callShop = (path, body) => sendExpectingSuccess("POST", relays.shop.base + path, body);
 /** @type {(opening: string) => Promise<any[]>} */
 const ordersOf = async (opening) =>
-  (await sendOk("GET", `${relays.shop.base}/orders`)).filter((/** @type {any} */ order) => order.opening === opening);
+  (await sendExpectingSuccess("GET", `${relays.shop.base}/orders`)).filter(
+    (/** @type {any} */ order) => order.opening === opening,
+  );
 const sum = (/** @type {number[]} */ amounts) => amounts.reduce((total, amount) => total + amount, 0);
 
 /** Schedules an opening with one four-seat showing per customer.
  * @param {string} opening
  * @param {string[]} showings */
-function schedule(opening, showings) {
+function scheduleOpening(opening, showings) {
   const categoryPrices = (/** @type {string} */ type) => ({ All: { amount: PRICES[type], currency: "EUR" } });
   const seats = ["A1", "A2", "A3", "A4"].map((seat) => ({ seat_guid: seat, category: "All" }));
   const types = [
@@ -149,7 +151,7 @@ class Customer {
    * @param {string[]} [types] The ticket type of each seat. The default is an adult and up to three random types.
    */
   constructor(opening, showing, types) {
-    const random = (this.random = randomFor(`${opening}/${showing}`));
+    const random = (this.random = seededRandomFor(`${opening}/${showing}`));
     const { secret, ticket } = newCredentials();
     this.secret = secret;
     this.ticket = ticket;
@@ -326,7 +328,7 @@ function recordWebhooks(dropWebhooks) {
 }
 
 /** Delivers a webhook again with a new timestamp and signature, as usher does for a retry. @param {Call} webhook */
-function redeliver({ headers, body }) {
+function redeliverWebhook({ headers, body }) {
   const [id, timestamp] = [String(headers["webhook-id"]), String(Math.floor(Date.now() / 1_000))];
   const signature = createHmac("sha256", Buffer.from(WEBHOOK_SECRET.slice(6), "base64"))
     .update(`${id}.${timestamp}.${body}`)
@@ -337,14 +339,14 @@ function redeliver({ headers, body }) {
     "webhook-signature": `v1,${signature}`,
     "x-repeated": "yes",
   };
-  return sendOk("POST", `${relays.shop.base}/usher`, body.toString(), signedHeaders);
+  return sendExpectingSuccess("POST", `${relays.shop.base}/usher`, body.toString(), signedHeaders);
 }
 
 /** @type {Database | undefined} */
 let providerDatabase;
 /** Reads the charged and refunded totals from the payment provider's database, independently of the shop's records. */
 function providerTotals() {
-  providerDatabase ??= new Database(join(directory, "provider.db"), "");
+  providerDatabase ??= new Database(join(dataDir, "provider.db"), "");
   const [{ taken, refunded }] =
     providerDatabase.all(`SELECT (SELECT total(amount) FROM charges WHERE outcome = 'succeeded') AS taken,
     (SELECT total(amount) FROM refunds) AS refunded`);
@@ -388,7 +390,7 @@ const waitUntilSettled = (opening, charged, booked) =>
   });
 
 test(`charges equal bookings plus refunds despite crashes and duplicate messages (SEED=${SEED})`, async () => {
-  const random = randomFor("faults");
+  const random = seededRandomFor("faults");
   const faults = FAULTS.map((fault) => ({ fault, rank: random(2 ** 32) }))
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ fault }) => fault);
@@ -396,7 +398,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
   let [charged, booked] = [0, 0];
   for (const round of [0, 1, 2]) {
     const opening = `round-${round}`;
-    await schedule(opening, Object.keys(SCENARIOS));
+    await scheduleOpening(opening, Object.keys(SCENARIOS));
     const webhooks = recordWebhooks(round === lossyRound);
     const pendingFaults = injectFaults(faults.slice(4 * round, 4 * round + 4), random);
     const results = await Promise.all(
@@ -420,7 +422,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
       webhooks
         .filter((webhook) => dataOf(webhook).refund)
         .toReversed()
-        .map(redeliver),
+        .map(redeliverWebhook),
     );
     for (const { charge } of await ordersOf(opening)) await callShop("/provider", { charge });
     await waitUntilSettled(opening, roundCharged, roundBooked);
@@ -435,7 +437,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
 test("invalid requests, a free order and a manually paid refund cause no charge or refund", async () => {
   const opening = "no-money";
   recordWebhooks(false);
-  await schedule(opening, ["free", "manual"]);
+  await scheduleOpening(opening, ["free", "manual"]);
   const freeCustomer = await new Customer(opening, "free", ["infant"]).holdSeats();
   const manualRefundCustomer = await new Customer(opening, "manual").holdSeats();
   const booking = await manualRefundCustomer.buy();
@@ -465,7 +467,7 @@ test("invalid requests, a free order and a manually paid refund cause no charge 
   await freeCustomer.waitForOrderState(await freeCustomer.pay("good", reference), "booked");
 
   relays.shop.target = null;
-  await running.shop?.stop("SIGKILL");
+  await runningProcesses.shop?.stop("SIGKILL");
   const { as_of: cancelledAsOf } = await callUsher("DELETE", booking);
   const [{ refund }] = (await callUsher("GET", `${opening}/refunds?after=${cancelledAsOf}`)).refunds;
   const { as_of: markedAsOf } = await callUsher("PUT", `${opening}/refunds/${refund}/payment`);

@@ -16,7 +16,7 @@ import {
 
 const { service, browser } = await startBrowserAndService();
 
-const titles = { ko: "노던 라이츠" };
+const translatedTitles = { ko: "노던 라이츠" };
 const textOf = (page, id) => page.textContent(`#${id}`);
 
 /** Books seat G7 and copies the ticket's share link to the clipboard. */
@@ -33,7 +33,7 @@ async function bookAndCopyLink(context, opening) {
 }
 
 test("a shared ticket opens on another device in that device's language, and shows a cancellation", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600 }, titles });
+  const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600 }, titles: translatedTitles });
   const [buyerContext, friendContext] = [await newContext(browser, DESKTOP), await newContext(browser, PHONE)];
   await buyerContext.grantPermissions(["clipboard-read", "clipboard-write"]);
   const { page, link } = await bookAndCopyLink(buyerContext, opening);
@@ -41,7 +41,7 @@ test("a shared ticket opens on another device in that device's language, and sho
   const friendPage = await openPage(friendContext, link);
   await friendPage.waitForSelector("#bookings .code path");
   assert.equal(await textOf(friendPage, "bookings .reference span:last-child"), reference);
-  assert.equal(await textOf(friendPage, "headline"), titles.ko);
+  assert.equal(await textOf(friendPage, "headline"), translatedTitles.ko);
   assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "it is for its visitor to cancel");
   await assertAccessible(friendPage, "ticket-sent-phone");
   await page.click("#bookings [name^=cancel]");

@@ -234,7 +234,7 @@ test("with site data blocked, the page gets live updates and warns that a reload
   await closeContexts(context);
 });
 
-test("`seats_left` excludes held, house and cancelled seats, and holds keep `showings_version`", async () => {
+test("`seats_left` omits held, house and cancelled seats; a hold does not change `showings_version`", async () => {
   const opening = await service.schedule({ opensInS: 1_800, halls: twoHalls() });
   const listShowingsAfter = async (/** @type {{as_of: string}} */ { as_of: asOf }) =>
     pollOpening(service, opening, `/showings?seats_left=true&after=${asOf}`);

@@ -18,7 +18,7 @@ import {
  *
  * @typedef {object} Expected
  * @property {string} scene
- * @property {string} controls The names of the visible controls, separated by spaces, in the order of `CONTROLS`.
+ * @property {string} controls The visible controls, as space-separated names in the order of `CONTROL_SELECTORS`.
  * @property {string[]} notices Texts that must be both visible and in an ARIA live region.
  * @property {string} announcement Text that must be in an ARIA live region.
  * @property {string[]} visibleTexts Texts that must be visible.
@@ -26,7 +26,7 @@ import {
  */
 
 const [BOOKING_COMPLETE, BOOKING_CANCELLED] = ["Your booking is complete.", "This booking was cancelled."];
-const CONTROLS = {
+const CONTROL_SELECTORS = {
   join: "[data-does=join]",
   again: "[data-does=again]",
   enter: "[data-does=enter]",
@@ -150,7 +150,7 @@ export async function waitForPageState(
   await waitUntil(
     () => `${label} shows ${scene} (${controls}); found ${JSON.stringify(lastState, null, 2)}`,
     async () => {
-      const { visibleText, liveRegionText, ...state } = await page.evaluate(readPageState, CONTROLS);
+      const { visibleText, liveRegionText, ...state } = await page.evaluate(readPageState, CONTROL_SELECTORS);
       const actual = {
         ...state,
         notVisible: [...notices, ...visibleTexts].filter((text) => !visibleText.includes(text)),

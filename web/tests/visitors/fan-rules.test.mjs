@@ -14,7 +14,7 @@ import { Refusal } from "../../waiting-room/refusal.js";
 import { scene } from "../../waiting-room/scene.js";
 import { krw } from "../support/fixtures.mjs";
 
-test("a showing overrides the plan's prices key by key, and its ticket types as a whole", () => {
+test("a showing overrides individual prices of its plan, but replaces the whole ticket type list", () => {
   const plan = {
     category_prices: { Prime: krw(27), Side: krw(15) },
     seat_prices: { G1: krw(5) },
@@ -78,12 +78,12 @@ test("a showing's time includes weekday and end, and omits the zone only if venu
   );
 });
 
-const atHour = (/** @type {number} */ hour) => new Date(hour * 3_600_000).toISOString();
+const timestampAtHour = (/** @type {number} */ hour) => new Date(hour * 3_600_000).toISOString();
 /** @returns {any} */
 const sceneFor = (/** @type {object} */ model) =>
   scene(
     {
-      status: { state: "open", title: "Film", closes_at: atHour(2), serving_number: 0, rules: {} },
+      status: { state: "open", title: "Film", closes_at: timestampAtHour(2), serving_number: 0, rules: {} },
       served: 0,
       ...model,
     },
@@ -92,7 +92,7 @@ const sceneFor = (/** @type {object} */ model) =>
     0,
   );
 
-test("after a queue ticket ends the screen reflects the booking, and a cancelled event overrides the queue", () => {
+test("the screen shows the booking after a queue ticket ends, and a cancellation instead of the queue", () => {
   for (const state of ["done", "left", "spent"]) {
     const ticket = { state };
     assert.equal(sceneFor({ ticket, awaitsPayment: true }).name, "paying", state);
@@ -122,7 +122,11 @@ test("the wait estimate respects the closing time, and the seat chance ignores a
         position: 9,
         ahead: 8,
         chance: 1,
-        eta: { early: atHour(expectedHours / 2), expected: atHour(expectedHours), late: atHour(expectedHours * 3) },
+        eta: {
+          early: timestampAtHour(expectedHours / 2),
+          expected: timestampAtHour(expectedHours),
+          late: timestampAtHour(expectedHours * 3),
+        },
       },
       ...overrides,
     });
@@ -169,11 +173,15 @@ test("a buyer under the seat limit can rejoin, with a new claim if signed in, bu
 test("a presale refusal is cleared when the next phase starts, but not if the phase is postponed", () => {
   const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("joined unasked"));
   const refusalAt = (/** @type {number} */ nowHour, /** @type {number} */ nextPhaseHour) => {
-    refusal.follow({ state: "open", server_time: atHour(nowHour), rules: { next_phase_at: atHour(nextPhaseHour) } });
+    refusal.follow({
+      state: "open",
+      server_time: timestampAtHour(nowHour),
+      rules: { next_phase_at: timestampAtHour(nextPhaseHour) },
+    });
     return refusal.kind;
   };
   refusalAt(0, 1);
-  refusal.note({ kind: "not-in-group", document: { retry_at: atHour(1) } });
+  refusal.note({ kind: "not-in-group", document: { retry_at: timestampAtHour(1) } });
   assert.deepEqual([refusalAt(0.5, 2), refusalAt(2, 2), refusalAt(2, 5)], ["not-in-group", "not-in-group", null]);
 });
 

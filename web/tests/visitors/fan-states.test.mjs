@@ -46,8 +46,8 @@ const INITIAL_STATES = {
   "paying absent": { scene: "paying", controls: "release", visibleTexts: ["Pay by", "₩18,000"] },
   "booked friend": { scene: "done", controls: "code", visibleTexts: ["A1 and A2"] },
 };
-const FANS = Object.keys(INITIAL_STATES).flatMap((names) => names.split(" "));
-const ALL_FANS = FANS.join(" ");
+const FAN_NAMES = Object.keys(INITIAL_STATES).flatMap((names) => names.split(" "));
+const ALL_FANS_KEY = FAN_NAMES.join(" ");
 const CANCELLED_TEXT = "This showing is cancelled.";
 const RELEASED_TEXT = "Your seats are no longer held";
 const REMOVAL_REASON = "<b>Automated</b> joins";
@@ -57,9 +57,9 @@ const { service, browser } = await startBrowserAndService({
   USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}",
 });
 /** @type {any} */
-let context;
+let browserContext;
 /** @type {Record<string, import("playwright-core").Page>} */
-const tabs = {};
+const tabsByFan = {};
 
 /** @type {(method: string, path: string, body?: object) => Row["perform"]} */
 const inBothOpenings =
@@ -82,16 +82,16 @@ const ticketFragment = async (/** @type {string} */ booking) =>
 const STAFF_ACTIONS = {
   message: {
     perform: inBothOpenings("PUT", "message", { message: "Doors open at six." }),
-    cells: { [ALL_FANS]: { notices: ["Doors open at six."] } },
+    cells: { [ALL_FANS_KEY]: { notices: ["Doors open at six."] } },
   },
   postpone: {
     perform: inBothOpenings("PATCH", "showings/evening", { starts_at: inHours(48) }),
-    cells: { [ALL_FANS]: { notices: ["The time has changed. It was"], announcement: "" } },
+    cells: { [ALL_FANS_KEY]: { notices: ["The time has changed. It was"], announcement: "" } },
   },
   relocate: {
     perform: inBothOpenings("PATCH", "showings/evening", { venue: "Lumen Sinchon" }),
     cells: {
-      [ALL_FANS]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] },
+      [ALL_FANS_KEY]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] },
     },
   },
   reprice: {
@@ -165,7 +165,7 @@ const STAFF_ACTIONS = {
       return inBothOpenings("PATCH", "showings/evening", { cancelled: false })(sale);
     },
     cells: {
-      [ALL_FANS]: { resetTexts: true, hiddenTexts: [CANCELLED_TEXT, "This event is cancelled"] },
+      [ALL_FANS_KEY]: { resetTexts: true, hiddenTexts: [CANCELLED_TEXT, "This event is cancelled"] },
       browsing: { scene: "open", controls: "join" },
       lobby: { scene: "lobby" },
       waiting: { scene: "waiting" },
@@ -222,8 +222,8 @@ const STAFF_ACTIONS = {
   },
   "send the new link": {
     perform: async ({ opening, booking }) => {
-      await tabs.friend.goto(`${service.base}/web/shared/icon.svg`);
-      await tabs.friend.goto(`${service.base}/openings/${opening}${await ticketFragment(booking)}`);
+      await tabsByFan.friend.goto(`${service.base}/web/shared/icon.svg`);
+      await tabsByFan.friend.goto(`${service.base}/openings/${opening}${await ticketFragment(booking)}`);
     },
     cells: { friend: { resetTexts: true, scene: "done", controls: "code" } },
   },
@@ -289,19 +289,21 @@ const SCENARIOS = {
 };
 
 before(async () => {
-  context = await newContext(browser, {
+  browserContext = await newContext(browser, {
     viewport: { width: 390, height: 664 },
     locale: "en-US",
     reducedMotion: "reduce",
     serviceWorkers: "block",
   });
   // Maps localStorage to sessionStorage, so that each tab acts as a separate device without the cost of a context.
-  await context.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => sessionStorage }));
-  for (const name of FANS) tabs[name] = await context.newPage();
+  await browserContext.addInitScript(() =>
+    Object.defineProperty(window, "localStorage", { get: () => sessionStorage }),
+  );
+  for (const name of FAN_NAMES) tabsByFan[name] = await browserContext.newPage();
 });
 
 /** @param {Record<string, Expected>} expected @param {Record<string, Cell>} cells */
-function applyCells(expected, cells) {
+function applyExpectedChanges(expected, cells) {
   for (const [names, { resetTexts, notices = [], visibleTexts = [], hiddenTexts = [], ...state }] of Object.entries(
     cells,
   )) {
@@ -323,19 +325,19 @@ for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
     const sale = await createSale(service);
     /** @type {Record<string, Expected>} */
     const expected = Object.fromEntries(
-      FANS.map((name) => [
+      FAN_NAMES.map((name) => [
         name,
         { scene: "", controls: "", announcement: "", notices: [], visibleTexts: [], hiddenTexts: [] },
       ]),
     );
-    applyCells(expected, INITIAL_STATES);
-    const checkTabs = (/** @type {string} */ label, names = FANS) =>
-      Promise.all(names.map((name) => waitForPageState(tabs[name], expected[name], `${name}, ${label}`)));
+    applyExpectedChanges(expected, INITIAL_STATES);
+    const checkTabs = (/** @type {string} */ label, names = FAN_NAMES) =>
+      Promise.all(names.map((name) => waitForPageState(tabsByFan[name], expected[name], `${name}, ${label}`)));
     const blankUrl = `${service.base}/web/shared/icon.svg`;
     const link = await ticketFragment(sale.booking);
     for (const [name, fan] of Object.entries(sale.fans)) {
-      await tabs[name].goto(blankUrl);
-      await tabs[name].evaluate(
+      await tabsByFan[name].goto(blankUrl);
+      await tabsByFan[name].evaluate(
         (/** @type {any} */ { opening, secret, holdRecords }) => {
           if (secret)
             Object.assign(sessionStorage, {
@@ -345,36 +347,38 @@ for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
         },
         JSON.parse(JSON.stringify(fan)),
       );
-      await tabs[name].goto(`${service.base}/openings/${fan.opening}${name === "friend" ? link : ""}`);
+      await tabsByFan[name].goto(`${service.base}/openings/${fan.opening}${name === "friend" ? link : ""}`);
     }
     await checkTabs("at the start");
 
-    const openTabs = FANS.filter((name) => name !== "absent");
+    const openTabs = FAN_NAMES.filter((name) => name !== "absent");
     for (const actions of rounds) {
-      await tabs.absent.goto(blankUrl);
+      await tabsByFan.absent.goto(blankUrl);
       for (const action of actions) {
         const { perform, cells, isPolled } = STAFF_ACTIONS[action];
         const response = await perform(sale);
         if (isPolled) {
           await pollOpening(service, sale.opening, `?after=${response.as_of}`);
           await Promise.all(
-            openTabs.map((name) => tabs[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange")))),
+            openTabs.map((name) =>
+              tabsByFan[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange"))),
+            ),
           );
         }
-        applyCells(expected, cells);
+        applyExpectedChanges(expected, cells);
         await checkTabs(`live after "${action}"`, openTabs);
       }
-      for (const name of openTabs) await tabs[name].reload();
-      await tabs.absent.goto(`${service.base}/openings/${sale.opening}`);
+      for (const name of openTabs) await tabsByFan[name].reload();
+      await tabsByFan.absent.goto(`${service.base}/openings/${sale.opening}`);
       await checkTabs(`reloaded after "${actions.join('", "')}"`);
       if (actions.includes("remove the visitors")) {
-        await assertAccessible(tabs.waiting, "removed");
-        await tabs.waiting.click("#why");
-        await tabs.waiting.locator("#story li", { hasText: `Reason: ${REMOVAL_REASON}` }).waitFor();
+        await assertAccessible(tabsByFan.waiting, "removed");
+        await tabsByFan.waiting.click("#why");
+        await tabsByFan.waiting.locator("#story li", { hasText: `Reason: ${REMOVAL_REASON}` }).waitFor();
       }
       if (!actions.includes("cancel the showing")) continue;
-      for (const name of ["waiting", "paying", "booked"]) await assertAccessible(tabs[name], `cancelled-${name}`);
+      for (const name of ["waiting", "paying", "booked"]) await assertAccessible(tabsByFan[name], `cancelled-${name}`);
     }
-    assert.deepEqual(context.faults, []);
+    assert.deepEqual(browserContext.faults, []);
   });
 }

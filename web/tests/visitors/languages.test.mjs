@@ -4,23 +4,26 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
 
-const folder = new URL("../../languages/", import.meta.url);
+const languagesFolder = new URL("../../languages/", import.meta.url);
 const translations = Object.fromEntries(
   await Promise.all(
-    readdirSync(folder).map(async (file) => [file.replace(".js", ""), (await import(new URL(file, folder))).default]),
+    readdirSync(languagesFolder).map(async (file) => [
+      file.replace(".js", ""),
+      (await import(new URL(file, languagesFolder))).default,
+    ]),
   ),
 );
 
 /** Flattens nested messages into [dotted key, message] pairs. */
-const flatten = (messages, prefix = "") =>
+const flattenMessages = (messages, prefix = "") =>
   Object.entries(messages).flatMap(([key, value]) =>
-    typeof value === "object" ? flatten(value, `${prefix}${key}.`) : [[`${prefix}${key}`, value]],
+    typeof value === "object" ? flattenMessages(value, `${prefix}${key}.`) : [[`${prefix}${key}`, value]],
   );
 
 for (const tag of Object.keys(translations)) {
   test(`${tag} has the same message keys and parameter counts as English`, () => {
-    const english = new Map(flatten(translations.en));
-    const translated = new Map(flatten(translations[tag]));
+    const english = new Map(flattenMessages(translations.en));
+    const translated = new Map(flattenMessages(translations[tag]));
     assert.deepEqual([...translated.keys()].sort(), [...english.keys()].sort());
     for (const [path, value] of translated) {
       assert.equal(typeof value === "function", typeof english.get(path) === "function", path);

@@ -85,7 +85,7 @@ test("a page that cannot fetch the draw tries again, and then gets its number", 
   assert.ok(crowd.pages.every((page) => page.numberKnownAt < Infinity));
 });
 
-test("after a draw, front pages fetch their number at once and back pages show a close estimate", async (t) => {
+test("after a draw, visitors near the front fetch their number at once, and the rest see an estimate", async (t) => {
   const crowd = await crowdInLobby(t, { sample: 500, streamingShare: 1 });
   const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(1);
@@ -102,7 +102,7 @@ test("after a draw, front pages fetch their number at once and back pages show a
   }
 });
 
-test("a visitor who signed in after the lobby closed does not rely on an estimate", async (t) => {
+test("a visitor who signed in after the lobby closed does not rely on an estimated queue number", async (t) => {
   const crowd = await crowdInLobby(t, { streamingShare: 1 });
   const lastPage = Object.assign(crowd.pages.at(-1), { wasSignedIn: true });
   const drawnAt = crowd.updateOpening({ state: "open" });

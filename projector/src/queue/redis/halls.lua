@@ -5,5 +5,5 @@
 -- recorded), and each changed showing with the position of its last change.
 local fields = redis.call('HMGET', KEYS[1], 'position', 'place')
 local showings_changed_at = redis.call('ZSCORE', KEYS[2], '')
-local seats = redis.call('ZRANGEBYSCORE', KEYS[2], '(' .. ARGV[1], '+inf', 'WITHSCORES')
-return { fields[1] or '0', fields[2], showings_changed_at, seats }
+local changed_showings = redis.call('ZRANGEBYSCORE', KEYS[2], '(' .. ARGV[1], '+inf', 'WITHSCORES')
+return { fields[1] or '0', fields[2], showings_changed_at, changed_showings }

@@ -26,24 +26,24 @@ if fields[4] and ARGV[5] ~= '' then
 end
 local drawn, lobby_is_open = fields[2], not fields[3]
 local next_lobby_index = redis.call('STRLEN', lobby) / 32
-local NONE = '\0\0\0\0'
+local NO_NUMBER = '\0\0\0\0'
 local sub, byte = string.sub, string.byte
 
-local function number(bytes)
+local function decode_number(bytes)
   local a, b, c, d = byte(bytes, 1, 4)
   return ((a * 256 + b) * 256 + c) * 256 + d
 end
 
 -- A queued ticket's state is L (lobby) if it has no number yet, and W (waiting) if it has one.
 local function normalise_state(state, bytes)
-  local numbered = bytes ~= NONE and not lobby_index_of(bytes, 1)
+  local numbered = bytes ~= NO_NUMBER and not lobby_index_of(bytes, 1)
   if state == 'W' and not numbered then return 'L' end
   if state == 'L' and numbered then return 'W' end
   return state
 end
 
 -- Unpack the ticket changes. Each has a kind, a ticket id, a state, a number and kind-specific extra bytes.
-local kinds, ticket_ids, states, numbers, extras, unique, entries = {}, {}, {}, {}, {}, {}, {}
+local kinds, ticket_ids, states, numbers, extras, unique_ids, entries = {}, {}, {}, {}, {}, {}, {}
 local packed, cursor, n = ARGV[5], 1, 0
 local extra_bytes = { n = 0, o = 0, d = 16, m = 32 }
 while cursor <= #packed do
@@ -56,20 +56,20 @@ while cursor <= #packed do
   cursor = cursor + 38 + extra
   if entries[ticket_id] == nil then
     entries[ticket_id] = false
-    unique[#unique + 1] = ticket_id
+    unique_ids[#unique_ids + 1] = ticket_id
   end
 end
-for first = 1, #unique, 2000 do
-  local last = math.min(first + 1999, #unique)
-  local found = redis.call('HMGET', tickets, unpack(unique, first, last))
+for first = 1, #unique_ids, 2000 do
+  local last = math.min(first + 1999, #unique_ids)
+  local found = redis.call('HMGET', tickets, unpack(unique_ids, first, last))
   for i, drawn_number in pairs(drawn and drawn_numbers(found, numbers_drawn) or {}) do
     found[i] = sub(found[i], 1, 2) .. struct.pack('>I4', drawn_number) .. sub(found[i], 7)
   end
-  for i = first, last do entries[unique[i]] = found[i - first + 1] end
+  for i = first, last do entries[unique_ids[i]] = found[i - first + 1] end
 end
 
 -- Validate and compute everything before the first write, because Redis does not roll back a failed script.
-local counts, is_waiting, lobby_joins, from_pairs, to_pairs, moved_to_deletions = {}, {}, {}, {}, {}, {}
+local count_changes, is_waiting, lobby_joins, from_pairs, to_pairs, moved_to_deletions = {}, {}, {}, {}, {}, {}
 for i = 1, n do
   local kind, ticket_id, state, bytes = kinds[i], ticket_ids[i], states[i], numbers[i]
   local old = entries[ticket_id]
@@ -77,13 +77,13 @@ for i = 1, n do
   if old then
     local old_bytes = sub(old, 3, 6)
     local old_state = normalise_state(sub(old, 1, 1), old_bytes)
-    counts[old_state] = (counts[old_state] or 0) - 1
+    count_changes[old_state] = (count_changes[old_state] or 0) - 1
     if old_state == 'W' then is_waiting[old_bytes] = false end
-    if bytes == NONE then bytes = old_bytes end
+    if bytes == NO_NUMBER then bytes = old_bytes end
     flags, deadline = sub(old, 2, 2), sub(old, 7)
   elseif kind == 'o' or kind == 'd' then
     return 'POISON there is no such ticket'
-  elseif bytes == NONE and lobby_is_open then
+  elseif bytes == NO_NUMBER and lobby_is_open then
     bytes = pack_lobby_index(next_lobby_index + #lobby_joins)
     lobby_joins[#lobby_joins + 1] = ticket_id
   end
@@ -100,7 +100,7 @@ for i = 1, n do
       -- The lobby is closed, so the new ticket inherits the lobby index and its drawn number. The old ticket keeps the
       -- index too, but only if the lobby list names that ticket.
       bytes = from_bytes
-      if redis.call('GETRANGE', lobby, 32 * lobby_index, 32 * lobby_index + 31) ~= from then from_bytes = NONE end
+      if redis.call('GETRANGE', lobby, 32 * lobby_index, 32 * lobby_index + 31) ~= from then from_bytes = NO_NUMBER end
     end
     entries[from] = sub(entry, 1, 1) .. (byte(entry, 2) % 2 == 1 and '3' or '2') .. from_bytes .. deadline
     flags = '1'
@@ -110,14 +110,14 @@ for i = 1, n do
     moved_to_deletions[#moved_to_deletions + 1] = ticket_id
   end
   state = normalise_state(state, bytes)
-  counts[state] = (counts[state] or 0) + 1
+  count_changes[state] = (count_changes[state] or 0) + 1
   if state == 'W' then is_waiting[bytes] = true end
   entries[ticket_id] = state .. flags .. bytes .. deadline
 end
 
 local field_values, absent_removals, absent_additions, moved_to_values, state_ops = {}, {}, {}, {}, {}
-for i = 1, #unique do
-  local ticket_id, entry = unique[i], entries[unique[i]]
+for i = 1, #unique_ids do
+  local ticket_id, entry = unique_ids[i], entries[unique_ids[i]]
   field_values[2 * i - 1], field_values[2 * i] = ticket_id, entry
   local lobby_index, n = lobby_index_of(entry, 3), #state_ops
   -- After the lobby closes, a transferred place shows the state of its new ticket, so skip the old one.
@@ -130,7 +130,7 @@ for bytes, waits in pairs(is_waiting) do
   if waits then
     absent_removals[#absent_removals + 1] = bytes
   else
-    absent_additions[#absent_additions + 1] = number(bytes)
+    absent_additions[#absent_additions + 1] = decode_number(bytes)
     absent_additions[#absent_additions + 1] = bytes
   end
 end
@@ -146,7 +146,7 @@ call_in_chunks('ZADD', absent, absent_additions)
 call_in_chunks('HSET', moved_from, from_pairs)
 call_in_chunks('HDEL', moved_to, moved_to_deletions)
 call_in_chunks('HSET', moved_to, moved_to_values)
-for state, change in pairs(counts) do
+for state, change in pairs(count_changes) do
   if change ~= 0 then redis.call('HINCRBY', status, 'n:' .. state, change) end
 end
 
