@@ -6,20 +6,20 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use crate::shared::servers::{self, block_on, child_role, serve_bare, start_child_server};
-use crate::shared::{BenchmarkResult, Limit, from_environment, median};
+use crate::shared::servers::{self, block_on, child_role, serve_baseline, start_child_server};
+use crate::shared::{BenchmarkResult, Limit, median, number_from_env};
 use axum::http::{StatusCode, header};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 const CHECK_PATH: &str = "/gate/shop/auth-request";
-const SITES: &str = concat!(
+const GATE_SITES_SETTING: &str = concat!(
     r#"[{name = "shop", url = "https://shop.example", opening = "premiere-2026", "#,
     r#"on_failure = "closed", done_paths = ["/thanks"], idle_timeout_s = 86400}]"#
 );
 /// Number of visitors. Each has its own connection.
-const VISITORS: u8 = 64;
+const VISITOR_COUNT: u8 = 64;
 const COOKIES_VARIABLE: &str = "USHER_BENCH_COOKIES";
 const ROUND_DURATION: Duration = Duration::from_secs(1);
 
@@ -33,7 +33,7 @@ async fn create_sessions(address: SocketAddr) -> String {
         response.headers()[header::SET_COOKIE].to_str().unwrap().split(';').next().unwrap().to_owned()
     };
     let mut cookies = Vec::new();
-    for _ in 0..VISITORS {
+    for _ in 0..VISITOR_COUNT {
         let probe = cookie_from("queue", "").await;
         cookies.push(cookie_from("start", &probe).await);
     }
@@ -41,7 +41,7 @@ async fn create_sessions(address: SocketAddr) -> String {
 }
 
 /// Sends gate checks for one visitor until the deadline, and returns how many passed.
-async fn count_checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
+async fn count_passed_checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
     stream.set_nodelay(true).unwrap();
     let request = format!(
         "GET {CHECK_PATH} HTTP/1.1\r\nhost: usher\r\naccept: text/html\r\nx-forwarded-method: GET\r\n\
@@ -65,7 +65,7 @@ async fn run_load(address: SocketAddr) {
         visitors.push((TcpStream::connect(address).await.unwrap(), cookie.to_owned()));
     }
     let until = Instant::now() + ROUND_DURATION;
-    let start = |(stream, cookie)| tokio::spawn(count_checks(stream, cookie, until));
+    let start = |(stream, cookie)| tokio::spawn(count_passed_checks(stream, cookie, until));
     let mut count = 0;
     for visitor in visitors.into_iter().map(start).collect::<Vec<_>>() {
         count += visitor.await.unwrap();
@@ -80,21 +80,22 @@ pub(crate) fn run() {
         }
         let routes =
             axum::Router::new().route(CHECK_PATH, axum::routing::get(|| async { StatusCode::NO_CONTENT }));
-        return tokio::runtime::Runtime::new().unwrap().block_on(serve_bare(address, routes));
+        return tokio::runtime::Runtime::new().unwrap().block_on(serve_baseline(address, routes));
     }
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let opening = json!({
         "title": "The premiere", "opens_at": "2020-01-01T10:00:00Z", "closes_at": "2099-01-01T10:00:00Z",
-        "policy": {"capacity": VISITORS, "stay_for_s": 86_400}
+        "policy": {"capacity": VISITOR_COUNT, "stay_for_s": 86_400}
     });
-    let settings = [("USHER_GATE__ROOM_URL", "https://queue.example"), ("USHER_GATE__SITES", SITES)];
+    let settings =
+        [("USHER_GATE__ROOM_URL", "https://queue.example"), ("USHER_GATE__SITES", GATE_SITES_SETTING)];
     let (usher, baseline) =
         (servers::start_with_opening(directory.path(), &opening, &settings), start_child_server("bare"));
     servers::wait_until_open(usher.1);
     let cookies = [(COOKIES_VARIABLE, block_on(create_sessions(usher.1)))];
     let turn = |address| servers::run_child("load", address, &cookies)[0];
     // Alternate between usher and the baseline, because the machine's speed can change from second to second.
-    let turns = 0..from_environment("USHER_BENCH_SECONDS", 7);
+    let turns = 0..number_from_env("USHER_BENCH_SECONDS", 7);
     let turns: Vec<_> = turns.map(|_| (turn(usher.1), turn(baseline.1))).collect();
     let figure = BenchmarkResult {
         what: "Gate checks with a valid cookie / bare handler, 64 connections",

@@ -14,13 +14,13 @@ use usher_rehearsal::load::{Load, RequestKind};
 use crate::shared::servers::{
     ResourceUsage, block_on, send_operator_request, start_with_opening, ticket_count, wait_until_status,
 };
-use crate::shared::{Limit, from_environment, record_result};
+use crate::shared::{Limit, number_from_env, record_result};
 
 /// How long to wait for any phase of the benchmark.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
 
 pub(crate) fn run() {
-    let count = from_environment("USHER_BENCH_VISITORS", 1_000_000);
+    let count = number_from_env("USHER_BENCH_VISITORS", 1_000_000);
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let in_s = |seconds| (Timestamp::now() + Duration::from_secs(seconds)).to_string();
     let body = json!({
@@ -37,12 +37,17 @@ pub(crate) fn run() {
     wait_until_status(address, WAIT_TIMEOUT, |status| status["state"] == "open");
     let drawn_s = Timestamp::now().ms_since(opens_at) as f64 / 1e3;
     record_result("Time to draw the lobby, until the status shows it", drawn_s, "s", Limit::AtMost(3.0));
-    record_result("Peak memory until all are drawn and waiting", usher.peak_mb(), "MB", Limit::AtMost(400.0));
+    record_result(
+        "Peak memory until all are drawn and waiting",
+        usher.peak_memory_mb(),
+        "MB",
+        Limit::AtMost(400.0),
+    );
 
     // Visitors at the front have sent no heartbeat, so some are away by now.
     send_operator_request(address, Method::PATCH, "/policy", &json!({"capacity": count}));
     wait_until_status(address, WAIT_TIMEOUT, |status| status["waiting"] == 0);
-    record_result("Peak memory after admitting all at once", usher.peak_mb(), "MB", None);
+    record_result("Peak memory after admitting all at once", usher.peak_memory_mb(), "MB", None);
 }
 
 fn joins_per_second(address: SocketAddr, count: u64) -> f64 {

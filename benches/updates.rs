@@ -16,17 +16,17 @@ use uuid::Uuid;
 
 use crate::shared::http_client::{Connection, seat_id};
 use crate::shared::servers::{seating_plan, start_with_opening};
-use crate::shared::{Limit, from_environment, percentile, record_result};
+use crate::shared::{Limit, number_from_env, percentile, record_result};
 
-const SEATS: usize = 1_000;
+const SEAT_COUNT: usize = 1_000;
 /// Number of holds that the benchmark makes.
-const HOLDS: usize = 40;
+const HOLD_COUNT: usize = 40;
 const HOLD_INTERVAL: Duration = Duration::from_millis(500);
 /// How long to wait for a subscriber to report the next hold.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn subscriber_count() -> usize {
-    usize::try_from(from_environment("USHER_BENCH_LISTENERS", 5_000)).unwrap()
+    usize::try_from(number_from_env("USHER_BENCH_LISTENERS", 5_000)).unwrap()
 }
 
 /// Subscribes to updates, increments `subscribed` on the first seat event, and reports when it sees each seat
@@ -40,7 +40,7 @@ async fn subscribe(
     let request = "GET /v1/openings/premiere-2026/updates?showing=evening HTTP/1.1\r\nhost: usher\r\n\r\n";
     stream.write_all(request.as_bytes()).await.unwrap();
     let (mut text, mut next, mut listening) = (Vec::new(), 0, false);
-    while next < HOLDS {
+    while next < HOLD_COUNT {
         if stream.read_buf(&mut text).await.unwrap() == 0 {
             panic!("the server gave a listener up");
         }
@@ -49,7 +49,7 @@ async fn subscribe(
             listening = true;
             subscribed.fetch_add(1, Ordering::Relaxed);
         }
-        while next < HOLDS && contains_bytes(&text, seat_id(next).as_bytes()) {
+        while next < HOLD_COUNT && contains_bytes(&text, seat_id(next).as_bytes()) {
             seen.send((next, now)).unwrap();
             next += 1;
         }
@@ -81,7 +81,7 @@ async fn measure_latencies_ms(address: SocketAddr) -> Vec<f64> {
     connection.join(&visitor).await;
     connection.enter(&visitor).await;
     let mut sent_at = Vec::new();
-    for i in 0..HOLDS {
+    for i in 0..HOLD_COUNT {
         tokio::time::sleep(HOLD_INTERVAL).await;
         let body = format!(r#"{{"showing":"evening","seats":["{}"]}}"#, seat_id(i));
         sent_at.push(Instant::now());
@@ -89,7 +89,7 @@ async fn measure_latencies_ms(address: SocketAddr) -> Vec<f64> {
         assert_eq!(connection.send("PUT", &hold, &visitor.secret, &body).await, 201);
     }
     let mut latencies_ms = Vec::new();
-    while latencies_ms.len() < count * HOLDS {
+    while latencies_ms.len() < count * HOLD_COUNT {
         let (i, at) =
             tokio::time::timeout(DELIVERY_TIMEOUT, seen.recv()).await.expect("all see all").unwrap();
         latencies_ms.push(at.duration_since(sent_at[i]).as_secs_f64() * 1e3);
@@ -101,8 +101,8 @@ pub(crate) fn run() {
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let opening = json!({
         "title": "The premiere", "opens_at": "2020-01-01T10:00:00Z", "closes_at": "2099-01-02T10:00:00Z",
-        "policy": {"capacity": 1, "max_seats": HOLDS},
-        "plans": {"hall": seating_plan(SEATS)},
+        "policy": {"capacity": 1, "max_seats": HOLD_COUNT},
+        "plans": {"hall": seating_plan(SEAT_COUNT)},
         "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2099-01-01T20:00:00Z", "plan": "hall"}],
     });
     let (_usher, address) = start_with_opening(directory.path(), &opening, &[]);

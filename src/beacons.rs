@@ -24,7 +24,7 @@ const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The maximum size of a relay's response, in bytes; a round has about 300.
 const MAX_RESPONSE_BYTES: usize = 16 * 1024;
 /// The minimum and maximum delay between two attempts for one opening.
-const RETRY_DELAY_RANGE: Backoff =
+const RETRY_BACKOFF: Backoff =
     Backoff::new(Duration::from_secs(1), Duration::from_secs(60)).with_jitter(0.75, 1.25);
 /// The delay after which a missing round is reported as overdue.
 const OVERDUE_AFTER: Duration = Duration::from_secs(600);
@@ -39,12 +39,12 @@ struct RelayRound {
 /// A drand relay from which rounds are fetched.
 struct Relay {
     fetcher: Fetcher,
-    base: String,
+    base_url: String,
 }
 
 impl Relay {
     async fn fetch_round(&self, round: u64) -> Result<Round, String> {
-        let url = format!("{}/{}/public/{round}", self.base, quicknet::CHAIN_HASH);
+        let url = format!("{}/{}/public/{round}", self.base_url, quicknet::CHAIN_HASH);
         let response = self.fetcher.get(&url, MAX_RESPONSE_BYTES, RELAY_TIMEOUT).await;
         let response = response.map_err(|error| error.to_string())?;
         let RelayRound { round, signature } = serde_json::from_slice(&response)
@@ -56,16 +56,16 @@ impl Relay {
 /// The retry state of a draw that is waiting for its round.
 #[derive(Default)]
 struct PendingDraw {
-    tries: u32,
-    not_before: Timestamp,
-    warned_overdue: bool,
+    failed_attempts: u32,
+    next_attempt_at: Timestamp,
+    has_warned_overdue: bool,
 }
 
 /// Fetches rounds for this instance's draws that are waiting for them.
 pub(crate) struct BeaconFetcher {
     state: CommandState,
     relay: Option<Relay>,
-    waiting: HashMap<OpeningId, PendingDraw>,
+    pending_draws: HashMap<OpeningId, PendingDraw>,
 }
 
 impl BeaconFetcher {
@@ -74,9 +74,9 @@ impl BeaconFetcher {
     pub(crate) fn new(state: CommandState, relay: &str) -> Result<Self, rustls::Error> {
         let relay = match relay.trim().trim_end_matches('/') {
             "" => None,
-            base => Some(Relay { fetcher: Fetcher::new()?, base: base.to_owned() }),
+            base => Some(Relay { fetcher: Fetcher::new()?, base_url: base.to_owned() }),
         };
-        Ok(Self { state, relay, waiting: HashMap::new() })
+        Ok(Self { state, relay, pending_draws: HashMap::new() })
     }
 
     /// Polls for awaited rounds until `stop` is cancelled.
@@ -95,7 +95,7 @@ impl BeaconFetcher {
 
     async fn poll(&mut self) {
         let awaited = self.state.writers.awaited_beacons();
-        self.waiting.retain(|opening, _| awaited.iter().any(|(waiting, _)| waiting == opening));
+        self.pending_draws.retain(|opening, _| awaited.iter().any(|(waiting, _)| waiting == opening));
         let mut overdue = 0;
         for (opening, beacon) in awaited {
             let now = Timestamp::now();
@@ -112,8 +112,8 @@ impl BeaconFetcher {
     }
 
     fn warn_overdue(&mut self, opening: &OpeningId, beacon: &Beacon) {
-        let waiting = self.waiting.entry(opening.clone()).or_default();
-        if !std::mem::replace(&mut waiting.warned_overdue, true) {
+        let waiting = self.pending_draws.entry(opening.clone()).or_default();
+        if !std::mem::replace(&mut waiting.has_warned_overdue, true) {
             warn!(
                 %opening, round = beacon.round, round_at = %beacon.round_at,
                 "the beacon round is overdue: the draw cannot run without it, and waits until it arrives or the \
@@ -125,8 +125,8 @@ impl BeaconFetcher {
     /// Fetches and submits the round, unless it is backing off after a failure.
     async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
         let Some(relay) = &self.relay else { return };
-        let waiting = self.waiting.entry(opening.clone()).or_default();
-        if now < waiting.not_before {
+        let waiting = self.pending_draws.entry(opening.clone()).or_default();
+        if now < waiting.next_attempt_at {
             return;
         }
         let submitted = match relay.fetch_round(beacon.round).await {
@@ -138,12 +138,12 @@ impl BeaconFetcher {
         match submitted {
             Ok(()) => info!(%opening, round = beacon.round, "submitted the beacon round from the relay"),
             Err(reason) => {
-                let pause = RETRY_DELAY_RANGE.jittered(waiting.tries, rand::random());
-                if waiting.tries == 0 {
+                let pause = RETRY_BACKOFF.jittered(waiting.failed_attempts, rand::random());
+                if waiting.failed_attempts == 0 {
                     warn!(%opening, round = beacon.round, reason, "cannot use the relay's beacon round; retrying");
                 }
-                waiting.tries += 1;
-                waiting.not_before = Timestamp::now() + pause;
+                waiting.failed_attempts += 1;
+                waiting.next_attempt_at = Timestamp::now() + pause;
             }
         }
     }
@@ -169,7 +169,7 @@ mod tests {
 
     use super::*;
 
-    const SIGNATURE: &str =
+    const ROUND_1000_SIGNATURE: &str =
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
 
     /// Starts a relay that sends `responses` in order and then repeats the last one.
@@ -225,25 +225,25 @@ mod tests {
             Value::Null,
             json!("no round"),
             json!({"round": 1_000, "signature": "00".repeat(48)}),
-            json!({"round": 999, "signature": SIGNATURE}),
-            json!({"round": 1_000, "randomness": "not looked at", "signature": SIGNATURE}),
+            json!({"round": 999, "signature": ROUND_1000_SIGNATURE}),
+            json!({"round": 1_000, "randomness": "not looked at", "signature": ROUND_1000_SIGNATURE}),
         ])
         .await;
         let mut beacons = BeaconFetcher::new(state.clone(), &address).unwrap();
         let concert = OpeningId::new("concert").unwrap();
         for tries in 1..=4 {
             beacons.poll().await;
-            assert_eq!(beacons.waiting[&concert].tries, tries);
+            assert_eq!(beacons.pending_draws[&concert].failed_attempts, tries);
             beacons.poll().await;
             assert_eq!(request_count.load(Ordering::Relaxed) as u32, tries, "not again at once");
-            beacons.waiting.get_mut(&concert).unwrap().not_before = Timestamp(0);
+            beacons.pending_draws.get_mut(&concert).unwrap().next_attempt_at = Timestamp(0);
             assert_eq!(state.writers.awaited_beacons().len(), 1, "still waiting");
         }
         beacons.poll().await;
         WAIT.until("the beacon", async || state.writers.awaited_beacons().is_empty()).await;
         beacons.poll().await;
         assert_eq!(request_count.load(Ordering::Relaxed), 5);
-        assert!(beacons.waiting.is_empty());
+        assert!(beacons.pending_draws.is_empty());
         threads.stop();
     }
 
@@ -253,7 +253,12 @@ mod tests {
         let (threads, state) = opening_awaiting_beacon(&dir).await;
         let mut beacons = BeaconFetcher::new(state.clone(), "").unwrap();
         beacons.poll().await;
-        assert!(beacons.waiting.values().all(|waiting| waiting.warned_overdue && waiting.tries == 0));
+        assert!(
+            beacons
+                .pending_draws
+                .values()
+                .all(|waiting| waiting.has_warned_overdue && waiting.failed_attempts == 0)
+        );
         assert_eq!(state.writers.awaited_beacons().len(), 1, "never drawn without it");
         threads.stop();
     }

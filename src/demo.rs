@@ -11,7 +11,7 @@ use axum::extract::Request;
 use axum::http::Method;
 use serde_json::{Value, json};
 use tracing::warn;
-use usher_backup::inventory::OPERATOR_HASH;
+use usher_backup::inventory::OPERATOR_HASH_FILE;
 use usher_command::http::{CommandState, JoinRateLimits, schedule_as};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
@@ -24,9 +24,9 @@ use crate::sample;
 /// The prefix of a demo opening's title, which labels it as simulated and distinguishes it from an operator's
 /// own `demo`. It comes first because narrow screens truncate titles.
 const TITLE_PREFIX: &str = "Simulated sale";
-const OPEN_FOR_S: u32 = 30 * 24 * 3600;
-const MAX_OPENINGS: u32 = 1_000;
-const RETRY_AFTER: Duration = Duration::from_secs(10);
+const SALE_DURATION_S: u32 = 30 * 24 * 3600;
+const MAX_DEMO_OPENINGS: u32 = 1_000;
+const SCHEDULE_RETRY_DELAY: Duration = Duration::from_secs(10);
 
 /// Keeps one demo opening on sale and runs its simulated crowd.
 pub(crate) struct Demo {
@@ -34,7 +34,7 @@ pub(crate) struct Demo {
     client: Client,
     audience: Audience,
     listen_address: SocketAddr,
-    data: PathBuf,
+    data_dir: PathBuf,
 }
 
 impl Demo {
@@ -49,14 +49,14 @@ impl Demo {
         let state = CommandState { join_rates: Arc::new(JoinRateLimits::unlimited()), ..state.clone() };
         let (commands, _) = usher_command::http::router(state.clone(), None);
         let client = Client::new(commands.merge(queries));
-        Self { state, client, audience: Audience::default(), listen_address, data: data.to_owned() }
+        Self { state, client, audience: Audience::default(), listen_address, data_dir: data.to_owned() }
     }
 
     /// Wraps the public `routes` so that a real user's activity wakes the simulated crowd.
     pub(crate) fn track_activity(&self, routes: Router) -> Router {
         let audience = self.audience.clone();
         routes.layer(axum::middleware::map_request(move |request: Request| {
-            if is_activity(request.method(), request.uri().path()) {
+            if is_user_activity(request.method(), request.uri().path()) {
                 audience.note_activity();
             }
             std::future::ready(request)
@@ -66,7 +66,7 @@ impl Demo {
     /// Returns the demo opening that is still on sale, or else schedules a new one under the first free id.
     pub(crate) async fn find_or_schedule_opening(&self) -> Result<OpeningId, RoleError> {
         let body = demo_opening(Timestamp::now());
-        for number in 1..=MAX_OPENINGS {
+        for number in 1..=MAX_DEMO_OPENINGS {
             let id = if number == 1 { "demo".to_owned() } else { format!("demo-{number}") };
             let opening = OpeningId::new(&id).map_err(other_error)?;
             let scheduled = schedule_as("demo", &self.state, &opening, &body).await;
@@ -84,19 +84,19 @@ impl Demo {
     /// Simulates the crowd for `opening`, and starts a new opening whenever the current one ends.
     pub(crate) async fn run(&self, mut opening: OpeningId) -> Infallible {
         loop {
-            print(&self.instructions(&opening));
+            print(&self.usage_instructions(&opening));
             demo::play(&self.client, &opening, &self.audience).await;
             opening = loop {
                 match self.find_or_schedule_opening().await {
                     Ok(next) => break next,
                     Err(error) => warn!(%error, "the demo has no opening; retrying"),
                 }
-                tokio::time::sleep(RETRY_AFTER).await;
+                tokio::time::sleep(SCHEDULE_RETRY_DELAY).await;
             };
         }
     }
 
-    fn instructions(&self, opening: &OpeningId) -> String {
+    fn usage_instructions(&self, opening: &OpeningId) -> String {
         let mut address = self.listen_address;
         if address.ip().is_unspecified() {
             address.set_ip(Ipv4Addr::LOCALHOST.into());
@@ -104,8 +104,8 @@ impl Demo {
         // Print absolute paths, because another terminal has a different working directory and none of the
         // settings.
         let program = shell_quote(&std::env::current_exe().unwrap_or_else(|_| "usher".into()));
-        let data = std::path::absolute(&self.data).unwrap_or_else(|_| self.data.clone());
-        let key_hash = data.join(OPERATOR_HASH);
+        let data = std::path::absolute(&self.data_dir).unwrap_or_else(|_| self.data_dir.clone());
+        let key_hash = data.join(OPERATOR_HASH_FILE);
         let lost_key = match key_hash.exists() {
             true => format!(
                 "The console's key was printed on the first start. For a new one, delete {} and restart.\n",
@@ -128,13 +128,13 @@ impl Demo {
 
 /// Whether a request counts as user activity. Page loads and commands do. Polling does not, or a forgotten
 /// tab would keep the log growing.
-fn is_activity(method: &Method, path: &str) -> bool {
+fn is_user_activity(method: &Method, path: &str) -> bool {
     !method.is_safe() || matches!(path, "/" | "/console" | "/console/") || path.starts_with("/openings/")
 }
 
 /// Builds the demo's opening: the sample, labelled as simulated, with a queue and a long sale.
 fn demo_opening(now: Timestamp) -> Value {
-    let mut body = sample::sample_with_sale_duration(now, OPEN_FOR_S);
+    let mut body = sample::sample_with_sale_duration(now, SALE_DURATION_S);
     body["title"] = json!(format!("{TITLE_PREFIX}: Northern Lights"));
     body["titles"] = json!({
         "de": "Simulierter Verkauf: Northern Lights",

@@ -39,21 +39,21 @@ struct StaticFile {
     content_type: &'static str,
     text: Cow<'static, str>,
     etag: HeaderValue,
-    compressed: GzipCache,
+    gzip_cache: GzipCache,
 }
 
 /// The URL path of the organiser's logo.
 const LOGO_PATH: &str = "/web/logo";
 const CONSOLE_PAGE: &str = "console/console.html";
-const DOOR_WORKER: &str = "console/door-worker.js";
-const TICKET_WORKER: &str = "seats/ticket-worker.js";
+const DOOR_WORKER_SCRIPT: &str = "console/door-worker.js";
+const TICKET_WORKER_SCRIPT: &str = "seats/ticket-worker.js";
 const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-policy");
-const HTML: &str = "text/html; charset=utf-8";
-const STYLE: &str = "text/css; charset=utf-8";
-const SCRIPT: &str = "text/javascript; charset=utf-8";
+const HTML_CONTENT_TYPE: &str = "text/html; charset=utf-8";
+const CSS_CONTENT_TYPE: &str = "text/css; charset=utf-8";
+const JS_CONTENT_TYPE: &str = "text/javascript; charset=utf-8";
 
 /// The folders of `web/`, except its tests.
-static FOLDERS: [(&str, Dir<'_>); 7] = [
+static WEB_FOLDERS: [(&str, Dir<'_>); 7] = [
     ("console", include_dir!("$CARGO_MANIFEST_DIR/web/console")),
     ("languages", include_dir!("$CARGO_MANIFEST_DIR/web/languages")),
     ("openings", include_dir!("$CARGO_MANIFEST_DIR/web/openings")),
@@ -64,14 +64,14 @@ static FOLDERS: [(&str, Dir<'_>); 7] = [
 ];
 
 /// The embedded files as they are served. Names here and in the rest of this module are URLs, not source paths.
-static FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
-    let sources: Vec<_> = FOLDERS.iter().flat_map(|(folder, dir)| sources(folder, dir)).collect();
+static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+    let sources: Vec<_> = WEB_FOLDERS.iter().flat_map(|(folder, dir)| source_files(folder, dir)).collect();
     let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
     let served = |path: &str, text: &'static str| {
         let kind = match path.rsplit('.').next()? {
-            "html" => HTML,
-            "css" => STYLE,
-            "js" => SCRIPT,
+            "html" => HTML_CONTENT_TYPE,
+            "css" => CSS_CONTENT_TYPE,
+            "js" => JS_CONTENT_TYPE,
             "svg" => "image/svg+xml",
             _ => return None,
         };
@@ -83,11 +83,11 @@ static FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
 });
 
 /// The text files in `dir` and its subfolders, each with its path relative to `web/`.
-fn sources(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
+fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
     let files = dir
         .files()
         .filter_map(|file| Some((format!("{folder}/{}", file.path().to_str()?), file.contents_utf8()?)));
-    files.chain(dir.dirs().flat_map(|subfolder| sources(folder, subfolder))).collect()
+    files.chain(dir.dirs().flat_map(|subfolder| source_files(folder, subfolder))).collect()
 }
 
 /// The scripts that visitors' pages start with or import on demand.
@@ -96,10 +96,10 @@ const ENTRY_SCRIPTS: [&str; 3] =
 
 /// Each entry with its imports. Under `/web/v-{hash}/` a bundle replaces its entry, so a release without bundles
 /// answers the same URL with a script that works too.
-static BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let bundled = |entry| match bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text))
     {
-        Ok(text) => Some(StaticFile::new(entry, SCRIPT, text)),
+        Ok(text) => Some(StaticFile::new(entry, JS_CONTENT_TYPE, text)),
         Err(error) => {
             tracing::warn!(entry, %error, "failed to bundle a script; browsers will load each module separately");
             None
@@ -109,8 +109,8 @@ static BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
 });
 
 /// A hash of all files. Visitors' pages load them from `/web/v-{hash}/`, which relative imports inherit.
-static VERSION: LazyLock<String> = LazyLock::new(|| {
-    let files = FILES.iter().chain(BUNDLES.iter());
+static ASSET_VERSION: LazyLock<String> = LazyLock::new(|| {
+    let files = STATIC_FILES.iter().chain(SCRIPT_BUNDLES.iter());
     let all: Vec<u8> = files.flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
     let hash = etag::strong(&all);
     let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
@@ -126,12 +126,12 @@ impl StaticFile {
             content_type,
             etag: etag::weak(text.as_bytes()),
             text,
-            compressed: GzipCache::default(),
+            gzip_cache: GzipCache::default(),
         }
     }
 
     fn find(name: &str) -> Option<&'static Self> {
-        FILES.iter().find(|file| file.name == name)
+        STATIC_FILES.iter().find(|file| file.name == name)
     }
 }
 
@@ -176,7 +176,7 @@ fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
         let links: String = required_modules(&text).into_iter().map(link).collect();
         text = text.replace("</head>", &format!("{links}</head>"));
     } else {
-        text = text.replace("=\"/web/", &format!("=\"/web/{}/", *VERSION));
+        text = text.replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION));
     }
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
@@ -191,7 +191,7 @@ fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
         let meta = |value: &str| html! { meta name={ "usher-" (name) } content=(value); }.into_string();
         text = text.replace(&meta(""), &meta(value));
     }
-    StaticFile::new(name, HTML, text)
+    StaticFile::new(name, HTML_CONTENT_TYPE, text)
 }
 
 /// Builds the routes that serve the pages.
@@ -210,7 +210,7 @@ pub(crate) fn router(settings: &Pages) -> Router {
         Router::new().route(LOGO_PATH, handler)
     });
     let configured_routes = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
-        let file = Arc::new(StaticFile::new(name, SCRIPT, text));
+        let file = Arc::new(StaticFile::new(name, JS_CONTENT_TYPE, text));
         router.route(
             &format!("/web/qr/{name}"),
             get(move |headers: HeaderMap| async move { send_file(&file, &headers) }),
@@ -235,12 +235,12 @@ pub(crate) fn router(settings: &Pages) -> Router {
 fn send_asset(path: &str, headers: &HeaderMap) -> Response {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
-    let bundle = BUNDLES.iter().find(|bundle| !version.is_empty() && bundle.name == name);
+    let bundle = SCRIPT_BUNDLES.iter().find(|bundle| !version.is_empty() && bundle.name == name);
     let Some(file) = bundle.or_else(|| StaticFile::find(name)) else {
         return Problem::not_found("there is no such page").into_response();
     };
     let mut response = send_file(file, headers);
-    if version == *VERSION {
+    if version == *ASSET_VERSION {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_IMMUTABLE));
     }
     response
@@ -256,7 +256,7 @@ fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
             Cow::Borrowed(text) => Bytes::from_static(text.as_bytes()),
             Cow::Owned(text) => Bytes::copy_from_slice(text.as_bytes()),
         };
-        let body = file.compressed.negotiate(headers, &text, response.headers_mut());
+        let body = file.gzip_cache.negotiate(headers, &text, response.headers_mut());
         *response.body_mut() = Body::from(body);
     }
     let response = with_page_headers(response, file.content_type, &file.etag);
@@ -265,8 +265,8 @@ fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
         CONSOLE_PAGE => {
             ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
-        DOOR_WORKER => ([("service-worker-allowed", "/console")], response).into_response(),
-        TICKET_WORKER => ([("service-worker-allowed", "/openings/")], response).into_response(),
+        DOOR_WORKER_SCRIPT => ([("service-worker-allowed", "/console")], response).into_response(),
+        TICKET_WORKER_SCRIPT => ([("service-worker-allowed", "/openings/")], response).into_response(),
         _ => response,
     }
 }
@@ -295,7 +295,7 @@ mod tests {
 
     use super::*;
 
-    async fn get_at(path: &str, etag: Option<&HeaderValue>) -> Response {
+    async fn get_path(path: &str, etag: Option<&HeaderValue>) -> Response {
         let mut request = Request::get(path).body(Body::empty()).unwrap();
         if let Some(etag) = etag {
             request.headers_mut().insert(header::IF_NONE_MATCH, etag.clone());
@@ -304,7 +304,7 @@ mod tests {
     }
 
     /// The text between each occurrence of `before` and the next double quote.
-    fn quoted<'a>(text: &'a str, before: &'a str) -> impl Iterator<Item = &'a str> {
+    fn quoted_strings_after<'a>(text: &'a str, before: &'a str) -> impl Iterator<Item = &'a str> {
         text.split(before).skip(1).filter_map(|rest| rest.split('"').next())
     }
 
@@ -313,14 +313,14 @@ mod tests {
         for path in
             ["/", "/console", "/console/", "/openings/concert", "/openings/concert/", "/web/shared/fans.css"]
         {
-            let response = get_at(path, None).await;
+            let response = get_path(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
             let policy = response.headers()[header::CONTENT_SECURITY_POLICY].to_str().unwrap();
             assert!(policy.contains("script-src 'self';") && !policy.contains("unsafe"), "{policy}");
             let camera = if path.starts_with("/console") { "camera=(self)," } else { "camera=()," };
             assert!(response.headers()[PERMISSIONS_POLICY].to_str().unwrap().starts_with(camera), "{path}");
         }
-        assert_eq!(get_at("/web/secret.js", None).await.status(), StatusCode::NOT_FOUND);
+        assert_eq!(get_path("/web/secret.js", None).await.status(), StatusCode::NOT_FOUND);
     }
 
     #[tokio::test]
@@ -333,24 +333,25 @@ mod tests {
         assert_eq!(answer.headers()[header::CONTENT_TYPE], "image/png");
         let page = render_page("waiting-room/waiting-room.html", &settings).text;
         assert!(page.contains("<meta name=\"usher-logo\" content=\"/web/logo\">"));
-        assert_eq!(get_at("/web/logo", None).await.status(), StatusCode::NOT_FOUND);
+        assert_eq!(get_path("/web/logo", None).await.status(), StatusCode::NOT_FOUND);
     }
 
     #[tokio::test]
     async fn a_matching_etag_gets_304() {
-        let etag = get_at("/web/shared/words.js", None).await.headers()[header::ETAG].clone();
-        assert_eq!(get_at("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
+        let etag = get_path("/web/shared/words.js", None).await.headers()[header::ETAG].clone();
+        assert_eq!(get_path("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
     }
 
     #[tokio::test]
     async fn visitors_pages_load_immutable_files() {
         for name in ["openings/openings.html", "waiting-room/waiting-room.html"] {
             let page = render_page(name, &Pages::default()).text;
-            let paths: Vec<_> = quoted(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
+            let paths: Vec<_> =
+                quoted_strings_after(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
             assert!(paths.len() > 3, "{page}");
             for path in paths {
                 assert_eq!(
-                    get_at(&path, None).await.headers()[header::CACHE_CONTROL],
+                    get_path(&path, None).await.headers()[header::CACHE_CONTROL],
                     CACHE_IMMUTABLE,
                     "{path}"
                 );
@@ -361,7 +362,7 @@ mod tests {
     #[tokio::test]
     async fn files_requested_under_another_version_are_served_but_not_as_immutable() {
         for path in ["/web/v-another/shared/words.js", "/web/shared/words.js"] {
-            let response = get_at(path, None).await;
+            let response = get_path(path, None).await;
             assert_eq!(response.status(), StatusCode::OK, "{path}");
             assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE_REVALIDATE, "{path}");
         }
@@ -379,7 +380,7 @@ mod tests {
                 pending.extend(list(path));
             } else if !source.contains("/.") {
                 let name = urls::served_name(source, &std::fs::read_to_string(&path).unwrap());
-                let files = FILES.iter().filter(|file| file.name == name).count();
+                let files = STATIC_FILES.iter().filter(|file| file.name == name).count();
                 assert_eq!(files, 1, "exactly one file must be served as {name}, the URL of {source}");
             }
         }
@@ -387,21 +388,22 @@ mod tests {
 
     #[test]
     fn every_referenced_file_is_embedded_and_none_is_external() {
-        let known = |name: &str| FILES.iter().any(|file| file.name == name);
-        for file in FILES.iter() {
-            for part in quoted(&file.text, "\"/web/").filter(|part| !part.is_empty()) {
+        let known = |name: &str| STATIC_FILES.iter().any(|file| file.name == name);
+        for file in STATIC_FILES.iter() {
+            for part in quoted_strings_after(&file.text, "\"/web/").filter(|part| !part.is_empty()) {
                 assert!(known(part), "{} needs {part}", file.name);
             }
             let folder = file.name.split_once('/').map_or("", |(folder, _)| folder);
             for before in ["from \"./", "import(\"./"] {
-                for part in quoted(&file.text, before) {
+                for part in quoted_strings_after(&file.text, before) {
                     assert!(known(&format!("{folder}/{part}")), "{} needs {part}", file.name);
                 }
             }
-            for part in quoted(&file.text, "from \"../") {
+            for part in quoted_strings_after(&file.text, "from \"../") {
                 assert!(known(part), "{} needs {part}", file.name);
             }
-            let elsewhere = quoted(&file.text, "=\"http").next().is_some() && file.content_type == HTML;
+            let elsewhere = quoted_strings_after(&file.text, "=\"http").next().is_some()
+                && file.content_type == HTML_CONTENT_TYPE;
             assert!(!elsewhere, "{} loads from elsewhere", file.name);
         }
     }
@@ -429,7 +431,7 @@ mod tests {
     #[test]
     fn the_console_preloads_every_script_that_it_imports() {
         let page = render_page(CONSOLE_PAGE, &Pages::default()).text;
-        let named: Vec<_> = quoted(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
+        let named: Vec<_> = quoted_strings_after(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
         assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
         for name in &named {
             for part in imported_scripts(StaticFile::find(name).unwrap()) {
@@ -440,7 +442,7 @@ mod tests {
 
     #[test]
     fn no_page_has_inline_scripts_or_styles() {
-        for file in FILES.iter().filter(|file| file.content_type == HTML) {
+        for file in STATIC_FILES.iter().filter(|file| file.content_type == HTML_CONTENT_TYPE) {
             for tag in file.text.split("<script").skip(1) {
                 assert!(tag.contains("></script>"), "{}", file.name);
             }

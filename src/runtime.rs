@@ -25,7 +25,7 @@ const EVENT_INTERVAL: u32 = 200;
 const GLOBAL_QUEUE_INTERVAL: u32 = 1;
 
 /// Returns a runtime builder with usher's scheduling settings.
-fn builder() -> Builder {
+fn runtime_builder() -> Builder {
     let mut builder = Builder::new_multi_thread();
     builder.max_io_events_per_tick(MAX_IO_EVENTS_PER_TICK).event_interval(EVENT_INTERVAL);
     builder.global_queue_interval(GLOBAL_QUEUE_INTERVAL).enable_all();
@@ -34,7 +34,7 @@ fn builder() -> Builder {
 
 /// Builds a runtime whose workers may run on any core.
 pub(crate) fn unpinned_runtime() -> io::Result<Runtime> {
-    builder().build()
+    runtime_builder().build()
 }
 
 /// Builds a runtime with each worker pinned to its own core, if the process has whole cores.
@@ -42,7 +42,7 @@ pub(crate) fn unpinned_runtime() -> io::Result<Runtime> {
 /// Threads that workers spawn inherit the pinning, so use this only in a process whose other threads are
 /// started elsewhere.
 pub(crate) fn pinned_runtime() -> io::Result<Runtime> {
-    let mut builder = builder();
+    let mut builder = runtime_builder();
     let Some(cores) = exclusive_cores() else { return builder.build() };
     let workers = cores.len();
     let (next, (started_tx, started)) = (AtomicUsize::new(0), mpsc::channel());

@@ -11,42 +11,48 @@ use usher_events::time::Timestamp;
 /// How long after it is created the sample opens, in seconds.
 const OPENS_IN_S: u32 = 30;
 /// How long the sample stays open, in seconds.
-const OPEN_FOR_S: u32 = 4 * 3600;
+const SALE_DURATION_S: u32 = 4 * 3600;
 
 /// The layout from which a sample hall is generated.
 struct HallPlan {
     name: &'static str,
     title: &'static str,
     /// The number of rows. `blocks` gives the number of seats between the aisles of each row.
-    rows: u32,
-    blocks: &'static [u32],
+    row_count: u32,
+    seats_per_block: &'static [u32],
     /// The number of wheelchair spaces, which are in the last row.
-    wheelchairs: u32,
+    wheelchair_spaces: u32,
 }
 
-const HALLS: [HallPlan; 4] = [
+const SAMPLE_HALLS: [HallPlan; 4] = [
     HallPlan {
         name: "gangnam-1",
         title: "Lumen Gangnam, hall 1",
-        rows: 16,
-        blocks: &[4, 12, 4],
-        wheelchairs: 4,
+        row_count: 16,
+        seats_per_block: &[4, 12, 4],
+        wheelchair_spaces: 4,
     },
     HallPlan {
         name: "gangnam-2",
         title: "Lumen Gangnam, hall 2",
-        rows: 12,
-        blocks: &[4, 8, 4],
-        wheelchairs: 2,
+        row_count: 12,
+        seats_per_block: &[4, 8, 4],
+        wheelchair_spaces: 2,
     },
     HallPlan {
         name: "hongdae-1",
         title: "Lumen Hongdae, hall 1",
-        rows: 18,
-        blocks: &[5, 9, 5],
-        wheelchairs: 4,
+        row_count: 18,
+        seats_per_block: &[5, 9, 5],
+        wheelchair_spaces: 4,
     },
-    HallPlan { name: "hongdae-2", title: "Lumen Hongdae, hall 2", rows: 10, blocks: &[6, 6], wheelchairs: 2 },
+    HallPlan {
+        name: "hongdae-2",
+        title: "Lumen Hongdae, hall 2",
+        row_count: 10,
+        seats_per_block: &[6, 6],
+        wheelchair_spaces: 2,
+    },
 ];
 
 /// The distance between seats, rows and aisles, in plan units.
@@ -54,7 +60,7 @@ const SEAT_SPACING: u32 = 25;
 
 /// The body of `PUT /v1/openings/{opening}` for the sample, as of `now`.
 pub(crate) fn sample_opening(now: Timestamp) -> Value {
-    sample_with_sale_duration(now, OPEN_FOR_S)
+    sample_with_sale_duration(now, SALE_DURATION_S)
 }
 
 /// Builds the sample with a sale of `open_for_s` seconds. Its showings start 20 hours after the sale closes.
@@ -64,8 +70,8 @@ pub(crate) fn sample_with_sale_duration(now: Timestamp, open_for_s: u32) -> Valu
     let mut plans = serde_json::Map::new();
     let mut details = serde_json::Map::new();
     let mut showings = Vec::new();
-    for (i, hall) in (0u32..).zip(&HALLS) {
-        plans.insert(hall.name.to_owned(), seating(hall));
+    for (i, hall) in (0u32..).zip(&SAMPLE_HALLS) {
+        plans.insert(hall.name.to_owned(), seating_json(hall));
         details.insert(hall.name.to_owned(), hall_details(hall));
         let starts_at = closes_at.plus_s(20 * 3600 + i * 1800);
         showings.push(json!({
@@ -116,17 +122,17 @@ fn row_letter(row: u32) -> char {
 
 /// Returns a row's price category: the first two rows are front, the middle rows are prime, and the rest are
 /// standard.
-fn category(hall: &HallPlan, row: u32) -> &'static str {
+fn price_category(hall: &HallPlan, row: u32) -> &'static str {
     match row {
         0 | 1 => "Front",
-        _ if row >= hall.rows / 3 && row < hall.rows - hall.rows / 4 => "Prime",
+        _ if row >= hall.row_count / 3 && row < hall.row_count - hall.row_count / 4 => "Prime",
         _ => "Standard",
     }
 }
 
-fn seating(hall: &HallPlan) -> Value {
-    let rows: Vec<Value> = (0..hall.rows).map(|row| self::row(hall, row)).collect();
-    let across: u32 = hall.blocks.iter().sum::<u32>() + hall.blocks.len() as u32;
+fn seating_json(hall: &HallPlan) -> Value {
+    let rows: Vec<Value> = (0..hall.row_count).map(|row| self::row_json(hall, row)).collect();
+    let across: u32 = hall.seats_per_block.iter().sum::<u32>() + hall.seats_per_block.len() as u32;
     json!({
         "name": hall.title,
         "categories": [
@@ -135,21 +141,21 @@ fn seating(hall: &HallPlan) -> Value {
             {"name": "Prime", "color": "#b45309"},
         ],
         "zones": [{"name": "Floor", "position": {"x": SEAT_SPACING, "y": 3 * SEAT_SPACING}, "rows": rows}],
-        "size": {"width": (across + 2) * SEAT_SPACING, "height": (hall.rows + 5) * SEAT_SPACING},
+        "size": {"width": (across + 2) * SEAT_SPACING, "height": (hall.row_count + 5) * SEAT_SPACING},
     })
 }
 
-fn row(hall: &HallPlan, row: u32) -> Value {
+fn row_json(hall: &HallPlan, row: u32) -> Value {
     let mut seats = Vec::new();
     let (mut number, mut x) = (0, 0);
-    for block in hall.blocks {
+    for block in hall.seats_per_block {
         for _ in 0..*block {
             number += 1;
             seats.push(json!({
                 "seat_guid": format!("{}{number}", row_letter(row)),
                 "seat_number": number.to_string(),
                 "position": {"x": x * SEAT_SPACING, "y": 0},
-                "category": category(hall, row),
+                "category": price_category(hall, row),
             }));
             x += 1;
         }
@@ -162,10 +168,10 @@ fn row(hall: &HallPlan, row: u32) -> Value {
 /// Builds a hall's prices and seat kinds. Wheelchair spaces are at the ends of the last row, each next to a
 /// companion seat.
 fn hall_details(hall: &HallPlan) -> Value {
-    let back = row_letter(hall.rows - 1);
-    let last: u32 = hall.blocks.iter().sum();
+    let back = row_letter(hall.row_count - 1);
+    let last: u32 = hall.seats_per_block.iter().sum();
     let mut kinds = serde_json::Map::new();
-    for place in 0..hall.wheelchairs {
+    for place in 0..hall.wheelchair_spaces {
         let pair = place / 2;
         let (wheelchair, companion) = if place % 2 == 0 {
             (1 + 2 * pair, 2 + 2 * pair)
@@ -189,18 +195,18 @@ mod tests {
 
     use super::*;
 
-    fn plans() -> Vec<Plan> {
+    fn sample_plans() -> Vec<Plan> {
         let sample = sample_opening(Timestamp(0));
         let plan = |hall: &HallPlan| Plan {
             seating: serde_json::from_value::<Seating>(sample["plans"][hall.name].clone()).unwrap(),
             details: serde_json::from_value::<SeatDetails>(sample["details"][hall.name].clone()).unwrap(),
         };
-        HALLS.iter().map(plan).collect()
+        SAMPLE_HALLS.iter().map(plan).collect()
     }
 
     #[test]
     fn every_hall_is_a_valid_plan_of_120_to_350_seats() {
-        for plan in plans() {
+        for plan in sample_plans() {
             assert_eq!(plan.check(), Ok(()));
             let seats = plan.seating.seats().count();
             assert!((120..=350).contains(&seats), "{}: {seats}", plan.seating.name);
@@ -209,7 +215,7 @@ mod tests {
 
     #[test]
     fn every_hall_has_g7_and_g8_and_wheelchair_places_with_companions() {
-        for plan in plans() {
+        for plan in sample_plans() {
             for seat in ["G7", "G8"] {
                 assert!(plan.seating.seats().any(|known| known.seat_guid.as_str() == seat));
             }

@@ -9,13 +9,13 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_log::partition::partition_of;
 use usher_testing::Wait;
 
-use super::namespace::{Instance, Namespace, spawn};
+use super::namespace::{Instance, Namespace, spawn_role};
 use super::{MeasuredBinary, size_from_env};
 use crate::shared::servers::wait_until_ready;
 
 /// How long any wait may take. It allows for a million visitors.
-const TIMEOUT: Duration = Duration::from_secs(600);
-pub(super) const WAIT: Wait = Wait::up_to(TIMEOUT).every_ms(20);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
+pub(super) const DEFAULT_WAIT: Wait = Wait::up_to(WAIT_TIMEOUT).every_ms(20);
 
 /// Sends the benchmark's own requests, as opposed to the visitors'.
 pub(super) struct ControlClient {
@@ -26,7 +26,7 @@ pub(super) struct ControlClient {
 impl ControlClient {
     pub(super) fn new() -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
-        Self { runtime: runtime.unwrap(), client: Client::builder().timeout(TIMEOUT).build().unwrap() }
+        Self { runtime: runtime.unwrap(), client: Client::builder().timeout(WAIT_TIMEOUT).build().unwrap() }
     }
 
     /// Sends a request with [`send_with_retries`] and returns the response body.
@@ -44,7 +44,9 @@ pub(super) async fn send_with_retries(request: RequestBuilder) -> Value {
             Ok(response) if response.status() != StatusCode::SERVICE_UNAVAILABLE => {
                 panic!("{request:?}: {}", response.text().await.unwrap())
             }
-            failure => assert!(begun.elapsed() < TIMEOUT, "{request:?} is still unavailable: {failure:?}"),
+            failure => {
+                assert!(begun.elapsed() < WAIT_TIMEOUT, "{request:?} is still unavailable: {failure:?}")
+            }
         }
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
@@ -56,21 +58,28 @@ pub(super) fn new_ticket_path(opening: &OpeningId) -> String {
 }
 
 pub(super) struct Deployment {
-    pub(super) subject: MeasuredBinary,
+    pub(super) measured_binary: MeasuredBinary,
     pub(super) commands: Vec<Instance>,
     pub(super) projector: Instance,
     pub(super) query: Instance,
-    pub(super) control: ControlClient,
+    pub(super) control_client: ControlClient,
     pub(super) namespace: Namespace,
 }
 
 impl Deployment {
     pub(super) fn start(subject: &MeasuredBinary, commands: usize) -> Self {
-        let namespace = Namespace::new(&subject.binary, size_from_env("USHER_BENCH_PARTITIONS", 16));
+        let namespace = Namespace::new(&subject.path, size_from_env("USHER_BENCH_PARTITIONS", 16));
         let [projector, query] =
-            ["projector", "query"].map(|role| spawn(namespace.command(&subject.binary, &[role])));
+            ["projector", "query"].map(|role| spawn_role(namespace.build_command(&subject.path, &[role])));
         let (subject, control) = (subject.clone(), ControlClient::new());
-        let mut deployment = Self { subject, commands: Vec::new(), projector, query, control, namespace };
+        let mut deployment = Self {
+            measured_binary: subject,
+            commands: Vec::new(),
+            projector,
+            query,
+            control_client: control,
+            namespace,
+        };
         deployment.scale_to(commands);
         wait_until_ready(deployment.projector.address);
         wait_until_ready(deployment.query.address);
@@ -80,20 +89,23 @@ impl Deployment {
     /// Adds `command` instances, and waits until all own an equal share of the partitions.
     pub(super) fn scale_to(&mut self, commands: usize) {
         while self.commands.len() < commands {
-            self.commands.push(spawn(self.namespace.command(&self.subject.binary, &["command"])));
+            self.commands
+                .push(spawn_role(self.namespace.build_command(&self.measured_binary.path, &["command"])));
         }
         self.commands.iter().for_each(|command| wait_until_ready(command.address));
         let partitions = self.namespace.partitions;
-        WAIT.until_blocking("the partitions to be shared", || {
+        DEFAULT_WAIT.until_blocking("the partitions to be shared", || {
             let mut owned = vec![0; commands];
-            (0..partitions).filter_map(|partition| self.owner(partition)).for_each(|owner| owned[owner] += 1);
+            (0..partitions)
+                .filter_map(|partition| self.owner_index(partition))
+                .for_each(|owner| owned[owner] += 1);
             let is_even = owned.iter().all(|count| *count >= partitions / commands as u32);
             is_even && owned.iter().sum::<u32>() == partitions
         });
     }
 
     /// Returns the index of the instance that owns `partition`, or `None` unless exactly one does.
-    pub(super) fn owner(&self, partition: u32) -> Option<usize> {
+    pub(super) fn owner_index(&self, partition: u32) -> Option<usize> {
         let mut unscheduled = (0..).map(|n| OpeningId::new(&format!("unscheduled-{n}")).unwrap());
         let path = new_ticket_path(
             &unscheduled.find(|id| partition_of(id, self.namespace.partitions) == partition).unwrap(),
@@ -102,8 +114,8 @@ impl Deployment {
             // The `usher-hop` header prevents forwarding, so only the owner responds with 404 for the unknown
             // opening.
             let url = self.commands[*index].url() + &path;
-            let request = self.control.client.put(url).header("usher-hop", "1");
-            let response = self.control.runtime.block_on(async { request.send().await });
+            let request = self.control_client.client.put(url).header("usher-hop", "1");
+            let response = self.control_client.runtime.block_on(async { request.send().await });
             response.unwrap().status() == StatusCode::NOT_FOUND
         };
         match (0..self.commands.len()).filter(decides).collect::<Vec<_>>()[..] {
@@ -113,8 +125,8 @@ impl Deployment {
     }
 
     /// Stops the instances, and audits the whole log.
-    pub(super) fn audit(self) {
+    pub(super) fn stop_and_audit(self) {
         drop((self.commands, self.projector, self.query));
-        self.namespace.run(&self.subject.binary, &["audit", "check", "--log", "kafka"]);
+        self.namespace.run_subcommand(&self.measured_binary.path, &["audit", "check", "--log", "kafka"]);
     }
 }

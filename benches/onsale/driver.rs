@@ -16,7 +16,7 @@ use usher_opening::{Command, Request, schedule_id};
 use super::namespace::DRAW_SECRET;
 
 /// Maximum number of appended records that Kafka has not acknowledged yet.
-const MAX_IN_FLIGHT: u64 = 16_384;
+const MAX_UNACKNOWLEDGED_RECORDS: u64 = 16_384;
 const ACK_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Runs a partition's writer. It reports records as durable before Kafka confirms them, and panics later if
@@ -26,10 +26,10 @@ pub(super) struct WriterDriver {
     pub(super) draw_keys: Arc<DrawKeys>,
     partition: Partition<()>,
     log: KafkaLog,
-    sink: ReportSink,
-    reports: mpsc::Receiver<Vec<AppendReport>>,
-    appended: u64,
-    acknowledged: u64,
+    report_sink: ReportSink,
+    append_reports: mpsc::Receiver<Vec<AppendReport>>,
+    appended_count: u64,
+    acknowledged_count: u64,
 }
 
 impl WriterDriver {
@@ -39,7 +39,16 @@ impl WriterDriver {
         let (sender, reports) = mpsc::channel();
         let sink: ReportSink = Arc::new(move |reports| drop(sender.send(reports)));
         let partition = Partition::new(0, Arc::new(config));
-        let mut driver = Self { now, draw_keys, partition, log, sink, reports, appended: 0, acknowledged: 0 };
+        let mut driver = Self {
+            now,
+            draw_keys,
+            partition,
+            log,
+            report_sink: sink,
+            append_reports: reports,
+            appended_count: 0,
+            acknowledged_count: 0,
+        };
         driver.partition.set_wanted(true, now, 1);
         driver.drain_outputs();
         assert!(driver.partition.is_serving());
@@ -94,17 +103,17 @@ impl WriterDriver {
     }
 
     fn append(&mut self, records: Vec<Record>) {
-        self.wait_for_kafka(MAX_IN_FLIGHT);
+        self.wait_for_kafka(MAX_UNACKNOWLEDGED_RECORDS);
         let (mut reports, mut takeovers) = (Vec::with_capacity(records.len()), Vec::new());
         for record in &records {
-            let (tenure, n, offset) = (record.headers.tenure, record.headers.n, self.appended);
+            let (tenure, n, offset) = (record.headers.tenure, record.headers.n, self.appended_count);
             reports.push(AppendReport { partition: 0, tenure, n, outcome: Ok(offset) });
             if record.stamp().is_takeover() {
                 takeovers.push(StoredRecord { offset, appended_at: self.now, record: record.clone() });
             }
-            self.appended += 1;
+            self.appended_count += 1;
         }
-        self.log.append(0, records, &self.sink);
+        self.log.append(0, records, &self.report_sink);
         self.partition.on_delivery_reports(reports, self.now, 1);
         if !takeovers.is_empty() {
             self.partition.on_records_read(takeovers, self.now, 1);
@@ -112,10 +121,10 @@ impl WriterDriver {
     }
 
     fn wait_for_kafka(&mut self, in_flight: u64) {
-        while self.appended - self.acknowledged > in_flight {
-            for report in self.reports.recv_timeout(ACK_TIMEOUT).unwrap() {
-                assert_eq!(report.outcome, Ok(self.acknowledged));
-                self.acknowledged += 1;
+        while self.appended_count - self.acknowledged_count > in_flight {
+            for report in self.append_reports.recv_timeout(ACK_TIMEOUT).unwrap() {
+                assert_eq!(report.outcome, Ok(self.acknowledged_count));
+                self.acknowledged_count += 1;
             }
         }
     }

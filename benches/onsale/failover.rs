@@ -14,23 +14,23 @@ use super::deployment::Deployment;
 use super::figures::{Measurements, PerformanceTarget, p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, size_from_env};
-use crate::shared::rounds;
+use crate::shared::round_count;
 
 /// Maximum number of visitors who keep the queue page open. A million pages would need more than the two
 /// cores of a trial machine.
 const MAX_OPEN_PAGES: u32 = 10_000;
 /// Time for the last admitted visitors to buy.
-const LINGER: Duration = Duration::from_secs(3);
+const FINAL_PURCHASE_TIME: Duration = Duration::from_secs(3);
 
 pub(crate) fn run() {
     let start = |subject| Deployment::start(subject, 2);
-    let subjects = MeasuredBinary::all("failover");
+    let subjects = MeasuredBinary::for_scenario("failover");
     let mut deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     let mut figures = Measurements::default();
-    for _ in 0..rounds() {
+    for _ in 0..round_count() {
         deployments.iter_mut().for_each(|deployment| run_round(deployment, &mut figures));
     }
-    deployments.into_iter().for_each(Deployment::audit);
+    deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
 }
 
@@ -41,7 +41,8 @@ fn run_round(deployment: &mut Deployment, figures: &mut Measurements) {
         Duration::from_secs(visitors.into()) / size_from_env("USHER_BENCH_ARRIVALS_PER_SECOND", 500);
     let sale = Sale::schedule(deployment, arrive_over * 2 / 5, json!({"capacity": visitors / 10}));
     let open_pages = (visitors / 10).min(MAX_OPEN_PAGES);
-    let load = Load { arrive_over, open_pages, linger: LINGER, ..sale.join_load(deployment, visitors) };
+    let load =
+        Load { arrive_over, open_pages, linger: FINAL_PURCHASE_TIME, ..sale.join_load(deployment, visitors) };
     let (observed, killed) = thread::scope(|scope| {
         let joining = scope.spawn(|| send_load(&load));
         thread::sleep(arrive_over / 2);
@@ -56,7 +57,7 @@ fn run_round(deployment: &mut Deployment, figures: &mut Measurements) {
     acknowledged.sort_unstable();
     let pause =
         acknowledged.windows(2).map(|pair| pair[1] - pair[0]).max().expect("no join followed the kill");
-    let (subject, label) = (&deployment.subject, "Longest pause of joins when the owner is killed");
+    let (subject, label) = (&deployment.measured_binary, "Longest pause of joins when the owner is killed");
     figures.add(subject, label, pause.as_secs_f64(), "s", PerformanceTarget::AtMost(3.0));
     let label = format!("p99 of {visitors} joins across the failover");
     figures.add(
@@ -67,5 +68,5 @@ fn run_round(deployment: &mut Deployment, figures: &mut Measurements) {
         PerformanceTarget::None,
     );
     println!("  bookings: {}", observed.bookings().count());
-    sale.verify(deployment, &[&observed]);
+    sale.assert_nothing_lost(deployment, &[&observed]);
 }

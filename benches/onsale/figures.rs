@@ -20,8 +20,8 @@ struct MetricSamples {
     label: String,
     unit: &'static str,
     target: PerformanceTarget,
-    usher: Vec<f64>,
-    baseline: Vec<f64>,
+    current_values: Vec<f64>,
+    baseline_values: Vec<f64>,
 }
 
 #[derive(Default)]
@@ -42,23 +42,24 @@ impl Measurements {
                 label: label.to_owned(),
                 unit,
                 target,
-                usher: Vec::new(),
-                baseline: Vec::new(),
+                current_values: Vec::new(),
+                baseline_values: Vec::new(),
             });
             self.0.len() - 1
         });
         let row = &mut self.0[index];
-        if subject.is_baseline { &mut row.baseline } else { &mut row.usher }.push(value);
+        if subject.is_baseline { &mut row.baseline_values } else { &mut row.current_values }.push(value);
     }
 
     /// Returns the median of the values recorded so far under `label` for this binary.
     pub(super) fn median(&self, subject: &MeasuredBinary, label: &str) -> f64 {
         let row = self.0.iter().find(|row| row.label == label).expect(label);
-        median(if subject.is_baseline { &row.baseline } else { &row.usher }.iter().copied())
+        median(if subject.is_baseline { &row.baseline_values } else { &row.current_values }.iter().copied())
     }
 
     pub(super) fn record(self) {
-        for MetricSamples { label, unit, target, usher, baseline } in self.0 {
+        for MetricSamples { label, unit, target, current_values: usher, baseline_values: baseline } in self.0
+        {
             let baseline = (!baseline.is_empty()).then(|| median(baseline));
             let (limit, absolute) = match target {
                 PerformanceTarget::None => (None, true),
@@ -77,7 +78,7 @@ pub(super) fn timings_of_kind(observed: &LoadResult, kind: RequestKind) -> impl 
 }
 
 /// Returns the time at which the first join was due and the time at which the last was acknowledged.
-pub(super) fn join_span(observed: &LoadResult) -> (Instant, Instant) {
+pub(super) fn join_time_range(observed: &LoadResult) -> (Instant, Instant) {
     let first = timings_of_kind(observed, RequestKind::Join).map(|join| join.due).min();
     first.zip(timings_of_kind(observed, RequestKind::Join).map(|join| join.due + join.took).max()).unwrap()
 }

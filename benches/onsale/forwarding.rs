@@ -7,8 +7,8 @@ use usher_rehearsal::load::Load;
 use super::MeasuredBinary;
 use super::deployment::Deployment;
 use super::figures::{Measurements, PerformanceTarget};
-use super::sale::{FAR_FUTURE, Sale, send_load, stampede_size, warm_up};
-use crate::shared::rounds;
+use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
+use crate::shared::round_count;
 use crate::shared::servers::ResourceUsage;
 
 const DIRECT_JOIN_LABEL: &str = "Owner's CPU for a direct join";
@@ -16,11 +16,11 @@ const FORWARDED_JOIN_LABEL: &str = "Owner's CPU for a forwarded join";
 
 pub(crate) fn run() {
     let start = |subject| Deployment::start(subject, 2);
-    let subjects = MeasuredBinary::all("forwarding");
+    let subjects = MeasuredBinary::for_scenario("forwarding");
     let deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     deployments.iter().for_each(warm_up);
     let mut figures = Measurements::default();
-    for _ in 0..rounds() {
+    for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| run_round(deployment, &mut figures));
     }
     for subject in &subjects {
@@ -29,14 +29,14 @@ pub(crate) fn run() {
         let label = "Owner's CPU for a forwarded join / a direct one";
         figures.add(subject, label, ratio, "", PerformanceTarget::AtMost(1.0 / 3.0));
     }
-    deployments.into_iter().for_each(Deployment::audit);
+    deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
 }
 
 fn run_round(deployment: &Deployment, figures: &mut Measurements) {
-    let (sale, joins) = (Sale::schedule(deployment, FAR_FUTURE, json!({})), stampede_size() / 2);
+    let (sale, joins) = (Sale::schedule(deployment, DISTANT_OPENING_DELAY, json!({})), stampede_size() / 2);
     let owner = sale.owner(deployment);
-    let cpu_s = || deployment.commands[owner].process.cpu_s();
+    let cpu_s = || deployment.commands[owner].process.cpu_time_s();
     let [direct, forwarded] =
         [(DIRECT_JOIN_LABEL, owner), (FORWARDED_JOIN_LABEL, 1 - owner)].map(|(label, receiver)| {
             let load = Load {
@@ -46,7 +46,7 @@ fn run_round(deployment: &Deployment, figures: &mut Measurements) {
             let before = cpu_s();
             let observed = send_load(&load);
             figures.add(
-                &deployment.subject,
+                &deployment.measured_binary,
                 label,
                 (cpu_s() - before) * 1e6 / f64::from(joins),
                 "µs",
@@ -55,5 +55,5 @@ fn run_round(deployment: &Deployment, figures: &mut Measurements) {
             observed
         });
     assert_eq!(sale.owner(deployment), owner, "the owner changed during the measurement");
-    sale.verify(deployment, &[&direct, &forwarded]);
+    sale.assert_nothing_lost(deployment, &[&direct, &forwarded]);
 }

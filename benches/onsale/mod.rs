@@ -18,7 +18,7 @@ mod year;
 
 use std::time::Duration;
 
-use crate::shared::{from_environment, servers};
+use crate::shared::{number_from_env, servers};
 
 /// The scenarios that also measure the released binary as a baseline, unless `USHER_BENCH_COMPARED` names
 /// others.
@@ -27,26 +27,26 @@ const COMPARED_SCENARIOS: &str = "stampede,forwarding,start";
 /// A binary to measure.
 #[derive(Debug, Clone)]
 struct MeasuredBinary {
-    binary: String,
+    path: String,
     is_baseline: bool,
 }
 
 impl MeasuredBinary {
     /// The binary under test, followed by `USHER_BENCH_RELEASED` if `scenario` compares them.
-    fn all(scenario: &str) -> Vec<Self> {
+    fn for_scenario(scenario: &str) -> Vec<Self> {
         let compared =
             std::env::var("USHER_BENCH_COMPARED").unwrap_or_else(|_| COMPARED_SCENARIOS.to_owned());
         let is_compared = compared.split(',').any(|name| name == scenario);
         let released = std::env::var("USHER_BENCH_RELEASED").ok().filter(|_| is_compared);
-        let baseline = released.map(|binary| Self { binary, is_baseline: true });
-        [Self { binary: servers::binary(), is_baseline: false }].into_iter().chain(baseline).collect()
+        let baseline = released.map(|binary| Self { path: binary, is_baseline: true });
+        [Self { path: servers::binary(), is_baseline: false }].into_iter().chain(baseline).collect()
     }
 }
 
 fn size_from_env(name: &str, default: u32) -> u32 {
-    from_environment(name, default.into()).try_into().expect(name)
+    number_from_env(name, default.into()).try_into().expect(name)
 }
 
 fn duration_from_env(name: &str, default: u64) -> Duration {
-    Duration::from_secs(from_environment(name, default))
+    Duration::from_secs(number_from_env(name, default))
 }

@@ -32,7 +32,7 @@ pub(super) struct Namespace {
     name: String,
     pub(super) partitions: u32,
     database_url: String,
-    data: TempDir,
+    data_dir: TempDir,
 }
 
 impl Namespace {
@@ -41,13 +41,13 @@ impl Namespace {
         let name = format!("bench_{}", Uuid::new_v4().simple());
         let database_url = block_on(create_database(&stack_env("USHER_POSTGRES__URL"), &name));
         let data = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-        let namespace = Self { name, partitions, database_url, data };
-        namespace.run(binary, &["migrate"]);
+        let namespace = Self { name, partitions, database_url, data_dir: data };
+        namespace.run_subcommand(binary, &["migrate"]);
         namespace
     }
 
     /// Builds a command that runs `binary` in this namespace, with an empty data directory.
-    pub(super) fn command(&self, binary: &str, arguments: &[&str]) -> Command {
+    pub(super) fn build_command(&self, binary: &str, arguments: &[&str]) -> Command {
         let ring = |secret: &str| format!(r#"[{{id = "a", secret = "{secret}"}}]"#);
         let mut command = usher_command(binary);
         command.args(arguments).envs([
@@ -65,13 +65,13 @@ impl Namespace {
             ("USHER_RECEIPT__KEYS", ring(&format!("{}A", "r".repeat(42)))),
             ("USHER_TRACE__FILTER", "warn,sqlx=error".to_owned()),
         ]);
-        command.env("USHER_DATA__DIR", self.data.path().join(Uuid::new_v4().to_string()));
+        command.env("USHER_DATA__DIR", self.data_dir.path().join(Uuid::new_v4().to_string()));
         command
     }
 
     /// Runs a subcommand that must succeed.
-    pub(super) fn run(&self, binary: &str, arguments: &[&str]) {
-        let output = self.command(binary, arguments).output().unwrap();
+    pub(super) fn run_subcommand(&self, binary: &str, arguments: &[&str]) {
+        let output = self.build_command(binary, arguments).output().unwrap();
         let printed = [output.stdout, output.stderr].concat();
         assert!(output.status.success(), "usher {arguments:?} failed: {}", String::from_utf8_lossy(&printed));
     }
@@ -92,7 +92,7 @@ impl Namespace {
 }
 
 /// Starts a role on a free port, without waiting until it is ready.
-pub(super) fn spawn(mut role: Command) -> Instance {
+pub(super) fn spawn_role(mut role: Command) -> Instance {
     let address = free_address();
     Instance { process: ChildGuard::spawn(role.env("USHER_HTTP__LISTEN", address.to_string())), address }
 }

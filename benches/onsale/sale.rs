@@ -11,24 +11,24 @@ use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 use usher_testing::OPERATOR_KEY;
 use uuid::Uuid;
 
-use super::deployment::{Deployment, WAIT, new_ticket_path, send_with_retries};
+use super::deployment::{DEFAULT_WAIT, Deployment, new_ticket_path, send_with_retries};
 use super::figures::timings_of_kind;
 use super::size_from_env;
 use crate::shared::servers::{block_on, seating_plan, ticket_count};
 
-pub(super) const FAR_FUTURE: Duration = Duration::from_secs(86_400);
-const SHOWINGS: usize = 16;
+pub(super) const DISTANT_OPENING_DELAY: Duration = Duration::from_secs(86_400);
+const SHOWING_COUNT: usize = 16;
 const SEATS_PER_SHOWING: usize = 1_000;
 const LAG_PROBE_INTERVAL: Duration = Duration::from_millis(100);
 
 pub(super) struct Sale {
-    id: OpeningId,
+    opening_id: OpeningId,
     pub(super) partition: u32,
-    pub(super) opens: Instant,
+    pub(super) opens_at: Instant,
 }
 
-fn showings() -> impl Iterator<Item = String> {
-    (0..SHOWINGS).map(|index| format!("showing-{index}"))
+fn showing_ids() -> impl Iterator<Item = String> {
+    (0..SHOWING_COUNT).map(|index| format!("showing-{index}"))
 }
 
 /// Number of joins in a stampede, a burst in which all joins are due at once.
@@ -49,9 +49,9 @@ pub(super) fn send_load(load: &Load) -> LoadResult {
 /// Sends an unmeasured burst of joins to warm up the connection pools and the broker's JIT compiler, which
 /// takes a fifth of both cores during a broker's first bursts.
 pub(super) fn warm_up(deployment: &Deployment) {
-    let sale = Sale::schedule(deployment, FAR_FUTURE, json!({}));
+    let sale = Sale::schedule(deployment, DISTANT_OPENING_DELAY, json!({}));
     send_load(&sale.join_load(deployment, stampede_size()));
-    sale.catch_up(deployment);
+    sale.wait_for_views(deployment);
 }
 
 impl Sale {
@@ -60,35 +60,39 @@ impl Sale {
     pub(super) fn schedule(deployment: &Deployment, opens_in: Duration, mut policy: Value) -> Self {
         let id = OpeningId::new(&format!("sale-{}", Uuid::new_v4().simple())).unwrap();
         let (opens, opens_at) = (Instant::now() + opens_in, Timestamp::now() + opens_in);
-        let closes_at = (opens_at + FAR_FUTURE).to_string();
+        let closes_at = (opens_at + DISTANT_OPENING_DELAY).to_string();
         let showing = |id| json!({"showing": id, "title": id, "starts_at": closes_at, "plan": "hall"});
         policy["payment"] = "none".into();
         let body = json!({
             "title": "The premiere", "opens_at": opens_at.to_string(), "closes_at": closes_at, "policy": policy,
-            "plans": {"hall": seating_plan(SEATS_PER_SHOWING)}, "showings": showings().map(showing).collect::<Vec<_>>(),
+            "plans": {"hall": seating_plan(SEATS_PER_SHOWING)}, "showings": showing_ids().map(showing).collect::<Vec<_>>(),
         });
         let (control, url) =
-            (&deployment.control, format!("{}/v1/openings/{id}", deployment.commands[0].url()));
+            (&deployment.control_client, format!("{}/v1/openings/{id}", deployment.commands[0].url()));
         let scheduled = control.send(control.client.put(url).bearer_auth(OPERATOR_KEY).json(&body));
-        let sale = Self { partition: partition_of(&id, deployment.namespace.partitions), id, opens };
-        control.send(sale.query(deployment, &after_query(&scheduled)));
+        let sale = Self {
+            partition: partition_of(&id, deployment.namespace.partitions),
+            opening_id: id,
+            opens_at: opens,
+        };
+        control.send(sale.query_request(deployment, &after_query_string(&scheduled)));
         if opens_in.is_zero() {
-            WAIT.until_blocking("the opening", || {
-                control.send(sale.query(deployment, ""))["state"] == "open"
+            DEFAULT_WAIT.until_blocking("the opening", || {
+                control.send(sale.query_request(deployment, ""))["state"] == "open"
             });
         }
         sale
     }
 
     pub(super) fn owner(&self, deployment: &Deployment) -> usize {
-        deployment.owner(self.partition).expect("the opening's partition has no owner")
+        deployment.owner_index(self.partition).expect("the opening's partition has no owner")
     }
 
     /// Returns a load of visitors who only join, all at once, through all instances.
     pub(super) fn join_load(&self, deployment: &Deployment, visitors: u32) -> Load {
         Load {
-            opening: self.id.clone(),
-            showings: showings().collect(),
+            opening: self.opening_id.clone(),
+            showings: showing_ids().collect(),
             commands: deployment.commands.iter().map(|command| command.url()).collect(),
             query: deployment.query.url(),
             connections: 512,
@@ -100,20 +104,29 @@ impl Sale {
         }
     }
 
-    fn query(&self, deployment: &Deployment, rest: &str) -> RequestBuilder {
-        deployment.control.client.get(format!("{}/v1/openings/{}{rest}", deployment.query.url(), self.id))
+    fn query_request(&self, deployment: &Deployment, rest: &str) -> RequestBuilder {
+        deployment.control_client.client.get(format!(
+            "{}/v1/openings/{}{rest}",
+            deployment.query.url(),
+            self.opening_id
+        ))
     }
 
-    fn join(&self, deployment: &Deployment) -> RequestBuilder {
-        deployment.control.client.put(deployment.commands[0].url() + &new_ticket_path(&self.id))
+    fn join_request(&self, deployment: &Deployment) -> RequestBuilder {
+        deployment
+            .control_client
+            .client
+            .put(deployment.commands[0].url() + &new_ticket_path(&self.opening_id))
     }
 
     /// Sends one more join and waits until every view has processed it. Returns the join's response.
-    pub(super) fn catch_up(&self, deployment: &Deployment) -> Value {
-        let last = deployment.control.send(self.join(deployment));
+    pub(super) fn wait_for_views(&self, deployment: &Deployment) -> Value {
+        let last = deployment.control_client.send(self.join_request(deployment));
         let end: u64 = last["as_of"].as_str().unwrap().split_once('.').unwrap().1.parse().unwrap();
-        WAIT.until_blocking("the views to catch up", || {
-            let lags = deployment.control.send(self.query(deployment, "/views").bearer_auth(OPERATOR_KEY));
+        DEFAULT_WAIT.until_blocking("the views to catch up", || {
+            let lags = deployment
+                .control_client
+                .send(self.query_request(deployment, "/views").bearer_auth(OPERATOR_KEY));
             let views = lags["views"].as_object().unwrap();
             views.contains_key("history")
                 && views.values().all(|view| view["position"].as_u64().unwrap() >= end)
@@ -124,13 +137,13 @@ impl Sale {
     /// Samples, for `duration`, how many milliseconds after its response a join appears in the queue view.
     /// The probes overlap, so that a stall is counted as often as clients would have seen it.
     pub(super) fn probe_lag(&self, deployment: &Deployment, duration: Duration) -> Vec<f64> {
-        deployment.control.runtime.block_on(async {
+        deployment.control_client.runtime.block_on(async {
             let (mut ticks, mut probes) = (tokio::time::interval(LAG_PROBE_INTERVAL), Vec::new());
             for _ in 0..duration.div_duration_f64(LAG_PROBE_INTERVAL) as u32 {
                 ticks.tick().await;
                 // Query `/draw`, because it waits only for the queue view. The status endpoint also waits for
                 // other views.
-                let (join, read) = (self.join(deployment), self.query(deployment, "/draw"));
+                let (join, read) = (self.join_request(deployment), self.query_request(deployment, "/draw"));
                 probes.push(tokio::spawn(async move {
                     let (joined, at) = (send_with_retries(join).await, Instant::now());
                     send_with_retries(read.query(&[("after", joined["as_of"].as_str())])).await;
@@ -142,15 +155,16 @@ impl Sale {
     }
 
     /// Asserts that the log and the views contain every command that was acknowledged to these loads.
-    pub(super) fn verify(&self, deployment: &Deployment, loads: &[&LoadResult]) {
-        let (control, after) = (&deployment.control, after_query(&self.catch_up(deployment)));
-        let in_view = ticket_count(&control.send(self.query(deployment, &after)));
+    pub(super) fn assert_nothing_lost(&self, deployment: &Deployment, loads: &[&LoadResult]) {
+        let (control, after) =
+            (&deployment.control_client, after_query_string(&self.wait_for_views(deployment)));
+        let in_view = ticket_count(&control.send(self.query_request(deployment, &after)));
         for observed in loads {
             let verified = async { observed.verify(&deployment.namespace.log(), self.partition).await };
             let in_log = control.runtime.block_on(verified).unwrap();
             assert_eq!(in_view, in_log, "the queue view and the log differ in their number of queue tickets");
             for id in observed.bookings() {
-                let booking = self.query(deployment, &format!("/bookings/{id}{after}"));
+                let booking = self.query_request(deployment, &format!("/bookings/{id}{after}"));
                 assert_eq!(control.send(booking.bearer_auth(OPERATOR_KEY))["state"], "booked");
             }
         }
@@ -158,6 +172,6 @@ impl Sale {
 }
 
 /// Returns the `?after=` query string that makes a read wait for the command that produced `response`.
-fn after_query(response: &Value) -> String {
+fn after_query_string(response: &Value) -> String {
     format!("?after={}", response["as_of"].as_str().unwrap())
 }

@@ -17,18 +17,18 @@ use crate::shared::servers::ResourceUsage;
 
 const INSTANCE_COUNTS: [usize; 3] = [1, 2, 4];
 /// Time between the last arrival and the draw.
-const LOBBY_MARGIN: Duration = Duration::from_secs(1);
+const DRAW_DELAY: Duration = Duration::from_secs(1);
 const HOLD_LATENCY_LABEL: &str = "p99 of holds in the minute after the draw";
 
 pub(crate) fn run() {
-    let (subjects, mut figures) = (MeasuredBinary::all("scale-out"), Measurements::default());
+    let (subjects, mut figures) = (MeasuredBinary::for_scenario("scale-out"), Measurements::default());
     let mut slowest_holds_ms = vec![0f64; subjects.len()];
     for instances in INSTANCE_COUNTS {
         for (subject, slowest_ms) in subjects.iter().zip(&mut slowest_holds_ms) {
             let deployment = Deployment::start(subject, instances);
             warm_up(&deployment);
-            *slowest_ms = slowest_ms.max(measure(&deployment, &mut figures));
-            deployment.audit();
+            *slowest_ms = slowest_ms.max(run_scenario(&deployment, &mut figures));
+            deployment.stop_and_audit();
         }
     }
     for (subject, slowest_ms) in subjects.iter().zip(slowest_holds_ms) {
@@ -46,31 +46,37 @@ fn cpu_label(role: &str, instances: usize) -> String {
 }
 
 /// Runs the scenario once, and returns the p99 latency of holds in milliseconds.
-fn measure(deployment: &Deployment, figures: &mut Measurements) -> f64 {
+fn run_scenario(deployment: &Deployment, figures: &mut Measurements) -> f64 {
     let visitors = size_from_env("USHER_BENCH_VISITORS", 25_000);
     let arrive_over =
         Duration::from_secs(visitors.into()) / size_from_env("USHER_BENCH_ARRIVALS_PER_SECOND", 2_000);
     // The default seat window capacity of 200 would produce too few holds for a 99th percentile.
     let policy = json!({"capacity": 2_000, "admissions_per_minute": 2_000});
-    let sale = Sale::schedule(deployment, arrive_over + LOBBY_MARGIN, policy);
-    let linger = LOBBY_MARGIN + duration_from_env("USHER_BENCH_AFTER_DRAW_SECONDS", 60);
+    let sale = Sale::schedule(deployment, arrive_over + DRAW_DELAY, policy);
+    let linger = DRAW_DELAY + duration_from_env("USHER_BENCH_AFTER_DRAW_SECONDS", 60);
     let load = Load { arrive_over, open_pages: visitors, linger, ..sale.join_load(deployment, visitors) };
     let (owner, instances) = (sale.owner(deployment), deployment.commands.len());
 
     let cpu_s = || {
-        let commands: Vec<f64> = deployment.commands.iter().map(|command| command.process.cpu_s()).collect();
+        let commands: Vec<f64> =
+            deployment.commands.iter().map(|command| command.process.cpu_time_s()).collect();
         let others = (commands.iter().sum::<f64>() - commands[owner]) / (instances - 1).max(1) as f64;
-        [commands[owner], others, deployment.projector.process.cpu_s(), deployment.query.process.cpu_s()]
+        [
+            commands[owner],
+            others,
+            deployment.projector.process.cpu_time_s(),
+            deployment.query.process.cpu_time_s(),
+        ]
     };
     let before = cpu_s();
     let observed = send_load(&load);
-    sale.catch_up(deployment);
+    sale.wait_for_views(deployment);
     let roles = ["the owner", "each other `command`", "`projector`", "`query`"];
     for (role, (after, before)) in roles.into_iter().zip(cpu_s().into_iter().zip(before)) {
         if role != roles[1] || instances > 1 {
             let per_visitor_us = (after - before) * 1e6 / f64::from(visitors);
             figures.add(
-                &deployment.subject,
+                &deployment.measured_binary,
                 &cpu_label(role, instances),
                 per_visitor_us,
                 "µs",
@@ -79,10 +85,10 @@ fn measure(deployment: &Deployment, figures: &mut Measurements) -> f64 {
         }
     }
     assert_eq!(sale.owner(deployment), owner, "the owner changed during the measurement");
-    sale.verify(deployment, &[&observed]);
+    sale.assert_nothing_lost(deployment, &[&observed]);
     print_request_mix(&observed, visitors);
     let holds_ms =
-        p99_ms(timings_of_kind(&observed, RequestKind::Hold).filter(|hold| hold.due >= sale.opens));
+        p99_ms(timings_of_kind(&observed, RequestKind::Hold).filter(|hold| hold.due >= sale.opens_at));
     println!("  {HOLD_LATENCY_LABEL}: {holds_ms:.1} ms");
     holds_ms
 }

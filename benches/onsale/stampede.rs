@@ -8,41 +8,41 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, PerformanceTarget, join_span, p99_ms, timings_of_kind};
-use super::sale::{FAR_FUTURE, Sale, send_load, stampede_size, warm_up};
+use super::figures::{Measurements, PerformanceTarget, join_time_range, p99_ms, timings_of_kind};
+use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
 use super::{MeasuredBinary, duration_from_env, size_from_env};
-use crate::shared::{percentile, rounds};
+use crate::shared::{percentile, round_count};
 
 const CAPACITY_LABEL: &str = "Joins a second, all due at once (capacity)";
 /// Time for the buyers to join and enter before the overload starts.
-const HEAD_START: Duration = Duration::from_secs(3);
+const BUYER_HEAD_START: Duration = Duration::from_secs(3);
 
 pub(crate) fn run() {
     let start = |subject| Deployment::start(subject, 1);
-    let subjects = MeasuredBinary::all("stampede");
+    let subjects = MeasuredBinary::for_scenario("stampede");
     let deployments: Vec<Deployment> = subjects.iter().map(start).collect();
     deployments.iter().for_each(warm_up);
     let mut figures = Measurements::default();
-    for _ in 0..rounds() {
+    for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| measure_capacity(deployment, &mut figures));
     }
     for measure in [measure_below_capacity, measure_above_capacity] {
         deployments.iter().for_each(|deployment| measure(deployment, &mut figures));
     }
-    deployments.into_iter().for_each(Deployment::audit);
+    deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
 }
 
 fn measure_capacity(deployment: &Deployment, figures: &mut Measurements) {
-    let (sale, joins) = (Sale::schedule(deployment, FAR_FUTURE, json!({})), stampede_size());
+    let (sale, joins) = (Sale::schedule(deployment, DISTANT_OPENING_DELAY, json!({})), stampede_size());
     let observed = send_load(&sale.join_load(deployment, joins));
-    sale.catch_up(deployment);
-    let (caught_up, (first, last)) = (Instant::now(), join_span(&observed));
-    let (subject, rate) = (&deployment.subject, f64::from(joins) / (last - first).as_secs_f64());
+    sale.wait_for_views(deployment);
+    let (caught_up, (first, last)) = (Instant::now(), join_time_range(&observed));
+    let (subject, rate) = (&deployment.measured_binary, f64::from(joins) / (last - first).as_secs_f64());
     figures.add(subject, CAPACITY_LABEL, rate, "/s", PerformanceTarget::TimesBaseline(1.5));
     let label = format!("Time for history and analytics to catch up after {joins} joins");
     figures.add(subject, &label, (caught_up - last).as_secs_f64(), "s", PerformanceTarget::None);
-    sale.verify(deployment, &[&observed]);
+    sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
 /// Returns a load of joins at `factor` times the binary's measured capacity.
@@ -53,26 +53,30 @@ fn paced_load(
     factor: f64,
     duration: Duration,
 ) -> Load {
-    let visitors = figures.median(&deployment.subject, CAPACITY_LABEL) * factor * duration.as_secs_f64();
+    let visitors =
+        figures.median(&deployment.measured_binary, CAPACITY_LABEL) * factor * duration.as_secs_f64();
     // Use enough connections that excess requests queue in usher, and not only in the load generator.
     let connections = size_from_env("USHER_BENCH_CONNECTIONS", 4_096) as usize;
     Load { arrive_over: duration, connections, ..sale.join_load(deployment, visitors as u32) }
 }
 
 fn measure_below_capacity(deployment: &Deployment, figures: &mut Measurements) {
-    let (sale, duration) =
-        (Sale::schedule(deployment, FAR_FUTURE, json!({})), duration_from_env("USHER_BENCH_SECONDS", 10));
+    let (sale, duration) = (
+        Sale::schedule(deployment, DISTANT_OPENING_DELAY, json!({})),
+        duration_from_env("USHER_BENCH_SECONDS", 10),
+    );
     let load = paced_load(deployment, &sale, figures, 0.7, duration);
     let (observed, lags_ms) = thread::scope(|scope| {
         let joining = scope.spawn(|| send_load(&load));
         let lags_ms = sale.probe_lag(deployment, duration);
         (joining.join().unwrap(), lags_ms)
     });
-    let (subject, joins_ms) = (&deployment.subject, p99_ms(timings_of_kind(&observed, RequestKind::Join)));
+    let (subject, joins_ms) =
+        (&deployment.measured_binary, p99_ms(timings_of_kind(&observed, RequestKind::Join)));
     figures.add(subject, "p99 of joins at 70% of capacity", joins_ms, "ms", PerformanceTarget::AtMost(250.0));
     let label = "p99 of the queue view's lag at 70% of capacity";
     figures.add(subject, label, percentile(lags_ms, 0.99), "ms", PerformanceTarget::AtMost(1_000.0));
-    sale.verify(deployment, &[&observed]);
+    sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
 fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
@@ -82,22 +86,22 @@ fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
     let sale = Sale::schedule(deployment, Duration::ZERO, json!({"capacity": buyers}));
     let joins = paced_load(deployment, &sale, figures, 2.0, duration / 2);
     let buying = Load {
-        arrive_over: HEAD_START / 3,
+        arrive_over: BUYER_HEAD_START / 3,
         open_pages: buyers,
-        choose_within: duration + HEAD_START,
-        linger: 2 * duration + 3 * HEAD_START,
+        choose_within: duration + BUYER_HEAD_START,
+        linger: 2 * duration + 3 * BUYER_HEAD_START,
         ..sale.join_load(deployment, buyers)
     };
     // The buyers have their own thread and connections, so that their holds do not queue behind joins in the
     // load generator.
     let (joined, bought) = thread::scope(|scope| {
         let buying = scope.spawn(|| send_load(&buying));
-        thread::sleep(HEAD_START);
+        thread::sleep(BUYER_HEAD_START);
         (send_load(&joins), buying.join().unwrap())
     });
-    let (first, last) = join_span(&joined);
+    let (first, last) = join_time_range(&joined);
     let holds = timings_of_kind(&bought, RequestKind::Hold).filter(|hold| (first..last).contains(&hold.due));
     let label = "p99 of holds with joins at twice the capacity";
-    figures.add(&deployment.subject, label, p99_ms(holds), "ms", PerformanceTarget::AtMost(250.0));
-    sale.verify(deployment, &[&joined, &bought]);
+    figures.add(&deployment.measured_binary, label, p99_ms(holds), "ms", PerformanceTarget::AtMost(250.0));
+    sale.assert_nothing_lost(deployment, &[&joined, &bought]);
 }

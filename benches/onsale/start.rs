@@ -7,9 +7,9 @@ use uuid::Uuid;
 
 use super::deployment::{ControlClient, new_ticket_path};
 use super::figures::{Measurements, PerformanceTarget};
-use super::namespace::{Namespace, spawn};
+use super::namespace::{Namespace, spawn_role};
 use super::{MeasuredBinary, size_from_env, year};
-use crate::shared::rounds;
+use crate::shared::round_count;
 
 const DAYS_PER_YEAR: f64 = 365.0;
 const BUYERS_PER_YEAR: f64 = 200_000.0 * DAYS_PER_YEAR;
@@ -17,19 +17,20 @@ const SNAPSHOT_BYTES_QUERY: &str =
     "SELECT coalesce(sum(length(bytes)), 0)::bigint FROM usher_snapshots.chunks";
 
 pub(crate) fn run() {
-    let (subjects, mut figures) = (MeasuredBinary::all("start"), Measurements::default());
+    let (subjects, mut figures) = (MeasuredBinary::for_scenario("start"), Measurements::default());
     // By default, each opening represents one week of one cinema in a chain of 163 cinemas.
     let (openings, buyers_each) =
         (size_from_env("USHER_BENCH_OPENINGS", 110), size_from_env("USHER_BENCH_BUYERS", 8_600));
     let sizes = [(openings / 10).max(1), openings];
     let buyers = sizes.map(|openings| openings * buyers_each);
-    let [small, large] = sizes.map(|openings| measure(&subjects, openings, buyers_each, &mut figures));
+    let [small, large] =
+        sizes.map(|openings| measure_startup(&subjects, openings, buyers_each, &mut figures));
     let in_a_year = |small: f64, large: f64| {
         // Clamp the slope at zero: noise can make it negative, but a longer log is never faster.
         let slope = (large - small).max(0.0) / f64::from(buyers[1] - buyers[0]);
         large + slope * (BUYERS_PER_YEAR - f64::from(buyers[1]))
     };
-    let build_s = in_a_year(small.build_s, large.build_s);
+    let build_s = in_a_year(small.build_time_s, large.build_time_s);
     for subject in &subjects {
         let [small, large] = buyers.map(|buyers| figures.median(subject, &startup_label(buyers)));
         // Snapshots are taken daily, so up to a day is replayed after the download.
@@ -66,11 +67,11 @@ fn startup_label(buyers: u32) -> String {
 }
 
 struct SnapshotStats {
-    build_s: f64,
+    build_time_s: f64,
     bytes: f64,
 }
 
-fn measure(
+fn measure_startup(
     subjects: &[MeasuredBinary],
     openings: u32,
     buyers_each: u32,
@@ -78,20 +79,20 @@ fn measure(
 ) -> SnapshotStats {
     // Use one partition. With 16, a small log's partitions would be too short to get snapshots, unlike those
     // of a year's log.
-    let (namespace, control) = (Namespace::new(&subjects[0].binary, 1), ControlClient::new());
+    let (namespace, control) = (Namespace::new(&subjects[0].path, 1), ControlClient::new());
     let newest = year::write_log(namespace.log(), openings, buyers_each);
     let begun = Instant::now();
-    namespace.run(&subjects[0].binary, &["snapshot"]);
+    namespace.run_subcommand(&subjects[0].path, &["snapshot"]);
     let (build_s, bytes) =
         (begun.elapsed().as_secs_f64(), namespace.query_number(SNAPSHOT_BYTES_QUERY) as f64);
     assert!(bytes > 0.0, "the smaller log is too short for a snapshot; choose larger sizes");
     let mut last_number = buyers_each;
-    for _ in 0..rounds() {
+    for _ in 0..round_count() {
         for subject in subjects {
-            let mut command = namespace.command(&subject.binary, &["command"]);
+            let mut command = namespace.build_command(&subject.path, &["command"]);
             // Use a new consumer group, because the old one would wait for the instance that was killed.
             command.env("USHER_KAFKA__GROUP", Uuid::new_v4().to_string());
-            let (begun, instance) = (Instant::now(), spawn(command));
+            let (begun, instance) = (Instant::now(), spawn_role(command));
             // The `usher-hop` header prevents forwarding the join to the previous owner, which was killed.
             let join =
                 control.client.put(instance.url() + &new_ticket_path(&newest)).header("usher-hop", "1");
@@ -102,5 +103,5 @@ fn measure(
             assert_eq!(joined["number"], last_number, "the instance does not know all earlier joins");
         }
     }
-    SnapshotStats { build_s, bytes }
+    SnapshotStats { build_time_s: build_s, bytes }
 }

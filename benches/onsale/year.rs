@@ -35,26 +35,26 @@ pub(super) fn write_log(log: KafkaLog, openings: u32, buyers_each: u32) -> Openi
     let mut driver = WriterDriver::new(log, starts_at(0));
     for index in 0..openings {
         driver.advance_to(starts_at(index));
-        schedule(&mut driver, &id(index), buyers_each);
+        schedule_opening(&mut driver, &id(index), buyers_each);
         for first in (0..buyers_each).step_by(BUYERS_PER_BATCH as usize) {
-            sell(&mut driver, &id(index), first..buyers_each.min(first + BUYERS_PER_BATCH));
+            sell_to_buyers(&mut driver, &id(index), first..buyers_each.min(first + BUYERS_PER_BATCH));
         }
     }
     driver.finish();
     id(openings - 1)
 }
 
-fn showing(index: u32) -> ShowingId {
+fn showing_id(index: u32) -> ShowingId {
     ShowingId::new(&format!("showing-{index}")).unwrap()
 }
 
-fn schedule(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32) {
+fn schedule_opening(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32) {
     let (opens_at, closes_at) = (driver.now.plus_s(1), driver.now + WEEK);
     let (draw_key_id, seed_commitment) = driver.draw_keys.commit(opening, schedule_id(opening)).unwrap();
     let plan = serde_json::from_value(json!({"seating": seating_plan(SEATS_PER_SHOWING as usize)})).unwrap();
     let showings = (0..(buyers * SEATS_PER_BUYER).div_ceil(SEATS_PER_SHOWING)).map(|index| {
         let showing =
-            json!({"showing": showing(index), "title": "A film", "starts_at": closes_at, "plan": "hall"});
+            json!({"showing": showing_id(index), "title": "A film", "starts_at": closes_at, "plan": "hall"});
         serde_json::from_value(showing).unwrap()
     });
     let schedule = Schedule {
@@ -75,7 +75,7 @@ fn schedule(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32) {
     driver.advance_to(opens_at);
 }
 
-fn sell(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<u32>) {
+fn sell_to_buyers(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<u32>) {
     let buyers: Vec<(u32, Ticket)> = buyers.map(|buyer| (buyer, Ticket(rand::random()))).collect();
     for &(_, ticket) in &buyers {
         driver.submit(opening, Actor::Visitor(ticket), Command::Join { ticket });
@@ -87,7 +87,7 @@ fn sell(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<
         let holding = Command::Hold {
             hold,
             ticket,
-            showing: showing(first / SEATS_PER_SHOWING),
+            showing: showing_id(first / SEATS_PER_SHOWING),
             seats: (first..first + SEATS_PER_BUYER).map(seat).collect(),
             wheelchair: false,
             ticket_types: Default::default(),

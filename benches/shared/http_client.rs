@@ -17,41 +17,41 @@ pub(crate) fn seat_id(i: usize) -> String {
 /// A keep-alive HTTP connection.
 pub(crate) struct Connection {
     stream: TcpStream,
-    request: Vec<u8>,
-    response: Vec<u8>,
+    request_buffer: Vec<u8>,
+    response_buffer: Vec<u8>,
 }
 
 impl Connection {
     pub(crate) async fn new(address: SocketAddr) -> Self {
         let stream = TcpStream::connect(address).await.unwrap();
         stream.set_nodelay(true).unwrap();
-        Self { stream, request: Vec::new(), response: Vec::new() }
+        Self { stream, request_buffer: Vec::new(), response_buffer: Vec::new() }
     }
 
     /// Sends a request, reads the whole response, and returns its status code.
     pub(crate) async fn send(&mut self, method: &str, path: &str, bearer: &str, body: &str) -> u16 {
-        self.request.clear();
+        self.request_buffer.clear();
         let authorization =
             if bearer.is_empty() { String::new() } else { format!("authorization: Bearer {bearer}\r\n") };
         write!(
-            self.request,
+            self.request_buffer,
             "{method} {OPENING_PATH}{path} HTTP/1.1\r\nhost: usher\r\n{authorization}\
              content-type: application/json\r\ncontent-length: {}\r\n\r\n{body}",
             body.len(),
         )
         .unwrap();
-        self.stream.write_all(&self.request).await.unwrap();
-        self.response.clear();
+        self.stream.write_all(&self.request_buffer).await.unwrap();
+        self.response_buffer.clear();
         loop {
             assert_ne!(
-                self.stream.read_buf(&mut self.response).await.unwrap(),
+                self.stream.read_buf(&mut self.response_buffer).await.unwrap(),
                 0,
                 "the connection was closed"
             );
-            if let Some(head) = self.response.windows(4).position(|window| window == b"\r\n\r\n")
-                && self.response.len() >= head + 4 + content_length(&self.response[..head])
+            if let Some(head) = self.response_buffer.windows(4).position(|window| window == b"\r\n\r\n")
+                && self.response_buffer.len() >= head + 4 + content_length(&self.response_buffer[..head])
             {
-                return std::str::from_utf8(&self.response[9..12]).unwrap().parse().unwrap();
+                return std::str::from_utf8(&self.response_buffer[9..12]).unwrap().parse().unwrap();
             }
         }
     }
@@ -76,7 +76,7 @@ impl Connection {
             match self.send("PUT", &path, &visitor.secret, "{}").await {
                 201 => return,
                 403 => tokio::time::sleep(std::time::Duration::from_millis(5)).await,
-                other => panic!("{other}: {}", String::from_utf8_lossy(&self.response)),
+                other => panic!("{other}: {}", String::from_utf8_lossy(&self.response_buffer)),
             }
         }
     }

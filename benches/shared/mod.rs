@@ -8,8 +8,8 @@ pub(crate) mod http_client;
 pub(crate) mod servers;
 
 /// Number of times that a measurement is repeated to take its median.
-pub(crate) fn rounds() -> u64 {
-    from_environment("USHER_BENCH_ROUNDS", 3)
+pub(crate) fn round_count() -> u64 {
+    number_from_env("USHER_BENCH_ROUNDS", 3)
 }
 
 pub(crate) fn median(values: impl IntoIterator<Item = f64>) -> f64 {
@@ -64,6 +64,6 @@ pub(crate) fn record_result(what: &str, usher: f64, unit: &str, limit: impl Into
 }
 
 /// Returns the number in the environment variable `name`, or `default` if it is not set.
-pub(crate) fn from_environment(name: &str, default: u64) -> u64 {
+pub(crate) fn number_from_env(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |text| text.parse().expect(name))
 }

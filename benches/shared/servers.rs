@@ -18,20 +18,20 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(crate) trait ResourceUsage {
     /// Returns the process's peak resident memory.
-    fn peak_mb(&self) -> f64;
+    fn peak_memory_mb(&self) -> f64;
 
     /// Returns the user and system CPU time that all threads of the process have used.
-    fn cpu_s(&self) -> f64;
+    fn cpu_time_s(&self) -> f64;
 }
 
 impl ResourceUsage for ChildGuard {
-    fn peak_mb(&self) -> f64 {
+    fn peak_memory_mb(&self) -> f64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.0.id())).unwrap();
         let line = status.lines().find(|line| line.starts_with("VmHWM")).unwrap();
         line.split_whitespace().nth(1).unwrap().parse::<f64>().unwrap() / 1_024.0
     }
 
-    fn cpu_s(&self) -> f64 {
+    fn cpu_time_s(&self) -> f64 {
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", self.0.id())).unwrap();
         let ticks = stat.rsplit_once(')').unwrap().1.split_whitespace().skip(11).take(2);
         let ticks: f64 = ticks.map(|ticks| ticks.parse::<f64>().unwrap()).sum();
@@ -67,7 +67,7 @@ pub(crate) fn start_child_server(name: &str) -> (ChildGuard, SocketAddr) {
 }
 
 /// Serves `routes` with plain axum and no middleware, as a baseline.
-pub(crate) async fn serve_bare(address: SocketAddr, routes: axum::Router) {
+pub(crate) async fn serve_baseline(address: SocketAddr, routes: axum::Router) {
     use axum::serve::ListenerExt;
     let routes = routes.route("/health/ready", axum::routing::get(|| async {}));
     let listener = tokio::net::TcpListener::bind(address).await.unwrap();

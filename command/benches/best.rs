@@ -25,13 +25,13 @@ use usher_opening::{
 use uuid::Uuid;
 
 const SEATS_PER_ROW: usize = 40;
-const ROWS: usize = 25;
-const ARENA_ROWS: usize = 1_500;
-const HALLS: u64 = 40;
-const ROUNDS: usize = 50;
-const HOLD: HoldId = HoldId(Uuid::from_u128(1_000));
-const ANN: Ticket = Ticket([1; 32]);
-const BEN: Ticket = Ticket([2; 32]);
+const HALL_ROW_COUNT: usize = 25;
+const ARENA_ROW_COUNT: usize = 1_500;
+const HALL_COUNT: u64 = 40;
+const DECISIONS_PER_HALL: usize = 50;
+const HOLD_ID: HoldId = HoldId(Uuid::from_u128(1_000));
+const ANN_TICKET: Ticket = Ticket([1; 32]);
+const BEN_TICKET: Ticket = Ticket([2; 32]);
 
 fn plan(rows: usize) -> Plan {
     let seat = |row: usize, n: usize| {
@@ -53,33 +53,33 @@ fn plan(rows: usize) -> Plan {
     serde_json::from_value(json!({"seating": {"name": "Hall", "zones": [{"rows": rows}]}})).unwrap()
 }
 
-fn showing() -> ShowingId {
+fn showing_id() -> ShowingId {
     ShowingId::new("evening").unwrap()
 }
 
-fn seats(plan: &Plan) -> Vec<SeatId> {
+fn seat_ids(plan: &Plan) -> Vec<SeatId> {
     plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect()
 }
 
 /// Builds an opening whose hall has a random half of its seats held.
 fn half_full_hall(seed: u64) -> Opening {
-    let plan = plan(ROWS);
-    let mut taken = seats(&plan);
+    let plan = plan(HALL_ROW_COUNT);
+    let mut taken = seat_ids(&plan);
     taken.shuffle(&mut StdRng::seed_from_u64(seed));
-    taken.truncate(ROWS * SEATS_PER_ROW / 2);
-    opening(plan, taken)
+    taken.truncate(HALL_ROW_COUNT * SEATS_PER_ROW / 2);
+    opening_with_held_seats(plan, taken)
 }
 
 /// Builds an opening with 60,000 seats, in which every fifth pair is free.
-fn arena() -> Opening {
-    let plan = plan(ARENA_ROWS);
-    let taken = seats(&plan).into_iter().enumerate().filter(|(at, _)| at % 10 >= 2).map(|(_, seat)| seat);
+fn nearly_full_arena() -> Opening {
+    let plan = plan(ARENA_ROW_COUNT);
+    let taken = seat_ids(&plan).into_iter().enumerate().filter(|(at, _)| at % 10 >= 2).map(|(_, seat)| seat);
     let taken = taken.collect();
-    opening(plan, taken)
+    opening_with_held_seats(plan, taken)
 }
 
 /// Builds an opening in which Ben holds `seats` and Ann is also inside the seat window.
-fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
+fn opening_with_held_seats(plan: Plan, seats: Vec<SeatId>) -> Opening {
     let at = Timestamp(1);
     let name = PlanName::new("hall").unwrap();
     let (expires_at, leave_by) = (Timestamp(1_000_000), Timestamp(1_000_000));
@@ -102,7 +102,7 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
                 cancelled: false,
                 released: Default::default(),
                 titles: Default::default(),
-                showing: showing(),
+                showing: showing_id(),
                 title: String::new(),
                 starts_at: at,
                 time_zone: None,
@@ -119,15 +119,15 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
         LobbyClosed { at, cohort_root: merkle_root(&[]), count: 0 }.into(),
         DrawHeld { at, seed: Hash::default(), beacon: None, order_root: merkle_root(&[]) }.into(),
         OpeningOpened { at }.into(),
-        joined(ANN, 1).into(),
-        joined(BEN, 2).into(),
-        VisitorEntered { at, ticket: ANN, leave_by }.into(),
-        VisitorEntered { at, ticket: BEN, leave_by }.into(),
+        joined(ANN_TICKET, 1).into(),
+        joined(BEN_TICKET, 2).into(),
+        VisitorEntered { at, ticket: ANN_TICKET, leave_by }.into(),
+        VisitorEntered { at, ticket: BEN_TICKET, leave_by }.into(),
         SeatsHeld {
             at,
             hold: HoldId(Uuid::nil()),
-            ticket: BEN,
-            showing: showing(),
+            ticket: BEN_TICKET,
+            showing: showing_id(),
             seats,
             expires_at,
             leave_by,
@@ -154,9 +154,9 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
 fn best_seats_request(count: u32, relax: Relaxation) -> Request {
     let best = BestSeatsRequest { count, category: None, relax, wheelchair: false };
     request_by_ann(Command::HoldBest {
-        hold: HOLD,
-        ticket: ANN,
-        showing: showing(),
+        hold: HOLD_ID,
+        ticket: ANN_TICKET,
+        showing: showing_id(),
         best,
         ticket_types: Default::default(),
     })
@@ -164,11 +164,11 @@ fn best_seats_request(count: u32, relax: Relaxation) -> Request {
 
 /// Builds Ann's request to hold the given seats of the arena's middle row.
 fn middle_row_request(numbers: Range<usize>) -> Request {
-    let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ARENA_ROWS / 2)).unwrap()).collect();
+    let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ARENA_ROW_COUNT / 2)).unwrap()).collect();
     request_by_ann(Command::Hold {
-        hold: HOLD,
-        ticket: ANN,
-        showing: showing(),
+        hold: HOLD_ID,
+        ticket: ANN_TICKET,
+        showing: showing_id(),
         seats,
         wheelchair: false,
         ticket_types: Default::default(),
@@ -176,14 +176,14 @@ fn middle_row_request(numbers: Range<usize>) -> Request {
 }
 
 fn request_by_ann(command: Command) -> Request {
-    let (id, actor) = (CommandId(HOLD.0), Actor::Visitor(ANN));
+    let (id, actor) = (CommandId(HOLD_ID.0), Actor::Visitor(ANN_TICKET));
     Request { id, digest: Hash::default(), actor, now: Timestamp(2), command }
 }
 
 /// Returns the sorted times to decide `request`, in microseconds, and how many decisions held seats.
 fn measure_decisions(halls: &[Opening], request: &Request, random: &mut StdRng) -> (Vec<f64>, usize) {
     let (mut times, mut held) = (Vec::new(), 0);
-    for _ in 0..halls.len() * ROUNDS {
+    for _ in 0..halls.len() * DECISIONS_PER_HALL {
         let opening = &halls[random.random_range(0..halls.len())];
         let started = Instant::now();
         let decided = black_box(opening).decide(black_box(request));
@@ -199,7 +199,7 @@ fn measure_decisions(halls: &[Opening], request: &Request, random: &mut StdRng) 
 }
 
 fn main() {
-    let halls: Vec<Opening> = (0..HALLS).map(half_full_hall).collect();
+    let halls: Vec<Opening> = (0..HALL_COUNT).map(half_full_hall).collect();
     let mut random = StdRng::seed_from_u64(7);
     println!("seats  relax      median µs   p99 µs   found");
     for count in [1, 2, 4, 8, 20] {
@@ -210,7 +210,7 @@ fn main() {
             println!("{count:5}  {:8}  {median:10.1} {p99:8.1}  {found:5} %", format!("{relax:?}"));
         }
     }
-    let arena = [arena()];
+    let arena = [nearly_full_arena()];
     println!("\nin an arena               median µs   p99 µs   found");
     let cases = [
         ("2 taken seats", middle_row_request(12..14)),

@@ -22,7 +22,7 @@ const PUBLIC_KEY: [u8; 96] = *b"\x83\xcf\x0f\x28\x96\xad\xee\x7e\xb8\xb5\xf0\x1f
 \x5e\xd6\x63\x04\xde\x9c\xf8\x09\xbd\x27\x4c\xa7\x3b\xab\x4a\xf5\
 \xa6\xe9\xc7\x6a\x4b\xc0\x9e\x76\xea\xe8\x99\x1e\xf5\xec\xe4\x5a";
 /// The BLS domain separation tag (scheme `bls-unchained-g1-rfc9380`).
-const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
+const BLS_DOMAIN_TAG: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
 /// The signature is not valid for the given beacon round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -36,7 +36,7 @@ pub fn verify(round: u64, signature: &[u8; SIGNATURE_BYTES]) -> Result<Hash, Inv
     let point = Signature::sig_validate(signature, true).map_err(|_| InvalidRoundSignature)?;
     let key = PublicKey::from_bytes(&PUBLIC_KEY).map_err(|_| InvalidRoundSignature)?;
     let message = Sha256::digest(round.to_be_bytes());
-    match point.verify(false, &message, DOMAIN, &[], &key, false) {
+    match point.verify(false, &message, BLS_DOMAIN_TAG, &[], &key, false) {
         BLST_ERROR::BLST_SUCCESS => Ok(Hash(Sha256::digest(signature).into())),
         _ => Err(InvalidRoundSignature),
     }
@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     /// Real round numbers and signatures, as returned by drand's relays.
-    const ROUNDS: [(u64, &str); 5] = [
+    const REAL_ROUNDS: [(u64, &str); 5] = [
         (
             1_000,
             "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39",
@@ -70,34 +70,39 @@ mod tests {
         ),
     ];
 
-    fn signature(text: &str) -> [u8; SIGNATURE_BYTES] {
+    fn decode_signature(text: &str) -> [u8; SIGNATURE_BYTES] {
         const_hex::decode_to_array(text).unwrap()
     }
 
     #[test]
     fn real_rounds_verify_and_yield_their_randomness() {
-        for (round, text) in ROUNDS {
-            assert!(verify(round, &signature(text)).is_ok(), "round {round}");
+        for (round, text) in REAL_ROUNDS {
+            assert!(verify(round, &decode_signature(text)).is_ok(), "round {round}");
         }
-        let randomness = |at: usize| verify(ROUNDS[at].0, &signature(ROUNDS[at].1)).unwrap().to_string();
+        let randomness =
+            |at: usize| verify(REAL_ROUNDS[at].0, &decode_signature(REAL_ROUNDS[at].1)).unwrap().to_string();
         assert_eq!(randomness(0), "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd");
         assert_eq!(randomness(4), "fc1873a13f3545aeade8401532ef5519920652eee6b0d2b19ca12643b87b3587");
     }
 
     #[test]
     fn a_signature_is_rejected_for_any_other_round() {
-        for (round, text) in ROUNDS {
+        for (round, text) in REAL_ROUNDS {
             for other in [round - 1, round + 1, 0, u64::MAX] {
-                assert_eq!(verify(other, &signature(text)), Err(InvalidRoundSignature), "{round} as {other}");
+                assert_eq!(
+                    verify(other, &decode_signature(text)),
+                    Err(InvalidRoundSignature),
+                    "{round} as {other}"
+                );
             }
         }
     }
 
     #[test]
     fn tampered_signatures_are_rejected() {
-        let (round, text) = ROUNDS[0];
+        let (round, text) = REAL_ROUNDS[0];
         for bit in 0..SIGNATURE_BYTES * 8 {
-            let mut changed = signature(text);
+            let mut changed = decode_signature(text);
             changed[bit / 8] ^= 1 << (bit % 8);
             assert_eq!(verify(round, &changed), Err(InvalidRoundSignature), "bit {bit}");
         }

@@ -16,8 +16,8 @@ const MAX_UNYIELDING_SORT_LEN: usize = 4_096;
 /// Runs `work` under a process-wide lock. Each job leaves one core free for request threads, and two
 /// concurrent jobs would use that core too.
 pub fn run_exclusively<T>(work: impl FnOnce() -> T) -> T {
-    static TURN: Mutex<()> = Mutex::new(());
-    let _turn = TURN.lock();
+    static EXCLUSIVE_WORK_LOCK: Mutex<()> = Mutex::new(());
+    let _turn = EXCLUSIVE_WORK_LOCK.lock();
     work()
 }
 

@@ -40,7 +40,7 @@ fn sorted_by_key(
     head: impl Fn(&[u8; 32]) -> u64 + Sync,
 ) -> Vec<u32> {
     let mut heads: Vec<(u64, u32)> =
-        map_slices_in_parallel(cohort, thread_count(cohort.len()), |first, slice| {
+        map_slices_in_parallel(cohort, hashing_thread_count(cohort.len()), |first, slice| {
             yield_periodically((first..).zip(slice)).map(|(at, ticket)| (head(&key(ticket)), at)).collect()
         });
     sort_in_buckets(&mut heads, |(head, _)| (head >> 56) as u8);
@@ -60,7 +60,7 @@ pub fn merkle_root(tickets: &[Ticket]) -> Hash {
     if tickets.is_empty() {
         return Hash(Sha256::digest([]).into());
     }
-    let mut level = map_slices_in_parallel(tickets, thread_count(tickets.len()), |_, slice| {
+    let mut level = map_slices_in_parallel(tickets, hashing_thread_count(tickets.len()), |_, slice| {
         slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect()
     });
     while level.len() > 1 {
@@ -86,7 +86,7 @@ fn subtree_root(tickets: &[Ticket]) -> Hash {
 }
 
 /// The number of threads that hash `count` tickets. One core stays free for request threads.
-fn thread_count(count: usize) -> usize {
+fn hashing_thread_count(count: usize) -> usize {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     (cores - 1).clamp(1, count.div_ceil(TICKETS_PER_SLICE).max(1))
 }
@@ -168,11 +168,11 @@ pub fn commitment(seed: &Hash) -> Hash {
 mod tests {
     use super::*;
 
-    fn tickets(count: u8) -> Vec<Ticket> {
+    fn sample_tickets(count: u8) -> Vec<Ticket> {
         (0..count).map(|i| Ticket([i; 32])).collect()
     }
 
-    fn ticket(i: u32) -> Ticket {
+    fn sample_ticket(i: u32) -> Ticket {
         Ticket(Sha256::digest(i.to_le_bytes()).into())
     }
 
@@ -222,7 +222,7 @@ mod tests {
     #[test]
     fn merkle_root_matches_rfc_6962_and_every_proof_verifies() {
         for count in 0..40 {
-            let tickets = tickets(count);
+            let tickets = sample_tickets(count);
             let root = merkle_root(&tickets);
             assert_eq!(root, reference_merkle_root(&tickets), "{count} tickets");
             for (index, ticket) in tickets.iter().enumerate() {
@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn a_large_tree_has_the_same_root_in_any_number_of_threads() {
-        let tickets: Vec<Ticket> = (0..3 * TICKETS_PER_SLICE as u32 + 5).map(ticket).collect();
+        let tickets: Vec<Ticket> = (0..3 * TICKETS_PER_SLICE as u32 + 5).map(sample_ticket).collect();
         for count in [
             TICKETS_PER_SLICE - 1,
             TICKETS_PER_SLICE,
@@ -263,7 +263,7 @@ mod tests {
 
     #[test]
     fn keys_with_equal_prefixes_are_compared_in_full() {
-        let cohort: Vec<Ticket> = (0..500).map(ticket).collect();
+        let cohort: Vec<Ticket> = (0..500).map(sample_ticket).collect();
         let key = |ticket: &Ticket| -> [u8; 32] { Sha256::digest(ticket.0).into() };
         let mut expected: Vec<u32> = (0..500).collect();
         expected.sort_by_key(|at| key(&cohort[*at as usize]));
@@ -273,7 +273,7 @@ mod tests {
 
     #[test]
     fn the_order_depends_on_seed_cohort_and_beacon_and_keeps_every_ticket() {
-        let cohort = tickets(50);
+        let cohort = sample_tickets(50);
         let (seed, root) = (Hash([1; 32]), merkle_root(&cohort));
         let order = drawn_order(&seed, &root, None, &cohort);
         assert_ne!(order, drawn_order(&Hash([2; 32]), &root, None, &cohort));

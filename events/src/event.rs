@@ -225,14 +225,14 @@ mod tests {
 
     use future_events::{DoorClosed, DoorOpened};
 
-    fn read(text: &str) -> Result<future_events::Event, String> {
+    fn parse_event(text: &str) -> Result<future_events::Event, String> {
         serde_json::from_str(text).map_err(|error| error.to_string())
     }
 
     #[test]
     fn an_older_event_version_is_upcast_on_read() {
         let opened = DoorOpened { at: Timestamp(5), door: vec!["left".to_owned()] };
-        let read_back = read(r#"{"type":"DoorOpened","v":1,"at":5,"door":"left"}"#);
+        let read_back = parse_event(r#"{"type":"DoorOpened","v":1,"at":5,"door":"left"}"#);
         assert_eq!(read_back, Ok(opened.clone().into()));
         let newest = serde_json::to_string(&future_events::Event::from(opened)).unwrap();
         assert_eq!(
@@ -244,15 +244,15 @@ mod tests {
     #[test]
     fn a_field_that_was_added_has_its_default_in_older_versions() {
         let closed = |slammed| Ok(DoorClosed { at: Timestamp(6), slammed }.into());
-        assert_eq!(read(r#"{"type":"DoorClosed","v":1,"at":6}"#), closed(false));
-        assert_eq!(read(r#"{"type":"DoorClosed","v":2,"at":6}"#), closed(false));
-        assert_eq!(read(r#"{"type":"DoorClosed","v":3,"at":6,"slammed":true}"#), closed(true));
+        assert_eq!(parse_event(r#"{"type":"DoorClosed","v":1,"at":6}"#), closed(false));
+        assert_eq!(parse_event(r#"{"type":"DoorClosed","v":2,"at":6}"#), closed(false));
+        assert_eq!(parse_event(r#"{"type":"DoorClosed","v":3,"at":6,"slammed":true}"#), closed(true));
     }
 
     #[test]
     fn an_event_body_of_another_version_is_rejected() {
-        assert!(read(r#"{"type":"DoorOpened","v":1,"at":5,"door":["left"]}"#).is_err());
-        assert!(read(r#"{"type":"DoorOpened","v":2,"at":5,"door":"left"}"#).is_err());
+        assert!(parse_event(r#"{"type":"DoorOpened","v":1,"at":5,"door":["left"]}"#).is_err());
+        assert!(parse_event(r#"{"type":"DoorOpened","v":2,"at":5,"door":"left"}"#).is_err());
     }
 
     #[test]
@@ -262,7 +262,7 @@ mod tests {
             (r#"{"type":"DoorOpened","v":0,"at":5,"door":"left"}"#, "DoorOpened of version 0"),
             (r#"{"type":"DoorPainted","v":1,"at":5}"#, "DoorPainted of version 1"),
         ] {
-            let error = read(text).unwrap_err();
+            let error = parse_event(text).unwrap_err();
             assert!(error.contains(named), "{error}");
         }
         assert!(

@@ -16,38 +16,41 @@ pub const NEWEST: u32 = 3;
 /// The log formats that an event requires.
 struct FormatRequirements {
     /// The format that introduced the event's type.
-    first: u32,
+    introduced_in: u32,
     /// Whether the event uses the additions of format 2 and of format 3. `None` if that format added no
     /// version of this type.
-    added: [Option<bool>; 2],
+    uses_additions: [Option<bool>; 2],
 }
 
 impl FormatRequirements {
-    fn format(&self) -> u32 {
+    fn min_format(&self) -> u32 {
         (2..)
-            .zip(self.added)
+            .zip(self.uses_additions)
             .filter(|(_, used)| *used == Some(true))
             .map(|(format, _)| format)
-            .fold(self.first, u32::max)
+            .fold(self.introduced_in, u32::max)
     }
 }
 
 impl Event {
     /// The version to write: the oldest that can represent this event.
     pub fn version(&self) -> u32 {
-        let unused = self.format_requirements().added.into_iter().rev().flatten().take_while(|used| !used);
+        let unused =
+            self.format_requirements().uses_additions.into_iter().rev().flatten().take_while(|used| !used);
         unused.fold(self.newest_version(), |version, _| version - 1)
     }
 
     /// The oldest format whose builds read this event as it is written.
     pub fn format(&self) -> u32 {
-        self.format_requirements().format()
+        self.format_requirements().min_format()
     }
 
     fn format_requirements(&self) -> FormatRequirements {
-        let since = |first| FormatRequirements { first, added: [None, None] };
-        let in_3 = |first, used| FormatRequirements { first, added: [None, Some(used)] };
-        let in_both = |two, three| FormatRequirements { first: 1, added: [Some(two), Some(three)] };
+        let since = |first| FormatRequirements { introduced_in: first, uses_additions: [None, None] };
+        let in_3 =
+            |first, used| FormatRequirements { introduced_in: first, uses_additions: [None, Some(used)] };
+        let in_both =
+            |two, three| FormatRequirements { introduced_in: 1, uses_additions: [Some(two), Some(three)] };
         match self {
             Self::OpeningScheduled(event) => {
                 let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
@@ -74,11 +77,12 @@ impl Event {
             Self::HouseSeatsReleased(event) => in_3(2, showing_needs_format_3(&event.showing)),
             Self::PolicyChanged(event) => {
                 let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
-                let changes_2 = event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str()));
+                let changes_2 =
+                    event.changed.iter().any(|rule| FORMAT_2_POLICY_FIELDS.contains(&rule.as_str()));
                 in_both(policy_needs_2 || changes_2, policy_needs_3)
             }
             Self::SeatsUnblocked(event) => {
-                FormatRequirements { first: 1, added: [Some(event.by_hand), None] }
+                FormatRequirements { introduced_in: 1, uses_additions: [Some(event.by_hand), None] }
             }
             Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
             Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
@@ -145,7 +149,7 @@ fn showing_needs_format_3(showing: &Showing) -> bool {
 }
 
 /// Policy fields that format 1 builds cannot read.
-const RULES_OF_FORMAT_2: [&str; 5] =
+const FORMAT_2_POLICY_FIELDS: [&str; 5] =
     ["booking_names_seats", "sold_until_s", "only_while_seats_last", "books_again", "cancel_until_s"];
 
 /// Whether a policy uses a rule that format 2 added, and one that format 3 added.

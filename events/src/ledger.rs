@@ -105,7 +105,7 @@ pub struct Entry<'a> {
     pub refund: Option<RefundId>,
 }
 
-static PLAN_PRICES: Fares = Fares(std::collections::BTreeMap::new());
+static EMPTY_FARES: Fares = Fares(std::collections::BTreeMap::new());
 
 impl<'a> Entry<'a> {
     fn new(cause: Cause<'a>) -> Self {
@@ -115,7 +115,7 @@ impl<'a> Entry<'a> {
             showing: None,
             seats: &[],
             remaining: &[],
-            fares: &PLAN_PRICES,
+            fares: &EMPTY_FARES,
             ticket: None,
             hold: None,
             deadline: None,
@@ -148,7 +148,7 @@ impl<'a> Entry<'a> {
 
     /// The seats' state before and after the entry. A swap reports all its seats as previously free, even
     /// those that the hold already had.
-    fn transition(&self) -> Option<(SeatState, SeatState)> {
+    fn seat_state_transition(&self) -> Option<(SeatState, SeatState)> {
         use SeatState::{Blocked, Booked, Free, Held};
         Some(match self.cause {
             Cause::Blocked(_) => (Free, Blocked),
@@ -172,12 +172,12 @@ impl<'a> Entry<'a> {
 
     /// The seats' previous state, or `None` if the entry does not change it.
     pub fn former_state(&self) -> Option<SeatState> {
-        self.transition().map(|(before, _)| before)
+        self.seat_state_transition().map(|(before, _)| before)
     }
 
     /// The seats' new state, or `None` if the entry does not change it.
     pub fn state(&self) -> Option<SeatState> {
-        self.transition().map(|(_, after)| after)
+        self.seat_state_transition().map(|(_, after)| after)
     }
 
     /// The change in the number of blocked seats.

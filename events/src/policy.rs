@@ -93,7 +93,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 2_000_000))]
     pub max_tickets: u32,
     /// Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub no_single_seat: bool,
@@ -104,7 +104,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 7200))]
     pub wheelchair_until_s: Option<u32>,
     /// Whether a companion seat can be held only with its wheelchair space, until that space is on general sale.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub companion_with_wheelchair: bool,
@@ -116,7 +116,7 @@ pub struct Policy {
     pub join: Join,
     /// Whether a booking must list the seats that were paid for, which prevents swapping them for more expensive
     /// ones during payment.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub booking_names_seats: bool,
@@ -126,13 +126,13 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 0))]
     pub sold_until_s: i32,
     /// Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub only_while_seats_last: bool,
     /// Whether a visit continues after a booking, until it expires or the person has `max_seats`. With a limit of
     /// four, a visitor can book two seats and then two more.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub books_again: bool,
@@ -174,17 +174,17 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 1800))]
     pub waitlist_enter_within_s: Option<u32>,
     /// Whether a person with a claim can join again at the back after their turn, while under `max_seats`.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub rejoin: bool,
     /// If not empty, a claim's `groups` must include one of these. Requires `join` to be `claim`.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = json!([])))]
     pub groups: Vec<String>,
     /// Upcoming phases, in order. When one starts, it changes this policy and leaves the list.
-    #[serde(deserialize_with = "or_default", skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 16), dive)]
     #[cfg_attr(feature = "schema", schema(required = true, example = json!([])))]
     pub phases: Vec<Phase>,
@@ -205,7 +205,7 @@ pub struct Phase {
     #[cfg_attr(feature = "schema", schema(value_type = String, example = "anyone"))]
     pub join: Join,
     /// Replaces the policy's `groups`. If omitted, no group is required.
-    #[serde(default, deserialize_with = "or_default")]
+    #[serde(default, deserialize_with = "deserialize_null_as_default")]
     #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
     #[cfg_attr(feature = "schema", schema(required = false, example = json!([])))]
     pub groups: Vec<String>,
@@ -250,13 +250,13 @@ fn is_default_sold_until(seconds: &i32) -> bool {
 }
 
 /// Deserializes null as the default value.
-fn or_default<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
+fn deserialize_null_as_default<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
-fn is_off(switch: &bool) -> bool {
+fn is_false(switch: &bool) -> bool {
     !switch
 }
 

@@ -103,12 +103,13 @@ impl Prices {
 
     /// Every price with its path.
     fn prices_with_paths(&self) -> impl Iterator<Item = (String, &Money)> {
-        let category_prices = self.by_category().map(|(path, name, price)| (format!("{path}.{name}"), price));
+        let category_prices =
+            self.category_prices_with_paths().map(|(path, name, price)| (format!("{path}.{name}"), price));
         category_prices
             .chain(self.seat_prices.iter().map(|(seat, price)| (format!("seat_prices.{seat}"), price)))
     }
 
-    fn by_category(&self) -> impl Iterator<Item = (String, &String, &Money)> {
+    fn category_prices_with_paths(&self) -> impl Iterator<Item = (String, &String, &Money)> {
         let standard =
             self.category_prices.iter().map(|(name, price)| ("category_prices".to_owned(), name, price));
         let typed = self.ticket_types.iter().enumerate().flat_map(|(i, kind)| {
@@ -133,7 +134,7 @@ impl Prices {
         let stray = self.seat_prices.keys().filter(|seat| !has_seat(seat));
         let mut errors: Vec<_> =
             stray.map(|seat| PlanError::new("seat_prices", format!("no seat `{seat}`"))).collect();
-        let stray = self.by_category().filter(|(_, name, _)| !has_category(name));
+        let stray = self.category_prices_with_paths().filter(|(_, name, _)| !has_category(name));
         errors.extend(stray.map(|(path, name, _)| PlanError::new(path, format!("no category `{name}`"))));
         let currency = plan.currency().or(self.currency());
         errors.extend(

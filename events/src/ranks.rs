@@ -14,12 +14,12 @@ pub struct Ranks {
     len: u32,
 }
 
-fn low_bit(i: usize) -> usize {
+fn lowest_set_bit(i: usize) -> usize {
     i & i.wrapping_neg()
 }
 
 /// Returns the word index and bit mask for `number`, which must not be 0.
-fn word_and_bit(number: u32) -> (usize, u64) {
+fn word_index_and_mask(number: u32) -> (usize, u64) {
     let at = (number - 1) as usize;
     (at / WORD_BITS, 1 << (at % WORD_BITS))
 }
@@ -40,7 +40,7 @@ impl Ranks {
         if number == 0 {
             return false;
         }
-        let (word, bit) = word_and_bit(number);
+        let (word, bit) = word_index_and_mask(number);
         self.present.get(word).is_some_and(|word| word & bit != 0)
     }
 
@@ -49,12 +49,12 @@ impl Ranks {
         if number == 0 || self.contains(number) {
             return false;
         }
-        let (word, bit) = word_and_bit(number);
+        let (word, bit) = word_index_and_mask(number);
         while self.present.len() <= word {
-            self.add_word();
+            self.push_empty_word();
         }
         self.present[word] |= bit;
-        self.update(word, u32::wrapping_add);
+        self.update_tree_counts(word, u32::wrapping_add);
         self.len += 1;
         true
     }
@@ -69,7 +69,7 @@ impl Ranks {
             self.present[words] |= (1 << rest) - 1;
         }
         for number in except {
-            let (word, bit) = word_and_bit(number);
+            let (word, bit) = word_index_and_mask(number);
             self.present[word] &= !bit;
         }
         self.rebuild_tree();
@@ -81,7 +81,7 @@ impl Ranks {
         self.tree.extend(self.present.iter().map(|word| word.count_ones()));
         self.len = self.tree.iter().sum();
         for i in 1..=self.tree.len() {
-            let above = i + low_bit(i);
+            let above = i + lowest_set_bit(i);
             if above <= self.tree.len() {
                 self.tree[above - 1] += self.tree[i - 1];
             }
@@ -93,16 +93,16 @@ impl Ranks {
         if !self.contains(number) {
             return false;
         }
-        let (word, bit) = word_and_bit(number);
+        let (word, bit) = word_index_and_mask(number);
         self.present[word] &= !bit;
-        self.update(word, u32::wrapping_sub);
+        self.update_tree_counts(word, u32::wrapping_sub);
         self.len -= 1;
         true
     }
 
     /// Counts the members that are smaller than `number`.
     pub fn below(&self, number: u32) -> u32 {
-        let (word, bit) = word_and_bit(number.max(1));
+        let (word, bit) = word_index_and_mask(number.max(1));
         match self.present.get(word) {
             Some(bits) => self.count_before_word(word) + (bits & (bit - 1)).count_ones(),
             None => self.len,
@@ -111,7 +111,7 @@ impl Ranks {
 
     /// Counts the set bits in the words before `word`.
     fn count_before_word(&self, word: usize) -> u32 {
-        let nodes = std::iter::successors(Some(word), |i| Some(i - low_bit(*i)));
+        let nodes = std::iter::successors(Some(word), |i| Some(i - lowest_set_bit(*i)));
         nodes.take_while(|i| *i > 0).map(|i| self.tree[i - 1]).sum()
     }
 
@@ -135,18 +135,19 @@ impl Ranks {
         u32::try_from(word * WORD_BITS + bits.trailing_zeros() as usize + 1).ok()
     }
 
-    fn update(&mut self, word: usize, change: fn(u32, u32) -> u32) {
+    fn update_tree_counts(&mut self, word: usize, change: fn(u32, u32) -> u32) {
         let mut i = word + 1;
         while i <= self.tree.len() {
             self.tree[i - 1] = change(self.tree[i - 1], 1);
-            i += low_bit(i);
+            i += lowest_set_bit(i);
         }
     }
 
     /// Appends an empty word. Its tree node starts with the count of the earlier words that it covers.
-    fn add_word(&mut self) {
+    fn push_empty_word(&mut self) {
         let word = self.present.len();
-        let covered = self.count_before_word(word) - self.count_before_word(word + 1 - low_bit(word + 1));
+        let covered =
+            self.count_before_word(word) - self.count_before_word(word + 1 - lowest_set_bit(word + 1));
         self.present.push(0);
         self.tree.push(covered);
     }

@@ -7,17 +7,17 @@ use crate::ids::Hash;
 
 /// The reference alphabet, which avoids characters that look or sound alike (0/O, 1/I/L, 2/Z, 5/S, 8/B, U/V).
 /// Its size is prime, so the check letter detects any single wrong letter and any swap of two.
-const LETTERS: &[u8; 23] = b"346789ACEFGHJKMNPQRTWXY";
-const RADIX: u64 = LETTERS.len() as u64;
+const ALPHABET: &[u8; 23] = b"346789ACEFGHJKMNPQRTWXY";
+const RADIX: u64 = ALPHABET.len() as u64;
 /// The length of a reference without its check letter.
-const PAYLOAD_LETTERS: usize = 6;
+const PAYLOAD_LETTER_COUNT: usize = 6;
 /// The number of distinct references per opening: 148,035,889.
-const REFERENCE_COUNT: u64 = RADIX.pow(PAYLOAD_LETTERS as u32);
+const REFERENCE_COUNT: u64 = RADIX.pow(PAYLOAD_LETTER_COUNT as u32);
 
 /// A booking's reference: six letters and a check letter, e.g. `K7M-4QXA`. It is unique in its opening and is
 /// not a secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct BookingReference([u8; PAYLOAD_LETTERS + 1]);
+pub struct BookingReference([u8; PAYLOAD_LETTER_COUNT + 1]);
 
 /// The error for text that is not a valid booking reference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -32,7 +32,7 @@ pub enum InvalidReference {
 
 /// Computes the check digit that makes the weighted sum zero modulo the radix. The weights are distinct and
 /// nonzero.
-fn check_digit(digits: &[u64; PAYLOAD_LETTERS]) -> u64 {
+fn check_digit(digits: &[u64; PAYLOAD_LETTER_COUNT]) -> u64 {
     let sum: u64 = digits.iter().zip(2..).map(|(digit, weight)| digit * weight).sum();
     (RADIX - sum % RADIX) % RADIX
 }
@@ -51,13 +51,13 @@ impl BookingReference {
             % u128::from(REFERENCE_COUNT);
         // The value is below `REFERENCE_COUNT`, so it fits.
         let mut rest = u64::try_from(value).unwrap_or_default();
-        let mut digits = [0; PAYLOAD_LETTERS];
+        let mut digits = [0; PAYLOAD_LETTER_COUNT];
         for digit in digits.iter_mut().rev() {
             (*digit, rest) = (rest % RADIX, rest / RADIX);
         }
-        let mut letters = [0; PAYLOAD_LETTERS + 1];
+        let mut letters = [0; PAYLOAD_LETTER_COUNT + 1];
         for (letter, digit) in letters.iter_mut().zip(digits.into_iter().chain([check_digit(&digits)])) {
-            *letter = LETTERS[digit as usize];
+            *letter = ALPHABET[digit as usize];
         }
         Self(letters)
     }
@@ -78,11 +78,12 @@ impl FromStr for BookingReference {
     fn from_str(text: &str) -> Result<Self, InvalidReference> {
         let letters = text.bytes().filter(|byte| !matches!(byte, b'-' | b' '));
         let letters: Vec<u8> =
-            letters.map(|byte| byte.to_ascii_uppercase()).take(PAYLOAD_LETTERS + 2).collect();
-        let letters: [u8; PAYLOAD_LETTERS + 1] = letters.try_into().map_err(|_| InvalidReference::Letters)?;
-        let mut digits = [0; PAYLOAD_LETTERS + 1];
+            letters.map(|byte| byte.to_ascii_uppercase()).take(PAYLOAD_LETTER_COUNT + 2).collect();
+        let letters: [u8; PAYLOAD_LETTER_COUNT + 1] =
+            letters.try_into().map_err(|_| InvalidReference::Letters)?;
+        let mut digits = [0; PAYLOAD_LETTER_COUNT + 1];
         for (digit, letter) in digits.iter_mut().zip(letters) {
-            let place = LETTERS.iter().position(|known| *known == letter);
+            let place = ALPHABET.iter().position(|known| *known == letter);
             *digit = place.ok_or(InvalidReference::Letters)? as u64;
         }
         let [first @ .., last] = digits;
@@ -98,18 +99,23 @@ mod tests {
 
     use super::*;
 
-    const OPENING: Hash = Hash([7; 32]);
+    const SEED_COMMITMENT: Hash = Hash([7; 32]);
 
     #[test]
     fn booking_references_are_unique_within_an_opening() {
-        let references: HashSet<_> = (0..100_000).map(|n| BookingReference::nth(&OPENING, n)).collect();
+        let references: HashSet<_> =
+            (0..100_000).map(|n| BookingReference::nth(&SEED_COMMITMENT, n)).collect();
         assert_eq!(references.len(), 100_000);
-        assert_eq!(BookingReference::nth(&OPENING, 0).to_string(), "4K9-MQA4", "an opening's are for good");
+        assert_eq!(
+            BookingReference::nth(&SEED_COMMITMENT, 0).to_string(),
+            "4K9-MQA4",
+            "an opening's are for good"
+        );
     }
 
     #[test]
     fn parsing_a_reference_ignores_case_hyphens_and_spaces() {
-        let reference = BookingReference::nth(&OPENING, 0);
+        let reference = BookingReference::nth(&SEED_COMMITMENT, 0);
         for text in ["4K9-MQA4", "4k9mqa4", "4K9 MQA 4"] {
             assert_eq!(text.parse(), Ok(reference), "{text}");
         }
@@ -126,8 +132,8 @@ mod tests {
         #[test]
         fn check_letter_detects_one_wrong_letter((opening, n) in any_opening_and_index(), at in 0..7_usize, by in 1..23_usize) {
             let mut letters = BookingReference::nth(&opening, n).0;
-            let place = LETTERS.iter().position(|known| *known == letters[at]).unwrap();
-            letters[at] = LETTERS[(place + by) % 23];
+            let place = ALPHABET.iter().position(|known| *known == letters[at]).unwrap();
+            letters[at] = ALPHABET[(place + by) % 23];
             let text = String::from_utf8(letters.to_vec()).unwrap();
             prop_assert_eq!(text.parse::<BookingReference>(), Err(InvalidReference::Check));
         }

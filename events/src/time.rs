@@ -98,7 +98,7 @@ pub mod rfc3339 {
         use super::Timestamp;
 
         #[derive(Deserialize)]
-        struct Present(#[serde(with = "super")] Timestamp);
+        struct Rfc3339Timestamp(#[serde(with = "super")] Timestamp);
 
         /// Serialises an optional timestamp as an RFC 3339 string or null.
         pub fn serialize<S: Serializer>(time: &Option<Timestamp>, serializer: S) -> Result<S::Ok, S::Error> {
@@ -112,7 +112,7 @@ pub mod rfc3339 {
         pub fn deserialize<'de, D: Deserializer<'de>>(
             deserializer: D,
         ) -> Result<Option<Timestamp>, D::Error> {
-            Ok(Option::<Present>::deserialize(deserializer)?.map(|present| present.0))
+            Ok(Option::<Rfc3339Timestamp>::deserialize(deserializer)?.map(|present| present.0))
         }
     }
 }

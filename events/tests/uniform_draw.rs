@@ -10,14 +10,14 @@ use usher_events::ids::{Hash, Ticket};
 /// Chi-squared at 0.999, by degrees of freedom.
 const CHI_SQUARED_LIMIT_23_DF: f64 = 49.73;
 const CHI_SQUARED_LIMIT_49_DF: f64 = 85.35;
-const DRAWS: u32 = 24_000;
+const DRAW_COUNT: u32 = 24_000;
 
-fn seed(draw: u32) -> Hash {
+fn seed_for_draw(draw: u32) -> Hash {
     Hash(Sha256::new().chain_update(b"a seed of a test").chain_update(draw.to_be_bytes()).finalize().into())
 }
 
 /// Tickets that differ only in their last byte.
-fn lobby(count: u8) -> Vec<Ticket> {
+fn lobby_tickets(count: u8) -> Vec<Ticket> {
     (0..count)
         .map(|i| {
             let mut ticket = Ticket::default();
@@ -28,11 +28,11 @@ fn lobby(count: u8) -> Vec<Ticket> {
 }
 
 /// Generates draws that vary the seed or, if `with_beacon` is set, only the beacon.
-fn draws(lobby: &[Ticket], with_beacon: bool) -> impl Iterator<Item = Vec<Ticket>> {
+fn drawn_orders(lobby: &[Ticket], with_beacon: bool) -> impl Iterator<Item = Vec<Ticket>> {
     let root = merkle_root(lobby);
-    (0..DRAWS).map(move |draw| match with_beacon {
-        false => drawn_order(&seed(draw), &root, None, lobby),
-        true => drawn_order(&Hash([7; 32]), &root, Some(&seed(draw)), lobby),
+    (0..DRAW_COUNT).map(move |draw| match with_beacon {
+        false => drawn_order(&seed_for_draw(draw), &root, None, lobby),
+        true => drawn_order(&Hash([7; 32]), &root, Some(&seed_for_draw(draw)), lobby),
     })
 }
 
@@ -68,7 +68,7 @@ fn chi_squared_of_orders(orders: impl Iterator<Item = Vec<Ticket>>) -> f64 {
 #[test]
 fn every_ticket_is_equally_likely_to_draw_each_number() {
     for with_beacon in [false, true] {
-        let uneven = chi_squared_of_ranks(draws(&lobby(8), with_beacon));
+        let uneven = chi_squared_of_ranks(drawn_orders(&lobby_tickets(8), with_beacon));
         assert!(uneven < CHI_SQUARED_LIMIT_49_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");
     }
 }
@@ -76,7 +76,7 @@ fn every_ticket_is_equally_likely_to_draw_each_number() {
 #[test]
 fn every_order_is_equally_likely() {
     for with_beacon in [false, true] {
-        let uneven = chi_squared_of_orders(draws(&lobby(4), with_beacon));
+        let uneven = chi_squared_of_orders(drawn_orders(&lobby_tickets(4), with_beacon));
         assert!(uneven < CHI_SQUARED_LIMIT_23_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");
     }
 }
@@ -91,6 +91,12 @@ fn chi_squared_tests_detect_a_slightly_biased_draw() {
         }
         order
     };
-    assert!(chi_squared_of_ranks(draws(&lobby(8), false).enumerate().map(favour)) > CHI_SQUARED_LIMIT_49_DF);
-    assert!(chi_squared_of_orders(draws(&lobby(4), false).enumerate().map(favour)) > CHI_SQUARED_LIMIT_23_DF);
+    assert!(
+        chi_squared_of_ranks(drawn_orders(&lobby_tickets(8), false).enumerate().map(favour))
+            > CHI_SQUARED_LIMIT_49_DF
+    );
+    assert!(
+        chi_squared_of_orders(drawn_orders(&lobby_tickets(4), false).enumerate().map(favour))
+            > CHI_SQUARED_LIMIT_23_DF
+    );
 }

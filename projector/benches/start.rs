@@ -26,13 +26,13 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use uuid::Uuid;
 
-const ROUNDS: usize = 3;
+const MEASUREMENT_ROUNDS: usize = 3;
 const VISITORS_PER_OPENING: u64 = 100_000;
 /// Number of visitors in the single large opening, which is still open.
 const LARGE_OPENING_VISITORS: u64 = 1_400_000;
 const RECORDS_PER_APPEND: usize = 8_192;
 
-fn record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
+fn log_record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
     let headers = Headers {
         // A takeover at offset 0 names its tenure by this value.
         tenure: 1,
@@ -71,7 +71,7 @@ fn generate_records(events: u64, visitors: u64) -> impl Iterator<Item = Record> 
         WriterClaimed { at: Timestamp(0), address: String::new(), version: String::new(), partitions: 1 };
     let events_per_opening = visitors + 2;
     (0..=events).map(move |n| {
-        let Some(at) = n.checked_sub(1) else { return record(0, None, &takeover.clone().into()) };
+        let Some(at) = n.checked_sub(1) else { return log_record(0, None, &takeover.clone().into()) };
         let event = match at % events_per_opening {
             0 => scheduled_event(),
             last if last == events_per_opening - 1 => OpeningClosed { at: Timestamp(2) }.into(),
@@ -82,7 +82,7 @@ fn generate_records(events: u64, visitors: u64) -> impl Iterator<Item = Record> 
             }
         };
         let opening = OpeningId::new(&format!("premiere-{}", at / events_per_opening)).unwrap();
-        record(n, Some(opening), &event)
+        log_record(n, Some(opening), &event)
     })
 }
 
@@ -144,7 +144,7 @@ async fn main() {
         let (log, snapshots) = (directory.path().join("log.usher"), directory.path().join("snapshots"));
         write_log(&log, generate_records(events, visitors));
         let [mut without, mut stops, mut with] = [const { Vec::new() }; 3];
-        for _ in 0..ROUNDS {
+        for _ in 0..MEASUREMENT_ROUNDS {
             drop(std::fs::remove_dir_all(&snapshots));
             let (ready, stop) = time_start_and_stop(&log, &snapshots).await;
             without.push(ready);

@@ -29,10 +29,10 @@ use usher_projector::store::{Checkpoint, Store};
 use usher_projector::validation::validate_records;
 use uuid::Uuid;
 
-const BATCH_RECORDS: usize = 4_096;
-const SEED: Hash = Hash([7; 32]);
+const RECORDS_PER_BATCH: usize = 4_096;
+const DRAW_SEED: Hash = Hash([7; 32]);
 
-fn records(events: impl IntoIterator<Item = Event>) -> Vec<StoredRecord> {
+fn records_from_events(events: impl IntoIterator<Item = Event>) -> Vec<StoredRecord> {
     let takeover =
         WriterClaimed { at: Timestamp(0), address: String::new(), version: String::new(), partitions: 1 };
     let all = std::iter::once(Event::from(takeover)).chain(events);
@@ -57,7 +57,7 @@ fn records(events: impl IntoIterator<Item = Event>) -> Vec<StoredRecord> {
     (0..).zip(all).map(record).collect()
 }
 
-fn ticket(number: u32) -> Ticket {
+fn ticket_for_number(number: u32) -> Ticket {
     use sha2::Digest;
     Ticket(sha2::Sha256::digest(number.to_be_bytes()).into())
 }
@@ -76,7 +76,7 @@ fn scheduled_event(seats: usize) -> Event {
         drains_at: None,
         closes_at: Timestamp(2),
         policy: Policy::default(),
-        seed_commitment: commitment(&SEED),
+        seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key".to_owned(),
         beacon: None,
         plans: [(PlanName::new("hall").unwrap(), plan)].into(),
@@ -104,7 +104,7 @@ fn joined_event(number: u32, has_number: bool) -> Event {
     let assigned_number = has_number.then_some(number);
     VisitorJoined {
         at: Timestamp(1),
-        ticket: ticket(number),
+        ticket: ticket_for_number(number),
         number: assigned_number,
         subject: None,
         source: None,
@@ -119,7 +119,7 @@ async fn time_projection(store: &dyn Store, records: &[StoredRecord]) -> Duratio
     let (sender, mut batches) = tokio::sync::mpsc::channel(1);
     let validating = tokio::spawn(async move {
         let mut checkpoint = Checkpoint::default();
-        for part in records.chunks(BATCH_RECORDS) {
+        for part in records.chunks(RECORDS_PER_BATCH) {
             let validated = validate_records(0, checkpoint, part);
             checkpoint = validated.batch.to;
             sender.send(validated.batch).await.unwrap();
@@ -133,24 +133,24 @@ async fn time_projection(store: &dyn Store, records: &[StoredRecord]) -> Duratio
 }
 
 fn drawn_lobby_records(visitors: u32) -> Vec<StoredRecord> {
-    let mut cohort: Vec<Ticket> = (1..=visitors).map(ticket).collect();
+    let mut cohort: Vec<Ticket> = (1..=visitors).map(ticket_for_number).collect();
     cohort.sort_unstable();
     let root = merkle_root(&cohort);
-    let order = drawn_order(&SEED, &root, None, &cohort);
+    let order = drawn_order(&DRAW_SEED, &root, None, &cohort);
     let closed = LobbyClosed { at: Timestamp(2), cohort_root: root, count: visitors };
-    let held = DrawHeld { at: Timestamp(3), seed: SEED, beacon: None, order_root: merkle_root(&order) };
+    let held = DrawHeld { at: Timestamp(3), seed: DRAW_SEED, beacon: None, order_root: merkle_root(&order) };
     let joins = (1..=visitors).map(|number| joined_event(number, false));
-    records(std::iter::once(scheduled_event(1)).chain(joins).chain([closed.into(), held.into()]))
+    records_from_events(std::iter::once(scheduled_event(1)).chain(joins).chain([closed.into(), held.into()]))
 }
 
 fn numbered_join_records(visitors: u32) -> Vec<StoredRecord> {
     let closed = LobbyClosed { at: Timestamp(2), cohort_root: merkle_root(&[]), count: 0 };
-    let held = DrawHeld { at: Timestamp(3), seed: SEED, beacon: None, order_root: merkle_root(&[]) };
+    let held = DrawHeld { at: Timestamp(3), seed: DRAW_SEED, beacon: None, order_root: merkle_root(&[]) };
     let joins = (1..=visitors).map(|number| joined_event(number, true));
-    records([scheduled_event(1), closed.into(), held.into()].into_iter().chain(joins))
+    records_from_events([scheduled_event(1), closed.into(), held.into()].into_iter().chain(joins))
 }
 
-fn rate(count: u32, took: Duration) -> f64 {
+fn rate_per_second(count: u32, took: Duration) -> f64 {
     f64::from(count) / took.as_secs_f64()
 }
 
@@ -165,14 +165,14 @@ async fn position_reads_per_second(view: Arc<dyn QueueReader>, visitors: u32) ->
                 let opening = OpeningId::new("premiere").unwrap();
                 for i in 0..each {
                     let number = (caller * each + i) * 7_919 % visitors + 1;
-                    let found = view.ticket(&opening, 0, &ticket(number)).await.unwrap();
+                    let found = view.ticket(&opening, 0, &ticket_for_number(number)).await.unwrap();
                     assert!(found.value.unwrap().ahead.is_some());
                 }
             })
         })
         .collect();
     futures::future::join_all(tasks).await;
-    rate(callers * each, started.elapsed())
+    rate_per_second(callers * each, started.elapsed())
 }
 
 async fn bench_queue_views(visitors: u32) {
@@ -183,13 +183,13 @@ async fn bench_queue_views(visitors: u32) {
     ] {
         let memory = MemoryQueues::new(1);
         let took = time_projection(&memory, &records).await;
-        println!("memory: {visitors} {name}: {took:.2?}, {:.0} events/s", rate(visitors, took));
+        println!("memory: {visitors} {name}: {took:.2?}, {:.0} events/s", rate_per_second(visitors, took));
         println!("memory: {:.0} positions/s", position_reads_per_second(Arc::new(memory), visitors).await);
 
         let prefix = format!("bench-{}", Uuid::new_v4().simple());
         let queues = RedisQueues::new(client.clone(), &prefix).unwrap();
         let took = time_projection(&queues, &records).await;
-        println!("redis: {visitors} {name}: {took:.2?}, {:.0} events/s", rate(visitors, took));
+        println!("redis: {visitors} {name}: {took:.2?}, {:.0} events/s", rate_per_second(visitors, took));
         println!("redis: {:.0} positions/s", position_reads_per_second(Arc::new(queues), visitors).await);
         let mut connection = client.get_connection().unwrap();
         let keys: Vec<Vec<u8>> =
@@ -206,7 +206,7 @@ fn booking_records(bookings: u32) -> Vec<StoredRecord> {
         let held = SeatsHeld {
             at,
             hold,
-            ticket: ticket(i),
+            ticket: ticket_for_number(i),
             showing: showing.clone(),
             seats: seat(i),
             expires_at: at,
@@ -217,7 +217,7 @@ fn booking_records(bookings: u32) -> Vec<StoredRecord> {
             at,
             booking: BookingId(Uuid::from_u128(u128::from(i) + 1)),
             hold,
-            ticket: ticket(i),
+            ticket: ticket_for_number(i),
             showing: showing.clone(),
             seats: seat(i),
             payment_reference: PaymentReference::new(&format!("pay-{i}")).unwrap(),
@@ -228,7 +228,7 @@ fn booking_records(bookings: u32) -> Vec<StoredRecord> {
         };
         [Event::from(held), Event::from(booked)]
     });
-    records(std::iter::once(scheduled_event(bookings as usize)).chain(events))
+    records_from_events(std::iter::once(scheduled_event(bookings as usize)).chain(events))
 }
 
 async fn bench_booking_view(count: u32) {
@@ -245,12 +245,12 @@ async fn bench_booking_view(count: u32) {
     time_projection(&store, first).await;
     let started = Instant::now();
     let mut checkpoint = store.checkpoint(0).await.unwrap();
-    for part in rest.chunks(BATCH_RECORDS) {
+    for part in rest.chunks(RECORDS_PER_BATCH) {
         let validated = validate_records(0, checkpoint, part);
         store.apply(&validated.batch).await.unwrap();
         checkpoint = validated.batch.to;
     }
-    let projected = rate(count, started.elapsed());
+    let projected = rate_per_second(count, started.elapsed());
     println!("postgres: {projected:.0} bookings/s projected (hold, booking, settlement, seat)");
 
     // Baseline: load the same rows into identical tables with COPY, in transactions of the same size.
@@ -269,7 +269,7 @@ async fn bench_booking_view(count: u32) {
         while let Some(part) = futures::StreamExt::next(&mut copied).await {
             out.push(part.unwrap().to_vec());
         }
-        let chunks = out.chunks(BATCH_RECORDS / 2).map(<[Vec<u8>]>::concat).collect();
+        let chunks = out.chunks(RECORDS_PER_BATCH / 2).map(<[Vec<u8>]>::concat).collect();
         copies.push((format!("{table}_copy"), chunks));
         assert_eq!(rows.len(), count as usize);
     }
@@ -283,7 +283,7 @@ async fn bench_booking_view(count: u32) {
         }
         transaction.commit().await.unwrap();
     }
-    let copied = rate(count, started.elapsed());
+    let copied = rate_per_second(count, started.elapsed());
     println!("postgres: {copied:.0} bookings/s copied; projected is {:.2} of that", projected / copied);
     run(format!("DROP SCHEMA {schema} CASCADE")).await;
 }

@@ -81,7 +81,7 @@ impl Checkpoints {
 
     /// Begins a batch's transaction by advancing, and thereby locking, the checkpoint. Refuses a batch that
     /// does not follow the stored checkpoint.
-    pub(crate) async fn begin<'c>(
+    pub(crate) async fn begin_batch<'c>(
         &self,
         connection: &'c mut PgConnection,
         batch: &Batch,
@@ -182,7 +182,7 @@ impl Checkpoints {
         let mut transaction = match skip {
             Some(Skip { follows, to }) => {
                 let step = Batch { partition, follows: *follows, to: *to, events: Vec::new() };
-                self.begin(&mut connection, &step).await?
+                self.begin_batch(&mut connection, &step).await?
             }
             None => connection.begin().await.map_err(store_error)?,
         };

@@ -20,27 +20,27 @@ const MIN_SAMPLE_DURATION: Duration = Duration::from_millis(500);
 #[derive(Debug, Default)]
 pub(crate) struct Deferral {
     /// The log's end at the start of the current sample.
-    sample: Option<(Offset, Instant)>,
-    stampede_at: Option<Instant>,
+    sample_start: Option<(Offset, Instant)>,
+    last_write_burst_at: Option<Instant>,
     caught_up_at: Option<Instant>,
 }
 
 impl Deferral {
-    pub(crate) fn observe_end(&mut self, end: Offset, now: Instant) {
-        if let Some((earlier, since)) = self.sample {
+    pub(crate) fn record_log_end(&mut self, end: Offset, now: Instant) {
+        if let Some((earlier, since)) = self.sample_start {
             let elapsed = now.saturating_duration_since(since);
             if elapsed < MIN_SAMPLE_DURATION {
                 return;
             }
             #[allow(clippy::cast_precision_loss, reason = "a rate")]
             if end.saturating_sub(earlier) as f64 / elapsed.as_secs_f64() >= STAMPEDE_RECORDS_PER_S {
-                self.stampede_at = Some(now);
+                self.last_write_burst_at = Some(now);
             }
         }
-        self.sample = Some((end, now));
+        self.sample_start = Some((end, now));
     }
 
-    pub(crate) fn observe_caught_up(&mut self, now: Instant) {
+    pub(crate) fn record_caught_up(&mut self, now: Instant) {
         self.caught_up_at = Some(now);
     }
 
@@ -52,7 +52,7 @@ impl Deferral {
     pub(crate) fn should_defer(&self, now: Instant) -> bool {
         let within =
             |at: Option<Instant>, limit| at.is_some_and(|at| now.saturating_duration_since(at) < limit);
-        within(self.stampede_at, STAMPEDE_COOLDOWN) && within(self.caught_up_at, MAX_DEFERRAL)
+        within(self.last_write_burst_at, STAMPEDE_COOLDOWN) && within(self.caught_up_at, MAX_DEFERRAL)
     }
 }
 
@@ -63,23 +63,23 @@ mod tests {
     /// A view that is caught up, and a log whose end is measured once a second.
     struct Timeline {
         deferral: Deferral,
-        end: Offset,
+        log_end: Offset,
         now: Instant,
     }
 
     impl Timeline {
         fn new() -> Self {
             let (mut deferral, now) = (Deferral::default(), Instant::now());
-            deferral.observe_end(1_000_000, now);
-            deferral.observe_caught_up(now);
-            Self { deferral, end: 1_000_000, now }
+            deferral.record_log_end(1_000_000, now);
+            deferral.record_caught_up(now);
+            Self { deferral, log_end: 1_000_000, now }
         }
 
         /// Appends records for `seconds` seconds and returns for how many of them the view was deferred.
-        fn grow(&mut self, records_per_s: u64, seconds: usize) -> usize {
+        fn grow_log_and_count_deferred_seconds(&mut self, records_per_s: u64, seconds: usize) -> usize {
             let second = |_: &usize| {
-                (self.end, self.now) = (self.end + records_per_s, self.now + Duration::from_secs(1));
-                self.deferral.observe_end(self.end, self.now);
+                (self.log_end, self.now) = (self.log_end + records_per_s, self.now + Duration::from_secs(1));
+                self.deferral.record_log_end(self.log_end, self.now);
                 self.deferral.should_defer(self.now)
             };
             (0..seconds).filter(second).count()
@@ -89,39 +89,47 @@ mod tests {
     #[test]
     fn a_view_is_deferred_during_a_stampede_and_not_under_ordinary_load() {
         let mut log = Timeline::new();
-        assert_eq!(log.grow(1_900, 10), 0);
-        assert_eq!(log.grow(2_000, 10), 10);
-        assert_eq!(log.grow(100, 10), 2, "a short lull does not end a stampede");
+        assert_eq!(log.grow_log_and_count_deferred_seconds(1_900, 10), 0);
+        assert_eq!(log.grow_log_and_count_deferred_seconds(2_000, 10), 10);
+        assert_eq!(
+            log.grow_log_and_count_deferred_seconds(100, 10),
+            2,
+            "a short lull does not end a stampede"
+        );
     }
 
     #[test]
     fn a_deferral_ends_after_three_minutes_and_the_view_catches_up_before_the_next() {
         let mut log = Timeline::new();
-        assert_eq!(log.grow(20_000, 600), 179);
-        assert_eq!(log.grow(0, 10) + log.grow(20_000, 10), 0);
-        log.deferral.observe_caught_up(log.now);
-        assert_eq!(log.grow(20_000, 10), 10);
+        assert_eq!(log.grow_log_and_count_deferred_seconds(20_000, 600), 179);
+        assert_eq!(
+            log.grow_log_and_count_deferred_seconds(0, 10)
+                + log.grow_log_and_count_deferred_seconds(20_000, 10),
+            0
+        );
+        log.deferral.record_caught_up(log.now);
+        assert_eq!(log.grow_log_and_count_deferred_seconds(20_000, 10), 10);
     }
 
     #[test]
     fn a_view_that_is_rebuilding_or_recovering_is_not_deferred() {
         let mut log = Timeline::new();
         log.deferral.require_catch_up();
-        assert_eq!(log.grow(20_000, 10), 0);
+        assert_eq!(log.grow_log_and_count_deferred_seconds(20_000, 10), 0);
     }
 
     #[test]
     fn a_deferral_ends_when_the_log_can_no_longer_be_measured() {
         let mut log = Timeline::new();
-        assert_eq!(log.grow(20_000, 1), 1);
+        assert_eq!(log.grow_log_and_count_deferred_seconds(20_000, 1), 1);
         assert!(!log.deferral.should_defer(log.now + STAMPEDE_COOLDOWN));
     }
 
     #[test]
     fn one_batch_between_two_close_measurements_does_not_trigger_deferral() {
-        let Timeline { mut deferral, end, now } = Timeline::new();
+        let Timeline { mut deferral, log_end: end, now } = Timeline::new();
         let soon = now + Duration::from_millis(10);
-        deferral.observe_end(end + 100, soon);
+        deferral.record_log_end(end + 100, soon);
         assert!(!deferral.should_defer(soon));
     }
 }

@@ -28,52 +28,52 @@ pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
 pub(crate) struct LagTracker {
     projection: &'static str,
     partition: Partition,
-    progress: Mutex<TrackerState>,
-    reassigned: Notify,
+    state: Mutex<TrackerState>,
+    assignment_changed: Notify,
 }
 
 struct TrackerState {
     /// Whether this instance projects the partition.
-    assigned: bool,
+    is_assigned: bool,
     /// Ends the projection's loop when the partition is revoked.
-    revoked: CancellationToken,
+    revocation_token: CancellationToken,
     /// The next offset to apply; `None` until the checkpoint has been read.
     position: Option<Offset>,
     /// The log's last observed end offset; `None` before the first poll.
-    end: Option<Offset>,
+    log_end: Option<Offset>,
     /// Whether the projection has reached the end of the log at least once.
     has_caught_up: bool,
     /// When the projection last advanced or had no lag.
-    moved_at: Instant,
+    last_progress_at: Instant,
     /// The transient error that is blocking the projection, if any.
     last_error: Option<String>,
     /// Why the projection has halted until an operator intervenes.
     halt_reason: Option<String>,
     deferral: Deferral,
     /// Whether the projection's loop is waiting for a stampede to pass.
-    deferred: bool,
+    is_waiting_out_burst: bool,
 }
 
 impl TrackerState {
     fn new(assigned: bool) -> Self {
         let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
         Self {
-            assigned,
-            revoked,
+            is_assigned: assigned,
+            revocation_token: revoked,
             position: None,
-            end: None,
+            log_end: None,
             has_caught_up: false,
-            moved_at,
+            last_progress_at: moved_at,
             last_error: None,
             halt_reason: None,
             deferral: Deferral::default(),
-            deferred: false,
+            is_waiting_out_burst: false,
         }
     }
 
     /// Returns the lag in records, if known.
     fn lag(&self) -> Option<u64> {
-        Some(self.end?.saturating_sub(self.position?))
+        Some(self.log_end?.saturating_sub(self.position?))
     }
 
     /// Records that the projection has caught up, if it has. Call after the position or the end offset
@@ -81,25 +81,25 @@ impl TrackerState {
     fn update_caught_up(&mut self) {
         if self.lag() == Some(0) {
             self.has_caught_up = true;
-            self.deferral.observe_caught_up(Instant::now());
+            self.deferral.record_caught_up(Instant::now());
         }
     }
 
     /// A deferral that is not renewed in time counts as a stall instead.
     fn is_deferred(&self) -> bool {
-        self.deferred && self.moved_at.elapsed() < STALL_THRESHOLD
+        self.is_waiting_out_burst && self.last_progress_at.elapsed() < STALL_THRESHOLD
     }
 }
 
 /// Adds a tracker to `trackers`. It is assigned or paused like the other trackers of its partition.
-pub(crate) fn register(
+pub(crate) fn register_tracker(
     trackers: &mut Vec<Arc<LagTracker>>,
     projection: &'static str,
     partition: Partition,
 ) -> Arc<LagTracker> {
     let tracker = Arc::new(LagTracker::new(projection, partition));
     let sibling = trackers.iter().find(|other| other.partition == partition);
-    tracker.progress.lock().assigned = sibling.is_none_or(|sibling| sibling.progress.lock().assigned);
+    tracker.state.lock().is_assigned = sibling.is_none_or(|sibling| sibling.state.lock().is_assigned);
     trackers.push(Arc::clone(&tracker));
     tracker
 }
@@ -109,17 +109,17 @@ impl LagTracker {
         Self {
             projection,
             partition,
-            progress: Mutex::new(TrackerState::new(true)),
-            reassigned: Notify::new(),
+            state: Mutex::new(TrackerState::new(true)),
+            assignment_changed: Notify::new(),
         }
     }
 
     /// Pauses the projection unless its partition is among `partitions`.
     pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
-        let (mut progress, assigned) = (self.progress.lock(), partitions.contains(&self.partition));
-        if progress.assigned != assigned {
-            std::mem::replace(&mut *progress, TrackerState::new(assigned)).revoked.cancel();
-            self.reassigned.notify_one();
+        let (mut progress, assigned) = (self.state.lock(), partitions.contains(&self.partition));
+        if progress.is_assigned != assigned {
+            std::mem::replace(&mut *progress, TrackerState::new(assigned)).revocation_token.cancel();
+            self.assignment_changed.notify_one();
         }
     }
 
@@ -127,9 +127,9 @@ impl LagTracker {
     /// cancelled when the partition is revoked, and at shutdown.
     pub(crate) async fn next_assignment(&self, shutdown: &CancellationToken) -> Option<CancellationToken> {
         while !shutdown.is_cancelled() {
-            if let Some(mut progress) = self.if_assigned() {
-                progress.revoked = shutdown.child_token();
-                return Some(progress.revoked.clone());
+            if let Some(mut progress) = self.state_if_assigned() {
+                progress.revocation_token = shutdown.child_token();
+                return Some(progress.revocation_token.clone());
             }
             // Alerts take the maximum over instances, so a stale value would keep them firing.
             for gauge in [
@@ -138,57 +138,57 @@ impl LagTracker {
                 "usher_projection_still_seconds",
                 "usher_projection_stopped",
             ] {
-                metrics::gauge!(gauge, &self.labels()).set(0.0);
+                metrics::gauge!(gauge, &self.metric_labels()).set(0.0);
             }
-            shutdown.run_until_cancelled(self.reassigned.notified()).await;
+            shutdown.run_until_cancelled(self.assignment_changed.notified()).await;
         }
         None
     }
 
-    fn labels(&self) -> [(&'static str, String); 2] {
+    fn metric_labels(&self) -> [(&'static str, String); 2] {
         [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())]
     }
 
-    fn if_assigned(&self) -> Option<MutexGuard<'_, TrackerState>> {
-        Some(self.progress.lock()).filter(|progress| progress.assigned)
+    fn state_if_assigned(&self) -> Option<MutexGuard<'_, TrackerState>> {
+        Some(self.state.lock()).filter(|progress| progress.is_assigned)
     }
 
     /// Records the position of the projection's checkpoint.
     pub(crate) fn set_position(&self, position: Offset) {
-        let mut progress = self.progress.lock();
+        let mut progress = self.state.lock();
         if progress.position > Some(position) {
             progress.deferral.require_catch_up();
         }
         if progress.position != Some(position) {
             progress.position = Some(position);
-            progress.moved_at = Instant::now();
+            progress.last_progress_at = Instant::now();
             progress.update_caught_up();
         }
     }
 
     /// Clears the projection's transient error and halt reason.
     pub(crate) fn clear_errors(&self) {
-        let mut progress = self.progress.lock();
+        let mut progress = self.state.lock();
         (progress.last_error, progress.halt_reason) = (None, None);
     }
 
     /// Records a transient error that the projection will retry.
     pub(crate) fn record_error(&self, reason: &str) {
-        let mut progress = self.progress.lock();
+        let mut progress = self.state.lock();
         progress.last_error = Some(reason.to_owned());
         progress.deferral.require_catch_up();
     }
 
     /// Records that the projection has halted until an operator intervenes.
     pub(crate) fn record_halt(&self, reason: String) {
-        let mut progress = self.progress.lock();
+        let mut progress = self.state.lock();
         progress.halt_reason = Some(reason);
         progress.deferral.require_catch_up();
     }
 
     /// Whether a deferrable projection should wait for a stampede to pass.
     pub(crate) fn should_defer(&self) -> bool {
-        let progress = self.progress.lock();
+        let progress = self.state.lock();
         progress.last_error.is_none()
             && progress.halt_reason.is_none()
             && progress.deferral.should_defer(Instant::now())
@@ -196,17 +196,17 @@ impl LagTracker {
 
     /// Marks the projection as deferred after its store has responded, which counts as progress.
     pub(crate) fn renew_deferral(&self) {
-        let mut progress = self.progress.lock();
-        (progress.deferred, progress.moved_at) = (true, Instant::now());
+        let mut progress = self.state.lock();
+        (progress.is_waiting_out_burst, progress.last_progress_at) = (true, Instant::now());
     }
 
     pub(crate) fn end_deferral(&self) {
-        self.progress.lock().deferred = false;
+        self.state.lock().is_waiting_out_burst = false;
     }
 
     /// Describes the deferral, if the projection is deferred.
     pub(crate) fn deferral_message(&self) -> Option<String> {
-        let lag = self.if_assigned().filter(|progress| progress.is_deferred())?.lag()?;
+        let lag = self.state_if_assigned().filter(|progress| progress.is_deferred())?.lag()?;
         let Self { projection, partition, .. } = self;
         Some(format!(
             "{projection} of partition {partition} is deferred during a stampede, {lag} behind the log"
@@ -215,25 +215,25 @@ impl LagTracker {
 
     /// Returns why the projection has halted, if it has.
     pub(crate) fn halt_reason(&self) -> Option<String> {
-        self.if_assigned()?.halt_reason.clone()
+        self.state_if_assigned()?.halt_reason.clone()
     }
 
     /// Returns the projection's lag in records, if known.
     pub(crate) fn lag(&self) -> Option<u64> {
-        self.if_assigned()?.lag()
+        self.state_if_assigned()?.lag()
     }
 
     /// Whether the projection has reached the end of the log at least once. Each tracker remembers this
     /// separately, because during a sale all projections are never caught up at the same moment, especially
     /// when another projector advances the same views.
     pub(crate) fn has_caught_up(&self) -> bool {
-        self.if_assigned().is_none_or(|progress| progress.has_caught_up)
+        self.state_if_assigned().is_none_or(|progress| progress.has_caught_up)
     }
 
     /// Describes the stall, if the projection lags and has stopped making progress.
     pub(crate) fn stall_message(&self) -> Option<String> {
-        let progress = self.if_assigned()?;
-        let stalled = progress.moved_at.elapsed();
+        let progress = self.state_if_assigned()?;
+        let stalled = progress.last_progress_at.elapsed();
         if stalled < STALL_THRESHOLD || progress.lag() == Some(0) || progress.halt_reason.is_some() {
             return None;
         }
@@ -248,20 +248,20 @@ impl LagTracker {
 
     /// Records the log's end offset and updates the lag metrics.
     fn observe_log_end(&self, end: Offset) {
-        let Some(mut progress) = self.if_assigned() else { return };
-        progress.end = Some(end);
-        progress.deferral.observe_end(end, Instant::now());
+        let Some(mut progress) = self.state_if_assigned() else { return };
+        progress.log_end = Some(end);
+        progress.deferral.record_log_end(end, Instant::now());
         progress.update_caught_up();
         let Some(lag) = progress.lag() else { return };
         if lag == 0 {
-            progress.moved_at = Instant::now();
+            progress.last_progress_at = Instant::now();
         }
-        let labels = self.labels();
+        let labels = self.metric_labels();
         #[allow(clippy::cast_precision_loss, reason = "a gauge")]
         metrics::gauge!("usher_projection_lag", &labels).set(lag as f64);
         metrics::gauge!("usher_projection_deferred", &labels).set(u8::from(progress.is_deferred()));
         metrics::gauge!("usher_projection_still_seconds", &labels)
-            .set(progress.moved_at.elapsed().as_secs_f64());
+            .set(progress.last_progress_at.elapsed().as_secs_f64());
     }
 }
 
@@ -272,7 +272,7 @@ pub(crate) async fn poll_log_ends(log: Arc<dyn Log>, trackers: LagTrackers) {
     loop {
         ticks.tick().await;
         let mut assigned = trackers.lock().clone();
-        assigned.retain(|tracker| tracker.progress.lock().assigned);
+        assigned.retain(|tracker| tracker.state.lock().is_assigned);
         let partitions: BTreeSet<_> = assigned.iter().map(|tracker| tracker.partition).collect();
         let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
         let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
@@ -290,16 +290,16 @@ mod tests {
     use super::*;
 
     /// Returns a tracker whose projection last advanced `ago`.
-    fn tracker(ago: Duration) -> LagTracker {
+    fn tracker_idle_for(ago: Duration) -> LagTracker {
         let tracker = LagTracker::new("booking", 3);
         tracker.set_position(10);
-        tracker.progress.lock().moved_at -= ago;
+        tracker.state.lock().last_progress_at -= ago;
         tracker
     }
 
     #[test]
     fn lagging_projection_without_progress_reports_a_stall_and_its_cause() {
-        let stalled = tracker(STALL_THRESHOLD);
+        let stalled = tracker_idle_for(STALL_THRESHOLD);
         stalled.observe_log_end(12);
         let message = stalled.stall_message().unwrap();
         let expected = "booking of partition 3 is 2 behind the log and has not moved for 15 s: ";
@@ -312,10 +312,10 @@ mod tests {
 
     /// A projection that was caught up a second ago, when a stampede began.
     fn tracker_during_stampede() -> LagTracker {
-        let tracker = tracker(Duration::ZERO);
-        tracker.progress.lock().deferral.observe_end(10, Instant::now() - END_POLL_INTERVAL);
+        let tracker = tracker_idle_for(Duration::ZERO);
+        tracker.state.lock().deferral.record_log_end(10, Instant::now() - END_POLL_INTERVAL);
         tracker.observe_log_end(1_000_010);
-        tracker.progress.lock().deferral.observe_caught_up(Instant::now() - END_POLL_INTERVAL);
+        tracker.state.lock().deferral.record_caught_up(Instant::now() - END_POLL_INTERVAL);
         assert!(tracker.should_defer());
         tracker
     }
@@ -323,11 +323,11 @@ mod tests {
     #[test]
     fn a_deferred_view_is_stalled_only_when_its_store_stops_responding() {
         let view = tracker_during_stampede();
-        view.progress.lock().moved_at -= STALL_THRESHOLD;
+        view.state.lock().last_progress_at -= STALL_THRESHOLD;
         view.renew_deferral();
         let deferred = "booking of partition 3 is deferred during a stampede, 1000000 behind the log";
         assert_eq!((view.deferral_message().as_deref(), view.stall_message()), (Some(deferred), None));
-        view.progress.lock().moved_at -= STALL_THRESHOLD;
+        view.state.lock().last_progress_at -= STALL_THRESHOLD;
         assert_eq!(view.deferral_message(), None);
         assert!(view.stall_message().is_some());
     }
@@ -352,13 +352,13 @@ mod tests {
     #[test]
     fn a_projection_added_later_leaves_other_instances_partitions_alone() {
         let mut trackers = Vec::new();
-        register(&mut trackers, "booking", 3).assign(&BTreeSet::from([2]));
-        assert!(register(&mut trackers, "webhooks", 3).if_assigned().is_none());
+        register_tracker(&mut trackers, "booking", 3).assign(&BTreeSet::from([2]));
+        assert!(register_tracker(&mut trackers, "webhooks", 3).state_if_assigned().is_none());
     }
 
     #[test]
     fn idle_projection_is_not_reported_as_stalled() {
-        let idle = tracker(STALL_THRESHOLD);
+        let idle = tracker_idle_for(STALL_THRESHOLD);
         idle.observe_log_end(10);
         assert_eq!((idle.stall_message(), idle.lag()), (None, Some(0)));
         idle.observe_log_end(11);
@@ -367,7 +367,7 @@ mod tests {
 
     #[test]
     fn projection_that_caught_up_once_stays_caught_up_when_the_log_grows() {
-        let other_is_faster = tracker(Duration::ZERO);
+        let other_is_faster = tracker_idle_for(Duration::ZERO);
         other_is_faster.observe_log_end(12);
         assert!(!other_is_faster.has_caught_up(), "two are missing");
         other_is_faster.set_position(13);

@@ -34,7 +34,7 @@ pub(crate) async fn checkpoint_matches_log(
             if (next..position).contains(&stored.offset) {
                 match &mut replayed {
                     Some(replayed) => drop(replayed.advance(stored.offset, stored.record.stamp())),
-                    None if is_last_valid(cursor, &stored) => {
+                    None if is_record_at_cursor(cursor, &stored) => {
                         replayed = Some(Cursor { open: true, ..cursor })
                     }
                     None => {}
@@ -46,7 +46,7 @@ pub(crate) async fn checkpoint_matches_log(
     Ok(replayed == Some(cursor))
 }
 
-fn is_last_valid(cursor: Cursor, stored: &StoredRecord) -> bool {
+fn is_record_at_cursor(cursor: Cursor, stored: &StoredRecord) -> bool {
     let stamp = stored.record.stamp();
     let tenure = if stamp.is_takeover() { tenure_id(stamp.tenure, stored.offset) } else { stamp.tenure };
     (tenure, stamp.n) == (cursor.tenure, cursor.n)
@@ -99,7 +99,9 @@ pub(crate) async fn find_divergence(
                 at.takeover = latest.map(|at| Takeover { offset: stored.offset, at });
                 tenure_start = at;
             }
-            if is_last_valid(stale.cursor, &stored) || was_in_last_tenure && verdict == Verdict::Takeover {
+            if is_record_at_cursor(stale.cursor, &stored)
+                || was_in_last_tenure && verdict == Verdict::Takeover
+            {
                 return Ok(at);
             }
             if at.cursor.tenure == stale.cursor.tenure {

@@ -22,7 +22,7 @@ const RELEASE_PING_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How many times two connections are asked for their backend process id to detect a pooler. Another client
 /// can distort a single probe.
-const SESSION_PROBES: usize = 3;
+const SESSION_PROBE_COUNT: usize = 3;
 const SESSION_PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Limits statements to 30 seconds. A transaction whose client has disappeared blocks other clients for at
@@ -61,7 +61,7 @@ pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
     let operation = async {
         let (mut one, mut other) = (database.acquire().await?, database.acquire().await?);
         let (mut first_pids, mut second_pids) = (HashSet::new(), HashSet::new());
-        for _ in 0..SESSION_PROBES {
+        for _ in 0..SESSION_PROBE_COUNT {
             first_pids.insert(backend_pid(&mut one).await?);
             second_pids.insert(backend_pid(&mut other).await?);
         }
@@ -101,22 +101,22 @@ pub(crate) async fn with_statement_timeout<T, E>(
 /// the pool only after [`Self::release`], so it cannot take an open transaction there.
 pub(crate) struct CancellableConnection {
     pub(crate) connection: PoolConnection<Postgres>,
-    released: bool,
+    is_released: bool,
 }
 
 impl CancellableConnection {
     pub(crate) async fn acquire(pool: &Database) -> Result<Self, Error> {
-        Ok(Self { connection: pool.acquire().await?, released: false })
+        Ok(Self { connection: pool.acquire().await?, is_released: false })
     }
 
     pub(crate) fn release(mut self) {
-        self.released = true;
+        self.is_released = true;
     }
 }
 
 impl Drop for CancellableConnection {
     fn drop(&mut self) {
-        if !self.released {
+        if !self.is_released {
             self.connection.close_on_drop();
         }
     }

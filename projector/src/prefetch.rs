@@ -31,8 +31,8 @@ pub(crate) struct PrefetchedBatch {
 
 /// Reads one partition in batches from a checkpoint, in a background task that stops on drop.
 pub(crate) struct Prefetcher {
-    steps: mpsc::Receiver<Result<PrefetchedBatch, ReadError>>,
-    _reading: AbortOnDropHandle<()>,
+    batches: mpsc::Receiver<Result<PrefetchedBatch, ReadError>>,
+    _reader_task: AbortOnDropHandle<()>,
 }
 
 impl Prefetcher {
@@ -44,18 +44,19 @@ impl Prefetcher {
     ) -> Self {
         let (sender, steps) = mpsc::channel(MAX_PREFETCHED_BATCHES);
         let (interval_between_batches, ignored) = (store.step_interval(), store.ignored_events());
-        let reading = read(Arc::clone(log), partition, from, interval_between_batches, ignored, sender);
-        Self { steps, _reading: AbortOnDropHandle::new(tokio::spawn(reading)) }
+        let reading =
+            read_batches(Arc::clone(log), partition, from, interval_between_batches, ignored, sender);
+        Self { batches: steps, _reader_task: AbortOnDropHandle::new(tokio::spawn(reading)) }
     }
 
     /// Waits for the next batch. No batch follows an error or a batch with an undecodable record.
     pub(crate) async fn next(&mut self) -> Result<PrefetchedBatch, ReadError> {
         let ended = || Err(ReadError::Retryable("the log reader has stopped".to_owned()));
-        self.steps.recv().await.unwrap_or_else(ended)
+        self.batches.recv().await.unwrap_or_else(ended)
     }
 }
 
-async fn read(
+async fn read_batches(
     log: Arc<dyn Log>,
     partition: Partition,
     mut checkpoint: Checkpoint,

@@ -29,7 +29,7 @@ pub use crate::announcer::Announcer;
 pub use crate::deprecated::projection::*;
 
 /// Initial and maximum delay between retries while the log or store is unavailable.
-const RETRY_DELAY_RANGE: Backoff =
+const RETRY_BACKOFF: Backoff =
     Backoff::new(Duration::from_millis(100), Duration::from_secs(5)).with_jitter(0.5, 1.5);
 /// How often a halted projection checks whether it was resumed, and an idle one whether its stored checkpoint
 /// has changed.
@@ -41,7 +41,7 @@ const LEGACY_UNKNOWN_EVENT_REASON: &str = "unknown event";
 /// All projections of this process.
 pub struct Projections {
     log: Arc<dyn Log>,
-    partitions: u32,
+    partition_count: u32,
     dead_letters: Arc<dyn DeadLetters>,
     announcer: Announcer,
     stop: CancellationToken,
@@ -60,7 +60,7 @@ impl Projections {
     ) -> Self {
         let projections = Self {
             log: Arc::clone(log),
-            partitions,
+            partition_count: partitions,
             dead_letters: Arc::clone(dead_letters),
             announcer: announcer.clone(),
             stop: CancellationToken::new(),
@@ -76,8 +76,8 @@ impl Projections {
     /// Starts the projection loops for an additional store.
     pub fn add(&self, store: &Arc<dyn Store>) {
         let failing_partitions = Arc::new(AtomicUsize::new(0));
-        for partition in 0..self.partitions {
-            let tracker = lag::register(&mut self.trackers.lock(), store.projection(), partition);
+        for partition in 0..self.partition_count {
+            let tracker = lag::register_tracker(&mut self.trackers.lock(), store.projection(), partition);
             let projection = Projection {
                 log: Arc::clone(&self.log),
                 store: Arc::clone(store),
@@ -85,7 +85,7 @@ impl Projections {
                 announcer: self.announcer.clone(),
                 stop: self.stop.clone(),
                 partition,
-                partitions: self.partitions,
+                partition_count: self.partition_count,
                 tracker,
                 failing_partitions: Arc::clone(&failing_partitions),
             };
@@ -142,7 +142,7 @@ struct Projection {
     stop: CancellationToken,
     partition: Partition,
     /// The log's partition count.
-    partitions: u32,
+    partition_count: u32,
     tracker: Arc<LagTracker>,
     /// Number of this projection's partitions that currently cannot be updated.
     failing_partitions: Arc<AtomicUsize>,
@@ -155,9 +155,9 @@ enum Interruption {
     /// The log or the store is temporarily unavailable.
     Unavailable(String),
     /// The log permanently cannot be read from this position.
-    Unreadable(String),
+    LogUnreadable(String),
     /// A record cannot be applied.
-    Poison(Box<StoredRecord>, String),
+    PoisonRecord(Box<StoredRecord>, String),
     /// The process is shutting down, or the partition was revoked.
     Cancelled,
 }
@@ -175,7 +175,7 @@ impl From<ReadError> for Interruption {
     fn from(error: ReadError) -> Self {
         match error {
             ReadError::Retryable(_) => Self::Unavailable(error.to_string()),
-            ReadError::Terminal(_) => Self::Unreadable(error.to_string()),
+            ReadError::Terminal(_) => Self::LogUnreadable(error.to_string()),
         }
     }
 }
@@ -192,22 +192,22 @@ enum HaltError {
 /// Retry state of an outage, so that only its start and end are logged rather than every attempt.
 #[derive(Default)]
 struct Outage {
-    logged: bool,
-    refused: bool,
-    failures: u32,
+    is_logged: bool,
+    had_checkpoint_mismatch: bool,
+    failure_count: u32,
 }
 
 impl Outage {
     fn reset(&mut self) -> bool {
-        self.failures = 0;
-        self.refused = false;
-        std::mem::take(&mut self.logged)
+        self.failure_count = 0;
+        self.had_checkpoint_mismatch = false;
+        std::mem::take(&mut self.is_logged)
     }
 
     /// Returns the next retry delay, with exponential backoff and jitter.
-    fn wait(&mut self) -> Duration {
-        let wait = RETRY_DELAY_RANGE.jittered(self.failures, rand::random());
-        self.failures = self.failures.saturating_add(1);
+    fn next_retry_delay(&mut self) -> Duration {
+        let wait = RETRY_BACKOFF.jittered(self.failure_count, rand::random());
+        self.failure_count = self.failure_count.saturating_add(1);
         wait
     }
 }
@@ -231,8 +231,8 @@ impl Projection {
                 Interruption::Cancelled => break,
                 Interruption::CheckpointMismatch => self.handle_checkpoint_mismatch(&mut outage).await,
                 Interruption::Unavailable(reason) => self.back_off(&mut outage, &reason).await,
-                Interruption::Unreadable(reason) => {
-                    if !outage.logged {
+                Interruption::LogUnreadable(reason) => {
+                    if !outage.is_logged {
                         let (projection, partition) = (self.store.projection(), self.partition);
                         error!(projection, partition, reason, "this projection cannot continue reading");
                     }
@@ -241,9 +241,9 @@ impl Projection {
                 }
                 // Retry once before halting: if the store was emptied, every record fails until the view is
                 // rebuilt.
-                Interruption::Poison(record, _)
+                Interruption::PoisonRecord(record, _)
                     if suspected.replace(record.offset) != Some(record.offset) => {}
-                Interruption::Poison(record, reason) => {
+                Interruption::PoisonRecord(record, reason) => {
                     if let Err(error) = self.halt(*record, reason, &outage).await {
                         self.back_off(&mut outage, &error.to_string()).await;
                     }
@@ -258,17 +258,17 @@ impl Projection {
     /// Handles a checkpoint changed by another projector or by a store rollback. Backs off if that happens
     /// twice without a successful batch in between.
     async fn handle_checkpoint_mismatch(&self, outage: &mut Outage) {
-        metrics::counter!("usher_projection_refused_total", &self.labels()).increment(1);
+        metrics::counter!("usher_projection_refused_total", &self.metric_labels()).increment(1);
         let (projection, partition) = (self.store.projection(), self.partition);
         debug!(projection, partition, "another process advanced this view; reloading its checkpoint");
-        if std::mem::replace(&mut outage.refused, true) {
-            self.pause(outage.wait()).await;
+        if std::mem::replace(&mut outage.had_checkpoint_mismatch, true) {
+            self.pause(outage.next_retry_delay()).await;
         }
     }
 
     async fn back_off(&self, outage: &mut Outage, reason: &str) {
         self.tracker.record_error(reason);
-        if !outage.logged {
+        if !outage.is_logged {
             let (projection, partition) = (self.store.projection(), self.partition);
             // An outage affects all partitions, so only the first one logs a warning.
             if self.failing_partitions.fetch_add(1, Ordering::Relaxed) == 0 {
@@ -277,8 +277,8 @@ impl Projection {
                 debug!(projection, partition, reason, "the view cannot be updated; retrying");
             }
         }
-        outage.logged = true;
-        self.pause(outage.wait()).await;
+        outage.is_logged = true;
+        self.pause(outage.next_retry_delay()).await;
     }
 
     /// Sleeps for `wait`, or until the projection is cancelled.
@@ -333,7 +333,7 @@ impl Projection {
     async fn load_checkpoint(&self) -> Result<Checkpoint, Interruption> {
         let mut logged = false;
         while let Some(stop) = self.store.stopped(self.partition).await? {
-            if self.is_obsolete(&stop).await? {
+            if self.is_halt_obsolete(&stop).await? {
                 info!(projection = self.store.projection(), partition = self.partition, %stop, "trying again");
                 resume(&*self.store, self.partition, "usher").await?;
                 continue;
@@ -361,7 +361,7 @@ impl Projection {
 
     /// Whether a stored halt no longer applies: an older build halted on an event that it did not know, or
     /// another projector has applied the record since.
-    async fn is_obsolete(&self, stop: &Halt) -> Result<bool, StoreError> {
+    async fn is_halt_obsolete(&self, stop: &Halt) -> Result<bool, StoreError> {
         let is_unknown_event = stop.reason.contains(LEGACY_UNKNOWN_EVENT_REASON);
         Ok(is_unknown_event || self.store.position(self.partition).await? > stop.offset)
     }
@@ -387,7 +387,7 @@ impl Projection {
     async fn apply(&self, step: PrefetchedBatch, checkpoint: &mut Checkpoint) -> Result<(), Interruption> {
         let PrefetchedBatch { records, validated: ValidatedBatch { batch, voids, mut poison, newer } } = step;
         self.verify_continuity(*checkpoint, &voids).await?;
-        self.count_voids(&voids);
+        self.report_fenced_records(&voids);
         if batch.to.position > checkpoint.position {
             match self.store.apply(&batch).await {
                 Ok(()) => {
@@ -396,7 +396,7 @@ impl Projection {
                     traced::record_view_spans(&records, self.store.projection());
                 }
                 Err(StoreError::Poison { offset, reason }) => {
-                    self.apply_before(&batch, offset).await?;
+                    self.apply_events_before(&batch, offset).await?;
                     poison = Some((offset, reason));
                 }
                 Err(error) => return Err(error.into()),
@@ -406,18 +406,18 @@ impl Projection {
             // Do not store a halt for an unknown event, because a newer projector sharing the store can
             // continue.
             let unreadable =
-                |(offset, reason)| Err(Interruption::Unreadable(format!("offset {offset}: {reason}")));
+                |(offset, reason)| Err(Interruption::LogUnreadable(format!("offset {offset}: {reason}")));
             return newer.map_or(Ok(()), unreadable);
         };
         let record = records.into_iter().find(|stored| stored.offset == offset);
         Err(record.map_or(Interruption::CheckpointMismatch, |record| {
-            Interruption::Poison(Box::new(record), reason)
+            Interruption::PoisonRecord(Box::new(record), reason)
         }))
     }
 
     /// Applies the events that precede a poison event in its batch, so that the checkpoint is exactly at that
     /// event.
-    async fn apply_before(&self, batch: &Batch, offset: Offset) -> Result<(), Interruption> {
+    async fn apply_events_before(&self, batch: &Batch, offset: Offset) -> Result<(), Interruption> {
         let stored = self.store.checkpoint(self.partition).await?;
         if let Some(part) = batch.between(stored, offset) {
             self.store.apply(&part).await?;
@@ -429,7 +429,7 @@ impl Projection {
         Ok(())
     }
 
-    fn count_voids(&self, voids: &[Offset]) {
+    fn report_fenced_records(&self, voids: &[Offset]) {
         if let Some(first) = voids.first() {
             let name = self.store.projection();
             metrics::counter!("usher_void_records_total", "reader" => name).increment(voids.len() as u64);
@@ -448,7 +448,7 @@ impl Projection {
     async fn halt(&self, record: StoredRecord, reason: String, outage: &Outage) -> Result<(), HaltError> {
         let (projection, partition) = (self.store.projection(), self.partition);
         let stop = Halt { offset: record.offset, reason: reason.clone(), at: Timestamp::now() };
-        if !outage.logged {
+        if !outage.is_logged {
             let offset = stop.offset;
             error!(projection, partition, offset, reason, "a record cannot be applied: stopping");
         }
@@ -463,7 +463,7 @@ impl Projection {
         let mut openings: Vec<_> = batch.events.iter().map(|located| &located.opening).collect();
         openings.sort_unstable();
         openings.dedup();
-        metrics::counter!("usher_projected_events_total", &self.labels())
+        metrics::counter!("usher_projected_events_total", &self.metric_labels())
             .increment(batch.events.len() as u64);
         let openings = openings.into_iter().cloned().collect();
         self.announcer.announce(ViewChange {
@@ -479,10 +479,10 @@ impl Projection {
     }
 
     fn set_halted_gauge(&self, value: f64) {
-        metrics::gauge!("usher_projection_stopped", &self.labels()).set(value);
+        metrics::gauge!("usher_projection_stopped", &self.metric_labels()).set(value);
     }
 
-    fn labels(&self) -> [(&'static str, String); 2] {
+    fn metric_labels(&self) -> [(&'static str, String); 2] {
         [("projection", self.store.projection().to_owned()), ("partition", self.partition.to_string())]
     }
 }

@@ -20,7 +20,7 @@ use crate::repair::Repair;
 /// The maximum number of operator actions that [`Store::acts`] returns.
 pub const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
 /// The default of [`Store::step_interval`].
-pub(crate) const STEP_INTERVAL: Duration = Duration::from_millis(2);
+pub(crate) const DEFAULT_BATCH_INTERVAL: Duration = Duration::from_millis(2);
 
 /// The latest time a new writer took over a partition. A takeover extends deadlines that were set before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -209,7 +209,7 @@ pub trait Store: Send + Sync + 'static {
 
     /// The minimum time between batches while few records arrive. Must not be zero.
     fn step_interval(&self) -> Duration {
-        STEP_INTERVAL
+        DEFAULT_BATCH_INTERVAL
     }
 
     /// Event types that change nothing in this view unless staff caused them. They are not decoded, and are left

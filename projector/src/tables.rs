@@ -10,14 +10,16 @@ use crate::checkpoints::{Checkpoints, store_error};
 use crate::pool::{timeout_error, with_statement_timeout};
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
-use crate::store::{Batch, Checkpoint, Halt, OperatorAction, STEP_INTERVAL, Skip, Store, StoreError};
+use crate::store::{
+    Batch, Checkpoint, DEFAULT_BATCH_INTERVAL, Halt, OperatorAction, Skip, Store, StoreError,
+};
 
 /// Why rows could not be written.
 #[derive(Debug)]
 pub(crate) enum TableWriteError {
     Database(sqlx::Error),
     /// A row that an event must update does not exist.
-    Missing(String),
+    MissingRow(String),
 }
 
 impl From<sqlx::Error> for TableWriteError {
@@ -28,7 +30,7 @@ impl From<sqlx::Error> for TableWriteError {
 
 impl From<serde_json::Error> for TableWriteError {
     fn from(error: serde_json::Error) -> Self {
-        Self::Missing(error.to_string())
+        Self::MissingRow(error.to_string())
     }
 }
 
@@ -36,7 +38,7 @@ impl From<serde_json::Error> for TableWriteError {
 #[async_trait]
 pub(crate) trait Tables: Send + Sync + 'static {
     /// See [`Store::step_interval`].
-    const STEP_INTERVAL: Duration = STEP_INTERVAL;
+    const STEP_INTERVAL: Duration = DEFAULT_BATCH_INTERVAL;
 
     /// See [`Store::ignored_events`].
     const IGNORED_EVENTS: &'static [&'static str] = &[];
@@ -78,7 +80,7 @@ pub(crate) trait Tables: Send + Sync + 'static {
 
 /// Minimum time between batches for views that the sale does not depend on. Fewer, larger transactions leave
 /// more CPU for the sale.
-pub(crate) const REPORTING_INTERVAL: Duration = Duration::from_millis(100);
+pub(crate) const REPORTING_BATCH_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The queue's frequent events that have no ledger entries, and concern neither seats nor the waitlist.
 pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
@@ -114,22 +116,22 @@ async fn write_in_transaction(
     connection: &mut PgConnection,
     batch: &Batch,
 ) -> Result<(), StoreError> {
-    let mut transaction = tables.checkpoints().begin(connection, batch).await?;
+    let mut transaction = tables.checkpoints().begin_batch(connection, batch).await?;
     let mut written = tables.write_optimistically(&mut transaction, batch).await;
-    if written.as_ref().is_err_and(is_duplicate) {
+    if written.as_ref().is_err_and(is_unique_violation) {
         transaction.rollback().await.map_err(store_error)?;
-        transaction = tables.checkpoints().begin(connection, batch).await?;
+        transaction = tables.checkpoints().begin_batch(connection, batch).await?;
         written = tables.write_in_transaction(&mut transaction, batch).await;
     }
     written.map_err(|write_error| match write_error {
         TableWriteError::Database(error) if is_data_error(&error) => poison_error(batch, error.to_string()),
         TableWriteError::Database(error) => store_error(error),
-        TableWriteError::Missing(what) => poison_error(batch, what),
+        TableWriteError::MissingRow(what) => poison_error(batch, what),
     })?;
     transaction.commit().await.map_err(store_error)
 }
 
-fn is_duplicate(write_error: &TableWriteError) -> bool {
+fn is_unique_violation(write_error: &TableWriteError) -> bool {
     matches!(write_error, TableWriteError::Database(sqlx::Error::Database(error)) if error.is_unique_violation())
 }
 

@@ -54,7 +54,7 @@ pub fn validate_records_ignoring(
     let batch = Batch { partition, follows, to: follows, events: Vec::with_capacity(records.len()) };
     let mut validated = ValidatedBatch { batch, voids: Vec::new(), poison: None, newer: None };
     for stored in records.iter().skip_while(|stored| stored.offset < follows.position) {
-        if let Err(error) = validated.add(stored, ignored) {
+        if let Err(error) = validated.add_record(stored, ignored) {
             let failure = Some((stored.offset, error.to_string()));
             *if error.is_newer() { &mut validated.newer } else { &mut validated.poison } = failure;
             break;
@@ -64,7 +64,7 @@ pub fn validate_records_ignoring(
 }
 
 impl ValidatedBatch {
-    fn add(&mut self, stored: &StoredRecord, ignored: &[&str]) -> Result<(), DecodeError> {
+    fn add_record(&mut self, stored: &StoredRecord, ignored: &[&str]) -> Result<(), DecodeError> {
         let offset = stored.offset;
         let before = Checkpoint { position: offset, ..self.batch.to };
         let mut after = Checkpoint { position: offset + 1, ..before };

@@ -32,7 +32,7 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::ViewChange;
 use usher_query::{QueryConfig, QueryState, Readers, router};
 
-use pen::{OPENING, PARTITIONS, ViewWriter, opening_scheduled};
+use pen::{OPENING, PARTITION_COUNT, ViewWriter, opening_scheduled};
 
 /// The environment variable that gives the subscriber process the server's address.
 const SERVER_ADDRESS_VAR: &str = "USHER_BENCH_LISTEN_TO";
@@ -58,7 +58,7 @@ fn now_us() -> u64 {
 
 /// Serves the query routes, and periodically publishes and times a change.
 async fn run_server(connections: usize) {
-    let (queues, bookings) = (MemoryQueues::new(PARTITIONS), MemoryBookings::new(PARTITIONS));
+    let (queues, bookings) = (MemoryQueues::new(PARTITION_COUNT), MemoryBookings::new(PARTITION_COUNT));
     let announcer = Announcer::default();
     let (mut queue_writer, mut seats) = (ViewWriter::new(&queues), ViewWriter::new(&bookings));
     let now = Timestamp::now();
@@ -119,13 +119,13 @@ async fn start_server(
     connections: usize,
 ) -> SocketAddr {
     let config = QueryConfig {
-        partitions: PARTITIONS,
+        partitions: PARTITION_COUNT,
         after_timeout: Duration::from_secs(5),
         after_waiters: 1_000,
         updates_connections: connections,
     };
     let stop = CancellationToken::new();
-    let log = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
+    let log = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     let readers = Readers {
         queues: Arc::new(queues.clone()),
         bookings: Arc::new(bookings.clone()),
@@ -144,8 +144,8 @@ async fn start_server(
 /// Returns this process's resident memory in kB.
 fn resident_kb() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
-    let queue_writer = status.lines().find_map(|queue_writer| queue_writer.strip_prefix("VmRSS:")).unwrap();
-    queue_writer.trim().trim_end_matches(" kB").parse().unwrap()
+    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).unwrap();
+    line.trim().trim_end_matches(" kB").parse().unwrap()
 }
 
 /// Opens the connections, and prints the time at which the last one receives each event.

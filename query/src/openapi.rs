@@ -22,6 +22,6 @@ const COMMON_RESPONSES: CommonProblems = CommonProblems {
 pub(crate) struct Binary(#[allow(dead_code, reason = "only describes a response")] Vec<u8>);
 
 /// Adds the common error responses to every route.
-pub(crate) fn complete(openapi: &mut OpenApi) {
+pub(crate) fn add_common_responses(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON_RESPONSES);
 }

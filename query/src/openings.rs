@@ -29,7 +29,10 @@ use crate::views::breaker;
 use crate::views::cache::{CACHE_TTL, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(openings)).routes(routes!(status)).routes(routes!(showings))
+    OpenApiRouter::new()
+        .routes(routes!(list_openings))
+        .routes(routes!(get_status))
+        .routes(routes!(list_showings))
 }
 
 /// Query parameters of the status route.
@@ -70,12 +73,12 @@ pub(crate) struct ShowingsDocument<'a> {
 
 impl ShowingsDocument<'_> {
     pub(crate) fn prepare(
-        ShowingList { all, list, version }: &ShowingList,
+        ShowingList { showings: all, json: list, version }: &ShowingList,
         only: &ShowingFilter,
         seats_left: Option<&BTreeMap<&ShowingId, u64>>,
         as_of: AsOf,
     ) -> Result<PreparedResponse, Problem> {
-        let selected = (!only.is_all())
+        let selected = (!only.includes_all())
             .then(|| ShowingList::serialise(all.iter().filter(|it| only.includes(&it.showing))));
         let selected = selected.transpose()?;
         let showings = selected.as_ref().unwrap_or(list);
@@ -90,7 +93,7 @@ impl ShowingsDocument<'_> {
 /// Pagination uses an id as the cursor, with at most 100 openings per page, so openings that are added or closed
 /// meanwhile do not shift entries between pages.
 #[utoipa::path(
-    get, path = "/v1/openings", tag = "openings",
+    get, path = "/v1/openings", operation_id = "openings", tag = "openings",
     params(
         ("closed" = Option<bool>, Query, description = "`false`: current and upcoming openings; `true`: closed ones"),
         ("compact" = Option<bool>, Query, description = "`true`: omit the list of showings from each status"),
@@ -105,14 +108,14 @@ impl ShowingsDocument<'_> {
         (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
-async fn openings(
+async fn list_openings(
     State(state): State<QueryState>,
     Query(query): Query<ListQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let listed = state.cached_list(query).await?;
     let missing_list = || Problem::internal("there is no list of openings");
-    listed.value.ready.to_response(&headers).ok_or_else(missing_list)
+    listed.value.response.to_response(&headers).ok_or_else(missing_list)
 }
 
 /// Get an opening's status.
@@ -120,7 +123,7 @@ async fn openings(
 /// The response is identical for all callers, so a CDN can cache it. The compact form stays small regardless of the
 /// number of showings. With more than 500 showings, the status is always compact.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}", tag = "openings",
+    get, path = "/v1/openings/{opening}", operation_id = "status", tag = "openings",
     params(
         ("opening" = String, Path),
         ("compact" = Option<bool>, Query, description = "`true`: return `showings_version` and leave `showings` empty"),
@@ -132,7 +135,7 @@ async fn openings(
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn status(
+async fn get_status(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(StatusQuery { compact, after }): Query<StatusQuery>,
@@ -147,7 +150,7 @@ async fn status(
         .value
         .as_ref()
         .ok_or_else(not_found)?
-        .prepared(compact)?
+        .prepared_response(compact)?
         .to_response(&headers)
         .ok_or_else(not_found)
 }
@@ -156,7 +159,7 @@ async fn status(
 ///
 /// They rarely change, and the compact status indicates when they do.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/showings", tag = "openings",
+    get, path = "/v1/openings/{opening}/showings", operation_id = "showings", tag = "openings",
     params(
         ("opening" = String, Path),
         ("seats_left" = Option<bool>, Query, description = "`true`: add the number of seats left in each showing"),
@@ -169,7 +172,7 @@ async fn status(
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn showings(
+async fn list_showings(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(ShowingsQuery { seats_left, only, after }): Query<ShowingsQuery>,
@@ -193,7 +196,7 @@ async fn showings(
         .ok_or_else(breaker::booking_view_unavailable)?;
     let position = cached.position.min(showings.position);
     let ready = || ShowingsDocument::prepare(&showings.value, &only, None, AsOf::one(partition, position));
-    if !only.is_all() {
+    if !only.includes_all() {
         return ready()?.to_response(&headers).ok_or_else(not_found);
     }
     // Every visitor loads this list, which can reach a megabyte, so cache it and compress it only once.

@@ -22,13 +22,13 @@ pub(crate) struct PreparedResponse {
     /// `None` if the resource does not exist.
     pub(crate) body: Option<Bytes>,
     pub(crate) etag: HeaderValue,
-    compressed: GzipCache,
+    gzip_cache: GzipCache,
 }
 
 impl PreparedResponse {
     /// Represents a resource that does not exist.
     pub(crate) fn missing() -> Self {
-        Self { body: None, etag: HeaderValue::from_static("\"\""), compressed: GzipCache::default() }
+        Self { body: None, etag: HeaderValue::from_static("\"\""), gzip_cache: GzipCache::default() }
     }
 
     /// Serialises `document` with a weak ETag computed from `content`, so that changes to its other fields
@@ -38,7 +38,7 @@ impl PreparedResponse {
         content: &impl Serialize,
     ) -> Result<Self, Problem> {
         let (body, etag) = (Some(to_json_bytes(document)?), etag::weak(&to_json_bytes(content)?));
-        Ok(Self { body, etag, compressed: GzipCache::default() })
+        Ok(Self { body, etag, gzip_cache: GzipCache::default() })
     }
 
     /// Builds the response, or 304 if the caller's ETag matches. Returns `None` if the resource does not
@@ -48,7 +48,7 @@ impl PreparedResponse {
         let is_not_modified = etag::matches(headers, &self.etag);
         let mut response = Response::new(Body::empty());
         if !is_not_modified {
-            let body = self.compressed.negotiate(headers, body, response.headers_mut());
+            let body = self.gzip_cache.negotiate(headers, body, response.headers_mut());
             *response.body_mut() = Body::from(body);
         }
         let response_headers = response.headers_mut();

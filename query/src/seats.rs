@@ -30,7 +30,7 @@ use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::{Cached, Freshness};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(seats)).routes(routes!(plan))
+    OpenApiRouter::new().routes(routes!(seats)).routes(routes!(get_plan))
 }
 
 #[derive(Debug, Deserialize)]
@@ -91,36 +91,40 @@ pub(crate) struct CachedSeatMap {
     pub(crate) map: Arc<SeatMap>,
     as_of: AsOf,
     /// Reused for as long as the map's version is unchanged.
-    serialise_seats: Arc<SerialisedSeats>,
-    whole: OnceLock<PreparedResponse>,
-    compact: OnceLock<PreparedResponse>,
+    serialised: Arc<SerialisedSeats>,
+    full_response: OnceLock<PreparedResponse>,
+    compact_response: OnceLock<PreparedResponse>,
 }
 
 impl CachedSeatMap {
     fn new(map: Arc<SeatMap>, old: Option<&Self>, as_of: AsOf) -> Self {
         let old = old.filter(|old| old.map.version == map.version);
-        let written = old.map(|old| Arc::clone(&old.serialise_seats)).unwrap_or_default();
-        Self { map, as_of, serialise_seats: written, whole: OnceLock::new(), compact: OnceLock::new() }
+        let written = old.map(|old| Arc::clone(&old.serialised)).unwrap_or_default();
+        Self {
+            map,
+            as_of,
+            serialised: written,
+            full_response: OnceLock::new(),
+            compact_response: OnceLock::new(),
+        }
     }
 
-    fn whole(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
+    fn full_response(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
         let (version, as_of) = (self.map.version, self.as_of.clone());
-        get_or_try_init(&self.whole, || {
-            let seats = get_or_try_init(&self.serialise_seats.seats, || serialise_seats(&self.map.seats))?;
+        get_or_try_init(&self.full_response, || {
+            let seats = get_or_try_init(&self.serialised.seats, || serialise_seats(&self.map.seats))?;
             let document =
                 SeatsDocument { showing, version, since: None, as_of, seats: Some(seats), states: None };
             PreparedResponse::with_weak_etag(&document, &(showing, version))
         })
     }
 
-    fn compact(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
+    fn compact_response(&self, showing: &ShowingId) -> Result<&PreparedResponse, Problem> {
         let (version, as_of) = (self.map.version, self.as_of.clone());
-        get_or_try_init(&self.compact, || {
+        get_or_try_init(&self.compact_response, || {
             let letters = self.map.seats.iter();
-            let states = self
-                .serialise_seats
-                .states
-                .get_or_init(|| letters.map(|seat| state_letter(seat.state)).collect());
+            let states =
+                self.serialised.states.get_or_init(|| letters.map(|seat| state_letter(seat.state)).collect());
             let document =
                 SeatsDocument { showing, version, since: None, as_of, seats: None, states: Some(states) };
             PreparedResponse::with_weak_etag(&document, &(showing, version, "compact"))
@@ -158,7 +162,7 @@ pub(crate) fn changes_since(
 }
 
 /// Builds the response for when no seat changed after `version`.
-pub(crate) fn no_changes(
+pub(crate) fn no_changes_response(
     showing: &ShowingId,
     version: u64,
     as_of: AsOf,
@@ -198,7 +202,7 @@ impl QueryState {
             let old = cached.as_ref().and_then(|cached| cached.value.as_ref());
             self.read_seats(opening, partition, showing, old).await
         };
-        self.breaker.guard(self.seats.get(opening, showing.clone(), freshness, read)).await
+        self.booking_view_breaker.guard(self.seat_maps.get(opening, showing.clone(), freshness, read)).await
     }
 
     async fn read_seats(
@@ -261,13 +265,14 @@ async fn seats(
     if compact && since.is_some() {
         return Err(Problem::invalid("compact", "changes have no compact form: omit `compact`"));
     }
-    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Booking).await?;
+    let (partition, at_least) =
+        AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let cached = state.seats(&opening, partition, &showing, Freshness::at_least(at_least)).await?;
     let not_found = |what| state.not_found_as_of(what, partition, cached.position);
     let seat_map = cached.value.as_ref().ok_or_else(|| not_found("showing"))?;
     let response = match since {
-        None if compact => seat_map.compact(&showing)?.to_response(&headers),
-        None => seat_map.whole(&showing)?.to_response(&headers),
+        None if compact => seat_map.compact_response(&showing)?.to_response(&headers),
+        None => seat_map.full_response(&showing)?.to_response(&headers),
         Some(since) if since <= seat_map.map.version => {
             let as_of = AsOf::one(partition, cached.position);
             changes_since(&showing, &seat_map.map, since, as_of)?.to_response(&headers)
@@ -309,7 +314,7 @@ fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<PreparedResp
 
 /// Get a hall's seating plan, seat kinds and prices. Plans are immutable.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/plans/{plan}", tag = "seats",
+    get, path = "/v1/openings/{opening}/plans/{plan}", operation_id = "plan", tag = "seats",
     params(
         ("opening" = String, Path), ("plan" = String, Path),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -320,16 +325,16 @@ fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<PreparedResp
         (status = 404, description = "Problem `not-found`: no such plan at `as_of`")
     )
 )]
-async fn plan(
+async fn get_plan(
     State(state): State<QueryState>,
     Path((opening, plan)): Path<(OpeningId, PlanName)>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let read = |_| async {
         let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(view_unavailable) };
-        let found = state.breaker.guard(found).await?;
+        let found = state.booking_view_breaker.guard(found).await?;
         let as_of = AsOf::one(partition, found.position);
         let ready = found.value.map(|body| render_plan(&plan, &body, as_of));
         Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(PreparedResponse::missing()))?, found.position))

@@ -81,28 +81,28 @@ pub struct QueryServices {
     pub(crate) histories: Arc<dyn HistoryReader>,
     pub(crate) progress: Arc<dyn ProgressReader>,
     pub(crate) announcer: Announcer,
-    pub(crate) keys: Keys,
+    pub(crate) api_keys: Keys,
     pub(crate) config: QueryConfig,
-    pub(crate) waiters: Arc<Semaphore>,
+    pub(crate) waiter_permits: Arc<Semaphore>,
     pub(crate) rebuild_guard: RebuildGuard,
-    pub(crate) rebuilds: RebuildTracker,
+    pub(crate) rebuild_tracker: RebuildTracker,
     pub(crate) queue_positions: PositionCache,
     pub(crate) booking_positions: PositionCache,
-    pub(crate) breaker: CircuitBreaker,
+    pub(crate) booking_view_breaker: CircuitBreaker,
     pub(crate) queue_statuses: Cache<(), QueueStatus>,
     pub(crate) hall_changes: Cache<(), HallChangeLog>,
     pub(crate) statuses: Cache<(), Option<CachedStatus>>,
     pub(crate) documents: Cache<DocumentKey, PreparedResponse>,
     /// Prepared lists of showings, keyed by the list's version.
     pub(crate) showings: Cache<String, PreparedResponse>,
-    pub(crate) seats: Cache<ShowingId, Option<CachedSeatMap>>,
-    pub(crate) reserved: Cache<PlanName, ReservedSeats>,
+    pub(crate) seat_maps: Cache<ShowingId, Option<CachedSeatMap>>,
+    pub(crate) reserved_seats: Cache<PlanName, ReservedSeats>,
     pub(crate) availability: Cache<(), Availability>,
     pub(crate) sales: Cache<(), Sales>,
-    pub(crate) names: SeatNames,
-    pub(crate) lists: OpeningListCache,
+    pub(crate) seat_names: SeatNames,
+    pub(crate) opening_lists: OpeningListCache,
     pub(crate) cohorts: CohortCache,
-    pub(crate) updates: StreamHub,
+    pub(crate) update_streams: StreamHub,
 }
 
 impl Deref for QueryState {
@@ -130,27 +130,27 @@ impl QueryState {
             bookings,
             histories,
             progress,
-            keys,
+            api_keys: keys,
             config,
-            waiters: Arc::new(Semaphore::new(config.after_waiters)),
+            waiter_permits: Arc::new(Semaphore::new(config.after_waiters)),
             rebuild_guard: RebuildGuard::new(config.partitions),
-            rebuilds: RebuildTracker::new(config.partitions),
+            rebuild_tracker: RebuildTracker::new(config.partitions),
             queue_positions: PositionCache::new(config.partitions),
             booking_positions: PositionCache::new(config.partitions),
-            breaker: CircuitBreaker::default(),
+            booking_view_breaker: CircuitBreaker::default(),
             queue_statuses: Cache::default(),
             hall_changes: Cache::default(),
             statuses: Cache::default(),
             documents: Cache::default(),
             showings: Cache::default(),
-            seats: Cache::default(),
-            reserved: Cache::default(),
+            seat_maps: Cache::default(),
+            reserved_seats: Cache::default(),
             availability: Cache::default(),
             sales: Cache::default(),
-            names,
-            lists: OpeningListCache::default(),
+            seat_names: names,
+            opening_lists: OpeningListCache::default(),
             cohorts: CohortCache::default(),
-            updates: StreamHub::new(config.updates_connections, stop),
+            update_streams: StreamHub::new(config.updates_connections, stop),
             announcer: announcer.clone(),
         }));
         tokio::spawn(breaker::run_probes(Arc::downgrade(&state.0)));
@@ -184,10 +184,10 @@ async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Recei
             // Invalidate source data before the caches that are derived from it.
             services.queue_statuses.invalidate(opening);
             services.hall_changes.invalidate(opening);
-            services.seats.invalidate(opening);
+            services.seat_maps.invalidate(opening);
             services.statuses.invalidate(opening);
             services.documents.invalidate(opening);
-            services.updates.notify_changed(opening);
+            services.update_streams.notify_changed(opening);
         }
     }
 }

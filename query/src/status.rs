@@ -40,7 +40,7 @@ pub(crate) struct QueueStatus {
     /// `None` if there is no such opening.
     pub(crate) status: Option<Arc<OpeningStatus>>,
     /// The estimated admission rate, if visitors are being admitted.
-    pub(crate) pace: Option<AdmissionRate>,
+    pub(crate) admission_rate: Option<AdmissionRate>,
 }
 
 /// The data of the status document. Its full and compact forms are each serialised on first use.
@@ -48,16 +48,16 @@ pub(crate) struct QueueStatus {
 pub(crate) struct CachedStatus {
     opening: OpeningId,
     queue_status: Arc<OpeningStatus>,
-    pace: Option<AdmissionRate>,
+    admission_rate: Option<AdmissionRate>,
     inventory: Inventory,
     /// Totals over all showings, computed once rather than for each ticket request.
-    seats: SeatCountsDocument,
+    seat_totals: SeatCountsDocument,
     as_of: AsOf,
     created_at: Timestamp,
     /// A hash of the document without its time and position, so that it changes only with the content.
     pub(crate) content_hash: u64,
-    whole: OnceLock<PreparedResponse>,
-    compact: OnceLock<PreparedResponse>,
+    full_response: OnceLock<PreparedResponse>,
+    compact_response: OnceLock<PreparedResponse>,
 }
 
 impl CachedStatus {
@@ -79,14 +79,14 @@ impl CachedStatus {
         Ok(Self {
             opening,
             queue_status: line,
-            pace,
+            admission_rate: pace,
             inventory,
-            seats,
+            seat_totals: seats,
             as_of,
             created_at: made_at,
             content_hash: content,
-            whole,
-            compact,
+            full_response: whole,
+            compact_response: compact,
         })
     }
 
@@ -94,22 +94,24 @@ impl CachedStatus {
         let document = status_document(
             &self.opening,
             &self.queue_status,
-            self.pace.as_ref(),
+            self.admission_rate.as_ref(),
             &self.inventory,
-            self.seats,
+            self.seat_totals,
         );
-        document.at(self.created_at, self.as_of.clone())
+        document.with_time_and_position(self.created_at, self.as_of.clone())
     }
 
     /// Returns the serialised status, either compact or with the list of showings.
-    pub(crate) fn prepared(&self, compact: bool) -> Result<&PreparedResponse, Problem> {
-        if compact || self.showings().is_some_and(|showings| showings.value.all.len() > MAX_LISTED_SHOWINGS) {
-            return get_or_try_init(&self.compact, || {
+    pub(crate) fn prepared_response(&self, compact: bool) -> Result<&PreparedResponse, Problem> {
+        if compact
+            || self.showings().is_some_and(|showings| showings.value.showings.len() > MAX_LISTED_SHOWINGS)
+        {
+            return get_or_try_init(&self.compact_response, || {
                 PreparedResponse::with_weak_etag(&self.status_document(), &(self.content_hash, "compact"))
             });
         }
-        get_or_try_init(&self.whole, || {
-            let list = self.showings().map(|showings| &*showings.value.list);
+        get_or_try_init(&self.full_response, || {
+            let list = self.showings().map(|showings| &*showings.value.json);
             let document = self.status_document().with_showings(list);
             PreparedResponse::with_weak_etag(&document, &self.content_hash)
         })
@@ -117,13 +119,13 @@ impl CachedStatus {
 
     /// Whether visitors are still admitted, given the seats that are left.
     pub(crate) fn is_admitting(&self) -> bool {
-        is_admitting(&self.queue_status, self.inventory.sold_out)
+        is_admitting(&self.queue_status, self.inventory.is_sold_out)
     }
 
     /// Estimates how many more visitors will sell out the seats. `None` if that is unknown, or if admissions
     /// stop once sold out.
     pub(crate) fn visitors_until_sold_out(&self) -> Option<f64> {
-        let SeatCountsDocument { free, held, booked } = self.seats;
+        let SeatCountsDocument { free, held, booked } = self.seat_totals;
         let admits_when_sold_out = !self.queue_status.policy.only_while_seats_last;
         chance::visitors_until_sold_out(free, held + booked, self.queue_status.totals.entered)
             .filter(|_| admits_when_sold_out && !self.inventory.is_stale())
@@ -131,7 +133,7 @@ impl CachedStatus {
 
     /// Estimates the probability that a seat is left for a visitor with `ahead` others ahead.
     pub(crate) fn seat_probability(&self, ahead: u32) -> Option<f64> {
-        let SeatCountsDocument { free, held, booked } = self.seats;
+        let SeatCountsDocument { free, held, booked } = self.seat_totals;
         let (entered, max_seats) = (self.queue_status.totals.entered, self.queue_status.policy.max_seats);
         // Demand per visitor is only known once enough visits have finished.
         let finished = entered.saturating_sub(self.queue_status.count(TicketState::Inside));
@@ -172,7 +174,7 @@ impl QueryState {
             let found = self.queues.status(opening, partition).await.map_err(view_unavailable)?;
             let pace =
                 found.value.as_ref().and_then(|status| AdmissionRate::from_status(status, Timestamp::now()));
-            Ok((QueueStatus { status: found.value.map(Arc::new), pace }, found.position))
+            Ok((QueueStatus { status: found.value.map(Arc::new), admission_rate: pace }, found.position))
         };
         self.queue_statuses.get(opening, (), freshness, read).await
     }
@@ -191,7 +193,7 @@ impl QueryState {
         let inventory = self.inventory(opening, partition, line.position, &status.policy, previous).await;
         let position = inventory.status_position(line.position);
         let as_of = AsOf::one(partition, position);
-        let (line, pace) = (Arc::clone(status), line.value.pace);
+        let (line, pace) = (Arc::clone(status), line.value.admission_rate);
         Ok((Some(CachedStatus::new(opening, line, pace, inventory, as_of)?), position))
     }
 

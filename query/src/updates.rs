@@ -35,7 +35,7 @@ use hub::{ConnectionPermit, Topic};
 use stream::{EventStream, LastEvent, Subscription};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(updates))
+    OpenApiRouter::new().routes(routes!(stream_updates))
 }
 
 #[derive(Debug, Deserialize)]
@@ -60,7 +60,7 @@ struct UpdatesQuery {
 ///
 /// A stream opened while the booking view is down has no `seats` events. It ends when the view is back: reconnect.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/updates", tag = "openings",
+    get, path = "/v1/openings/{opening}/updates", operation_id = "updates", tag = "openings",
     params(
         ("opening" = String, Path),
         ("showing" = Option<String>, Query, description = "Also stream this showing's seat changes"),
@@ -78,26 +78,29 @@ struct UpdatesQuery {
         (status = 503, description = "Problem `too-many-listeners`: fall back to polling")
     )
 )]
-async fn updates(
+async fn stream_updates(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(UpdatesQuery { showing, compact }): Query<UpdatesQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let permit = state.updates.permit()?;
+    let permit = state.update_streams.try_acquire_permit()?;
     let mut subscription =
         state.subscribe(&opening, Topic { showing, compact }, last_event_id(&headers)).await;
-    let lacks_seats = subscription.is_err() && state.breaker.is_open();
+    let lacks_seats = subscription.is_err() && state.booking_view_breaker.is_open();
     if lacks_seats {
         subscription = state.subscribe(&opening, Topic { showing: None, compact }, LastEvent::Absent).await;
     }
-    let Subscription { initial_labels: first, events } = subscription?;
-    let connection = SseConnection { initial_frames: first.into(), events, ended: false, _permit: permit };
+    let Subscription { initial_frames: first, events } = subscription?;
+    let connection =
+        SseConnection { initial_frames: first.into(), events, has_ended: false, _permit: permit };
     let frames = futures::stream::unfold(connection, async |mut connection| {
-        Some((Ok::<_, Infallible>(connection.next().await?), connection))
+        Some((Ok::<_, Infallible>(connection.next_frame().await?), connection))
     });
     let mut response = Response::new(match lacks_seats {
-        true => Body::from_stream(frames.take_until(async move { state.breaker.recovered().await })),
+        true => Body::from_stream(
+            frames.take_until(async move { state.booking_view_breaker.wait_until_closed().await }),
+        ),
         false => Body::from_stream(frames),
     });
     let headers = response.headers_mut();
@@ -125,18 +128,18 @@ impl QueryState {
         topic: Topic,
         last_event: LastEvent,
     ) -> Result<Subscription, Problem> {
-        if let Some(subscription) = self.updates.subscribe(opening, &topic, last_event) {
+        if let Some(subscription) = self.update_streams.subscribe(opening, &topic, last_event) {
             return Ok(with_retry_hint(subscription));
         }
-        let _creation_guard = self.updates.creation_lock.lock().await;
-        if let Some(subscription) = self.updates.subscribe(opening, &topic, last_event) {
+        let _creation_guard = self.update_streams.creation_lock.lock().await;
+        if let Some(subscription) = self.update_streams.subscribe(opening, &topic, last_event) {
             return Ok(with_retry_hint(subscription));
         }
         let partition = self.partition_of(opening);
         let stream = Arc::new(EventStream::new(self.initial_state(opening, partition, &topic).await?));
         let subscription = stream.subscribe(last_event);
-        if let Some(changed) = self.updates.add(opening, topic, stream) {
-            let broadcaster = Broadcaster { opening: opening.clone(), partition, changed };
+        if let Some(changed) = self.update_streams.add_stream(opening, topic, stream) {
+            let broadcaster = Broadcaster { opening: opening.clone(), partition, change_signal: changed };
             tokio::spawn(broadcaster.run(Arc::downgrade(&self.0)));
         }
         Ok(with_retry_hint(subscription))
@@ -145,7 +148,7 @@ impl QueryState {
 
 /// Prepends a `retry` frame, which sets the client's reconnection delay.
 fn with_retry_hint(mut subscription: Subscription) -> Subscription {
-    subscription.initial_labels.insert(0, retry_frame());
+    subscription.initial_frames.insert(0, retry_frame());
     subscription
 }
 
@@ -159,13 +162,13 @@ fn retry_frame() -> Bytes {
 struct SseConnection {
     initial_frames: VecDeque<Bytes>,
     events: broadcast::Receiver<Bytes>,
-    ended: bool,
+    has_ended: bool,
     _permit: ConnectionPermit,
 }
 
 impl SseConnection {
     /// Returns the next frame to send; `None` ends the connection.
-    async fn next(&mut self) -> Option<Bytes> {
+    async fn next_frame(&mut self) -> Option<Bytes> {
         if let Some(frame) = self.initial_frames.pop_front() {
             return Some(frame);
         }
@@ -173,7 +176,7 @@ impl SseConnection {
             Ok(frame) => Some(frame),
             // The instance is shutting down, so send a final `retry` frame to spread out reconnections.
             Err(broadcast::error::RecvError::Closed) => {
-                (!std::mem::replace(&mut self.ended, true)).then(retry_frame)
+                (!std::mem::replace(&mut self.has_ended, true)).then(retry_frame)
             }
             Err(broadcast::error::RecvError::Lagged(_)) => {
                 metrics::counter!("usher_updates_dropped_total").increment(1);

@@ -41,7 +41,8 @@ pub(super) fn bundle<'a>(
     source: &dyn Fn(&str) -> Option<&'a str>,
 ) -> Result<String, BundleError> {
     let text = "const $modules = {};\n".to_owned();
-    let mut bundle = Bundle { source, text, importers: Vec::new(), added: Vec::new() };
+    let mut bundle =
+        Bundle { load_source: source, text, import_chain: Vec::new(), added_modules: Vec::new() };
     let exports = bundle.add(entry)?;
     // Aliases keep these names out of the scope of the other modules.
     let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
@@ -51,24 +52,24 @@ pub(super) fn bundle<'a>(
 }
 
 struct Bundle<'s, 'a> {
-    source: &'s dyn Fn(&str) -> Option<&'a str>,
+    load_source: &'s dyn Fn(&str) -> Option<&'a str>,
     text: String,
     /// The chain of imports that led to the current module.
-    importers: Vec<String>,
-    added: Vec<String>,
+    import_chain: Vec<String>,
+    added_modules: Vec<String>,
 }
 
 impl<'a> Bundle<'_, 'a> {
     /// Appends `module` after its imports, and returns the names that it exports.
     fn add(&mut self, module: &str) -> Result<Vec<String>, BundleError> {
-        if self.importers.iter().any(|importer| importer == module) {
+        if self.import_chain.iter().any(|importer| importer == module) {
             return Err(BundleError::Cycle { module: module.to_owned() });
         }
         let source =
-            (self.source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
+            (self.load_source)(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
         let folder = module.split('/').next().unwrap_or_default();
         let (mut block, mut exports) = (vec![format!("{{ // {module}")], Vec::new());
-        self.importers.push(module.to_owned());
+        self.import_chain.push(module.to_owned());
         for line in logical_lines(source) {
             let line = line.as_str();
             let unsupported =
@@ -79,7 +80,7 @@ impl<'a> Bundle<'_, 'a> {
             }
             if let Some(rest) = line.strip_prefix("import ") {
                 let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
-                if !self.added.contains(&imported) {
+                if !self.added_modules.contains(&imported) {
                     self.add(&imported)?;
                 }
                 block.push(format!("const {pattern} = $modules[\"{imported}\"];"));
@@ -91,7 +92,7 @@ impl<'a> Bundle<'_, 'a> {
                 block.push(line.to_owned());
             }
         }
-        self.added.extend(self.importers.pop());
+        self.added_modules.extend(self.import_chain.pop());
         block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", exports.join(", ")));
         // Rewrite dynamic imports, because in the bundle they are relative to the entry's folder.
         self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
@@ -149,7 +150,7 @@ fn parse_export(statement: &str) -> Option<(Vec<&str>, &str)> {
 mod tests {
     use super::*;
 
-    fn bundled(entry: &'static str) -> Result<String, BundleError> {
+    fn bundle_with_entry(entry: &'static str) -> Result<String, BundleError> {
         bundle("a/entry.js", &|name| match name {
             "a/entry.js" => Some(entry),
             "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
@@ -182,14 +183,14 @@ $modules["a/entry.js"] = { Z };
 const { Z: $Z, } = $modules["a/entry.js"];
 export { $Z as Z, };
 "#;
-        assert_eq!(bundled(entry).unwrap(), expected);
+        assert_eq!(bundle_with_entry(entry).unwrap(), expected);
     }
 
     #[test]
     fn lists_of_names_may_span_lines() {
         let wrapped = "import {\n  x as y,\n  z,\n} from \"./one.js\";\nexport {\n  y,\n  z,\n};";
         let unwrapped = "import { x as y, z } from \"./one.js\";\nexport { y, z };";
-        assert_eq!(bundled(wrapped).unwrap(), bundled(unwrapped).unwrap());
+        assert_eq!(bundle_with_entry(wrapped).unwrap(), bundle_with_entry(unwrapped).unwrap());
     }
 
     #[test]
@@ -206,9 +207,15 @@ export { $Z as Z, };
             "var x;",
             "const url = import.meta.url;",
         ] {
-            assert!(matches!(bundled(line), Err(BundleError::Unsupported { .. })), "{line}");
+            assert!(matches!(bundle_with_entry(line), Err(BundleError::Unsupported { .. })), "{line}");
         }
-        assert!(matches!(bundled("import { x } from \"./entry.js\";"), Err(BundleError::Cycle { .. })));
-        assert!(matches!(bundled("import { x } from \"./none.js\";"), Err(BundleError::Missing { .. })));
+        assert!(matches!(
+            bundle_with_entry("import { x } from \"./entry.js\";"),
+            Err(BundleError::Cycle { .. })
+        ));
+        assert!(matches!(
+            bundle_with_entry("import { x } from \"./none.js\";"),
+            Err(BundleError::Missing { .. })
+        ));
     }
 }

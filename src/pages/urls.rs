@@ -24,15 +24,16 @@ impl<'a> UrlMap<'a> {
     /// The text of the file at `path`, with a URL for each double-quoted path of a source file. Such a path starts
     /// with `./`, `../` or `/web/`.
     pub(super) fn rewrite(&self, path: &str, text: &str) -> String {
-        let parts = text.split('"').map(|part| self.url(path, part).unwrap_or_else(|| part.to_owned()));
+        let parts =
+            text.split('"').map(|part| self.url_for_reference(path, part).unwrap_or_else(|| part.to_owned()));
         parts.collect::<Vec<_>>().join("\"")
     }
 
-    fn url(&self, from: &str, reference: &str) -> Option<String> {
+    fn url_for_reference(&self, from: &str, reference: &str) -> Option<String> {
         if let Some(path) = reference.strip_prefix("/web/") {
             return Some(format!("/web/{}", self.0.get(path)?));
         }
-        let name = self.0.get(resolve(from, reference)?.as_str())?;
+        let name = self.0.get(resolve_relative_path(from, reference)?.as_str())?;
         // Relative URLs stay relative, so that they inherit `/web/v-{hash}/`.
         Some(match name.split_once('/') {
             Some((folder, file)) if folder == top_folder(from) => format!("./{file}"),
@@ -53,7 +54,7 @@ fn top_folder(path: &str) -> &str {
 }
 
 /// The source path that `reference` names in the file `from`, if it is a relative path inside `web/`.
-fn resolve(from: &str, reference: &str) -> Option<String> {
+fn resolve_relative_path(from: &str, reference: &str) -> Option<String> {
     if !reference.starts_with("./") && !reference.starts_with("../") {
         return None;
     }
@@ -72,7 +73,7 @@ fn resolve(from: &str, reference: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn rewritten(text: &str) -> String {
+    fn rewrite_sample(text: &str) -> String {
         let sources = [("a/x/one.js", ""), ("a/y/new.js", "// @served-as old.js"), ("b/two.js", "")];
         UrlMap::new(sources).rewrite("a/x/entry.js", text)
     }
@@ -92,13 +93,13 @@ mod tests {
             (r#"import { b } from "../../b/two.js";"#, r#"import { b } from "../b/two.js";"#),
             (r#"<script src="/web/a/y/new.js">"#, r#"<script src="/web/a/old.js">"#),
         ] {
-            assert_eq!(rewritten(source), served);
+            assert_eq!(rewrite_sample(source), served);
         }
     }
 
     #[test]
     fn strings_that_name_no_source_file_are_unchanged() {
         let text = r#"f("one.js", "./none.js", "../../../b/two.js", "/web/", "", '"')"#;
-        assert_eq!(rewritten(text), text);
+        assert_eq!(rewrite_sample(text), text);
     }
 }

@@ -75,7 +75,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let staff = StaffRoutes {
         registrar,
         join_rates: Some(Arc::clone(&state.join_rates)),
-        log: Some(extract_log),
+        extract_log: Some(extract_log),
         ..staff
     };
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
@@ -94,10 +94,10 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         kafka,
         log,
         writers: Arc::clone(&writers),
-        format,
+        event_format: format,
         max_record_bytes,
         readiness: readiness.clone(),
-        gate: gate.clone(),
+        api_gate: gate.clone(),
     };
     let layers = ServerLayers { readiness, gate, metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
@@ -139,7 +139,7 @@ async fn own_after_download(
             warn!(%error, "ignoring the shared snapshots");
         }
         ownership_task.readiness.set("writer", Err("not following the log yet".to_owned()));
-        ownership_task.gate.open();
+        ownership_task.api_gate.open();
     }
     ownership_task.spawn(stop, handed_over).await.map_err(other_error)?
 }

@@ -16,11 +16,11 @@ const MAX_STALLED_LISTED: usize = 8;
 #[derive(Debug, Default)]
 pub(super) struct OwnerlessPartitions {
     /// The partitions without an error, which will have an owner soon.
-    waiting: Vec<u32>,
+    awaiting_owner: Vec<u32>,
     /// One message for each partition that an error keeps from being owned.
     errors: Vec<String>,
     /// Whether no partition has an owner.
-    is_every_partition: bool,
+    are_all_ownerless: bool,
 }
 
 impl OwnerlessPartitions {
@@ -30,28 +30,28 @@ impl OwnerlessPartitions {
         for (partition, fault) in writers.ownerless_partitions() {
             match fault {
                 Some(fault) => found.errors.push(format!("partition {partition}: {fault}")),
-                None => found.waiting.push(partition),
+                None => found.awaiting_owner.push(partition),
             }
         }
-        found.is_every_partition = found.errors.len() + found.waiting.len() == partitions as usize;
+        found.are_all_ownerless = found.errors.len() + found.awaiting_owner.len() == partitions as usize;
         found
     }
 
     /// Whether some partitions are waiting for an owner.
     pub(super) fn has_waiting(&self) -> bool {
-        !self.waiting.is_empty()
+        !self.awaiting_owner.is_empty()
     }
 
     /// Reports the ownerless partitions to `readiness`. Errors in some partitions leave the instance ready.
     /// So do handovers once `all_had_owner`, or a load balancer would find no ready instance while partitions
     /// move.
     pub(super) fn report(&self, readiness: &Readiness, all_had_owner: bool) {
-        let names: Vec<String> = self.waiting.iter().map(ToString::to_string).collect();
+        let names: Vec<String> = self.awaiting_owner.iter().map(ToString::to_string).collect();
         let waiting = self.has_waiting().then(|| format!("no owner yet: partition {}", names.join(", ")));
         let messages: Vec<String> = waiting.into_iter().chain(self.errors.iter().cloned()).collect();
         match messages.join("; ") {
             empty if empty.is_empty() => readiness.set("writer", Ok(())),
-            messages if self.is_every_partition || (self.has_waiting() && !all_had_owner) => {
+            messages if self.are_all_ownerless || (self.has_waiting() && !all_had_owner) => {
                 readiness.set("writer", Err(messages))
             }
             messages => readiness.set_degraded("writer", messages),
@@ -75,7 +75,7 @@ pub(super) fn stalled_projections(projections: &Projections) -> Option<String> {
 }
 
 /// The readiness component that lists deferred views. It is informational, not an error.
-pub(super) const DEFERRED_PART: &str = "deferred";
+pub(super) const DEFERRED_VIEWS_COMPONENT: &str = "deferred";
 
 #[cfg(test)]
 mod tests {
@@ -84,7 +84,7 @@ mod tests {
     /// Whether an instance with this partition state reports ready.
     fn is_ready(waiting: &[u32], all: bool, all_had_owner: bool) -> bool {
         let readiness = Readiness::default();
-        OwnerlessPartitions { waiting: waiting.to_vec(), errors: Vec::new(), is_every_partition: all }
+        OwnerlessPartitions { awaiting_owner: waiting.to_vec(), errors: Vec::new(), are_all_ownerless: all }
             .report(&readiness, all_had_owner);
         readiness.is_ready()
     }

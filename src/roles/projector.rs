@@ -61,7 +61,7 @@ struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
     /// The other views in Postgres.
-    others: [Arc<dyn Store>; 4],
+    other_views: [Arc<dyn Store>; 4],
     /// The database that holds the bookings and the other views.
     database: Database,
 }
@@ -72,7 +72,7 @@ impl Stores {
         Ok(Self {
             queues: Arc::new(connect::redis_queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone())),
-            others: [
+            other_views: [
                 Arc::new(PostgresHistory::new(pool.clone())),
                 Arc::new(PostgresAnalytics::new(pool.clone())),
                 Arc::new(PostgresSeatEvents::new(pool.clone())),
@@ -82,8 +82,8 @@ impl Stores {
         })
     }
 
-    fn all(self) -> Vec<Arc<dyn Store>> {
-        [self.queues, self.bookings].into_iter().chain(self.others).collect()
+    fn into_all_stores(self) -> Vec<Arc<dyn Store>> {
+        [self.queues, self.bookings].into_iter().chain(self.other_views).collect()
     }
 }
 
@@ -114,9 +114,16 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let names = SeatNames::new(Arc::new(PostgresBookings::new(stores.database.clone())), kafka.partitions);
     let webhook_delivery = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
     let mut projecting = tokio::spawn(async move {
-        let projected =
-            project(&kafka, &group, stores.all(), webhook_delivery, queues, &monitoring, &task_shutdown)
-                .await;
+        let projected = run_projections(
+            &kafka,
+            &group,
+            stores.into_all_stores(),
+            webhook_delivery,
+            queues,
+            &monitoring,
+            &task_shutdown,
+        )
+        .await;
         task_shutdown.stop.cancel();
         projected
     });
@@ -139,7 +146,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     served
 }
 
-async fn project(
+async fn run_projections(
     kafka: &kafka::KafkaConfig,
     group: &str,
     stores: Vec<Arc<dyn Store>>,
@@ -178,7 +185,7 @@ async fn project(
         match &webhooks {
             // Start webhooks separately, so that an unavailable outbox does not block the views.
             Some((webhooks, names)) if webhooks.register_receivers(stop).await => {
-                projections.add(&webhooks.store());
+                projections.add(&webhooks.projection_store());
                 webhooks.start_delivery(names, stop).map(Some)
             }
             _ => Ok(None),
@@ -225,8 +232,8 @@ async fn report_projection_health(
                 (None, None) => readiness.set("projections", Ok(())),
             }
             match projections.deferred().join("; ") {
-                none if none.is_empty() => readiness.set(health::DEFERRED_PART, Ok(())),
-                deferred => readiness.set_degraded(health::DEFERRED_PART, deferred),
+                none if none.is_empty() => readiness.set(health::DEFERRED_VIEWS_COMPONENT, Ok(())),
+                deferred => readiness.set_degraded(health::DEFERRED_VIEWS_COMPONENT, deferred),
             }
             match &stalled {
                 Some(why) if !was_stalled => warn!(why, "views are stalled"),
@@ -243,8 +250,8 @@ async fn report_projection_health(
 
 /// Runs `usher projector inspect`, `resume` or `skip`.
 pub(crate) async fn run_action(config: Config, act: ProjectorAction) -> Result<(), RoleError> {
-    let mut stores = Stores::new(&config)?.all();
-    stores.extend(Webhooks::in_database(&config)?.as_ref().map(Webhooks::store));
+    let mut stores = Stores::new(&config)?.into_all_stores();
+    stores.extend(Webhooks::in_database(&config)?.as_ref().map(Webhooks::projection_store));
     let failed = |error: StoreError| match error {
         StoreError::Refused => RoleError::Other("the projection has not stopped there".to_owned()),
         error => RoleError::Other(error.to_string()),

@@ -12,7 +12,7 @@ use futures::future::OptionFuture;
 use secrecy::{ExposeSecret, SecretString};
 use tracing::{info, warn};
 use usher_backup::extract;
-use usher_backup::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
+use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
 use usher_config::Config;
@@ -75,15 +75,17 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     writer::check_partition_count(&*log, partitions).await?;
     // Keep using a generated draw key if there is one, because openings scheduled with it need it for their
     // draw.
-    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists())
-        .then(|| load_or_generate_secret(&dir, DRAW_KEY));
+    let generated = (config.draw.keys.is_empty() || dir.join(DRAW_KEY_FILE).exists())
+        .then(|| load_or_generate_secret(&dir, DRAW_KEY_FILE));
     let draw_keys = key_rings::draw_keys(&config, generated.transpose()?)?;
-    let generated = generated_key(&dir, PASS_KEY, KeyPurpose::Passes, config.pass.keys.is_empty()).await?;
+    let generated =
+        generated_signing_key(&dir, PASS_KEY_FILE, KeyPurpose::Passes, config.pass.keys.is_empty()).await?;
     let generated_pass_key =
         generated.as_ref().map(key_ring::public_key_of).transpose().map_err(other_error)?;
     let passes = key_rings::pass_keys(&config, generated)?;
     let generated =
-        generated_key(&dir, RECEIPT_KEY, KeyPurpose::Receipts, config.receipt.keys.is_empty()).await?;
+        generated_signing_key(&dir, RECEIPT_KEY_FILE, KeyPurpose::Receipts, config.receipt.keys.is_empty())
+            .await?;
     let receipts = Some(key_rings::receipt_keys(&config, generated)?);
     let subject_keys = subjects::store_in_directory(&dir);
     let claims = subjects::claim_verifier(&config, &subject_keys).await?;
@@ -102,7 +104,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let announcer = Announcer::default();
     let mut stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     if let Some(webhooks) = &webhooks {
-        stores.push(webhooks.store());
+        stores.push(webhooks.projection_store());
         webhooks.register_receivers(&stop).await;
     }
     let progress = Arc::new(InProcessProgress { log: Arc::clone(&log), stores: stores.clone() });
@@ -128,13 +130,8 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
     let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
-    let staff = StaffRoutes {
-        role: "serve",
-        registrar: Arc::clone(&registrar),
-        outbox,
-        join_rates,
-        log: extract_log,
-    };
+    let staff =
+        StaffRoutes { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates, extract_log };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let commands = shared::with_gate(&config, &state, commands, None, stop.clone());
     let query_config = shared::query_config(&config);
@@ -204,13 +201,13 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
 
 /// Opens the embedded log in `dir`, creating both if necessary.
 fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
-    if let Some(file) = [dir.to_owned(), dir.join(LOG)].iter().find(|file| extract::is_extract(file)) {
+    if let Some(file) = [dir.to_owned(), dir.join(LOG_FILE)].iter().find(|file| extract::is_extract(file)) {
         return Err(RoleError::Other(extract::not_a_log_message(file)));
     }
     permissions::create_private_dir(dir).map_err(|error| {
         RoleError::Setting(format!("data.dir: {} cannot be created or read: {error}", dir.display()))
     })?;
-    let opened = EmbeddedLog::open(&dir.join(LOG), partitions);
+    let opened = EmbeddedLog::open(&dir.join(LOG_FILE), partitions);
     let log = opened.map_err(|error| match error {
         OpenError::Locked(_) => RoleError::Log(error, "stop it, or set another data.dir (USHER_DATA__DIR)"),
         _ => RoleError::Log(error, "nothing in it was changed"),
@@ -279,7 +276,7 @@ fn load_or_generate_secret(dir: &Path, name: &str) -> Result<SecretString, RoleE
 
 /// The generated signing key in the file `name`, if it `is_needed`. Its public half is registered
 /// either way, so that it keeps verifying after a configured key has replaced it.
-async fn generated_key(
+async fn generated_signing_key(
     dir: &Path,
     name: &str,
     purpose: KeyPurpose,
@@ -315,14 +312,14 @@ fn api_keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
     if configured.has_operator() {
         return Ok(configured);
     }
-    let file = dir.join(OPERATOR_HASH);
+    let file = dir.join(OPERATOR_HASH_FILE);
     let sha256: Hash = if file.exists() {
         let text = fs::read_to_string(&file)?;
         let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));
         text.trim().parse().map_err(unreadable)?
     } else {
         let (key, generated) = auth::generate_key("operator", KeyKind::Operator);
-        text_file::replace(dir, OPERATOR_HASH, &generated.sha256.to_string())?;
+        text_file::replace(dir, OPERATOR_HASH_FILE, &generated.sha256.to_string())?;
         let key = key.expose_secret();
         usher_text::terminal::print(&format!(
             "operator key (shown this once, only its hash is kept): {key}\n"

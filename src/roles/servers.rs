@@ -89,7 +89,7 @@ pub(crate) async fn check_partition_count(
 /// Keeps `readiness` updated with whether the log is reachable. All partitions are checked, because each has
 /// its own leader.
 pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness, stop: CancellationToken) {
-    watch("kafka", Criticality::Required, readiness, stop, move || {
+    spawn_reachability_monitor("kafka", Criticality::Required, readiness, stop, move || {
         let log = Arc::clone(&log);
         async move { check_log_reachable(&*log, partitions).await }
     });
@@ -111,7 +111,9 @@ pub(crate) fn watch_store(
     readiness: Readiness,
     stop: CancellationToken,
 ) {
-    watch(part, Criticality::Required, readiness, stop, move || check_store_reachable(Arc::clone(&store)));
+    spawn_reachability_monitor(part, Criticality::Required, readiness, stop, move || {
+        check_store_reachable(Arc::clone(&store))
+    });
 }
 
 /// Like `watch_store`, for a store that the role can do without: an outage is reported, but the role stays
@@ -122,7 +124,9 @@ pub(crate) fn watch_optional_store(
     readiness: Readiness,
     stop: CancellationToken,
 ) {
-    watch(part, Criticality::Optional, readiness, stop, move || check_store_reachable(Arc::clone(&store)));
+    spawn_reachability_monitor(part, Criticality::Optional, readiness, stop, move || {
+        check_store_reachable(Arc::clone(&store))
+    });
 }
 
 async fn check_store_reachable(store: Arc<dyn Store>) -> Result<(), String> {
@@ -136,7 +140,7 @@ enum Criticality {
     Optional,
 }
 
-fn watch<F>(
+fn spawn_reachability_monitor<F>(
     part: &'static str,
     criticality: Criticality,
     readiness: Readiness,

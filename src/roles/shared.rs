@@ -80,13 +80,13 @@ pub(crate) fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Read
 }
 
 /// The writers' snapshots in the data directory.
-pub(crate) fn snapshots(config: &Config) -> Snapshots {
+pub(crate) fn local_snapshots(config: &Config) -> Snapshots {
     Snapshots::in_directory(config.data.dir.join("snapshots"))
 }
 
 /// The writers' settings.
 pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<DrawKeys>) -> WriterConfig {
-    let snapshots = snapshots(config);
+    let snapshots = local_snapshots(config);
     let spill_file = snapshots.create_spill_file().inspect_err(|fault| {
         warn!(
             target: LOG_TARGET,
@@ -145,14 +145,14 @@ mod tests {
     use super::*;
 
     /// Loads the default settings, ignoring variables that other tests in this process may have set.
-    fn defaults() -> Config {
+    fn default_config() -> Config {
         Config::load_without_environment(concat!(env!("CARGO_MANIFEST_DIR"), "/usher.default.toml").as_ref())
             .unwrap()
     }
 
     /// Returns the advertised URL for this `advertise` setting and listen address.
-    fn advertised_for(advertise: &str, listening: &str) -> Result<String, String> {
-        let mut config = defaults();
+    fn advertised_url_for(advertise: &str, listening: &str) -> Result<String, String> {
+        let mut config = default_config();
         config.http.advertise = advertise.to_owned();
         validated_advertised_url(&config, listening.parse().unwrap()).map_err(|error| error.to_string())
     }
@@ -165,7 +165,7 @@ mod tests {
             ("http://command-1:8081", "0.0.0.0:8081", "http://command-1:8081"),
             ("http://command-1:8081/", "10.0.0.7:8081", "http://command-1:8081/"),
         ] {
-            assert_eq!(advertised_for(advertise, listening).as_deref(), Ok(address));
+            assert_eq!(advertised_url_for(advertise, listening).as_deref(), Ok(address));
         }
         for (advertise, listening, why) in [
             ("", "0.0.0.0:8081", "cannot reach this one at 0.0.0.0:8081"),
@@ -176,7 +176,7 @@ mod tests {
             ("http://command-1/?a=b", "10.0.0.7:8081", "is not a URL like"),
             ("nowhere at all", "10.0.0.7:8081", "is not a URL like"),
         ] {
-            let message = advertised_for(advertise, listening).unwrap_err();
+            let message = advertised_url_for(advertise, listening).unwrap_err();
             assert!(message.contains("http.advertise") && message.contains(why), "{advertise}: {message}");
         }
     }

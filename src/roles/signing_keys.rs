@@ -3,7 +3,7 @@
 use clap::Subcommand;
 use secrecy::ExposeSecret;
 use tracing::{info, warn};
-use usher_backup::inventory::{PASS_KEY, RECEIPT_KEY};
+use usher_backup::inventory::{PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_config::Config;
 use usher_events::event::{KeyAction, KeyPurpose};
 use usher_events::ids::OpeningId;
@@ -49,8 +49,8 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
     let mut register = store.read().await.map_err(other_error)?.ok_or_else(absent)?;
     let mut keys = Vec::new();
     for (purpose, name, configured, file) in [
-        (KeyPurpose::Passes, "pass", &config.pass.keys, PASS_KEY),
-        (KeyPurpose::Receipts, "receipt", &config.receipt.keys, RECEIPT_KEY),
+        (KeyPurpose::Passes, "pass", &config.pass.keys, PASS_KEY_FILE),
+        (KeyPurpose::Receipts, "receipt", &config.receipt.keys, RECEIPT_KEY_FILE),
     ] {
         let generated = std::fs::read_to_string(config.data.dir.join(file)).ok();
         let generated =

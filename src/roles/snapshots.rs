@@ -25,7 +25,7 @@ pub(super) fn start_sharing(
         return Ok(None);
     }
     let shared = connect_to_database(config, log)?;
-    let (snapshots, deferral) = shared::snapshots(config).deferred();
+    let (snapshots, deferral) = shared::local_snapshots(config).deferred();
     writer_config.snapshots = Some(snapshots);
     Ok(Some(tokio::spawn(async move {
         stop.run_until_cancelled(shared.download()).await;
@@ -51,7 +51,7 @@ pub(crate) async fn build(config: Config, stop: CancellationToken) -> Result<(),
 
 fn connect_to_database(config: &Config, log: Arc<dyn Log>) -> Result<SharedSnapshots, RoleError> {
     Ok(SharedSnapshots::new(
-        shared::snapshots(config),
+        shared::local_snapshots(config),
         connect::postgres(config)?,
         log,
         config.log.partitions,

@@ -49,7 +49,7 @@ pub(super) struct StaffRoutes {
     /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
     /// The log, in a role that can make extracts.
-    pub(super) log: Option<ExtractLog>,
+    pub(super) extract_log: Option<ExtractLog>,
 }
 
 impl StaffRoutes {
@@ -68,7 +68,7 @@ impl StaffRoutes {
             registrar: Registrar::new(keys, database.into(), None),
             outbox,
             join_rates: None,
-            log: None,
+            extract_log: None,
         })
     }
 
@@ -92,13 +92,13 @@ impl StaffRoutes {
         );
         let routes = vitals::routes(&self, layers, stop)
             .merge(keys::routes(self.registrar))
-            .merge(extracts::routes(keys.clone(), self.log, config, stop.clone()))
+            .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
             .merge(plan_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
             .merge(webhooks::routes(self.outbox, keys));
         let (router, mut openapi) = routes.split_for_parts();
         openapi::complete(&mut openapi, &COMMON_PROBLEMS);
-        webhooks::openapi::describe(&mut openapi);
+        webhooks::openapi::add_webhook_schemas(&mut openapi);
         Ok((router, openapi))
     }
 }

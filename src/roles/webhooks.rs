@@ -90,7 +90,7 @@ impl Webhooks {
     }
 
     /// The projection that fills the outbox.
-    pub(crate) fn store(&self) -> Arc<dyn Store> {
+    pub(crate) fn projection_store(&self) -> Arc<dyn Store> {
         Arc::clone(&self.outbox) as Arc<dyn Store>
     }
 
@@ -289,21 +289,21 @@ mod tests {
 
     use super::*;
 
-    const OPERATOR: &str = "an-operator-key-of-at-least-32-characters";
-    const READER: &str = "a-key-that-only-reads-32-characters-long";
-    const OTHER_OPERATOR: &str = "an-operator-key-that-is-for-plays-only";
-    const MERCHANT: &str = "a-merchant-key-of-at-least-32-characters";
+    const OPERATOR_KEY: &str = "an-operator-key-of-at-least-32-characters";
+    const READ_ONLY_KEY: &str = "a-key-that-only-reads-32-characters-long";
+    const OTHER_OPENINGS_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-only";
+    const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters";
 
-    fn keys() -> Keys {
+    fn test_keys() -> Keys {
         let key = |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &text.into()).unwrap();
         Keys::new(vec![
-            key("desk", KeyKind::Operator, OPERATOR),
-            KeyConfig { scopes: vec![Scope::Read], ..key("screen", KeyKind::Operator, READER) },
+            key("desk", KeyKind::Operator, OPERATOR_KEY),
+            KeyConfig { scopes: vec![Scope::Read], ..key("screen", KeyKind::Operator, READ_ONLY_KEY) },
             KeyConfig {
                 prefixes: vec!["play-".to_owned()],
-                ..key("theatre", KeyKind::Operator, OTHER_OPERATOR)
+                ..key("theatre", KeyKind::Operator, OTHER_OPENINGS_OPERATOR_KEY)
             },
-            key("till", KeyKind::Merchant, MERCHANT),
+            key("till", KeyKind::Merchant, MERCHANT_KEY),
         ])
         .unwrap()
     }
@@ -320,24 +320,24 @@ mod tests {
         };
         let receivers = Arc::new(Receiver::from_configs(vec![shop]).unwrap());
         let outbox = EmbeddedOutbox::open(&dir.path().join("webhooks.redb"), Arc::clone(&receivers)).unwrap();
-        let (routes, _) = routes(Some(Arc::new(outbox)), keys()).split_for_parts();
+        let (routes, _) = routes(Some(Arc::new(outbox)), test_keys()).split_for_parts();
         let (list_path, redriven) =
             ("/v1/openings/concert/webhooks", "/v1/openings/concert/webhooks/shop/redrive");
         for (method, path, key, status, problem) in [
-            ("GET", list_path, OPERATOR, 200, ""),
-            ("GET", list_path, READER, 200, ""),
+            ("GET", list_path, OPERATOR_KEY, 200, ""),
+            ("GET", list_path, READ_ONLY_KEY, 200, ""),
             ("GET", list_path, "", 401, "unauthorized"),
             ("GET", list_path, "somebody-somebody-somebody-somebody", 401, "unauthorized"),
-            ("GET", list_path, OTHER_OPERATOR, 403, "forbidden"),
-            ("GET", list_path, MERCHANT, 403, "forbidden"),
-            ("GET", "/v1/openings/Concert/webhooks", OPERATOR, 400, "malformed"),
-            ("POST", redriven, OPERATOR, 200, ""),
+            ("GET", list_path, OTHER_OPENINGS_OPERATOR_KEY, 403, "forbidden"),
+            ("GET", list_path, MERCHANT_KEY, 403, "forbidden"),
+            ("GET", "/v1/openings/Concert/webhooks", OPERATOR_KEY, 400, "malformed"),
+            ("POST", redriven, OPERATOR_KEY, 200, ""),
             ("POST", redriven, "", 401, "unauthorized"),
-            ("POST", redriven, READER, 403, "forbidden"),
-            ("POST", redriven, OTHER_OPERATOR, 403, "forbidden"),
-            ("POST", redriven, MERCHANT, 403, "forbidden"),
-            ("POST", redriven.replace("concert", "%00").as_str(), OPERATOR, 400, "malformed"),
-            ("POST", redriven.replace("shop", "nobody").as_str(), OPERATOR, 404, "not-found"),
+            ("POST", redriven, READ_ONLY_KEY, 403, "forbidden"),
+            ("POST", redriven, OTHER_OPENINGS_OPERATOR_KEY, 403, "forbidden"),
+            ("POST", redriven, MERCHANT_KEY, 403, "forbidden"),
+            ("POST", redriven.replace("concert", "%00").as_str(), OPERATOR_KEY, 400, "malformed"),
+            ("POST", redriven.replace("shop", "nobody").as_str(), OPERATOR_KEY, 404, "not-found"),
         ] {
             let mut request = Request::builder().method(method).uri(path);
             if !key.is_empty() {

@@ -16,7 +16,9 @@ use usher_testing::until;
 
 use self::site::{OperatorShell, shell_blocks};
 use crate::failures::topic::TopicAdmin;
-use crate::releases::released::{check_serve, released_dir, unpack, unpack_serve};
+use crate::releases::released::{
+    check_released_data_directory, released_dir, unpack_archive, unpack_data_directory,
+};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
@@ -40,7 +42,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
     site.run("usher migrate");
     let tables =
         site.run(r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT relid::regclass FROM pg_stat_user_tables'"#);
-    let backed_up = inventory::STATE.iter().flat_map(|item| item.tables).copied();
+    let backed_up = inventory::STATE_ITEMS.iter().flat_map(|item| item.tables).copied();
     let known: BTreeSet<_> = backed_up.chain(CACHE_TABLES.split_whitespace()).collect();
     assert_eq!(
         tables.lines().collect::<BTreeSet<_>>(),
@@ -54,15 +56,15 @@ async fn every_file_is_backed_up_or_a_known_cache() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
     // This data directory has used every feature that stores something, except a generated operator key.
-    let data = unpack_serve(&release, &site.path(""));
-    check_serve(&release, &data).await;
+    let data = unpack_data_directory(&release, &site.path(""));
+    check_released_data_directory(&release, &data).await;
     site.run("export USHER_LOG__PARTITIONS=4");
-    site.serve().await.stop().await;
+    site.start_serve().await.stop().await;
     for name in site.run("ls -A data").lines() {
         assert!(inventory::files().any(|known| known == name), "add {name} to tools/backup/src/inventory.rs");
     }
     site.run("usher log copy --from data --to all.usher; usher log copy --from all.usher --to restored");
-    for item in inventory::STATE {
+    for item in inventory::STATE_ITEMS {
         assert!(site.path("restored").join(item.file).exists(), "{} is not restored", item.file);
     }
 }
@@ -77,41 +79,41 @@ async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
     let _permit = machine::light_permit().await;
     let [back_up, restore] = shell_blocks(BACKUP_DOC, "Full backups");
     let mut site = OperatorShell::new();
-    let usher = site.serve().await;
+    let usher = site.start_serve().await;
     site.run(&back_up);
-    site.sell(&usher).await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     let backed_up = site.run(&back_up);
     drop(usher);
     site.run("rm -r data");
     let restored = site.run(&restore);
     let head = backed_up.lines().find(|line| line.contains("smoke-")).unwrap();
     assert!(restored.contains(head) && !restored.contains("WARN"), "{restored}");
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
 
     let [repair] = shell_blocks(BACKUP_DOC, "Restoring lost keys");
     site.run("find data -mindepth 1 ! -name log.usher -delete");
     site.run(&repair);
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
     let _permit = machine::light_permit().await;
-    let (mut site, release) = (OperatorShell::with_operator(), released_dir().join("128acf0"));
+    let (mut site, release) = (OperatorShell::with_operator_key(), released_dir().join("128acf0"));
     let ([back_up, _], [repair]) =
         (shell_blocks(BACKUP_DOC, "Full backups"), shell_blocks(BACKUP_DOC, "Restoring lost keys"));
-    let data = unpack_serve(&release, &site.path(""));
+    let data = unpack_data_directory(&release, &site.path(""));
     site.run(&back_up);
     site.run("export USHER_LOG__PARTITIONS=4; find data -mindepth 1 ! -name log.usher -delete");
-    site.set(crate::support::shop::WebhookReceiver::start().await.setting());
-    site.serve().await.stop().await;
+    site.export_setting(crate::support::shop::WebhookReceiver::start().await.receiver_setting());
+    site.start_serve().await.stop().await;
     site.assert_refuses(&repair, "draw.key, probably generated after the loss");
     site.run("rm data/draw.key");
     site.run(&repair);
-    check_serve(&release, &data).await;
+    check_released_data_directory(&release, &data).await;
 }
 
 #[tokio::test]
@@ -119,42 +121,45 @@ async fn incremental_backups_restore_in_order() {
     let _permit = machine::light_permit().await;
     let [monday, tuesday, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
     let mut site = OperatorShell::new();
-    let usher = site.serve().await;
+    let usher = site.start_serve().await;
     for back_up in [monday, tuesday] {
-        site.sell(&usher).await;
+        site.verify_earlier_sales_and_sell(&usher).await;
         site.run(&back_up);
     }
     drop(usher);
     site.run("rm -r data");
     site.run(&restore);
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_from_release_128acf0_restore_and_warn_of_the_missing_receipt_key() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
-    unpack(&release.join("backups.tar.gz"), &site.path(""));
+    unpack_archive(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
     site.assert_refuses("usher log copy --from tuesday.usher --to data", "are missing");
     let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
     assert!(site.run(&restore).contains("the copy has no receipt key"));
     let original = tempfile::tempdir().unwrap();
-    fs::copy(unpack_serve(&release, original.path()).join("receipt.key"), site.path("data/receipt.key"))
-        .unwrap();
-    check_serve(&release, &site.path("data")).await;
+    fs::copy(
+        unpack_data_directory(&release, original.path()).join("receipt.key"),
+        site.path("data/receipt.key"),
+    )
+    .unwrap();
+    check_released_data_directory(&release, &site.path("data")).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_from_release_3b93b69_restore_with_all_keys() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("3b93b69"));
-    unpack(&release.join("backups.tar.gz"), &site.path(""));
+    unpack_archive(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
     let [_, _, restore] = shell_blocks(BACKUP_DOC, "Incremental backups");
     site.run(&restore);
-    check_serve(&release, &site.path("data")).await;
+    check_released_data_directory(&release, &site.path("data")).await;
 }
 
 #[tokio::test]
@@ -163,26 +168,26 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     let ([follow], [salvage]) =
         (shell_blocks(BACKUP_DOC, "Continuous copies"), shell_blocks(BACKUP_DOC, "Damaged files"));
     let mut site = OperatorShell::new();
-    let usher = site.serve().await;
+    let usher = site.start_serve().await;
     let mut following = site.spawn(&follow);
-    until("the first copy", async || following.log().contains("up to date")).await;
-    site.sell(&usher).await;
+    until("the first copy", async || following.output_file().contains("up to date")).await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
     following.stop().await;
     site.run("rm -r data; mv standby data");
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
 
     // Corrupt the log within the takeover records that one more start appends.
     let intact = fs::read(site.path("data/log.usher")).unwrap().iter().rposition(|byte| *byte != 0).unwrap();
-    site.serve().await.stop().await;
+    site.start_serve().await.stop().await;
     site.run("mv data copied-by-hand");
-    site.corrupt("copied-by-hand/log.usher", intact + 50);
+    site.corrupt_file("copied-by-hand/log.usher", intact + 50);
     site.assert_refuses(&salvage.replace("--up-to-tear", ""), "damaged at byte");
     assert!(site.run(&salvage).contains("copied only in part"));
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
 }
 
 #[tokio::test]
@@ -190,20 +195,20 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
     let _permit = machine::heavy_permit().await;
     let [bulk, rest, back] = shell_blocks(BACKUP_DOC, "Moving from `serve` to Kafka");
     let (mut site, deployment) = (OperatorShell::new(), Deployment::new().await);
-    let usher = site.serve().await;
+    let usher = site.start_serve().await;
     site.use_servers(&deployment);
     site.run(&bulk);
-    site.sell(&usher).await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
     site.run(&rest);
     site.run("rm -r data");
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     roles.stop().await;
     site.run(&back);
     site.run("unset USHER_RECEIPT__KEYS");
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
 }
 
 #[tokio::test]
@@ -213,18 +218,18 @@ async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
     let deployment = Deployment::new().await;
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     site.run(&back_up);
-    roles.doors("after-the-backup").schedule(4, 4).await;
+    roles.api_client("after-the-backup").schedule(4, 4).await;
     let is_listed =
-        async |roles: &site::RunningUsher| roles.doors("after-the-backup").query("", "").await.status;
+        async |roles: &site::RunningUsher| roles.api_client("after-the-backup").query("", "").await.status;
     until("the view to be ahead of the backup", async || is_listed(&roles).await == 200).await;
     roles.stop().await;
     TopicAdmin::new(&deployment).delete_topic().await;
     site.run(&restore);
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     assert_eq!(is_listed(&roles).await, 404);
 
     site.run(&back_up);
@@ -236,8 +241,8 @@ async fn deleted_topic_is_restored_onto_existing_views_or_empty_servers() {
         "set postgres.url",
     );
     site.run(&restore);
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
 }
 
 #[tokio::test]
@@ -246,29 +251,29 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     let deployment = Deployment::new().await;
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     let [back_up, _] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
     site.run(&back_up);
-    TopicAdmin::new(&deployment).set(&[("retention.ms", "604800000")]).await;
-    crate::failures::outages::wait_for_component_error(roles.command(), "topic").await;
+    TopicAdmin::new(&deployment).change_settings(&[("retention.ms", "604800000")]).await;
+    crate::failures::outages::wait_for_component_error(roles.command_process(), "topic").await;
     let [repair] = shell_blocks(OPERATIONS_DOC, "503 `log-endangered`");
     site.run(&repair);
     // This sale's key changes are in the log, but not in the backup.
-    site.sell(&roles).await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     roles.stop().await;
 
     let ([redis], [history]) =
         (shell_blocks(OPERATIONS_DOC, "Redis has lost keys"), shell_blocks(OPERATIONS_DOC, "Upgrades"));
     site.run(&redis);
     site.run(&history);
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
     roles.stop().await;
 
     let [database] = shell_blocks(OPERATIONS_DOC, "The database is lost");
     site.replace_database();
     site.run(&database);
-    let roles = site.roles().await;
-    site.sell(&roles).await;
+    let roles = site.start_roles().await;
+    site.verify_earlier_sales_and_sell(&roles).await;
 }

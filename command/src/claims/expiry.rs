@@ -12,18 +12,18 @@ use super::subject_keys::SubjectKeyStore;
 use crate::writer::{Owner, Reply, Writers};
 
 /// The interval between checks for expired subject keys.
-const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
-const DAY_S: u32 = 24 * 3_600;
+const EXPIRY_CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
+const SECONDS_PER_DAY: u32 = 24 * 3_600;
 
 /// Periodically destroys the subject keys of openings that ended at least `keep_days` ago. Never returns.
 /// Each instance handles the openings that it owns.
 pub async fn run_key_expiry(store: Arc<dyn SubjectKeyStore>, writers: Writers, keep_days: u32) {
-    let mut ticks = tokio::time::interval(CHECK_INTERVAL);
+    let mut ticks = tokio::time::interval(EXPIRY_CHECK_INTERVAL);
     ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
         let destroying = destroy_expired_keys(&*store, &writers, keep_days, Timestamp::now());
-        if tokio::time::timeout(CHECK_INTERVAL, destroying).await.is_err() {
+        if tokio::time::timeout(EXPIRY_CHECK_INTERVAL, destroying).await.is_err() {
             warn!("cannot destroy expired subject keys: the key store is not responding; retrying");
         }
     }
@@ -42,7 +42,7 @@ pub async fn destroy_expired_keys(
     };
     for opening in openings {
         let Some(over_at) = opening_end_time(writers, &opening).await else { continue };
-        if over_at.plus_s(keep_days.saturating_mul(DAY_S)) > now {
+        if over_at.plus_s(keep_days.saturating_mul(SECONDS_PER_DAY)) > now {
             continue;
         }
         match store.destroy(&opening).await {

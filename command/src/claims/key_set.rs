@@ -16,7 +16,7 @@ use usher_reach::fetch::Fetcher;
 use super::verify;
 
 /// The maximum size of a key set, in bytes and in keys.
-const MAX_BYTES: usize = 256 * 1024;
+const MAX_KEY_SET_BYTES: usize = 256 * 1024;
 const MAX_KEYS: usize = 100;
 /// The timeout for fetching a key set from a URL.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
@@ -57,7 +57,7 @@ pub enum KeySetError {
     #[error("not a JSON Web Key Set: {0}")]
     Form(#[from] serde_json::Error),
     /// The key set exceeds the limit on bytes or keys.
-    #[error("too large: more than {MAX_BYTES} bytes or {MAX_KEYS} keys")]
+    #[error("too large: more than {MAX_KEY_SET_BYTES} bytes or {MAX_KEYS} keys")]
     TooLarge,
     /// The key set has no signing key of a supported type.
     #[error("no key for EdDSA (Ed25519), ES256 or RS256 signatures")]
@@ -103,16 +103,16 @@ impl PublishedJwk {
     }
 }
 
-fn parse(bytes: &[u8]) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
+fn parse_key_set(bytes: &[u8]) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
     #[derive(Deserialize)]
-    struct Set {
+    struct JwkSet {
         keys: Vec<serde_json::Value>,
     }
 
-    if bytes.len() > MAX_BYTES {
+    if bytes.len() > MAX_KEY_SET_BYTES {
         return Err(KeySetError::TooLarge);
     }
-    let Set { keys } = serde_json::from_slice(bytes)?;
+    let JwkSet { keys } = serde_json::from_slice(bytes)?;
     if keys.len() > MAX_KEYS {
         return Err(KeySetError::TooLarge);
     }
@@ -131,10 +131,10 @@ enum KeySetSource {
 impl KeySetSource {
     async fn read(&self) -> Result<Vec<Arc<IssuerKey>>, KeySetError> {
         match self {
-            Self::File(path) => parse(&tokio::fs::read(path).await?),
+            Self::File(path) => parse_key_set(&tokio::fs::read(path).await?),
             Self::Url(url, client) => {
-                let fetched = client.get(url, MAX_BYTES, FETCH_TIMEOUT).await;
-                parse(&fetched.map_err(|fault| KeySetError::Fetch(fault.to_string()))?)
+                let fetched = client.get(url, MAX_KEY_SET_BYTES, FETCH_TIMEOUT).await;
+                parse_key_set(&fetched.map_err(|fault| KeySetError::Fetch(fault.to_string()))?)
             }
         }
     }
@@ -153,20 +153,20 @@ fn is_unencrypted_remote(url: &Uri) -> bool {
 #[derive(Debug)]
 pub(super) struct KeySet {
     name: String,
-    from: KeySetSource,
+    source: KeySetSource,
     refresh_interval: Duration,
     state: Mutex<KeySetState>,
     /// Held during a reload, so that only one runs at a time.
-    reading: tokio::sync::Mutex<()>,
+    reload_lock: tokio::sync::Mutex<()>,
 }
 
 #[derive(Debug, Default)]
 struct KeySetState {
     keys: Vec<Arc<IssuerKey>>,
-    read_at: Option<Instant>,
-    attempts: u64,
-    failures: u32,
-    not_before: Option<Instant>,
+    loaded_at: Option<Instant>,
+    load_attempt_count: u64,
+    consecutive_failures: u32,
+    next_reload_allowed_at: Option<Instant>,
 }
 
 impl KeySetState {
@@ -198,13 +198,19 @@ impl KeySet {
             (KeySetSource::File(PathBuf::from(location)), FILE_REFRESH_INTERVAL)
         };
         let (state, reading) = (Mutex::default(), tokio::sync::Mutex::default());
-        Ok(Self { name: name.to_owned(), from, refresh_interval: fresh_for, state, reading })
+        Ok(Self {
+            name: name.to_owned(),
+            source: from,
+            refresh_interval: fresh_for,
+            state,
+            reload_lock: reading,
+        })
     }
 
     /// Loads the keys and starts the background refresh. An unreadable file is an error; a URL that fails is
     /// retried later.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), KeySetError> {
-        match (self.read().await, &self.from) {
+        match (self.reload().await, &self.source) {
             (Err(error), KeySetSource::File(_)) => return Err(error),
             _ => tokio::spawn(refresh_periodically(Arc::downgrade(self))),
         };
@@ -215,7 +221,7 @@ impl KeySet {
     /// revoked key is dropped without waiting for the next claim.
     fn time_until_refresh(&self) -> Duration {
         let state = self.state.lock();
-        let again_at = state.not_before.filter(|_| state.failures > 0);
+        let again_at = state.next_reload_allowed_at.filter(|_| state.consecutive_failures > 0);
         again_at.map_or(self.refresh_interval, |at| at.saturating_duration_since(Instant::now()))
     }
 
@@ -223,7 +229,7 @@ impl KeySet {
     pub(super) async fn key(&self, id: Option<&str>) -> Result<Arc<IssuerKey>, KeyLookupError> {
         let (found, age) = {
             let state = self.state.lock();
-            (state.find(id), state.read_at.map(|at| at.elapsed()))
+            (state.find(id), state.loaded_at.map(|at| at.elapsed()))
         };
         if let (Some(key), Some(age)) = (found, age)
             && age < MAX_KEY_AGE
@@ -232,7 +238,7 @@ impl KeySet {
         }
         self.reload_if_allowed().await;
         let state = self.state.lock();
-        match state.read_at {
+        match state.loaded_at {
             Some(at) if at.elapsed() < MAX_KEY_AGE => state.find(id).ok_or(KeyLookupError::Unknown),
             _ => Err(KeyLookupError::Unreadable),
         }
@@ -240,35 +246,36 @@ impl KeySet {
 
     /// Reloads the keys unless they were just loaded. Concurrent callers share one reload.
     async fn reload_if_allowed(&self) {
-        let before = self.state.lock().attempts;
+        let before = self.state.lock().load_attempt_count;
         if !self.can_reload() {
             return;
         }
-        let _reading = self.reading.lock().await;
-        if self.state.lock().attempts == before {
-            drop(self.read().await);
+        let _reading = self.reload_lock.lock().await;
+        if self.state.lock().load_attempt_count == before {
+            drop(self.reload().await);
         }
     }
 
     fn can_reload(&self) -> bool {
-        self.state.lock().not_before.is_none_or(|at| Instant::now() >= at)
+        self.state.lock().next_reload_allowed_at.is_none_or(|at| Instant::now() >= at)
     }
 
-    async fn read(&self) -> Result<(), KeySetError> {
-        let read = self.from.read().await;
+    async fn reload(&self) -> Result<(), KeySetError> {
+        let read = self.source.read().await;
         let mut state = self.state.lock();
-        state.attempts += 1;
-        state.failures = if read.is_ok() { 0 } else { state.failures.saturating_add(1) };
+        state.load_attempt_count += 1;
+        state.consecutive_failures =
+            if read.is_ok() { 0 } else { state.consecutive_failures.saturating_add(1) };
         // Add jitter, so that instances do not all fetch at the same time.
-        let pause = MIN_RELOAD_DELAY.jittered(state.failures, rand::random());
-        state.not_before = Some(Instant::now() + pause);
+        let pause = MIN_RELOAD_DELAY.jittered(state.consecutive_failures, rand::random());
+        state.next_reload_allowed_at = Some(Instant::now() + pause);
         match read {
             Ok(keys) => {
-                if state.read_at.is_none() {
+                if state.loaded_at.is_none() {
                     info!(issuer = self.name, keys = keys.len(), "loaded the issuer's keys");
                 }
                 state.keys = keys;
-                state.read_at = Some(Instant::now());
+                state.loaded_at = Some(Instant::now());
                 Ok(())
             }
             Err(error) => {
@@ -284,8 +291,8 @@ async fn refresh_periodically(set: Weak<KeySet>) {
     while let Some(wait) = set.upgrade().map(|set| set.time_until_refresh()) {
         tokio::time::sleep(wait).await;
         if let Some(set) = set.upgrade() {
-            let _reading = set.reading.lock().await;
-            drop(set.read().await);
+            let _reading = set.reload_lock.lock().await;
+            drop(set.reload().await);
         }
     }
 }
@@ -302,17 +309,17 @@ mod tests {
 
     const PUBLIC_KEY_X: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
 
-    fn ed25519(id: &str) -> Value {
+    fn ed25519_jwk(id: &str) -> Value {
         json!({"kty": "OKP", "crv": "Ed25519", "kid": id, "x": PUBLIC_KEY_X})
     }
 
-    fn set(keys: &[Value]) -> String {
+    fn key_set_json(keys: &[Value]) -> String {
         json!({ "keys": keys }).to_string()
     }
 
     /// Allows an immediate reload, as if the delay had passed.
     fn allow_reload(keys: &KeySet) {
-        keys.state.lock().not_before = None;
+        keys.state.lock().next_reload_allowed_at = None;
     }
 
     #[test]
@@ -328,12 +335,12 @@ mod tests {
             json!({"kty": "RSA", "kid": "m"}),
             json!("a key"),
         ];
-        let mut newer = ed25519("n");
+        let mut newer = ed25519_jwk("n");
         newer["alg"] = json!("Ed25519");
         let ec = json!({"kty": "EC", "crv": "P-256", "kid": "s", "x": PUBLIC_KEY_X, "y": PUBLIC_KEY_X, "alg": "ES256"});
-        let mut all = vec![rsa, ed25519("a"), newer, ec];
+        let mut all = vec![rsa, ed25519_jwk("a"), newer, ec];
         all.extend(others.clone());
-        let keys = parse(set(&all).as_bytes()).unwrap();
+        let keys = parse_key_set(key_set_json(&all).as_bytes()).unwrap();
         let known: Vec<_> = keys.iter().map(|key| (key.id.as_deref().unwrap(), key.algorithm)).collect();
         assert_eq!(
             known,
@@ -344,18 +351,18 @@ mod tests {
                 ("s", Algorithm::ES256)
             ]
         );
-        assert!(matches!(parse(set(&others).as_bytes()), Err(KeySetError::Empty)));
+        assert!(matches!(parse_key_set(key_set_json(&others).as_bytes()), Err(KeySetError::Empty)));
     }
 
     #[test]
     fn malformed_or_oversized_key_sets_are_rejected() {
         for bad in ["", "[]", "{}", "{\"keys\": 7}"] {
-            assert!(matches!(parse(bad.as_bytes()), Err(KeySetError::Form(_))), "{bad}");
+            assert!(matches!(parse_key_set(bad.as_bytes()), Err(KeySetError::Form(_))), "{bad}");
         }
-        let many: Vec<_> = (0..=MAX_KEYS).map(|n| ed25519(&n.to_string())).collect();
-        assert!(matches!(parse(set(&many).as_bytes()), Err(KeySetError::TooLarge)));
-        let large = format!("{}{}", set(&[ed25519("a")]), " ".repeat(MAX_BYTES));
-        assert!(matches!(parse(large.as_bytes()), Err(KeySetError::TooLarge)));
+        let many: Vec<_> = (0..=MAX_KEYS).map(|n| ed25519_jwk(&n.to_string())).collect();
+        assert!(matches!(parse_key_set(key_set_json(&many).as_bytes()), Err(KeySetError::TooLarge)));
+        let large = format!("{}{}", key_set_json(&[ed25519_jwk("a")]), " ".repeat(MAX_KEY_SET_BYTES));
+        assert!(matches!(parse_key_set(large.as_bytes()), Err(KeySetError::TooLarge)));
     }
 
     #[test]
@@ -377,21 +384,21 @@ mod tests {
     async fn an_unknown_key_id_reloads_the_file_at_a_limited_rate() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
-        std::fs::write(&file, set(&[ed25519("a")])).unwrap();
+        std::fs::write(&file, key_set_json(&[ed25519_jwk("a")])).unwrap();
         let keys = Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap());
         keys.start().await.unwrap();
         assert!(keys.key(Some("a")).await.is_ok());
         assert!(keys.key(None).await.is_ok(), "a set of one needs no names");
-        std::fs::write(&file, set(&[ed25519("a"), ed25519("b")])).unwrap();
+        std::fs::write(&file, key_set_json(&[ed25519_jwk("a"), ed25519_jwk("b")])).unwrap();
         assert_eq!(keys.key(Some("b")).await.unwrap_err(), KeyLookupError::Unknown, "it was just read");
         allow_reload(&keys);
         assert!(keys.key(Some("b")).await.is_ok());
         assert_eq!(keys.key(None).await.unwrap_err(), KeyLookupError::Unknown);
-        let attempts = keys.state.lock().attempts;
+        let attempts = keys.state.lock().load_attempt_count;
         for _ in 0..10 {
             assert_eq!(keys.key(Some("c")).await.unwrap_err(), KeyLookupError::Unknown);
         }
-        assert_eq!(keys.state.lock().attempts, attempts);
+        assert_eq!(keys.state.lock().load_attempt_count, attempts);
     }
 
     #[tokio::test]
@@ -399,25 +406,25 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
         assert!(Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap()).start().await.is_err());
-        std::fs::write(&file, set(&[ed25519("a")])).unwrap();
+        std::fs::write(&file, key_set_json(&[ed25519_jwk("a")])).unwrap();
         let keys = Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap());
         keys.start().await.unwrap();
         std::fs::write(&file, "{").unwrap();
         allow_reload(&keys);
         assert_eq!(keys.key(Some("b")).await.unwrap_err(), KeyLookupError::Unknown);
         assert!(keys.key(Some("a")).await.is_ok());
-        assert_eq!(keys.state.lock().failures, 1);
+        assert_eq!(keys.state.lock().consecutive_failures, 1);
     }
 
     #[tokio::test]
     async fn background_refresh_drops_a_revoked_key() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
-        std::fs::write(&file, set(&[ed25519("a")])).unwrap();
+        std::fs::write(&file, key_set_json(&[ed25519_jwk("a")])).unwrap();
         let keys = KeySet::new("shop", file.to_str().unwrap()).unwrap();
         let keys = Arc::new(KeySet { refresh_interval: Duration::from_millis(10), ..keys });
         keys.start().await.unwrap();
-        std::fs::write(&file, set(&[ed25519("b")])).unwrap();
+        std::fs::write(&file, key_set_json(&[ed25519_jwk("b")])).unwrap();
         let forgotten = async || keys.state.lock().find(Some("a")).is_none();
         let wait = usher_testing::Wait::up_to(Duration::from_secs(20)).every_ms(5);
         wait.until("the reload", forgotten).await;
@@ -448,7 +455,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_failed_fetch_is_retried_once_for_all_concurrent_lookups() {
-        let good = http_response("200 OK", &set(&[ed25519("a")]));
+        let good = http_response("200 OK", &key_set_json(&[ed25519_jwk("a")]));
         let (url, request_count) =
             start_key_server(vec![http_response("503 Service Unavailable", ""), good]).await;
         let keys = Arc::new(KeySet::new("shop", &url).unwrap());
@@ -469,7 +476,7 @@ mod tests {
     #[tokio::test]
     async fn key_fetch_rejects_redirects_and_oversized_responses() {
         let moved = "HTTP/1.1 302 Found\r\nlocation: http://127.0.0.1:1/\r\ncontent-length: 0\r\n\r\n";
-        let endless = http_response("200 OK", &" ".repeat(MAX_BYTES + 1));
+        let endless = http_response("200 OK", &" ".repeat(MAX_KEY_SET_BYTES + 1));
         for bad in [moved.to_owned(), endless] {
             let (url, _) = start_key_server(vec![bad]).await;
             let keys = Arc::new(KeySet::new("shop", &url).unwrap());

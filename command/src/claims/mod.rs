@@ -45,13 +45,13 @@ pub struct IssuerError {
 pub struct Claims {
     issuers: Issuers,
     /// `None` if no subject key store is configured.
-    keys: Option<SubjectKeys>,
+    subject_keys: Option<SubjectKeys>,
 }
 
 impl Claims {
     /// Creates a verifier with no issuers and no key store, which rejects every claim.
     pub fn none() -> Self {
-        Self { issuers: Issuers::default(), keys: None }
+        Self { issuers: Issuers::default(), subject_keys: None }
     }
 
     /// Loads the keys of `issuers` and creates a verifier whose subject keys are in `store`.
@@ -61,7 +61,7 @@ impl Claims {
     ) -> Result<Self, IssuerError> {
         let issuers = Issuers::start(issuers).await;
         let issuers = issuers.map_err(|(issuer, error)| IssuerError { issuer, error })?;
-        Ok(Self { issuers, keys: Some(SubjectKeys::new(store)) })
+        Ok(Self { issuers, subject_keys: Some(SubjectKeys::new(store)) })
     }
 
     /// Whether any issuer is configured. A policy may require entry claims only if one is.
@@ -81,29 +81,29 @@ impl Claims {
 
     /// Returns the subject hash of `person` in `opening`, if the opening's key is cached.
     pub fn cached_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
-        self.cached_key(opening)?.subject(person)
+        self.cached_subject_key(opening)?.subject_hash(person)
     }
 
     /// Returns the subject hash of `person` in `opening`. Call this only for openings that require claims,
     /// because it creates the opening's key.
     pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, SubjectKeyError> {
-        let key = self.key(opening, async { Ok(true) }).await?;
-        key.subject(person).ok_or_else(|| KeyStoreError("invalid key length".to_owned()).into())
+        let key = self.subject_key(opening, async { Ok(true) }).await?;
+        key.subject_hash(person).ok_or_else(|| KeyStoreError("invalid key length".to_owned()).into())
     }
 
     /// Returns the opening's subject key, if it is cached.
-    pub(crate) fn cached_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
-        self.keys.as_ref()?.cached(opening)
+    pub(crate) fn cached_subject_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
+        self.subject_keys.as_ref()?.cached_key(opening)
     }
 
     /// Returns the opening's subject key. A missing key is created only if `is_unused` confirms that nobody
     /// has joined under an earlier one.
-    pub(crate) async fn key(
+    pub(crate) async fn subject_key(
         &self,
         opening: &OpeningId,
         is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
     ) -> Result<SubjectKey, SubjectKeyError> {
-        match &self.keys {
+        match &self.subject_keys {
             Some(keys) => keys.key(opening, is_unused).await,
             None => Err(KeyStoreError("not configured".to_owned()).into()),
         }
@@ -116,11 +116,11 @@ impl Claims {
         opening: &OpeningId,
         is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
     ) -> Option<SubjectKey> {
-        self.keys.as_ref()?.key_for_source(opening, is_unused).await
+        self.subject_keys.as_ref()?.key_for_source(opening, is_unused).await
     }
 
     /// Whether a subject key store is configured. A policy may limit joins per source only if one is.
-    pub(crate) fn has_store(&self) -> bool {
-        self.keys.is_some()
+    pub(crate) fn has_key_store(&self) -> bool {
+        self.subject_keys.is_some()
     }
 }

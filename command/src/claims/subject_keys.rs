@@ -23,8 +23,8 @@ const CACHE_TTL: Duration = Duration::from_secs(60);
 /// How long a cached key may be used while the store is unavailable.
 const MAX_STALE_AGE: Duration = Duration::from_secs(600);
 /// How long a join waits for the store before it goes on without a source, and how long joins then skip the store.
-const SOURCE_TIMEOUT: Duration = Duration::from_secs(2);
-const SOURCE_BACKOFF: Duration = Duration::from_secs(10);
+const SOURCE_KEY_LOAD_TIMEOUT: Duration = Duration::from_secs(2);
+const SOURCE_KEY_RETRY_DELAY: Duration = Duration::from_secs(10);
 /// The cache size at which expired keys are removed.
 const CACHE_PRUNE_THRESHOLD: usize = 1_024;
 
@@ -56,7 +56,7 @@ impl SubjectKey {
 
     /// Returns the hash that identifies `person` in the log: HMAC-SHA-256 over issuer and subject, each
     /// preceded by its length as 8 bytes little-endian.
-    pub(crate) fn subject(&self, person: &Person) -> Option<Hash> {
+    pub(crate) fn subject_hash(&self, person: &Person) -> Option<Hash> {
         let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
         for part in [person.issuer.as_bytes(), person.subject.as_bytes()] {
             mac.update(&(part.len() as u64).to_le_bytes());
@@ -67,7 +67,7 @@ impl SubjectKey {
 
     /// Returns the hash that identifies `address` in the log: the first 8 bytes of HMAC-SHA-256 over
     /// `source:` and the IPv4 address or IPv6 /64.
-    pub(crate) fn source(&self, address: IpAddr) -> Option<Source> {
+    pub(crate) fn source_hash(&self, address: IpAddr) -> Option<Source> {
         let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
         mac.update(b"source:");
         match address {
@@ -141,9 +141,9 @@ pub(super) struct SubjectKeys {
     /// When a missing key was last logged, to rate-limit that message.
     missing_logged_at: Mutex<Option<Instant>>,
     /// Held while loading from the store, so that concurrent joins share one request.
-    loading: tokio::sync::Mutex<()>,
+    load_lock: tokio::sync::Mutex<()>,
     /// When each opening's key last failed to load for a source.
-    failed_at: Mutex<HashMap<OpeningId, Instant>>,
+    load_failed_at: Mutex<HashMap<OpeningId, Instant>>,
 }
 
 impl SubjectKeys {
@@ -152,13 +152,13 @@ impl SubjectKeys {
             store,
             cache: RwLock::default(),
             missing_logged_at: Mutex::default(),
-            loading: Default::default(),
-            failed_at: Mutex::default(),
+            load_lock: Default::default(),
+            load_failed_at: Mutex::default(),
         }
     }
 
     /// Returns the key of `opening`, if it is cached and fresh.
-    pub(super) fn cached(&self, opening: &OpeningId) -> Option<SubjectKey> {
+    pub(super) fn cached_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
         match self.cached_within(opening, CACHE_TTL)? {
             StoredKey::Key(key) => Some(key),
             StoredKey::Destroyed => None,
@@ -176,10 +176,10 @@ impl SubjectKeys {
             StoredKey::Key(key) => Ok(key),
             StoredKey::Destroyed => Err(SubjectKeyError::Destroyed),
         };
-        let _loading = match (self.loading.try_lock(), self.cached_within(opening, MAX_STALE_AGE)) {
+        let _loading = match (self.load_lock.try_lock(), self.cached_within(opening, MAX_STALE_AGE)) {
             (Ok(loading), _) => loading,
             (Err(_), Some(cached)) => return usable(cached),
-            (Err(_), None) => self.loading.lock().await,
+            (Err(_), None) => self.load_lock.lock().await,
         };
         match self.cached_within(opening, CACHE_TTL) {
             Some(fresh) => usable(fresh),
@@ -194,16 +194,17 @@ impl SubjectKeys {
         opening: &OpeningId,
         is_unused: impl Future<Output = Result<bool, KeyStoreError>>,
     ) -> Option<SubjectKey> {
-        let failed = || self.failed_at.lock();
-        let is_backing_off = failed().get(opening).is_some_and(|at| at.elapsed() < SOURCE_BACKOFF);
+        let failed = || self.load_failed_at.lock();
+        let is_backing_off = failed().get(opening).is_some_and(|at| at.elapsed() < SOURCE_KEY_RETRY_DELAY);
         if !is_backing_off {
-            let cause = match tokio::time::timeout(SOURCE_TIMEOUT, self.key(opening, is_unused)).await {
-                Ok(Ok(key)) => return Some(key),
-                Ok(Err(cause)) => cause,
-                Err(_) => KeyStoreError("timed out".to_owned()).into(),
-            };
+            let cause =
+                match tokio::time::timeout(SOURCE_KEY_LOAD_TIMEOUT, self.key(opening, is_unused)).await {
+                    Ok(Ok(key)) => return Some(key),
+                    Ok(Err(cause)) => cause,
+                    Err(_) => KeyStoreError("timed out".to_owned()).into(),
+                };
             let mut failed = failed();
-            failed.retain(|_, at| at.elapsed() < SOURCE_BACKOFF);
+            failed.retain(|_, at| at.elapsed() < SOURCE_KEY_RETRY_DELAY);
             if failed.insert(opening.clone(), Instant::now()).is_none() {
                 warn!(%opening, %cause, "cannot load the subject key; without a cached one, joins are not limited by source");
             }

@@ -9,7 +9,7 @@ use usher_opening::Refusal;
 use crate::writer::Reply;
 
 /// Searches for alternative seats may use at most one tenth of a core.
-const TIME_BUDGET_DIVISOR: u32 = 10;
+const CPU_BUDGET_DIVISOR: u32 = 10;
 /// How far searches may run ahead of their time budget, so that only sustained load is limited.
 const MAX_BUDGET_BURST: Duration = Duration::from_secs(5);
 
@@ -39,7 +39,7 @@ impl AlternativeSeatFinder {
             let search = move || {
                 let begun = Instant::now();
                 let found = pending_search.seek();
-                *used_until = begun.max(*used_until) + begun.elapsed() * TIME_BUDGET_DIVISOR;
+                *used_until = begun.max(*used_until) + begun.elapsed() * CPU_BUDGET_DIVISOR;
                 found
             };
             if let Ok(found) = tokio::task::spawn_blocking(search).await {

@@ -14,14 +14,14 @@ use usher_opening::{Command, CommandResult};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{BoxOffice, Customer, Payer, Seller};
+use super::callers::{BookingManager, BoxOffice, Payer, Seller};
 use super::openapi::{BookingResponse, RefundPaidResponse};
 use super::{SharedState, response};
 use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
-        .routes(routes!(confirm, move_booking, cancel))
+        .routes(routes!(confirm_booking, move_booking, cancel_booking))
         .routes(routes!(cancel_seat))
         .routes(routes!(mark_refund_paid))
 }
@@ -55,7 +55,7 @@ struct BookingBody {
 /// under any booking id. Visitors can call this if the policy requires no payment, and operators for house holds. A
 /// visitor's request that cannot be booked is refused, because there is nothing to refund.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
+    put, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "confirm", tag = "seats",
     security(("merchant" = []), ("visitor" = []), ("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = BookingBody,
@@ -72,7 +72,7 @@ struct BookingBody {
         (status = 422, description = "Problem `id-reused`; `invalid` if `seats` is required but missing, or for `paid`")
     )
 )]
-async fn confirm(
+async fn confirm_booking(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Payer(actor): Payer,
@@ -101,7 +101,7 @@ async fn confirm(
 /// Visitors can cancel if the policy allows it (`cancel_until_s`), until they are checked in. The merchant is
 /// notified by webhook and is responsible for the refund.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
+    delete, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "cancel", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
     params(
         ("opening" = String, Path), ("booking" = uuid::Uuid, Path),
@@ -116,10 +116,10 @@ async fn confirm(
         (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in")
     )
 )]
-async fn cancel(
+async fn cancel_booking(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Customer(actor): Customer,
+    BookingManager(actor): BookingManager,
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
     let command = params.into_command(&actor, booking, None)?;
@@ -169,7 +169,7 @@ impl CancellationParams {
 async fn cancel_seat(
     State(state): State<SharedState>,
     Path((opening, booking, seat)): Path<(OpeningId, BookingId, SeatId)>,
-    Customer(actor): Customer,
+    BookingManager(actor): BookingManager,
     Query(params): Query<CancellationParams>,
 ) -> Result<Response, Problem> {
     let command = params.into_command(&actor, booking, Some(seat))?;

@@ -79,9 +79,9 @@ impl FromRequestParts<SharedState> for BoxOffice {
 }
 
 /// Authorises a door key or an operator to check guests in for the opening in the path.
-pub(super) struct Door(pub(super) Actor);
+pub(super) struct DoorStaff(pub(super) Actor);
 
-impl FromRequestParts<SharedState> for Door {
+impl FromRequestParts<SharedState> for DoorStaff {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
@@ -118,7 +118,7 @@ impl FromRequestParts<SharedState> for PaymentStarter {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
-        match visitor_by_pass(parts, state, &opening)? {
+        match ticket_from_pass(parts, state, &opening)? {
             Some(ticket) => Ok(Self(Actor::Visitor(ticket))),
             None => Payer::from_request_parts(parts, state).await.map(|Payer(actor)| Self(actor)),
         }
@@ -126,7 +126,7 @@ impl FromRequestParts<SharedState> for PaymentStarter {
 }
 
 /// Returns the ticket of the pass in the request, or `None` if the credential is not a pass.
-fn visitor_by_pass(
+fn ticket_from_pass(
     parts: &Parts,
     state: &CommandState,
     opening: &OpeningId,
@@ -156,9 +156,9 @@ impl FromRequestParts<SharedState> for Seller {
 }
 
 /// Authenticates a caller who may act on a booking: its visitor or a [`Seller`].
-pub(super) struct Customer(pub(super) Actor);
+pub(super) struct BookingManager(pub(super) Actor);
 
-impl FromRequestParts<SharedState> for Customer {
+impl FromRequestParts<SharedState> for BookingManager {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
@@ -181,7 +181,7 @@ impl FromRequestParts<SharedState> for Holder {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
-        if let Some(ticket) = visitor_by_pass(parts, state, &opening)? {
+        if let Some(ticket) = ticket_from_pass(parts, state, &opening)? {
             return Ok(Self { ticket, actor: Actor::Visitor(ticket) });
         }
         let caller = state.keys.caller(&parts.headers)?;
@@ -205,7 +205,7 @@ impl FromRequestParts<SharedState> for HoldManager {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
-        if visitor_by_pass(parts, state, &opening)?.is_none()
+        if ticket_from_pass(parts, state, &opening)?.is_none()
             && let caller @ Caller::Merchant(_) = state.keys.caller(&parts.headers)?
         {
             // The house ticket is a placeholder: the opening looks up the hold's real ticket.
@@ -245,7 +245,7 @@ impl FromRequestParts<SharedState> for VisitManager {
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let Path(OpeningPath { opening }) = Path::from_request_parts(parts, state).await?;
         let Path(TicketPath { ticket }) = Path::from_request_parts(parts, state).await?;
-        match visitor_by_pass(parts, state, &opening)? {
+        match ticket_from_pass(parts, state, &opening)? {
             Some(own) if own == ticket => Ok(Self(Actor::Visitor(ticket))),
             Some(_) => Err(Problem::forbidden("this pass belongs to another ticket")),
             None => match state.keys.caller(&parts.headers)? {

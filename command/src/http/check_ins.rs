@@ -12,7 +12,7 @@ use usher_opening::{Arrival, Command, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::Door;
+use super::callers::DoorStaff;
 use super::openapi::BookingCheckInsResponse;
 use super::{SharedState, door_codes, problems, response};
 
@@ -66,11 +66,11 @@ struct CheckInBody {
 async fn check_in(
     State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
-    Door(actor): Door,
+    DoorStaff(actor): DoorStaff,
     Json(body): Json<CheckInBody>,
 ) -> Result<Response, Problem> {
     let reference = match (&body.code, &body.reference) {
-        (Some(code), None) => match door_codes::verify_code(&state, code)? {
+        (Some(code), None) => match door_codes::verify_door_code(&state, code)? {
             Some(door_code) if door_code.opening == opening => door_code.reference,
             Some(_) => return Err(problems::from_refusal(&Refusal::UnknownBooking)),
             None => {
@@ -102,7 +102,7 @@ async fn check_in(
 async fn undo_check_in(
     State(state): State<SharedState>,
     Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
-    Door(actor): Door,
+    DoorStaff(actor): DoorStaff,
 ) -> Result<Response, Problem> {
     response::created_as_ok(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
 }

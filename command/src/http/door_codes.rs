@@ -17,25 +17,25 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Customer, Seller};
+use super::callers::{BookingManager, Seller};
 use super::openapi::BookingResponse;
 use super::tickets::EmptyBody;
 use super::{SharedState, problems, receipts, response};
 use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
-    OpenApiRouter::new().routes(routes!(get_door_code, replace_code)).routes(routes!(look_up_code))
+    OpenApiRouter::new().routes(routes!(get_door_code, replace_door_code)).routes(routes!(look_up_door_code))
 }
 
 /// The capacity of the largest QR code, in bytes.
-const MAX_CODE_BYTES: usize = 2_953;
+const MAX_DOOR_CODE_BYTES: usize = 2_953;
 
 /// The maximum total size of the seat labels in a door code, in bytes. A larger QR code is too dense to scan
 /// from a phone screen.
 const MAX_LABEL_BYTES: usize = 400;
 
 /// Returns the seat labels that fit in a door code, and the total number of seats if some were left out.
-fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
+fn fitting_seat_labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
     let mut bytes = 0;
     let fits = |label: &String| {
         bytes += label.len() + 3;
@@ -52,7 +52,7 @@ fn render_qr(code: &str) -> Result<(String, usize), Problem> {
     // faster.
     let drawn = QrCode::with_error_correction_level(code, EcLevel::L).map_err(Problem::internal)?;
     let size = drawn.width();
-    Ok((path(&drawn.to_colors(), size), size))
+    Ok((qr_svg_path(&drawn.to_colors(), size), size))
 }
 
 /// A booking's door code.
@@ -73,7 +73,7 @@ struct DoorCodeResponse {
 }
 
 /// Builds an SVG path with one horizontal line for each run of dark QR modules.
-fn path(modules: &[Color], size: usize) -> String {
+fn qr_svg_path(modules: &[Color], size: usize) -> String {
     let mut path = String::new();
     for (y, row) in modules.chunks(size).enumerate() {
         let mut x = 0;
@@ -106,7 +106,7 @@ fn path(modules: &[Color], size: usize) -> String {
 async fn get_door_code(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
-    Customer(actor): Customer,
+    BookingManager(actor): BookingManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     let (keys, partition) =
@@ -120,7 +120,7 @@ async fn get_door_code(
     };
     ensure_not_cancelled(*booked)?;
     let reference = reference.clone().unwrap_or_else(|| booking.0.to_string());
-    let (seats, count) = labels(&places.places());
+    let (seats, count) = fitting_seat_labels(&places.places());
     let code = keys.sign_booking(&DoorCode { opening, showing: showing.clone(), reference, seats, count })?;
     let (qr, qr_size) = render_qr(&code)?;
     no_store_response(&DoorCodeResponse { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
@@ -131,7 +131,7 @@ async fn get_door_code(
 /// The booking gets a new reference, and with it a new code. Doors refuse the former ones. The shop is notified by
 /// webhook.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/bookings/{booking}/code", tag = "seats",
+    delete, path = "/v1/openings/{opening}/bookings/{booking}/code", operation_id = "replace_code", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     responses(
@@ -141,7 +141,7 @@ async fn get_door_code(
         (status = 422, description = "Problem `id-reused`")
     )
 )]
-async fn replace_code(
+async fn replace_door_code(
     State(state): State<SharedState>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Seller(actor): Seller,
@@ -202,14 +202,14 @@ struct DoorCodeLookupResponse {
         (status = 409, description = "Problem `booking-cancelled` or `code-replaced`")
     )
 )]
-async fn look_up_code(
+async fn look_up_door_code(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Json(CodeBody { code }): Json<CodeBody>,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
     let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
-    let door_code = verify_code(&state, &code)?;
+    let door_code = verify_door_code(&state, &code)?;
     let DoorCode { reference, .. } =
         door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;
     let reply = state.writers.query(&opening, Command::AskCalled { reference }).await;
@@ -237,9 +237,11 @@ async fn look_up_code(
 }
 
 /// Decodes a door code. Returns `None` if this deployment did not sign it.
-pub(super) fn verify_code(state: &SharedState, code: &str) -> Result<Option<DoorCode>, Problem> {
+pub(super) fn verify_door_code(state: &SharedState, code: &str) -> Result<Option<DoorCode>, Problem> {
     let keys = receipts::receipt_keys_or_not_found(state)?;
-    Ok(Some(code).filter(|code| code.len() <= MAX_CODE_BYTES).and_then(|code| keys.read_booking(code).ok()))
+    Ok(Some(code)
+        .filter(|code| code.len() <= MAX_DOOR_CODE_BYTES)
+        .and_then(|code| keys.read_booking(code).ok()))
 }
 
 fn ensure_not_cancelled(booked: BookingState) -> Result<(), Problem> {

@@ -16,7 +16,7 @@ use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::forward::{MAX_BATCH, MAX_HANDOVERS};
+use super::forward::{MAX_BATCH_ITEMS, MAX_HANDOVERS};
 use super::openapi::HeartbeatBatchResponse;
 use super::{SharedState, problems};
 use crate::presence::PresentVisitor;
@@ -83,7 +83,7 @@ pub(super) struct HeartbeatBatchOutcome {
 }
 
 /// Delivers a heartbeat to the opening's owner, following the partition if it is being handed over.
-pub(super) async fn deliver(
+pub(super) async fn deliver_heartbeat(
     state: &SharedState,
     opening: &OpeningId,
     ticket: &Ticket,
@@ -91,7 +91,7 @@ pub(super) async fn deliver(
 ) -> Result<HeartbeatOutcome, Problem> {
     for _ in 0..=MAX_HANDOVERS {
         let owner = state.writers.owner(opening);
-        let outcome = match (&owner, &state.relay) {
+        let outcome = match (&owner, &state.heartbeat_relay) {
             (Owner::Other(address), Some(relay)) => {
                 relay.forward_heartbeat(address.clone(), opening.clone(), headers).await?
             }
@@ -165,8 +165,8 @@ async fn submit_heartbeat_batch(
     _params: Query<HeartbeatParams>,
     Json(Heartbeats { heartbeats }): Json<Heartbeats>,
 ) -> Result<axum::Json<HeartbeatBatchOutcome>, Problem> {
-    if heartbeats.len() > MAX_BATCH {
-        return Err(Problem::invalid("heartbeats", format!("more than {MAX_BATCH}")));
+    if heartbeats.len() > MAX_BATCH_ITEMS {
+        return Err(Problem::invalid("heartbeats", format!("more than {MAX_BATCH_ITEMS}")));
     }
     let record = async |heartbeat: Heartbeat| match auth::decode_secret(&heartbeat.secret) {
         Some(secret) => {
@@ -186,7 +186,7 @@ struct HeartbeatResponse<'a> {
 }
 
 /// Converts a heartbeat's outcome into the visitor's HTTP response.
-pub(super) fn respond(ticket: &Ticket, outcome: HeartbeatOutcome) -> Result<Response, Problem> {
+pub(super) fn heartbeat_response(ticket: &Ticket, outcome: HeartbeatOutcome) -> Result<Response, Problem> {
     let refused = |refusal, as_of: AsOf| Err(problems::from_refusal(&refusal).with("as_of", as_of));
     match outcome {
         HeartbeatOutcome::Here { state, next_in_s, as_of } => {

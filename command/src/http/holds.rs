@@ -19,7 +19,7 @@ use super::tickets::EmptyBody;
 use super::{SharedState, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
-    OpenApiRouter::new().routes(routes!(hold, swap, release)).routes(routes!(extend))
+    OpenApiRouter::new().routes(routes!(hold, swap_seats, release_hold)).routes(routes!(extend_hold))
 }
 
 /// Submits a seat choice to the opening's writer. If the seats are unavailable, the response suggests
@@ -32,7 +32,7 @@ async fn submit_seat_choice(
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
     let reply = match state.submit(&opening, id, actor, command)?.await {
-        Ok(reply) => Ok(state.alternatives.add_alternative(reply).await),
+        Ok(reply) => Ok(state.alternative_seat_finder.add_alternative(reply).await),
         overloaded => overloaded,
     };
     response::respond(&opening, partition, reply)
@@ -122,7 +122,7 @@ async fn hold(
     holder: Holder,
     Json(body): Json<HoldBody>,
 ) -> Result<Response, Problem> {
-    if let Some(address) = state.other_owner(&opening) {
+    if let Some(address) = state.remote_owner_address(&opening) {
         let command = matches!(holder.actor, Actor::Visitor(_)).then(|| VisitorCommand::Hold {
             ticket: holder.ticket,
             hold,
@@ -177,7 +177,7 @@ struct SwapBody {
 ///
 /// If any requested seat is unavailable, the hold keeps its current seats.
 #[utoipa::path(
-    patch, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
+    patch, path = "/v1/openings/{opening}/holds/{hold}", operation_id = "swap", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
@@ -197,7 +197,7 @@ struct SwapBody {
         (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
 )]
-async fn swap(
+async fn swap_seats(
     State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Holder { ticket, actor }: Holder,
@@ -214,7 +214,7 @@ async fn swap(
 ///
 /// The shop and staff can release a visitor's hold while it has a payment with `pay_by`.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
+    delete, path = "/v1/openings/{opening}/holds/{hold}", operation_id = "release", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
@@ -226,7 +226,7 @@ async fn swap(
         (status = 409, description = "Problem `hold-booked`")
     )
 )]
-async fn release(
+async fn release_hold(
     State(state): State<SharedState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     HoldManager(Holder { ticket, actor }): HoldManager,
@@ -239,7 +239,7 @@ async fn release(
 /// The policy limits extensions per visitor across all holds, including those that have ended. The shop can extend
 /// a hold on the visitor's behalf.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/holds/{hold}/extensions/{extension}", tag = "seats",
+    put, path = "/v1/openings/{opening}/holds/{hold}/extensions/{extension}", operation_id = "extend", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
@@ -257,7 +257,7 @@ async fn release(
         (status = 422, description = "Problem `id-reused`")
     )
 )]
-async fn extend(
+async fn extend_hold(
     State(state): State<SharedState>,
     Path((opening, hold, extension)): Path<(OpeningId, HoldId, ExtensionId)>,
     HoldManager(Holder { ticket, actor }): HoldManager,

@@ -20,7 +20,7 @@ pub(super) async fn join(
     person: Option<&Person>,
     client: Option<ClientAddress>,
 ) -> Result<Response, Problem> {
-    let source = client.and_then(|client| state.join_rates.source(client));
+    let source = client.and_then(|client| state.join_rates.source_address(client));
     let reply = submit_join(state, opening, ticket, person, source).await?;
     response::respond(opening, state.writers.partition_of(opening), reply)
 }
@@ -38,8 +38,8 @@ async fn submit_join(
     address: Option<IpAddr>,
 ) -> Result<Result<Reply, Overloaded>, Problem> {
     let pseudonyms = |key: Option<SubjectKey>| Pseudonyms {
-        subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject(person)),
-        source: key.as_ref().zip(address).and_then(|(key, address)| key.source(address)),
+        subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject_hash(person)),
+        source: key.as_ref().zip(address).and_then(|(key, address)| key.source_hash(address)),
     };
     let submit = |pseudonyms| {
         let command = match (person.map(|person| person.groups.clone()), pseudonyms) {
@@ -48,7 +48,7 @@ async fn submit_join(
         };
         state.submit(opening, None, Actor::Visitor(ticket), command)
     };
-    let reply = submit(state.claims.cached_key(opening).map(|key| pseudonyms(Some(key))))?.await;
+    let reply = submit(state.claims.cached_subject_key(opening).map(|key| pseudonyms(Some(key))))?.await;
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
     }
@@ -58,7 +58,7 @@ async fn submit_join(
         if person.is_none() {
             return Ok(submit(Some(pseudonyms(state.claims.key_for_source(opening, is_unused).await)))?.await);
         }
-        let key = state.claims.key(opening, is_unused).await;
+        let key = state.claims.subject_key(opening, is_unused).await;
         let reply = submit(Some(pseudonyms(key.clone().ok())))?.await;
         match key {
             Err(cause) if is_refused(&reply, &Refusal::ClaimNeeded) => {

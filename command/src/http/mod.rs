@@ -84,19 +84,19 @@ type SharedState = Arc<RouteState>;
 #[derive(Debug)]
 struct RouteState {
     command: CommandState,
-    alternatives: AlternativeSeatFinder,
+    alternative_seat_finder: AlternativeSeatFinder,
     /// `None` if there are no other instances to forward to.
-    relay: Option<HeartbeatRelay>,
+    heartbeat_relay: Option<HeartbeatRelay>,
 }
 
 impl RouteState {
     /// Whether the forwarding layer is in front of the routes.
     fn has_forwarding(&self) -> bool {
-        self.relay.is_some()
+        self.heartbeat_relay.is_some()
     }
 
     /// The address to which the commands of `opening` are forwarded; none if they are decided here.
-    fn other_owner(&self, opening: &OpeningId) -> Option<Arc<str>> {
+    fn remote_owner_address(&self, opening: &OpeningId) -> Option<Arc<str>> {
         match self.has_forwarding().then(|| self.writers.owner(opening))? {
             Owner::Other(address) => Some(address),
             Owner::Me | Owner::Nobody => None,
@@ -158,7 +158,7 @@ impl CommandState {
     }
 }
 
-async fn in_callers_trace(request: axum::extract::Request, next: axum::middleware::Next) -> Response {
+async fn run_in_callers_trace(request: axum::extract::Request, next: axum::middleware::Next) -> Response {
     match usher_trace::Caller::from_headers(request.headers()) {
         Some(caller) => caller.scope(next.run(request)).await,
         None => next.run(request).await,
@@ -186,7 +186,7 @@ fn routes() -> OpenApiRouter<SharedState> {
 /// Returns the OpenAPI document of the command routes, for processes that do not serve them.
 pub fn openapi_document() -> OpenApi {
     let mut openapi = routes().into_openapi();
-    openapi::complete(&mut openapi);
+    openapi::add_common_documentation(&mut openapi);
     openapi
 }
 
@@ -194,13 +194,16 @@ pub fn openapi_document() -> OpenApi {
 /// their owners.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
     let relay = forwarder.clone().map(HeartbeatRelay::new);
-    let shared =
-        Arc::new(RouteState { command: state.clone(), alternatives: AlternativeSeatFinder::new(), relay });
+    let shared = Arc::new(RouteState {
+        command: state.clone(),
+        alternative_seat_finder: AlternativeSeatFinder::new(),
+        heartbeat_relay: relay,
+    });
     let (router, mut openapi) = routes().with_state(Arc::clone(&shared)).split_for_parts();
-    openapi::complete(&mut openapi);
+    openapi::add_common_documentation(&mut openapi);
     // Each layer adds a cost to every request, so add only those that are needed.
     let router = match usher_trace::is_enabled() {
-        true => router.layer(axum::middleware::from_fn(in_callers_trace)),
+        true => router.layer(axum::middleware::from_fn(run_in_callers_trace)),
         false => router,
     };
     let router = match forwarder {

@@ -355,7 +355,7 @@ const COMMON_PROBLEMS: CommonProblems = CommonProblems {
 };
 
 /// Adds the common problems and the `reason` parameter to the routes' OpenAPI document.
-pub(super) fn complete(openapi: &mut OpenApi) {
+pub(super) fn add_common_documentation(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON_PROBLEMS);
     for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
         let callers = serde_json::to_string(&operation.security).unwrap_or_default();

@@ -22,7 +22,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
         .routes(routes!(drain))
         .routes(routes!(close))
         .routes(routes!(set_message))
-        .routes(routes!(admit))
+        .routes(routes!(admit_manually))
 }
 
 macro_rules! state_change {
@@ -115,7 +115,7 @@ struct AdmissionBody {
 
 /// Admit visitors manually, bypassing the admission rate but not the capacity.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/admissions/{admission}", tag = "openings",
+    put, path = "/v1/openings/{opening}/admissions/{admission}", operation_id = "admit", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("admission" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = AdmissionBody,
@@ -127,7 +127,7 @@ struct AdmissionBody {
         (status = 422, description = "Problem `id-reused`")
     )
 )]
-async fn admit(
+async fn admit_manually(
     State(state): State<SharedState>,
     Path((opening, admission)): Path<(OpeningId, AdmissionId)>,
     Operator(actor): Operator,

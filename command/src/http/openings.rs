@@ -28,7 +28,7 @@ use super::{CommandState, SharedState, problems, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
-        .routes(routes!(schedule, reschedule))
+        .routes(routes!(schedule_opening, reschedule_opening))
         .routes(routes!(change_policy))
         .routes(routes!(add_plan))
 }
@@ -206,7 +206,7 @@ pub async fn schedule_as(
 
 /// Schedule an opening.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}", tag = "openings",
+    put, path = "/v1/openings/{opening}", operation_id = "schedule", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path, description = "`[a-z0-9][a-z0-9-]{0,63}`, never reused")),
     request_body = ScheduleBody,
@@ -216,7 +216,7 @@ pub async fn schedule_as(
         (status = 422, description = "Problem `id-reused`: another opening has this id")
     )
 )]
-async fn schedule(
+async fn schedule_opening(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
@@ -240,7 +240,7 @@ async fn schedule_from_body(
     if let Some(name) = details.keys().next() {
         return Err(Problem::invalid(&format!("details.{name}"), "there is no such plan"));
     }
-    check_supported(state, &body.policy)?;
+    check_policy_is_supported(state, &body.policy)?;
     let id = schedule_id(&opening);
     let (draw_key_id, seed_commitment) = state.draw_keys.commit(&opening, id).map_err(Problem::internal)?;
     let schedule = Schedule {
@@ -272,7 +272,7 @@ struct RescheduleBody {
     #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
     /// HTTPS URL of the image that the pages show; null removes it.
-    #[serde(default, deserialize_with = "named")]
+    #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     poster: Option<Option<String>>,
     /// When the lobby closes. Can be changed only until it has closed.
@@ -280,7 +280,7 @@ struct RescheduleBody {
     #[schema(value_type = String, format = DateTime, required = false)]
     opens_at: Option<Timestamp>,
     /// When the opening starts draining automatically; null disables this.
-    #[serde(default, deserialize_with = "named_time_or_null")]
+    #[serde(default, deserialize_with = "deserialize_present_time")]
     #[schema(value_type = Option<String>, format = DateTime)]
     drains_at: Option<Option<Timestamp>>,
     /// When the opening closes.
@@ -291,13 +291,13 @@ struct RescheduleBody {
 
 // Deserialises a field in which null removes the value, so that null differs from an omitted field.
 
-pub(super) fn named<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+pub(super) fn deserialize_present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(deserializer).map(Some)
 }
 
-pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(
+pub(super) fn deserialize_present_time<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<Timestamp>>, D::Error> {
     rfc3339::option::deserialize(deserializer).map(Some)
@@ -305,7 +305,7 @@ pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(
 
 /// Update an opening's title, poster or times.
 #[utoipa::path(
-    patch, path = "/v1/openings/{opening}", tag = "openings",
+    patch, path = "/v1/openings/{opening}", operation_id = "reschedule", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = RescheduleBody,
@@ -316,7 +316,7 @@ pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(
         (status = 422, description = "Problem `id-reused`")
     )
 )]
-async fn reschedule(
+async fn reschedule_opening(
     State(state): State<SharedState>,
     Path(opening): Path<OpeningId>,
     Operator(actor): Operator,
@@ -351,17 +351,17 @@ async fn change_policy(
     IdempotencyKey(id): IdempotencyKey,
     Json(patch): Json<Value>,
 ) -> Result<Response, Problem> {
-    check_patch(&state, &patch)?;
+    check_policy_patch(&state, &patch)?;
     response::created_as_ok(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
 }
 
 /// Refuses rules that this deployment cannot enforce.
-fn check_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem> {
+fn check_policy_is_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem> {
     if policy.uses_claims() && !state.claims.has_issuers() {
         let field = if policy.join == Join::Claim { "policy.join" } else { "policy.phases" };
         return Err(Problem::invalid(field, "no claim issuer is configured (`claims.issuers`)"));
     }
-    if policy.max_per_source.is_some() && !state.claims.has_store() {
+    if policy.max_per_source.is_some() && !state.claims.has_key_store() {
         return Err(Problem::invalid(
             "policy.max_per_source",
             "`command` needs `postgres.url` to store the key",
@@ -372,7 +372,7 @@ fn check_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem>
 
 /// Checks that every field of a policy patch exists and has the right type. The aggregate validates the
 /// values.
-fn check_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
+fn check_policy_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
     let Value::Object(changes) = patch else {
         return Err(Problem::invalid("policy", "expected an object with the rules to change"));
     };
@@ -387,7 +387,7 @@ fn check_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
         let single_rule =
             single_rule.map_err(|error| Problem::invalid(&format!("policy.{field}"), error.to_string()))?;
         if !requested.is_null() {
-            check_supported(state, &single_rule)?;
+            check_policy_is_supported(state, &single_rule)?;
         }
     }
     Ok(())

@@ -13,17 +13,17 @@ use super::openapi::KeySetResponse;
 const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=300");
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
-    OpenApiRouter::new().routes(routes!(key_set))
+    OpenApiRouter::new().routes(routes!(get_pass_key_set))
 }
 
 /// Get the public keys that verify passes, as a JSON Web Key Set.
 ///
 /// A key is published well before it is first used for signing, and remains published for a while afterwards.
 #[utoipa::path(
-    get, path = "/.well-known/jwks.json", tag = "queue",
+    get, path = "/.well-known/jwks.json", operation_id = "key_set", tag = "queue",
     responses((status = 200, description = "The keys", body = KeySetResponse))
 )]
-async fn key_set(State(state): State<SharedState>) -> ([(HeaderName, HeaderValue); 2], Bytes) {
+async fn get_pass_key_set(State(state): State<SharedState>) -> ([(HeaderName, HeaderValue); 2], Bytes) {
     let json = HeaderValue::from_static("application/json");
     ([(header::CONTENT_TYPE, json), (header::CACHE_CONTROL, KEY_SET_CACHE_CONTROL)], state.passes.published())
 }

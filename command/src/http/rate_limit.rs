@@ -36,9 +36,9 @@ const RETRY_JITTER_S: u64 = 15;
 pub struct JoinRateLimits {
     by_address: Option<AddressLimit>,
     by_opening: Option<RateLimit>,
-    proxies: Proxies,
-    unlisted: UnlistedProxyTracker,
-    exempt: Proxies,
+    trusted_proxies: Proxies,
+    unlisted_proxies: UnlistedProxyTracker,
+    exempt_networks: Proxies,
 }
 
 #[derive(Debug)]
@@ -76,39 +76,39 @@ impl JoinRateLimits {
                 RateLimit::new("opening", Quota::per_second(limit), 1, clock())
                     .with_retry_jitter(RETRY_JITTER_S)
             }),
-            proxies,
-            unlisted: UnlistedProxyTracker::default(),
-            exempt: Proxies::default(),
+            trusted_proxies: proxies,
+            unlisted_proxies: UnlistedProxyTracker::default(),
+            exempt_networks: Proxies::default(),
         }
     }
 
     /// Exempts `networks`: their joins have no source, so no policy limits them.
     pub fn with_exempt_networks(self, networks: Proxies) -> Self {
-        Self { exempt: networks, ..self }
+        Self { exempt_networks: networks, ..self }
     }
 
     /// Returns the address that a join from `client` counts against, or `None` if its network is exempt.
-    pub(super) fn source(&self, client: ClientAddress) -> Option<IpAddr> {
+    pub(super) fn source_address(&self, client: ClientAddress) -> Option<IpAddr> {
         let (JoinOrigin::Visitor(address) | JoinOrigin::Crowd(address) | JoinOrigin::Unnamed(address)) =
             client.origin;
-        Some(address).filter(|address| !self.exempt.contains(*address))
+        Some(address).filter(|address| !self.exempt_networks.contains(*address))
     }
 
     /// Waits until joins arrive through an untrusted proxy, whose clients all share one limit, and returns
     /// its address.
     pub async fn unlisted_proxy(&self) -> IpAddr {
-        self.unlisted.first().await
+        self.unlisted_proxies.first_proxy().await
     }
 
     /// Returns the last suspected untrusted proxy at whose address a join was refused, and the number of such
     /// refusals since startup.
     pub fn refused_behind_proxy(&self) -> Option<(IpAddr, u64)> {
-        self.unlisted.refusals()
+        self.unlisted_proxies.refusals()
     }
 
     /// Counts a join against its address and then against its opening. The returned headers belong in the
     /// response even if the join is refused.
-    pub(super) fn count(
+    pub(super) fn count_join(
         &self,
         client: Option<ClientAddress>,
         opening: Option<&OpeningId>,
@@ -127,17 +127,17 @@ impl JoinRateLimits {
     fn take_address_quota(&self, client: ClientAddress) -> Option<(&RateLimit, RemainingQuota)> {
         let ClientAddress { origin, trusted: address, is_unlisted_proxy } = client;
         let rate = match self.by_address.as_ref()? {
-            AddressLimit::Automatic(shares) => return shares.take(origin, &self.unlisted),
+            AddressLimit::Automatic(shares) => return shares.take(origin, &self.unlisted_proxies),
             AddressLimit::Configured(rate) => rate,
         };
         let remaining = rate.take(&address_key(address));
         // A private address cannot be a client on the Internet, so it is probably a proxy.
-        if remaining.wait.is_some() && (is_unlisted_proxy || origin::is_private(address)) {
-            self.unlisted.record_refusal(address);
+        if remaining.retry_after.is_some() && (is_unlisted_proxy || origin::is_private(address)) {
+            self.unlisted_proxies.record_refusal(address);
         }
         // Any client can forge a forwarding header, but that only affects its own limit.
-        if is_unlisted_proxy && (remaining.wait.is_some() || origin::is_private(address)) {
-            self.unlisted.record_proxy(address);
+        if is_unlisted_proxy && (remaining.retry_after.is_some() || origin::is_private(address)) {
+            self.unlisted_proxies.record_proxy(address);
         }
         Some((rate, remaining))
     }
@@ -162,21 +162,21 @@ pub(super) struct RateLimitHeaders(Vec<[(HeaderName, HeaderValue); 2]>);
 impl RateLimitHeaders {
     fn add(&mut self, rate: &RateLimit, remaining: RemainingQuota) -> Result<(), Problem> {
         self.0.extend(rate.headers(remaining));
-        remaining.wait.map_or(Ok(()), |wait| Err(rate.refusal(wait)))
+        remaining.retry_after.map_or(Ok(()), |wait| Err(rate.refusal(wait)))
     }
 }
 
 /// Extracts the address of a join's client; `None` if the request did not come over a connection.
-pub(super) struct Client(pub(super) Option<ClientAddress>);
+pub(super) struct JoinClient(pub(super) Option<ClientAddress>);
 
-impl FromRequestParts<SharedState> for Client {
+impl FromRequestParts<SharedState> for JoinClient {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Infallible> {
         let peer = parts.extensions.get().map(|&ConnectInfo(Peer(peer))| peer);
-        Ok(Self(
-            peer.map(|peer| ClientAddress::from_request(&state.join_rates.proxies, peer, &parts.headers)),
-        ))
+        Ok(Self(peer.map(|peer| {
+            ClientAddress::from_request(&state.join_rates.trusted_proxies, peer, &parts.headers)
+        })))
     }
 }
 

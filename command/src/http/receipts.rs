@@ -27,7 +27,7 @@ use crate::writer::{self, Reply};
 const KEY_SET_CACHE_CONTROL: HeaderValue = HeaderValue::from_static("public, max-age=3600");
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
-    OpenApiRouter::new().routes(routes!(receipt)).routes(routes!(key_set))
+    OpenApiRouter::new().routes(routes!(receipt)).routes(routes!(get_receipt_key_set))
 }
 
 /// A visitor's receipt.
@@ -106,7 +106,7 @@ pub(super) async fn issue_receipt(
         (status = 404, description = "Problem `not-found`: receipts are disabled")
     )
 )]
-async fn key_set(
+async fn get_receipt_key_set(
     State(state): State<SharedState>,
 ) -> Result<([(HeaderName, HeaderValue); 2], Bytes), Problem> {
     let json = HeaderValue::from_static("application/json");

@@ -33,7 +33,7 @@ pub(super) fn respond(
     partition: Partition,
     reply: Result<Reply, Overloaded>,
 ) -> Result<Response, Problem> {
-    respond_with(opening, partition, reply, None)
+    respond_with_optional_pass(opening, partition, reply, None)
 }
 
 /// Builds the response to an entry, with a pass if the visitor is inside the seat window. The response must
@@ -54,12 +54,12 @@ pub(super) fn respond_with_pass(
         },
         _ => None,
     };
-    let mut response = respond_with(opening, partition, reply, pass)?;
+    let mut response = respond_with_optional_pass(opening, partition, reply, pass)?;
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     Ok(response)
 }
 
-fn respond_with(
+fn respond_with_optional_pass(
     opening: &OpeningId,
     partition: Partition,
     reply: Result<Reply, Overloaded>,

@@ -20,13 +20,13 @@ struct SeatingFields {
     zones: Vec<Zone>,
     #[serde(default)]
     size: Size,
-    #[serde(default, rename = "details", deserialize_with = "misplaced")]
+    #[serde(default, rename = "details", deserialize_with = "reject_misplaced")]
     #[serde(alias = "kinds", alias = "blocked", alias = "opens_at", alias = "ticket_types")]
     #[serde(alias = "category_prices", alias = "seat_prices", alias = "prices")]
     _details: (),
 }
 
-fn misplaced<'de, D: Deserializer<'de>>(_: D) -> Result<(), D::Error> {
+fn reject_misplaced<'de, D: Deserializer<'de>>(_: D) -> Result<(), D::Error> {
     Err(D::Error::custom("this is no part of a seating plan; move it to the request's `details`"))
 }
 

@@ -15,7 +15,7 @@ use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Operator};
 use super::openapi::ShowingResponse;
-use super::openings::{named, named_time_or_null};
+use super::openings::{deserialize_present, deserialize_present_time};
 use super::{SharedState, response};
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
@@ -129,7 +129,7 @@ struct ShowingChanges {
     #[schema(value_type = String, format = DateTime, required = false, example = "2026-03-09T10:00:00Z")]
     starts_at: Option<Timestamp>,
     /// The venue's time zone; null if unknown.
-    #[serde(default, deserialize_with = "named")]
+    #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     time_zone: Option<Option<String>>,
     /// True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
@@ -141,19 +141,19 @@ struct ShowingChanges {
     #[schema(value_type = String, required = false)]
     plan: Option<PlanName>,
     /// End time; null removes it. If omitted, it moves with `starts_at`.
-    #[serde(default, deserialize_with = "named_time_or_null")]
+    #[serde(default, deserialize_with = "deserialize_present_time")]
     #[schema(value_type = Option<String>, format = DateTime)]
     ends_at: Option<Option<Timestamp>>,
     /// The cinema or theatre; null removes it.
-    #[serde(default, deserialize_with = "named")]
+    #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     venue: Option<Option<String>>,
     /// The venue's city or region; null removes it.
-    #[serde(default, deserialize_with = "named")]
+    #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     region: Option<Option<String>>,
     /// The performance's id in your own system; null removes it.
-    #[serde(default, deserialize_with = "named")]
+    #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     external_id: Option<Option<String>>,
     /// Prices for new holds. They override the plan's and replace earlier overrides; `{}` restores the plan's.

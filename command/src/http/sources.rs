@@ -21,7 +21,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(report_sources))
         .routes(routes!(set_source_rule))
-        .routes(routes!(remove_source))
+        .routes(routes!(remove_source_tickets))
 }
 
 /// The tickets that came from one IPv4 address or IPv6 /64.
@@ -140,7 +140,7 @@ struct RemovalParams {
 /// It needs a `reason`, which the visitors and auditors see. Their bookings stay, and nobody's number changes.
 /// After a failure, repeat the request to remove the rest.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/sources/{source}/tickets", tag = "console",
+    delete, path = "/v1/openings/{opening}/sources/{source}/tickets", operation_id = "remove_source", tag = "console",
     security(("operator" = [])),
     params(
         ("opening" = String, Path), ("source" = String, Path, description = "From a source report"),
@@ -153,7 +153,7 @@ struct RemovalParams {
         (status = 422, description = "Problem `invalid`: the `reason` is missing")
     )
 )]
-async fn remove_source(
+async fn remove_source_tickets(
     State(state): State<SharedState>,
     Path((opening, source)): Path<(OpeningId, Source)>,
     Operator(actor): Operator,

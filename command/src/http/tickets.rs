@@ -18,16 +18,16 @@ use super::callers::{OwnerOrOperator, TicketOwner, VisitManager};
 use super::forward::{self, ForwardToOwner, VisitorCommand};
 use super::heartbeats::{self, HeartbeatParams};
 use super::openapi::{EntryResponse, PresenceResponse, TicketResponse};
-use super::rate_limit::Client;
+use super::rate_limit::JoinClient;
 use super::{CommandState, SharedState, joining, problems, response, sources};
 use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
-        .routes(routes!(join, leave))
+        .routes(routes!(join, leave_queue))
         .routes(routes!(join_waitlist))
-        .routes(routes!(presence))
-        .routes(routes!(enter, leave_window))
+        .routes(routes!(send_heartbeat))
+        .routes(routes!(enter_seat_window, leave_seat_window))
 }
 
 /// An empty body: send `{}` or omit it.
@@ -79,7 +79,7 @@ struct JoinBody {
 )]
 async fn join(
     State(state): State<SharedState>,
-    Client(client): Client,
+    JoinClient(client): JoinClient,
     uri: Uri,
     path: Result<Path<(OpeningId, Ticket)>, Problem>,
     body: Result<Json<JoinBody>, Problem>,
@@ -100,12 +100,12 @@ async fn join(
     };
     // An invalid join counts against the owner's rate limits too, so it is forwarded unparsed.
     let path_opening = forward::opening_in_path(&uri);
-    if let Some(address) = path_opening.as_ref().and_then(|opening| state.other_owner(opening)) {
+    if let Some(address) = path_opening.as_ref().and_then(|opening| state.remote_owner_address(opening)) {
         let command =
             parsing.await.ok().map(|(_, ticket, person)| VisitorCommand::Join { ticket, client, person });
         return ForwardToOwner { address, command }.into_response();
     }
-    let (allowance, counted) = state.join_rates.count(client, path_opening.as_ref());
+    let (allowance, counted) = state.join_rates.count_join(client, path_opening.as_ref());
     let joining = async {
         counted?;
         let (opening, ticket, person) = parsing.await?;
@@ -119,7 +119,7 @@ async fn join(
 /// An operator's request removes the ticket and releases its holds. It needs a `reason`, which the visitor and
 /// auditors see. The ticket becomes spent, and nobody else's number changes.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
+    delete, path = "/v1/openings/{opening}/tickets/{ticket}", operation_id = "leave", tag = "queue",
     security(("visitor" = []), ("operator" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
@@ -129,7 +129,7 @@ async fn join(
         (status = 422, description = "Problem `invalid`: an operator gave no `reason`")
     )
 )]
-async fn leave(
+async fn leave_queue(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     OwnerOrOperator(actor): OwnerOrOperator,
@@ -179,7 +179,7 @@ async fn join_waitlist(
 /// heartbeats. A heartbeat is not a command: it
 /// needs no idempotency key and is safe to repeat.
 #[utoipa::path(
-    post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", tag = "queue",
+    post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", operation_id = "presence", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path), HeartbeatParams),
     request_body = EmptyBody,
@@ -190,7 +190,7 @@ async fn join_waitlist(
         (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
     )
 )]
-async fn presence(
+async fn send_heartbeat(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     TicketOwner(_actor): TicketOwner,
@@ -198,7 +198,10 @@ async fn presence(
     headers: HeaderMap,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    heartbeats::respond(&ticket, heartbeats::deliver(&state, &opening, &ticket, &headers).await?)
+    heartbeats::heartbeat_response(
+        &ticket,
+        heartbeats::deliver_heartbeat(&state, &opening, &ticket, &headers).await?,
+    )
 }
 
 /// Enter the seat window.
@@ -210,7 +213,7 @@ async fn presence(
 /// A site can renew the pass of a visitor who is inside, with the current pass or its merchant key. Only the visitor
 /// can start the visit.
 #[utoipa::path(
-    put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
+    put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", operation_id = "enter", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = EmptyBody,
@@ -224,13 +227,13 @@ async fn presence(
         (status = 410, description = "Problem `gone`: the visit has ended")
     )
 )]
-async fn enter(
+async fn enter_seat_window(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     VisitManager(actor): VisitManager,
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
-    if let Some(address) = state.other_owner(&opening) {
+    if let Some(address) = state.remote_owner_address(&opening) {
         let command = matches!(actor, Actor::Visitor(_)).then_some(VisitorCommand::Enter { ticket });
         return Ok(ForwardToOwner { address, command }.into_response());
     }
@@ -274,7 +277,7 @@ async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket:
 ///
 /// A site can end the visit with the visitor's pass or its merchant key, which frees the slot at once.
 #[utoipa::path(
-    delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
+    delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", operation_id = "leave_window", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
@@ -283,7 +286,7 @@ async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket:
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )
 )]
-async fn leave_window(
+async fn leave_seat_window(
     State(state): State<SharedState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     VisitManager(actor): VisitManager,

@@ -79,20 +79,20 @@ pub(crate) struct OpeningSummary {
 #[derive(Debug)]
 pub struct Presence {
     partitions: Vec<PartitionPresence>,
-    tick: AtomicU32,
-    heartbeats: AtomicU64,
+    current_tick: AtomicU32,
+    heartbeat_count: AtomicU64,
 }
 
 /// The presence tables of one partition; `None` while this instance does not own it.
 #[derive(Debug, Default)]
 struct PartitionPresence {
-    tables: RwLock<Option<Tables>>,
+    tables: RwLock<Option<TablesByOpening>>,
     /// The log offset up to which the tables are up to date.
     position: AtomicU64,
 }
 
 /// The presence table of each opening; `None` for an evicted opening.
-type Tables = HashMap<OpeningId, Option<Arc<PresenceTable>>>;
+type TablesByOpening = HashMap<OpeningId, Option<Arc<PresenceTable>>>;
 
 /// The result of looking up an opening's presence table.
 enum TableLookup {
@@ -126,11 +126,11 @@ impl PartitionPresence {
         tables.filter_map(|(opening, table)| Some((opening.clone(), Arc::clone(table.as_ref()?)))).collect()
     }
 
-    fn set_tables(&self, tables: Option<Tables>) {
+    fn set_tables(&self, tables: Option<TablesByOpening>) {
         *self.tables.write() = tables;
     }
 
-    fn update_tables(&self, change: impl FnOnce(&mut Tables)) {
+    fn update_tables(&self, change: impl FnOnce(&mut TablesByOpening)) {
         if let Some(tables) = self.tables.write().as_mut() {
             change(tables);
         }
@@ -141,15 +141,15 @@ impl Presence {
     /// Creates an empty tracker for `partitions` partitions.
     pub(crate) fn new(partitions: u32) -> Self {
         let partitions = (0..partitions).map(|_| PartitionPresence::default()).collect();
-        Self { partitions, tick: AtomicU32::new(0), heartbeats: AtomicU64::new(0) }
+        Self { partitions, current_tick: AtomicU32::new(0), heartbeat_count: AtomicU64::new(0) }
     }
 
     fn partition(&self, partition: PartitionId) -> Option<&PartitionPresence> {
         self.partitions.get(partition as usize)
     }
 
-    fn now(&self) -> u32 {
-        self.tick.load(Ordering::Relaxed)
+    fn now_tick(&self) -> u32 {
+        self.current_tick.load(Ordering::Relaxed)
     }
 
     // --- updates from the log ---
@@ -158,12 +158,12 @@ impl Presence {
     /// gets the full grace period.
     pub(crate) fn start_tracking(&self, partition: PartitionId, state: &PartitionState) {
         let Some(slot) = self.partition(partition) else { return };
-        let tick = self.now();
+        let tick = self.now_tick();
         let tables = state.openings.iter().map(|(opening, chained)| {
             let table = PresenceTable::new(chained.opening.presence_rules());
             let queue = chained.opening.queue();
             table.reserve(queue.len());
-            let mut shards = table.lock_all();
+            let mut shards = table.lock_all_shards();
             queue.all_statuses().for_each(|now| table.upsert_ticket(&mut shards, &now, tick));
             drop(shards);
             table.apply(&[PresenceChangeKind::Load(OpeningLoad::from_opening(&chained.opening))], tick);
@@ -187,7 +187,7 @@ impl Presence {
     /// Applies the changes made by durable events up to `position`.
     pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<PresenceChange>, position: Offset) {
         let Some(slot) = self.partition(partition) else { return };
-        let tick = self.now();
+        let tick = self.now_tick();
         for PresenceChange { opening, what } in changes {
             if let (Some(TableLookup::UnknownOpening), Some(PresenceChangeKind::Rules(rules))) =
                 (slot.find(&opening), what.first())
@@ -222,9 +222,9 @@ impl Presence {
     ) -> Option<(Offset, Result<Option<PresentVisitor>, Refusal>)> {
         let slot = self.partition(partition)?;
         let position = slot.position.load(Ordering::Relaxed);
-        self.heartbeats.fetch_add(1, Ordering::Relaxed);
+        self.heartbeat_count.fetch_add(1, Ordering::Relaxed);
         let outcome = match slot.find(opening)? {
-            TableLookup::Table(table) => table.record_heartbeat(ticket, self.now(), true).map(Some),
+            TableLookup::Table(table) => table.record_heartbeat(ticket, self.now_tick(), true).map(Some),
             TableLookup::Evicted => Ok(None),
             TableLookup::UnknownOpening => Err(Refusal::UnknownOpening),
         };
@@ -236,7 +236,7 @@ impl Presence {
         if let Some(TableLookup::Table(table)) = self.partition(partition).and_then(|slot| slot.find(opening))
         {
             // Ignore errors, because the command itself is refused for an unknown or finished ticket.
-            drop(table.record_heartbeat(ticket, self.now(), false));
+            drop(table.record_heartbeat(ticket, self.now_tick(), false));
         }
     }
 
@@ -244,7 +244,7 @@ impl Presence {
 
     /// Records a request to a protected site, and returns whether the visitor is inside the seat window.
     /// Returns `None` if this instance does not own the partition.
-    pub(crate) fn touch(
+    pub(crate) fn record_site_request(
         &self,
         partition: PartitionId,
         opening: &OpeningId,
@@ -252,13 +252,13 @@ impl Presence {
         is_done: bool,
     ) -> Option<bool> {
         Some(match self.partition(partition)?.find(opening)? {
-            TableLookup::Table(table) => table.visits.touch(ticket, self.now(), is_done),
+            TableLookup::Table(table) => table.visits.record_activity(ticket, self.now_tick(), is_done),
             TableLookup::Evicted | TableLookup::UnknownOpening => false,
         })
     }
 
     /// Returns at most `limit` visits that have exceeded one of the `timeouts`.
-    pub(crate) fn overdue(
+    pub(crate) fn overdue_visits(
         &self,
         partition: PartitionId,
         opening: &OpeningId,
@@ -266,14 +266,14 @@ impl Presence {
         limit: usize,
     ) -> Vec<(Ticket, OverdueCause)> {
         match self.partition(partition).and_then(|slot| slot.find(opening)) {
-            Some(TableLookup::Table(table)) => table.visits.overdue(self.now(), timeouts, limit),
+            Some(TableLookup::Table(table)) => table.visits.overdue_visits(self.now_tick(), timeouts, limit),
             _ => Vec::new(),
         }
     }
 
     /// Summarises the partition's openings that match `filter`. The result is empty if this instance does not
     /// own the partition.
-    pub(crate) fn summaries(
+    pub(crate) fn opening_summaries(
         &self,
         partition: PartitionId,
         filter: impl Fn(&OpeningId) -> bool,
@@ -292,25 +292,25 @@ impl Presence {
 
     /// Advances the presence clock by one second and publishes the heartbeat count.
     pub(crate) fn advance_tick(&self) {
-        self.tick.fetch_add(1, Ordering::Relaxed);
-        let heartbeats = self.heartbeats.swap(0, Ordering::Relaxed);
+        self.current_tick.fetch_add(1, Ordering::Relaxed);
+        let heartbeats = self.heartbeat_count.swap(0, Ordering::Relaxed);
         metrics::counter!("usher_heartbeats_total").increment(heartbeats);
     }
 
     /// Takes the away visitors who have sent a heartbeat, in at most `limit` notices. A visitor is reported
     /// again only after another heartbeat.
     pub(crate) fn take_returned(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
-        self.notices(partition, limit, |table, members| table.take_returned(members))
+        self.collect_notices(partition, limit, |table, members| table.take_returned(members))
     }
 
     /// Takes the visitors who missed their heartbeat deadline, in at most `limit` notices. Call this once per
     /// tick.
-    pub(crate) fn take_silent(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
-        let tick = self.now();
-        self.notices(partition, limit, |table, members| table.take_silent(tick, members))
+    pub(crate) fn take_timed_out(&self, partition: PartitionId, limit: usize) -> Vec<PresenceNotice> {
+        let tick = self.now_tick();
+        self.collect_notices(partition, limit, |table, members| table.take_timed_out(tick, members))
     }
 
-    fn notices(
+    fn collect_notices(
         &self,
         partition: PartitionId,
         limit: usize,

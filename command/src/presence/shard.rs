@@ -8,11 +8,11 @@ use usher_events::event::TicketState;
 /// The number of ticks in which the sweep checks every ticket once.
 const SWEEP_PERIOD_TICKS: u32 = 4;
 /// Ticks after which a missed deadline is reported to the writer again, if the ticket is still not away.
-const SILENCE_RETRY_TICKS: u32 = 5;
+const TIMEOUT_REPORT_RETRY_TICKS: u32 = 5;
 /// Ticks after which a return is reported to the writer again, if the ticket is still away.
-const RETURN_RETRY_TICKS: u32 = 2;
+const RETURN_REPORT_RETRY_TICKS: u32 = 2;
 
-const STATES: [TicketState; 8] = [
+const TICKET_STATES_BY_CODE: [TicketState; 8] = [
     TicketState::Lobby,
     TicketState::Waiting,
     TicketState::Away,
@@ -36,77 +36,80 @@ pub(super) struct TicketPresence {
 
 /// One ticket's presence state, packed into 12 bytes because there may be two million.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct TicketSlot {
+pub(super) struct PackedTicket {
     index: u32,
     /// For a waiting ticket, the tick by which its next heartbeat must arrive. For an away ticket, the
     /// deadline that applies once its reported return is logged.
     deadline_tick: u32,
     /// The ticket's number in the low 24 bits, then its state, then three flags.
-    packed: u32,
+    packed_bits: u32,
 }
 
 const NUMBER_MASK: u32 = 0xff_ffff;
 const STATE_SHIFT: u32 = 24;
 /// Flag: the deadline is based on a heartbeat interval that was sent to the visitor.
-const INTERVAL_SENT: u32 = 1 << 27;
+const INTERVAL_SENT_FLAG: u32 = 1 << 27;
 /// Flag: the writer was notified of a waiting visitor's missed deadline, or of an away visitor's return.
-const WRITER_NOTIFIED: u32 = 1 << 28;
+const WRITER_NOTIFIED_FLAG: u32 = 1 << 28;
 /// Flag: the ticket is on the waitlist, so it stays present without heartbeats.
-const WAITLISTED: u32 = 1 << 29;
+const WAITLISTED_FLAG: u32 = 1 << 29;
 
 fn is_waiting(state: TicketState) -> bool {
     matches!(state, TicketState::Lobby | TicketState::Waiting)
 }
 
-impl TicketSlot {
+impl PackedTicket {
     /// The ticket's index in the queue's list of tickets.
     pub(super) fn index(&self) -> u32 {
         self.index
     }
 
     pub(super) fn number(&self) -> u32 {
-        self.packed & NUMBER_MASK
+        self.packed_bits & NUMBER_MASK
     }
 
     pub(super) fn state(&self) -> TicketState {
-        STATES[(self.packed >> STATE_SHIFT & 7) as usize]
+        TICKET_STATES_BY_CODE[(self.packed_bits >> STATE_SHIFT & 7) as usize]
     }
 
     fn set_state(&mut self, state: TicketState) {
-        self.packed = self.packed & !(7 << STATE_SHIFT) | (state as u32) << STATE_SHIFT;
+        self.packed_bits = self.packed_bits & !(7 << STATE_SHIFT) | (state as u32) << STATE_SHIFT;
     }
 
     fn set_number(&mut self, number: u32) {
-        self.packed = self.packed & !NUMBER_MASK | number & NUMBER_MASK;
+        self.packed_bits = self.packed_bits & !NUMBER_MASK | number & NUMBER_MASK;
         if number > 0 && self.state() == TicketState::Lobby {
             self.set_state(TicketState::Waiting);
         }
     }
 
     fn has_flag(&self, flag: u32) -> bool {
-        self.packed & flag != 0
+        self.packed_bits & flag != 0
     }
 
     fn set_flag(&mut self, flag: u32, on: bool) {
-        self.packed = if on { self.packed | flag } else { self.packed & !flag };
+        self.packed_bits = if on { self.packed_bits | flag } else { self.packed_bits & !flag };
     }
 
     /// Sets a waiting visitor's deadline after a heartbeat or a command. A later deadline that was already
     /// sent to the visitor, perhaps in another browser tab, is never shortened.
     pub(super) fn extend_deadline(&mut self, due: u32, is_heartbeat: bool) {
-        self.deadline_tick =
-            if self.has_flag(INTERVAL_SENT) || !is_heartbeat { self.deadline_tick.max(due) } else { due };
-        self.set_flag(INTERVAL_SENT, is_heartbeat || self.has_flag(INTERVAL_SENT));
-        self.set_flag(WRITER_NOTIFIED, false);
+        self.deadline_tick = if self.has_flag(INTERVAL_SENT_FLAG) || !is_heartbeat {
+            self.deadline_tick.max(due)
+        } else {
+            due
+        };
+        self.set_flag(INTERVAL_SENT_FLAG, is_heartbeat || self.has_flag(INTERVAL_SENT_FLAG));
+        self.set_flag(WRITER_NOTIFIED_FLAG, false);
     }
 
     /// Records activity from an away visitor. Returns whether the writer must be notified.
     pub(super) fn record_return(&mut self, due: u32) -> bool {
         let already_notified =
-            self.has_flag(WRITER_NOTIFIED) && due < self.deadline_tick + RETURN_RETRY_TICKS;
+            self.has_flag(WRITER_NOTIFIED_FLAG) && due < self.deadline_tick + RETURN_REPORT_RETRY_TICKS;
         if !already_notified {
             self.deadline_tick = due;
-            self.set_flag(WRITER_NOTIFIED, true);
+            self.set_flag(WRITER_NOTIFIED_FLAG, true);
         }
         !already_notified
     }
@@ -114,20 +117,20 @@ impl TicketSlot {
     /// Applies the ticket's state from the log. Returns true if the ticket became away but was active after
     /// its timeout was reported, so that it must return at once.
     fn apply_logged_state(&mut self, logged: TicketPresence, grace: u32) -> bool {
-        let (before, writer_notified) = (self.state(), self.has_flag(WRITER_NOTIFIED));
+        let (before, writer_notified) = (self.state(), self.has_flag(WRITER_NOTIFIED_FLAG));
         self.set_state(logged.state);
         self.set_number(logged.number);
-        self.set_flag(WAITLISTED, logged.waitlisted);
+        self.set_flag(WAITLISTED_FLAG, logged.waitlisted);
         if before == logged.state || is_waiting(before) && is_waiting(logged.state) {
             return false;
         }
         if is_waiting(logged.state) {
             let has_returned = before == TicketState::Away && writer_notified;
             self.deadline_tick = if has_returned { self.deadline_tick } else { grace };
-            self.set_flag(INTERVAL_SENT, has_returned);
+            self.set_flag(INTERVAL_SENT_FLAG, has_returned);
         }
         let is_back = is_waiting(before) && logged.state == TicketState::Away && !writer_notified;
-        self.set_flag(WRITER_NOTIFIED, is_back);
+        self.set_flag(WRITER_NOTIFIED_FLAG, is_back);
         is_back
     }
 }
@@ -136,17 +139,19 @@ impl TicketSlot {
 /// collides with another.
 #[derive(Debug, Default)]
 pub(super) struct Shard {
-    table: HashTable<u32>,
+    index_by_fingerprint: HashTable<u32>,
     fingerprints: Vec<u64>,
-    slots: Vec<TicketSlot>,
+    tickets: Vec<PackedTicket>,
     /// The numbers assigned by the draw, by ticket index. Each slot copies its number lazily on lookup.
     drawn_numbers: Arc<[u32]>,
 }
 
 impl Shard {
-    pub(super) fn get(&mut self, fingerprint: u64) -> Option<&mut TicketSlot> {
-        let at = self.table.find(fingerprint, |at| self.fingerprints[*at as usize] == fingerprint)?;
-        let slot = self.slots.get_mut(*at as usize)?;
+    pub(super) fn get(&mut self, fingerprint: u64) -> Option<&mut PackedTicket> {
+        let at = self
+            .index_by_fingerprint
+            .find(fingerprint, |at| self.fingerprints[*at as usize] == fingerprint)?;
+        let slot = self.tickets.get_mut(*at as usize)?;
         if slot.number() == 0
             && let Some(number) = self.drawn_numbers.get(slot.index as usize)
         {
@@ -158,9 +163,9 @@ impl Shard {
     /// Reserves capacity for `additional` tickets.
     pub(super) fn reserve(&mut self, additional: usize) {
         let fingerprints = &self.fingerprints;
-        self.table.reserve(additional, |at| fingerprints[*at as usize]);
+        self.index_by_fingerprint.reserve(additional, |at| fingerprints[*at as usize]);
         self.fingerprints.reserve(additional);
-        self.slots.reserve(additional);
+        self.tickets.reserve(additional);
     }
 
     /// Inserts or updates a ticket from the log. A new ticket, or one that returned without a heartbeat, gets
@@ -169,15 +174,15 @@ impl Shard {
         if let Some(slot) = self.get(fingerprint) {
             return slot.index == logged.index && slot.apply_logged_state(logged, grace);
         }
-        let at = u32::try_from(self.slots.len()).unwrap_or(u32::MAX);
+        let at = u32::try_from(self.tickets.len()).unwrap_or(u32::MAX);
         let fingerprints = &self.fingerprints;
-        self.table.insert_unique(fingerprint, at, |at| fingerprints[*at as usize]);
+        self.index_by_fingerprint.insert_unique(fingerprint, at, |at| fingerprints[*at as usize]);
         self.fingerprints.push(fingerprint);
-        let mut slot = TicketSlot { index: logged.index, deadline_tick: grace, packed: 0 };
+        let mut slot = PackedTicket { index: logged.index, deadline_tick: grace, packed_bits: 0 };
         slot.set_state(logged.state);
         slot.set_number(logged.number);
-        slot.set_flag(WAITLISTED, logged.waitlisted);
-        self.slots.push(slot);
+        slot.set_flag(WAITLISTED_FLAG, logged.waitlisted);
+        self.tickets.push(slot);
         false
     }
 
@@ -188,15 +193,15 @@ impl Shard {
 
     /// Appends the tickets that missed their deadline to `silent`, up to `limit` in total. Each tick checks a
     /// fraction of the tickets, and all are checked within a few ticks.
-    pub(super) fn sweep(&mut self, tick: u32, limit: usize, silent: &mut Vec<u32>) {
+    pub(super) fn collect_timed_out(&mut self, tick: u32, limit: usize, silent: &mut Vec<u32>) {
         let offset = (tick % SWEEP_PERIOD_TICKS) as usize;
-        for slot in self.slots.iter_mut().skip(offset).step_by(SWEEP_PERIOD_TICKS as usize) {
+        for slot in self.tickets.iter_mut().skip(offset).step_by(SWEEP_PERIOD_TICKS as usize) {
             if silent.len() >= limit {
                 return;
             }
-            if slot.deadline_tick <= tick && is_waiting(slot.state()) && !slot.has_flag(WAITLISTED) {
-                slot.deadline_tick = tick + SILENCE_RETRY_TICKS;
-                slot.set_flag(WRITER_NOTIFIED, true);
+            if slot.deadline_tick <= tick && is_waiting(slot.state()) && !slot.has_flag(WAITLISTED_FLAG) {
+                slot.deadline_tick = tick + TIMEOUT_REPORT_RETRY_TICKS;
+                slot.set_flag(WRITER_NOTIFIED_FLAG, true);
                 silent.push(slot.index);
             }
         }

@@ -14,18 +14,18 @@ use super::visits::Visits;
 use super::{OpeningLoad, PresenceChangeKind, PresentVisitor, heartbeat_interval};
 
 /// The number of lock shards, and so of heartbeats for one opening that can be handled concurrently.
-const SHARDS: usize = 16;
+const SHARD_COUNT: usize = 16;
 /// The heartbeat interval for an away visitor, in seconds; short, so that the client soon sees its return.
-const RETURN_POLL_INTERVAL_S: u32 = 2;
+const AWAY_HEARTBEAT_INTERVAL_S: u32 = 2;
 
 /// Tracks which visitors of one opening are present.
 #[derive(Debug)]
 pub(super) struct PresenceTable {
     /// Randomly keyed in each process, because untrusted clients choose the tickets.
     hasher: RandomState,
-    shards: [Mutex<Shard>; SHARDS],
+    shards: [Mutex<Shard>; SHARD_COUNT],
     /// The indexes of away tickets that have been active again.
-    returned: Mutex<Vec<u32>>,
+    returned_indexes: Mutex<Vec<u32>>,
     ticket_count: AtomicU32,
     away_after_s: AtomicU32,
     serving_number: AtomicU32,
@@ -40,7 +40,7 @@ impl PresenceTable {
         let table = Self {
             hasher: RandomState::new(),
             shards: Default::default(),
-            returned: Mutex::default(),
+            returned_indexes: Mutex::default(),
             ticket_count: AtomicU32::new(0),
             away_after_s: AtomicU32::new(0),
             serving_number: AtomicU32::new(0),
@@ -56,7 +56,7 @@ impl PresenceTable {
     /// Reserves capacity for `tickets` tickets across all shards.
     pub(super) fn reserve(&self, tickets: usize) {
         for shard in &self.shards {
-            shard.lock().reserve(tickets / SHARDS);
+            shard.lock().reserve(tickets / SHARD_COUNT);
         }
     }
 
@@ -67,20 +67,20 @@ impl PresenceTable {
     }
 
     /// Returns a ticket's fingerprint and shard index.
-    fn locate(&self, ticket: &Ticket) -> (u64, usize) {
+    fn fingerprint_and_shard(&self, ticket: &Ticket) -> (u64, usize) {
         let fingerprint = self.hasher.hash_one(ticket);
         // Select the shard with the middle bits, because the hash table uses the lowest and highest.
-        (fingerprint, (fingerprint >> 40) as usize % SHARDS)
+        (fingerprint, (fingerprint >> 40) as usize % SHARD_COUNT)
     }
 
     /// Locks all shards for a bulk update, because locking per ticket would cost more than the update itself.
-    pub(super) fn lock_all(&self) -> [MutexGuard<'_, Shard>; SHARDS] {
+    pub(super) fn lock_all_shards(&self) -> [MutexGuard<'_, Shard>; SHARD_COUNT] {
         self.shards.each_ref().map(Mutex::lock)
     }
 
     /// Applies changes from the log to the table.
     pub(super) fn apply(&self, changes: &[PresenceChangeKind], tick: u32) {
-        let mut shards = self.lock_all();
+        let mut shards = self.lock_all_shards();
         for change in changes {
             match change {
                 PresenceChangeKind::Ticket(now) => self.upsert_ticket(&mut shards, now, tick),
@@ -101,7 +101,7 @@ impl PresenceTable {
     /// Inserts or updates a ticket with its state from the log.
     pub(super) fn upsert_ticket(
         &self,
-        shards: &mut [MutexGuard<'_, Shard>; SHARDS],
+        shards: &mut [MutexGuard<'_, Shard>; SHARD_COUNT],
         now: &TicketSnapshot,
         tick: u32,
     ) {
@@ -112,7 +112,7 @@ impl PresenceTable {
             waitlisted: now.waitlisted,
         };
         let grace = tick + 1 + self.away_after_s.load(Ordering::Relaxed);
-        let (fingerprint, shard) = self.locate(&now.ticket);
+        let (fingerprint, shard) = self.fingerprint_and_shard(&now.ticket);
         let has_returned = shards[shard].upsert(fingerprint, logged, grace);
         self.visits.apply_logged_state(&now.ticket, now.state, tick);
         // This is not a race, because the count is written only while all shards are locked.
@@ -120,7 +120,7 @@ impl PresenceTable {
             self.ticket_count.store(now.index + 1, Ordering::Relaxed);
         }
         if has_returned && !self.is_over.load(Ordering::Relaxed) {
-            self.returned.lock().push(now.index);
+            self.returned_indexes.lock().push(now.index);
         }
     }
 
@@ -148,7 +148,7 @@ impl PresenceTable {
         let away_after_s = self.away_after_s.load(Ordering::Relaxed);
         let over = self.is_over.load(Ordering::Relaxed);
         let silent_until = |interval| tick + 1 + heartbeat_interval::timeout_s(interval, away_after_s);
-        let (fingerprint, shard) = self.locate(ticket);
+        let (fingerprint, shard) = self.fingerprint_and_shard(ticket);
         let mut shard = self.shards[shard].lock();
         let slot = shard.get(fingerprint).ok_or(Refusal::UnknownTicket)?;
         let state = slot.state();
@@ -163,14 +163,14 @@ impl PresenceTable {
                 if slot.record_return(silent_until(heartbeat_interval::FRONT_INTERVAL_S)) {
                     let index = slot.index();
                     drop(shard);
-                    self.returned.lock().push(index);
+                    self.returned_indexes.lock().push(index);
                 }
-                RETURN_POLL_INTERVAL_S
+                AWAY_HEARTBEAT_INTERVAL_S
             }
             state if state.is_final() => return Err(Refusal::Gone { state }),
             // A waiting room page that was left open does not keep a visit from going idle.
             TicketState::Inside if !is_heartbeat => {
-                self.visits.touch(ticket, tick, false);
+                self.visits.record_activity(ticket, tick, false);
                 max_heartbeat_interval_s(away_after_s)
             }
             // Admitted and inside visitors do not need heartbeats to keep their state.
@@ -181,18 +181,18 @@ impl PresenceTable {
 
     /// Takes at most `limit` away tickets that have been active again.
     pub(super) fn take_returned(&self, limit: usize) -> Vec<u32> {
-        let mut back = self.returned.lock();
+        let mut back = self.returned_indexes.lock();
         let remaining = back.len().saturating_sub(limit);
         back.split_off(remaining)
     }
 
     /// Returns at most `limit` tickets that missed their deadline. A ticket is reported repeatedly until the
     /// log marks it away.
-    pub(super) fn take_silent(&self, tick: u32, limit: usize) -> Vec<u32> {
+    pub(super) fn take_timed_out(&self, tick: u32, limit: usize) -> Vec<u32> {
         let mut silent = Vec::new();
         if !self.is_over.load(Ordering::Relaxed) {
             for shard in &self.shards {
-                shard.lock().sweep(tick, limit, &mut silent);
+                shard.lock().collect_timed_out(tick, limit, &mut silent);
             }
         }
         silent

@@ -10,16 +10,16 @@ use super::{
 };
 use crate::writer::PartitionState;
 
-const ANN: u32 = 1;
-const BEN: u32 = 2;
-const RULES: PresenceRules = PresenceRules { away_after_s: 600, serving_number: 0, over: false };
+const ANN_INDEX: u32 = 1;
+const BEN_INDEX: u32 = 2;
+const DEFAULT_RULES: PresenceRules = PresenceRules { away_after_s: 600, serving_number: 0, over: false };
 
-const NOBODY: [u32; 0] = [];
+const NO_VISITORS: [u32; 0] = [];
 
 /// The maximum delay between a heartbeat deadline and its notice, in seconds.
 const MAX_SWEEP_DELAY_S: u32 = 4;
 
-fn concert() -> OpeningId {
+fn opening_id() -> OpeningId {
     OpeningId::new("concert").unwrap()
 }
 
@@ -41,15 +41,15 @@ impl QueueFixture {
     }
 
     /// Creates a queue in which Ann and Ben wait with the numbers 1 and 2.
-    fn ann_and_ben() -> Self {
-        let queue = Self::empty(RULES);
-        queue.set_ticket(ANN, 1, TicketState::Waiting);
-        queue.set_ticket(BEN, 2, TicketState::Waiting);
+    fn with_two_waiting_visitors() -> Self {
+        let queue = Self::empty(DEFAULT_RULES);
+        queue.set_ticket(ANN_INDEX, 1, TicketState::Waiting);
+        queue.set_ticket(BEN_INDEX, 2, TicketState::Waiting);
         queue
     }
 
     fn apply_change(&self, change: PresenceChangeKind) {
-        self.0.apply(0, vec![PresenceChange { opening: concert(), what: vec![change] }], 1);
+        self.0.apply(0, vec![PresenceChange { opening: opening_id(), what: vec![change] }], 1);
     }
 
     fn set_ticket(&self, visitor: u32, number: u32, state: TicketState) {
@@ -59,7 +59,7 @@ impl QueueFixture {
     }
 
     fn heartbeat(&self, visitor: u32) -> Result<PresentVisitor, Refusal> {
-        let (_, outcome) = self.0.heartbeat(0, &concert(), &ticket(visitor)).unwrap();
+        let (_, outcome) = self.0.heartbeat(0, &opening_id(), &ticket(visitor)).unwrap();
         outcome.map(|visitor_status| visitor_status.expect("it is not at rest"))
     }
 
@@ -69,14 +69,14 @@ impl QueueFixture {
     }
 
     fn send_command(&self, visitor: u32) {
-        self.0.record_activity(0, &concert(), &ticket(visitor));
+        self.0.record_activity(0, &opening_id(), &ticket(visitor));
     }
 
     /// Advances the clock by `seconds` and returns the visitors who timed out.
-    fn silent_within(&self, seconds: u32) -> Vec<u32> {
+    fn timed_out_within(&self, seconds: u32) -> Vec<u32> {
         let second = |_| {
             self.0.advance_tick();
-            indexes(self.0.take_silent(0, 100))
+            ticket_indexes(self.0.take_timed_out(0, 100))
         };
         (0..seconds).flat_map(second).collect()
     }
@@ -84,16 +84,16 @@ impl QueueFixture {
     /// Lets the visitor time out, and marks them away as the log would.
     fn make_away(&self, visitor: u32) {
         self.heartbeat_interval(visitor);
-        assert!(self.silent_within(36).contains(&visitor));
+        assert!(self.timed_out_within(36).contains(&visitor));
         self.set_ticket(visitor, visitor, TicketState::Away);
     }
 
-    fn returned(&self) -> Vec<u32> {
-        indexes(self.0.take_returned(0, 100))
+    fn take_returned(&self) -> Vec<u32> {
+        ticket_indexes(self.0.take_returned(0, 100))
     }
 }
 
-fn indexes(notices: Vec<PresenceNotice>) -> Vec<u32> {
+fn ticket_indexes(notices: Vec<PresenceNotice>) -> Vec<u32> {
     notices.into_iter().flat_map(|notice| notice.indexes).collect()
 }
 
@@ -101,95 +101,95 @@ fn indexes(notices: Vec<PresenceNotice>) -> Vec<u32> {
 
 #[test]
 fn a_visitor_times_out_after_three_heartbeat_intervals() {
-    let queue = QueueFixture::ann_and_ben();
-    assert!((9..=10).contains(&queue.heartbeat_interval(ANN)));
-    queue.heartbeat_interval(BEN);
-    assert_eq!(queue.silent_within(20), NOBODY);
-    queue.heartbeat_interval(BEN);
-    assert_eq!(queue.silent_within(10), NOBODY, "not before the time");
-    assert_eq!(queue.silent_within(1 + MAX_SWEEP_DELAY_S), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    assert!((9..=10).contains(&queue.heartbeat_interval(ANN_INDEX)));
+    queue.heartbeat_interval(BEN_INDEX);
+    assert_eq!(queue.timed_out_within(20), NO_VISITORS);
+    queue.heartbeat_interval(BEN_INDEX);
+    assert_eq!(queue.timed_out_within(10), NO_VISITORS, "not before the time");
+    assert_eq!(queue.timed_out_within(1 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
 }
 
 #[test]
 fn a_visitor_without_a_first_heartbeat_gets_the_full_grace_period() {
-    let queue = QueueFixture::ann_and_ben();
-    assert_eq!(queue.silent_within(600), NOBODY);
-    let mut silent = queue.silent_within(1 + MAX_SWEEP_DELAY_S);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    assert_eq!(queue.timed_out_within(600), NO_VISITORS);
+    let mut silent = queue.timed_out_within(1 + MAX_SWEEP_DELAY_S);
     silent.sort_unstable();
-    assert_eq!(silent, [ANN, BEN]);
+    assert_eq!(silent, [ANN_INDEX, BEN_INDEX]);
 }
 
 #[test]
 fn the_heartbeat_timeout_is_capped_by_away_after() {
-    let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..RULES });
-    queue.set_ticket(ANN, 900_000, TicketState::Waiting);
-    assert_eq!(queue.heartbeat_interval(ANN), 3);
-    assert_eq!(queue.silent_within(9), NOBODY);
-    assert_eq!(queue.silent_within(1 + MAX_SWEEP_DELAY_S), [ANN]);
+    let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..DEFAULT_RULES });
+    queue.set_ticket(ANN_INDEX, 900_000, TicketState::Waiting);
+    assert_eq!(queue.heartbeat_interval(ANN_INDEX), 3);
+    assert_eq!(queue.timed_out_within(9), NO_VISITORS);
+    assert_eq!(queue.timed_out_within(1 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
 }
 
 #[test]
 fn a_command_counts_as_a_heartbeat() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.heartbeat_interval(ANN);
-    queue.heartbeat_interval(BEN);
-    assert_eq!(queue.silent_within(25), NOBODY);
-    queue.send_command(ANN);
-    assert_eq!(queue.silent_within(10), [BEN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.heartbeat_interval(ANN_INDEX);
+    queue.heartbeat_interval(BEN_INDEX);
+    assert_eq!(queue.timed_out_within(25), NO_VISITORS);
+    queue.send_command(ANN_INDEX);
+    assert_eq!(queue.timed_out_within(10), [BEN_INDEX]);
 }
 
 #[test]
 fn a_heartbeat_from_a_second_tab_does_not_shorten_the_deadline() {
-    let queue = QueueFixture::empty(RULES);
-    queue.set_ticket(ANN, 100_000, TicketState::Waiting);
-    assert!(queue.heartbeat_interval(ANN) >= 175, "one page");
-    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { serving_number: 99_999, ..RULES }));
-    assert!(queue.heartbeat_interval(ANN) <= 10, "another one, which is closed at once");
-    assert_eq!(queue.silent_within(590), NOBODY, "the first one comes in time");
+    let queue = QueueFixture::empty(DEFAULT_RULES);
+    queue.set_ticket(ANN_INDEX, 100_000, TicketState::Waiting);
+    assert!(queue.heartbeat_interval(ANN_INDEX) >= 175, "one page");
+    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { serving_number: 99_999, ..DEFAULT_RULES }));
+    assert!(queue.heartbeat_interval(ANN_INDEX) <= 10, "another one, which is closed at once");
+    assert_eq!(queue.timed_out_within(590), NO_VISITORS, "the first one comes in time");
 }
 
 #[test]
 fn a_timeout_is_reported_repeatedly_until_the_ticket_is_away() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.heartbeat_interval(ANN);
-    assert_eq!(queue.silent_within(36), [ANN]);
-    assert_eq!(queue.silent_within(5 + MAX_SWEEP_DELAY_S), [ANN]);
-    queue.set_ticket(ANN, 1, TicketState::Away);
-    assert_eq!(queue.silent_within(60), NOBODY);
-    assert_eq!(queue.returned(), NOBODY);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.heartbeat_interval(ANN_INDEX);
+    assert_eq!(queue.timed_out_within(36), [ANN_INDEX]);
+    assert_eq!(queue.timed_out_within(5 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Away);
+    assert_eq!(queue.timed_out_within(60), NO_VISITORS);
+    assert_eq!(queue.take_returned(), NO_VISITORS);
 }
 
 #[test]
 fn only_waiting_visitors_time_out() {
     for state in [TicketState::Admitted, TicketState::Inside, TicketState::Left, TicketState::Away] {
-        let queue = QueueFixture::ann_and_ben();
-        queue.heartbeat_interval(ANN);
-        queue.set_ticket(ANN, 1, state);
-        assert_eq!(queue.silent_within(100), NOBODY, "{state:?}");
+        let queue = QueueFixture::with_two_waiting_visitors();
+        queue.heartbeat_interval(ANN_INDEX);
+        queue.set_ticket(ANN_INDEX, 1, state);
+        assert_eq!(queue.timed_out_within(100), NO_VISITORS, "{state:?}");
     }
 }
 
 #[test]
 fn nobody_times_out_after_the_opening_has_ended() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { over: true, ..RULES }));
-    assert_eq!(queue.silent_within(1_000), NOBODY);
-    queue.set_ticket(ANN, 1, TicketState::Away);
-    queue.heartbeat(ANN).unwrap();
-    assert_eq!(queue.returned(), NOBODY);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { over: true, ..DEFAULT_RULES }));
+    assert_eq!(queue.timed_out_within(1_000), NO_VISITORS);
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Away);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    assert_eq!(queue.take_returned(), NO_VISITORS);
 }
 
 #[test]
 fn nobody_times_out_while_the_process_is_suspended() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.heartbeat_interval(ANN);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.heartbeat_interval(ANN_INDEX);
     // The presence clock does not tick here, however much wall-clock time passes.
-    assert_eq!(indexes(queue.0.take_silent(0, 100)), NOBODY);
+    assert_eq!(ticket_indexes(queue.0.take_timed_out(0, 100)), NO_VISITORS);
 }
 
 #[test]
 fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
-    let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..RULES });
+    let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..DEFAULT_RULES });
     let crowd = 3 * MAX_MEMBERS as u32;
     for visitor in 0..crowd {
         queue.set_ticket(visitor, visitor + 1, TicketState::Waiting);
@@ -197,9 +197,9 @@ fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
     let mut silent = Vec::new();
     for _ in 0..30 {
         queue.0.advance_tick();
-        let notices = queue.0.take_silent(0, 1);
+        let notices = queue.0.take_timed_out(0, 1);
         assert!(notices.len() <= 1 && notices.iter().all(|notice| notice.indexes.len() <= MAX_MEMBERS));
-        for visitor in indexes(notices) {
+        for visitor in ticket_indexes(notices) {
             queue.set_ticket(visitor, visitor + 1, TicketState::Away);
             silent.push(visitor);
         }
@@ -212,97 +212,97 @@ fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
 
 #[test]
 fn an_away_visitor_returns_after_a_heartbeat() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.make_away(ANN);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.make_away(ANN_INDEX);
     let visitor_status = PresentVisitor::new(TicketState::Away, 2);
-    assert_eq!(queue.heartbeat(ANN), Ok(visitor_status), "by the log they are not back yet");
-    assert_eq!(queue.returned(), [ANN]);
-    queue.set_ticket(ANN, 1, TicketState::Waiting);
-    assert_eq!(queue.heartbeat(ANN).unwrap().state, TicketState::Waiting);
-    assert_eq!(queue.silent_within(30), NOBODY);
-    assert_eq!(queue.silent_within(1 + MAX_SWEEP_DELAY_S), [ANN]);
+    assert_eq!(queue.heartbeat(ANN_INDEX), Ok(visitor_status), "by the log they are not back yet");
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Waiting);
+    assert_eq!(queue.heartbeat(ANN_INDEX).unwrap().state, TicketState::Waiting);
+    assert_eq!(queue.timed_out_within(30), NO_VISITORS);
+    assert_eq!(queue.timed_out_within(1 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
 }
 
 #[test]
 fn a_visitor_who_returns_with_one_heartbeat_times_out_again_soon() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.make_away(ANN);
-    queue.heartbeat(ANN).unwrap();
-    queue.set_ticket(ANN, 1, TicketState::Waiting);
-    assert_eq!(queue.silent_within(31 + MAX_SWEEP_DELAY_S), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.make_away(ANN_INDEX);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Waiting);
+    assert_eq!(queue.timed_out_within(31 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
 }
 
 #[test]
 fn an_away_visitor_returns_after_a_command() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.make_away(ANN);
-    queue.send_command(ANN);
-    assert_eq!(queue.returned(), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.make_away(ANN_INDEX);
+    queue.send_command(ANN_INDEX);
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
 }
 
 #[test]
 fn a_return_is_reported_once_and_retried_if_the_ticket_stays_away() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.make_away(ANN);
-    queue.heartbeat(ANN).unwrap();
-    queue.heartbeat(ANN).unwrap();
-    assert_eq!(queue.returned(), [ANN]);
-    assert_eq!(queue.silent_within(2), NOBODY);
-    queue.heartbeat(ANN).unwrap();
-    assert_eq!(queue.returned(), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.make_away(ANN_INDEX);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    queue.heartbeat(ANN_INDEX).unwrap();
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
+    assert_eq!(queue.timed_out_within(2), NO_VISITORS);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
 }
 
 #[test]
 fn a_heartbeat_after_a_reported_timeout_causes_an_immediate_return() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.heartbeat_interval(ANN);
-    assert_eq!(queue.silent_within(36), [ANN]);
-    queue.heartbeat_interval(ANN);
-    queue.set_ticket(ANN, 1, TicketState::Away);
-    assert_eq!(queue.returned(), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.heartbeat_interval(ANN_INDEX);
+    assert_eq!(queue.timed_out_within(36), [ANN_INDEX]);
+    queue.heartbeat_interval(ANN_INDEX);
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Away);
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
 }
 
 #[test]
 fn returning_after_a_missed_admission_requires_a_new_heartbeat() {
-    let queue = QueueFixture::ann_and_ben();
-    queue.set_ticket(ANN, 1, TicketState::Admitted);
-    queue.heartbeat(ANN).unwrap();
-    queue.set_ticket(ANN, 1, TicketState::Away);
-    assert_eq!(queue.returned(), NOBODY);
-    queue.heartbeat(ANN).unwrap();
-    assert_eq!(queue.returned(), [ANN]);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Admitted);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Away);
+    assert_eq!(queue.take_returned(), NO_VISITORS);
+    queue.heartbeat(ANN_INDEX).unwrap();
+    assert_eq!(queue.take_returned(), [ANN_INDEX]);
 }
 
 // --- heartbeat intervals ---
 
 #[test]
 fn the_heartbeat_interval_is_shortest_at_the_front() {
-    let queue = QueueFixture::empty(RULES);
-    queue.set_ticket(ANN, 50_001, TicketState::Waiting);
-    assert!((97..=110).contains(&queue.heartbeat_interval(ANN)));
-    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { serving_number: 50_000, ..RULES }));
-    assert!((9..=10).contains(&queue.heartbeat_interval(ANN)));
+    let queue = QueueFixture::empty(DEFAULT_RULES);
+    queue.set_ticket(ANN_INDEX, 50_001, TicketState::Waiting);
+    assert!((97..=110).contains(&queue.heartbeat_interval(ANN_INDEX)));
+    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { serving_number: 50_000, ..DEFAULT_RULES }));
+    assert!((9..=10).contains(&queue.heartbeat_interval(ANN_INDEX)));
 }
 
 #[test]
 fn the_interval_depends_on_lobby_size_before_the_draw_and_number_after_it() {
-    let queue = QueueFixture::empty(RULES);
+    let queue = QueueFixture::empty(DEFAULT_RULES);
     queue.set_ticket(49_999, 0, TicketState::Lobby);
-    queue.set_ticket(ANN, 0, TicketState::Lobby);
-    let lobby = queue.heartbeat(ANN).unwrap();
+    queue.set_ticket(ANN_INDEX, 0, TicketState::Lobby);
+    let lobby = queue.heartbeat(ANN_INDEX).unwrap();
     assert_eq!(lobby.state, TicketState::Lobby);
     assert!((97..=110).contains(&lobby.next_in_s), "{lobby:?}");
     let mut numbers = vec![0; 50_000];
-    numbers[ANN as usize] = 1;
+    numbers[ANN_INDEX as usize] = 1;
     queue.apply_change(PresenceChangeKind::Numbers(numbers.into()));
-    let drawn = queue.heartbeat(ANN).unwrap();
+    let drawn = queue.heartbeat(ANN_INDEX).unwrap();
     assert_eq!(drawn.state, TicketState::Waiting);
     assert!((9..=10).contains(&drawn.next_in_s), "{drawn:?}");
 }
 
 #[test]
 fn visitors_who_joined_together_get_different_heartbeat_intervals() {
-    let queue = QueueFixture::empty(RULES);
+    let queue = QueueFixture::empty(DEFAULT_RULES);
     let intervals: std::collections::BTreeSet<u32> = (0..200)
         .map(|visitor| {
             queue.set_ticket(visitor, 1_000_000 + visitor, TicketState::Waiting);
@@ -319,21 +319,21 @@ fn visitors_who_joined_together_get_different_heartbeat_intervals() {
 
 #[test]
 fn heartbeats_for_unknown_or_finished_tickets_are_refused() {
-    let queue = QueueFixture::ann_and_ben();
+    let queue = QueueFixture::with_two_waiting_visitors();
     assert_eq!(queue.heartbeat(99), Err(Refusal::UnknownTicket));
     let other = OpeningId::new("other").unwrap();
-    let unknown = queue.0.heartbeat(0, &other, &ticket(ANN)).unwrap();
+    let unknown = queue.0.heartbeat(0, &other, &ticket(ANN_INDEX)).unwrap();
     assert_eq!(unknown, (1, Err(Refusal::UnknownOpening)));
     for state in [TicketState::Done, TicketState::Left, TicketState::Spent] {
-        queue.set_ticket(ANN, 1, state);
-        assert_eq!(queue.heartbeat(ANN), Err(Refusal::Gone { state }));
+        queue.set_ticket(ANN_INDEX, 1, state);
+        assert_eq!(queue.heartbeat(ANN_INDEX), Err(Refusal::Gone { state }));
     }
 }
 
 #[test]
 fn a_heartbeat_returns_the_tickets_current_state() {
     use TicketState::*;
-    let queue = QueueFixture::ann_and_ben();
+    let queue = QueueFixture::with_two_waiting_visitors();
     for state in [Waiting, Away, Admitted, Inside, Lobby] {
         let number = u32::from(state != Lobby);
         queue.set_ticket(7, number, state);
@@ -343,51 +343,55 @@ fn a_heartbeat_returns_the_tickets_current_state() {
 
 #[test]
 fn heartbeats_for_an_unowned_partition_are_not_handled() {
-    let queue = QueueFixture::ann_and_ben();
+    let queue = QueueFixture::with_two_waiting_visitors();
     queue.0.stop_tracking(0);
-    assert_eq!(queue.0.heartbeat(0, &concert(), &ticket(ANN)), None);
-    queue.send_command(ANN);
-    assert_eq!(queue.silent_within(1_000), NOBODY);
+    assert_eq!(queue.0.heartbeat(0, &opening_id(), &ticket(ANN_INDEX)), None);
+    queue.send_command(ANN_INDEX);
+    assert_eq!(queue.timed_out_within(1_000), NO_VISITORS);
 }
 
 #[test]
 fn heartbeats_for_an_evicted_opening_go_to_the_writer_even_after_new_events() {
-    let queue = QueueFixture::ann_and_ben();
+    let queue = QueueFixture::with_two_waiting_visitors();
     queue.apply_change(PresenceChangeKind::Rests);
-    let ann = || queue.0.heartbeat(0, &concert(), &ticket(ANN)).unwrap().1;
+    let ann = || queue.0.heartbeat(0, &opening_id(), &ticket(ANN_INDEX)).unwrap().1;
     assert_eq!(ann(), Ok(None));
-    queue.set_ticket(ANN, 1, TicketState::Done);
-    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { over: true, ..RULES }));
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Done);
+    queue.apply_change(PresenceChangeKind::Rules(PresenceRules { over: true, ..DEFAULT_RULES }));
     assert_eq!(ann(), Ok(None));
-    assert_eq!(queue.silent_within(2_000), NOBODY);
+    assert_eq!(queue.timed_out_within(2_000), NO_VISITORS);
     queue.apply_change(PresenceChangeKind::Archived);
     assert_eq!(ann(), Err(Refusal::UnknownOpening));
 }
 
 #[test]
 fn a_visit_is_overdue_after_the_idle_timeout_or_the_grace_after_a_done_path() {
-    let queue = QueueFixture::ann_and_ben();
-    let touch = |visitor, is_done| queue.0.touch(0, &concert(), &ticket(visitor), is_done);
+    let queue = QueueFixture::with_two_waiting_visitors();
+    let touch = |visitor, is_done| queue.0.record_site_request(0, &opening_id(), &ticket(visitor), is_done);
     let after = |seconds: u32| {
         (0..seconds).for_each(|_| queue.0.advance_tick());
-        queue.0.overdue(0, &concert(), VisitTimeouts { idle_s: 60, done_s: 10 }, 10)
+        queue.0.overdue_visits(0, &opening_id(), VisitTimeouts { idle_timeout_s: 60, done_grace_s: 10 }, 10)
     };
-    assert_eq!(touch(ANN, false), Some(false));
-    queue.set_ticket(ANN, 1, TicketState::Inside);
-    assert_eq!((after(60), touch(ANN, false)), (vec![], Some(true)));
+    assert_eq!(touch(ANN_INDEX, false), Some(false));
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Inside);
+    assert_eq!((after(60), touch(ANN_INDEX, false)), (vec![], Some(true)));
     assert_eq!(after(60), []);
-    queue.send_command(ANN);
+    queue.send_command(ANN_INDEX);
     assert_eq!(after(60), []);
-    queue.heartbeat_interval(ANN);
-    assert_eq!(after(1), [(ticket(ANN), OverdueCause::Idle)], "a heartbeat is not activity");
-    queue.set_ticket(ANN, 1, TicketState::Left);
-    assert_eq!(touch(ANN, false), Some(false));
+    queue.heartbeat_interval(ANN_INDEX);
+    assert_eq!(after(1), [(ticket(ANN_INDEX), OverdueCause::Idle)], "a heartbeat is not activity");
+    queue.set_ticket(ANN_INDEX, 1, TicketState::Left);
+    assert_eq!(touch(ANN_INDEX, false), Some(false));
 
-    queue.set_ticket(BEN, 2, TicketState::Inside);
-    touch(BEN, true);
+    queue.set_ticket(BEN_INDEX, 2, TicketState::Inside);
+    touch(BEN_INDEX, true);
     assert_eq!(after(10), []);
-    touch(BEN, true);
-    assert_eq!(after(1), [(ticket(BEN), OverdueCause::Done)], "later requests do not extend the grace");
+    touch(BEN_INDEX, true);
+    assert_eq!(
+        after(1),
+        [(ticket(BEN_INDEX), OverdueCause::ReachedDonePath)],
+        "later requests do not extend the grace"
+    );
     queue.0.stop_tracking(0);
-    assert_eq!(touch(BEN, false), None);
+    assert_eq!(touch(BEN_INDEX, false), None);
 }

@@ -16,15 +16,15 @@ use super::threads::WriterInput;
 /// The maximum number of batches per partition that wait to be folded.
 const MAX_PENDING_BATCHES: usize = 4;
 /// How often an owner checks whether another writer has appended to its partition.
-const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
+const END_OFFSET_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The delay before retrying a failed log read.
 const READ_RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The offset from which a follower must read, if any, and a counter that identifies this instruction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FollowInstruction {
-    round: u64,
-    from: Option<Offset>,
+    generation: u64,
+    start_offset: Option<Offset>,
 }
 
 /// The followers of all partitions. Cheap to clone.
@@ -36,49 +36,49 @@ pub(super) struct Followers {
 #[derive(Debug)]
 struct FollowerState {
     instruction: watch::Sender<FollowInstruction>,
-    position: AtomicU64,
-    caught_up: AtomicBool,
-    stopped: watch::Sender<bool>,
+    applied_offset: AtomicU64,
+    has_caught_up: AtomicBool,
+    stop_signal: watch::Sender<bool>,
 }
 
 impl Followers {
     /// Instructs the partition's follower to read from `from`, or to stop reading if it is `None`.
     pub(super) fn follow(&self, partition: PartitionId, from: Option<Offset>) {
         if let Some(state) = self.states.get(partition as usize) {
-            state
-                .instruction
-                .send_modify(|order| *order = FollowInstruction { round: order.round + 1, from });
+            state.instruction.send_modify(|order| {
+                *order = FollowInstruction { generation: order.generation + 1, start_offset: from }
+            });
         }
     }
 
     /// The counter of the follower's current instruction. Batches from an earlier one are stale.
-    pub(super) fn round(&self, partition: PartitionId) -> u64 {
-        self.states.get(partition as usize).map_or(0, |state| state.instruction.borrow().round)
+    pub(super) fn instruction_generation(&self, partition: PartitionId) -> u64 {
+        self.states.get(partition as usize).map_or(0, |state| state.instruction.borrow().generation)
     }
 
     /// Records the offset up to which the partition is folded.
     pub(super) fn set_position(&self, partition: PartitionId, position: Offset, caught_up: bool) {
         if let Some(state) = self.states.get(partition as usize) {
-            state.position.store(position, Ordering::Relaxed);
-            state.caught_up.fetch_or(caught_up, Ordering::Relaxed);
+            state.applied_offset.store(position, Ordering::Relaxed);
+            state.has_caught_up.fetch_or(caught_up, Ordering::Relaxed);
         }
     }
 
     /// The offset up to which the partition is folded.
     pub(super) fn position(&self, partition: PartitionId) -> Offset {
-        self.states.get(partition as usize).map_or(0, |state| state.position.load(Ordering::Relaxed))
+        self.states.get(partition as usize).map_or(0, |state| state.applied_offset.load(Ordering::Relaxed))
     }
 
     /// The partitions that have not yet caught up with the log's end as of startup.
     pub(super) fn lagging_partitions(&self) -> impl Iterator<Item = PartitionId> {
-        let behind = |state: &FollowerState| !state.caught_up.load(Ordering::Relaxed);
+        let behind = |state: &FollowerState| !state.has_caught_up.load(Ordering::Relaxed);
         (0..).zip(self.states.iter()).filter(move |(_, state)| behind(state)).map(|(partition, _)| partition)
     }
 
     /// Stops all followers.
     pub(super) fn stop(&self) {
         for state in self.states.iter() {
-            state.stopped.send_replace(true);
+            state.stop_signal.send_replace(true);
         }
     }
 }
@@ -87,13 +87,13 @@ impl Followers {
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
     let mut states = Vec::with_capacity(inboxes.len());
     for (partition, inbox) in (0..).zip(inboxes) {
-        let (order, orders) = watch::channel(FollowInstruction { round: 0, from: None });
+        let (order, orders) = watch::channel(FollowInstruction { generation: 0, start_offset: None });
         let (stopped, stops) = watch::channel(false);
         states.push(FollowerState {
             instruction: order,
-            position: AtomicU64::new(0),
-            caught_up: AtomicBool::new(false),
-            stopped,
+            applied_offset: AtomicU64::new(0),
+            has_caught_up: AtomicBool::new(false),
+            stop_signal: stopped,
         });
         let follower =
             Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions: orders };
@@ -125,8 +125,8 @@ impl Follower {
         self.report_end_offset().await;
         loop {
             let order = *self.instructions.borrow_and_update();
-            let ended = match order.from {
-                Some(from) => self.read(order.round, from).await,
+            let ended = match order.start_offset {
+                Some(from) => self.read(order.generation, from).await,
                 None => self.watch_for_other_writers().await,
             };
             if ended {
@@ -171,7 +171,11 @@ impl Follower {
                     failing = false;
                     let partition = self.partition;
                     let records = records.into_iter().map(DecodedRecord::from).collect();
-                    if self.inbox.send(WriterInput::Followed { partition, round, records, permit }).is_err() {
+                    if self
+                        .inbox
+                        .send(WriterInput::RecordsRead { partition, round, records, permit })
+                        .is_err()
+                    {
                         return true;
                     }
                 }
@@ -184,7 +188,7 @@ impl Follower {
                 }
                 Err(ReadError::Terminal(fault)) => {
                     error!(partition = self.partition, %fault, "cannot continue reading the partition");
-                    drop(self.inbox.send(WriterInput::Unreadable(self.partition, fault)));
+                    drop(self.inbox.send(WriterInput::ReadFailed(self.partition, fault)));
                     return self.instructions.changed().await.is_err();
                 }
             }
@@ -197,10 +201,10 @@ impl Follower {
         loop {
             tokio::select! {
                 changed = self.instructions.changed() => return changed.is_err(),
-                () = tokio::time::sleep(END_POLL_INTERVAL) => {}
+                () = tokio::time::sleep(END_OFFSET_POLL_INTERVAL) => {}
             }
             if let Ok(end) = self.log.end(self.partition).await
-                && self.inbox.send(WriterInput::EndSeen(self.partition, end)).is_err()
+                && self.inbox.send(WriterInput::EndOffsetSeen(self.partition, end)).is_err()
             {
                 return true;
             }

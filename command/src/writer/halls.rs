@@ -23,13 +23,13 @@ pub(super) type HallDigests = BTreeMap<PlanName, Hash>;
 
 impl SharedHalls {
     /// Replaces each hall of `opening` with the shared instance for the same plan.
-    pub(super) fn share(&mut self, opening: &mut Opening) {
+    pub(super) fn deduplicate_halls(&mut self, opening: &mut Opening) {
         let halls = opening.halls().iter().map(|(name, hall)| (name.clone(), self.intern(hall))).collect();
         opening.exchange_halls(halls);
     }
 
     /// Replaces the hall of a newly added plan with the shared instance.
-    pub(super) fn share_new(&mut self, opening: &mut Opening, plan: &PlanName) {
+    pub(super) fn deduplicate_new_hall(&mut self, opening: &mut Opening, plan: &PlanName) {
         if let Some(hall) = opening.hall_mut(plan) {
             *hall = self.intern(hall);
         }
@@ -95,7 +95,7 @@ impl SharedHalls {
     }
 
     /// Drops the halls that no opening uses. `shelved` lists the halls of the evicted openings.
-    pub(super) fn prune<'a>(&mut self, shelved: impl Iterator<Item = &'a HallDigests>) {
+    pub(super) fn drop_unused<'a>(&mut self, shelved: impl Iterator<Item = &'a HallDigests>) {
         self.in_memory.retain(|_, hall| hall.strong_count() > 0);
         let in_use: HashSet<&Hash> = shelved.flat_map(BTreeMap::values).collect();
         self.spilled.retain(|plan, _| in_use.contains(plan));
@@ -117,7 +117,7 @@ mod tests {
         let openings = [6, 6, 7].map(|seats| {
             let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
-            halls.share(&mut opening);
+            halls.deduplicate_halls(&mut opening);
             assert_eq!(serde_json::to_value(&opening).unwrap(), before, "it is what it was");
             opening
         });
@@ -125,7 +125,7 @@ mod tests {
         assert!(!Arc::ptr_eq(hall(&openings[0]), hall(&openings[2])));
         let [first, second, _last] = openings;
         drop((first, second));
-        halls.prune([].into_iter());
+        halls.drop_unused([].into_iter());
         assert_eq!(halls.in_memory.len(), 1, "a hall that nobody has is forgotten");
     }
 
@@ -147,7 +147,7 @@ mod tests {
             opening
         });
         assert!(Arc::ptr_eq(hall(&restored[0]), hall(&restored[1])));
-        halls.prune([].into_iter());
+        halls.drop_unused([].into_iter());
         assert_eq!(halls.spilled().count(), 0, "nobody on the shelf has it any more");
     }
 }

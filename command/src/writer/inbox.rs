@@ -27,8 +27,8 @@ pub(super) struct Receiver(Arc<Inbox>);
 
 #[derive(Debug, Default)]
 struct Inbox {
-    waiting: Mutex<InboxState>,
-    wake: Condvar,
+    state: Mutex<InboxState>,
+    input_available: Condvar,
 }
 
 #[derive(Debug, Default)]
@@ -51,7 +51,7 @@ impl Sender {
             WriterInput::Submit(_, submitted) => Priority::for_command(&submitted.request.command),
             _ => Priority::High,
         };
-        let mut waiting = self.0.waiting.lock();
+        let mut waiting = self.0.state.lock();
         if waiting.is_closed {
             return Err(InboxClosed);
         }
@@ -60,7 +60,7 @@ impl Sender {
         drop(waiting);
         // Waking the thread is a system call, so only the first input after it falls asleep does so.
         if is_asleep {
-            self.0.wake.notify_one();
+            self.0.input_available.notify_one();
         }
         Ok(())
     }
@@ -70,10 +70,10 @@ impl Receiver {
     /// Takes up to `limit` inputs, high priority first. If there are none, sleeps until one arrives or `wait`
     /// elapses.
     pub(super) fn take(&self, limit: usize, wait: Duration) -> VecDeque<WriterInput> {
-        let mut waiting = self.0.waiting.lock();
+        let mut waiting = self.0.state.lock();
         if waiting.inputs.high.is_empty() && waiting.inputs.low.is_empty() {
             waiting.is_asleep = true;
-            self.0.wake.wait_while_for(&mut waiting, |waiting| waiting.is_asleep, wait);
+            self.0.input_available.wait_while_for(&mut waiting, |waiting| waiting.is_asleep, wait);
             waiting.is_asleep = false;
         }
         let ByPriority { high, low } = &mut waiting.inputs;
@@ -85,7 +85,7 @@ impl Receiver {
 
 impl Drop for Receiver {
     fn drop(&mut self) {
-        let mut waiting = self.0.waiting.lock();
+        let mut waiting = self.0.state.lock();
         waiting.is_closed = true;
         let inputs = std::mem::take(&mut waiting.inputs);
         drop(waiting);
@@ -106,7 +106,7 @@ mod tests {
 
     fn end_seen_partitions(inputs: VecDeque<WriterInput>) -> Vec<Partition> {
         let end = |input| match input {
-            WriterInput::EndSeen(partition, _) => partition,
+            WriterInput::EndOffsetSeen(partition, _) => partition,
             other => panic!("{other:?}"),
         };
         inputs.into_iter().map(end).collect()
@@ -116,7 +116,7 @@ mod tests {
     fn inputs_are_taken_in_fifo_order_up_to_the_limit() {
         let (sender, receiver) = inbox();
         for partition in 0..5 {
-            sender.send(WriterInput::EndSeen(partition, 0)).unwrap();
+            sender.send(WriterInput::EndOffsetSeen(partition, 0)).unwrap();
         }
         assert_eq!(end_seen_partitions(receiver.take(3, LONG_TIMEOUT)), [0, 1, 2]);
         assert_eq!(end_seen_partitions(receiver.take(3, LONG_TIMEOUT)), [3, 4]);
@@ -125,16 +125,16 @@ mod tests {
 
     #[test]
     fn each_input_wakes_a_sleeping_receiver() {
-        const INPUTS: Partition = 1_000;
+        const INPUT_COUNT: Partition = 1_000;
         let (sender, receiver) = inbox();
         let (taken, seen) = std::sync::mpsc::channel();
         let thread = std::thread::spawn(move || {
-            for _ in 0..INPUTS {
+            for _ in 0..INPUT_COUNT {
                 taken.send(end_seen_partitions(receiver.take(1, LONG_TIMEOUT))).unwrap();
             }
         });
-        for partition in 0..INPUTS {
-            sender.send(WriterInput::EndSeen(partition, 0)).unwrap();
+        for partition in 0..INPUT_COUNT {
+            sender.send(WriterInput::EndOffsetSeen(partition, 0)).unwrap();
             assert_eq!(seen.recv_timeout(LONG_TIMEOUT / 2), Ok(vec![partition]));
         }
         thread.join().unwrap();

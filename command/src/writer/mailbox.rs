@@ -85,19 +85,19 @@ pub struct Overloaded;
 pub(super) struct ReplyTo {
     sender: oneshot::Sender<Reply>,
     /// The trace step for the writer's work, if the command is traced.
-    step: Option<Step>,
+    trace_step: Option<Step>,
     _permit: OwnedSemaphorePermit,
 }
 
 impl ReplyTo {
     /// Starts the trace step when the writer's thread takes the command.
     pub(super) fn begin_trace_step(&mut self, command: CommandId) {
-        self.step = Step::begin(command, Stage::Writer);
+        self.trace_step = Step::begin(command, Stage::Writer);
     }
 
     /// Sends the reply. It does not matter if the caller has gone, because the log holds the result.
     pub(super) fn send(self, reply: Reply) {
-        if let Some(step) = self.step {
+        if let Some(step) = self.trace_step {
             step.end(reply.outcome(), matches!(reply, Reply::Unknown));
         }
         drop(self.sender.send(reply));
@@ -112,11 +112,11 @@ pub struct Writers {
 
 #[derive(Debug)]
 struct WritersInner {
-    partitions: u32,
+    partition_count: u32,
     command_timeout: Duration,
     mailboxes: Vec<Mailbox>,
     presence: Arc<Presence>,
-    keys: watch::Sender<Option<LoggedKeys>>,
+    logged_keys: watch::Sender<Option<LoggedKeys>>,
 }
 
 /// One partition's mailbox.
@@ -146,18 +146,18 @@ impl Writers {
         let (partitions, patience) = (config.partitions, config.patience);
         Self {
             shared: Arc::new(WritersInner {
-                partitions,
+                partition_count: partitions,
                 command_timeout: patience,
                 mailboxes,
                 presence,
-                keys: watch::Sender::default(),
+                logged_keys: watch::Sender::default(),
             }),
         }
     }
 
     /// The partition of `opening`.
     pub fn partition_of(&self, opening: &OpeningId) -> PartitionId {
-        partition_of(opening, self.shared.partitions)
+        partition_of(opening, self.shared.partition_count)
     }
 
     /// Returns the owner of the partition of `opening`.
@@ -233,11 +233,11 @@ impl Writers {
 
     /// Watches the API key changes in the log. The value is `None` until the log has been read.
     pub fn logged_keys(&self) -> watch::Receiver<Option<LoggedKeys>> {
-        self.shared.keys.subscribe()
+        self.shared.logged_keys.subscribe()
     }
 
     pub(super) fn update_keys(&self, update: impl FnOnce(&mut Option<LoggedKeys>) -> bool) {
-        self.shared.keys.send_if_modified(update);
+        self.shared.logged_keys.send_if_modified(update);
     }
 
     /// Appends key changes if this instance owns their partition. Success shows in
@@ -276,7 +276,7 @@ impl Writers {
             opening,
             request,
             patience_until: Timestamp::now() + self.shared.command_timeout,
-            reply_to: ReplyTo { sender, step: None, _permit: permit },
+            reply_to: ReplyTo { sender, trace_step: None, _permit: permit },
         };
         // If the writer has stopped, the reply channel closes and the caller gets `Unknown`.
         drop(mailbox.inbox.send(WriterInput::Submit(partition, Box::new(submitted))));

@@ -23,7 +23,7 @@ const MAX_PENDING_NOTICES: usize = 8;
 #[derive(Debug)]
 pub(super) struct PresenceThread {
     stop: Sender<()>,
-    thread: JoinHandle<()>,
+    join_handle: JoinHandle<()>,
 }
 
 impl PresenceThread {
@@ -45,13 +45,13 @@ impl PresenceThread {
                 send_notices(&presence, &inboxes, poll_index == 0);
             }
         })?;
-        Ok(Self { stop, thread })
+        Ok(Self { stop, join_handle: thread })
     }
 
     /// Stops the thread and waits for it to exit.
     pub(super) fn stop(self) {
         drop(self.stop);
-        if self.thread.join().is_err() {
+        if self.join_handle.join().is_err() {
             error!("the presence thread panicked");
         }
     }
@@ -96,7 +96,7 @@ fn send_notices(presence: &Presence, inboxes: &[WriterInbox], is_new_tick: bool)
             writer.send_notice(partition, notice, |indexes| Command::Return { indexes });
         }
         if is_new_tick {
-            for notice in presence.take_silent(partition, writer.available_permits()) {
+            for notice in presence.take_timed_out(partition, writer.available_permits()) {
                 writer.send_notice(partition, notice, |indexes| Command::GoAway { indexes });
             }
         }

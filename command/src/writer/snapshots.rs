@@ -26,7 +26,7 @@ use super::state::PartitionState;
 
 /// The snapshot version. Increment it when folding or the serialised state changes. Snapshots of other
 /// versions are ignored.
-const VERSION: u32 = 1;
+const SNAPSHOT_VERSION: u32 = 1;
 /// The minimum number of new records for a snapshot, because fewer replay almost instantly.
 const MIN_NEW_RECORDS: u64 = 100_000;
 
@@ -43,7 +43,7 @@ pub struct Snapshots {
 /// Keeps the writers from loading their snapshots, and so from following the log, until it is dropped.
 #[derive(Debug)]
 pub struct SnapshotLoadGuard {
-    _connected: Sender<Infallible>,
+    _sender: Sender<Infallible>,
 }
 
 /// The state, and where its openings and halls are: at an extent of the file, or in a named part in Postgres.
@@ -69,7 +69,7 @@ impl Snapshots {
     /// directory first.
     pub fn deferred(self) -> (Self, SnapshotLoadGuard) {
         let (sender, receiver) = bounded(0);
-        (Self { deferred: Some(receiver), ..self }, SnapshotLoadGuard { _connected: sender })
+        (Self { deferred: Some(receiver), ..self }, SnapshotLoadGuard { _sender: sender })
     }
 
     /// Creates an empty temporary spill file in the snapshot directory.
@@ -83,12 +83,12 @@ impl Snapshots {
         fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.directory)
     }
 
-    fn file(&self, partition: PartitionId) -> PathBuf {
+    fn snapshot_path(&self, partition: PartitionId) -> PathBuf {
         self.directory.join(format!("{partition}.snapshot"))
     }
 
     /// Starts the thread that writes snapshots. It exits when every scheduler has been dropped.
-    pub(super) fn start(&self) -> io::Result<(SnapshotScheduler, JoinHandle<()>)> {
+    pub(super) fn start_saving_thread(&self) -> io::Result<(SnapshotScheduler, JoinHandle<()>)> {
         let (writer, states) = bounded::<(PartitionId, PartitionState)>(1);
         let snapshots = self.clone();
         let builder = std::thread::Builder::new().name("usher-snapshots".to_owned());
@@ -101,13 +101,16 @@ impl Snapshots {
                 }
             }
         })?;
-        Ok((SnapshotScheduler { snapshots: self.clone(), writer, last_checks: HashMap::new() }, thread))
+        Ok((
+            SnapshotScheduler { snapshots: self.clone(), save_sender: writer, last_checks: HashMap::new() },
+            thread,
+        ))
     }
 
     /// Loads the partition's snapshot, if a usable one exists.
     pub fn load(&self, partition: PartitionId) -> Option<PartitionState> {
-        let file = self.file(partition);
-        match read(&file) {
+        let file = self.snapshot_path(partition);
+        match read_snapshot(&file) {
             Ok(state) => Some(state),
             Err(SpillError::File(fault)) if fault.kind() == io::ErrorKind::NotFound => None,
             Err(fault) => {
@@ -120,7 +123,7 @@ impl Snapshots {
     /// Saves `state`, replacing the partition's previous snapshot.
     pub fn save(&self, partition: PartitionId, state: PartitionState) -> Result<(), SpillError> {
         self.create_directory()?;
-        write(&self.file(partition), state)
+        write_snapshot(&self.snapshot_path(partition), state)
     }
 }
 
@@ -128,7 +131,7 @@ impl Snapshots {
 #[derive(Debug, Clone)]
 pub(super) struct SnapshotScheduler {
     snapshots: Snapshots,
-    writer: Sender<(PartitionId, PartitionState)>,
+    save_sender: Sender<(PartitionId, PartitionState)>,
     last_checks: HashMap<PartitionId, LastSnapshotCheck>,
 }
 
@@ -154,14 +157,14 @@ impl SnapshotScheduler {
     /// then, and copying a million tickets takes about 30 ms.
     pub(super) fn snapshot_if_due(&mut self, partition: PartitionId, state: &PartitionState) {
         let last_check = self.last_checks.entry(partition).or_default();
-        if state.day <= last_check.day || self.writer.is_full() {
+        if state.day <= last_check.day || self.save_sender.is_full() {
             return;
         }
         last_check.day = state.day;
         if state.position >= last_check.position + self.snapshots.min_new_records {
             last_check.position = state.position;
             // If another thread filled the channel first, skip this snapshot until tomorrow.
-            drop(self.writer.try_send((partition, state.clone())));
+            drop(self.save_sender.try_send((partition, state.clone())));
         }
     }
 
@@ -170,19 +173,19 @@ impl SnapshotScheduler {
     pub(super) fn snapshot_on_shutdown(&mut self, partition: PartitionId, state: &PartitionState) {
         let last_check = self.last_checks.entry(partition).or_default();
         if state.position >= last_check.position + self.snapshots.min_new_records {
-            drop(self.writer.send((partition, state.clone())));
+            drop(self.save_sender.send((partition, state.clone())));
         }
     }
 }
 
-fn version() -> String {
-    format!("{VERSION} of a writer, {} of openings", usher_opening::VERSION)
+fn snapshot_version() -> String {
+    format!("{SNAPSHOT_VERSION} of a writer, {} of openings", usher_opening::VERSION)
 }
 
-fn write(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
+fn write_snapshot(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
     let (openings, evicted) = (take(&mut state.openings), take(&mut state.evicted));
     let shelved = take(&mut state.halls);
-    snapshot::write(file, &version(), |spill_file| {
+    snapshot::write(file, &snapshot_version(), |spill_file| {
         let mut halls = SharedHalls::default();
         for (plan, hall) in shelved.spilled() {
             halls.add_spilled([(*plan, spill_file.copy(hall)?)]);
@@ -201,9 +204,9 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), SpillError> {
 }
 
 /// Reads a snapshot. Closed openings stay in the file until they are requested.
-fn read(file: &Path) -> Result<PartitionState, SpillError> {
+fn read_snapshot(file: &Path) -> Result<PartitionState, SpillError> {
     let (SnapshotIndex { mut state, openings, halls }, spill_file) =
-        snapshot::read::<SnapshotIndex>(file, &version())?;
+        snapshot::read::<SnapshotIndex>(file, &snapshot_version())?;
     state.halls.add_spilled(halls.into_iter().map(|(plan, extent)| (plan, spill_file.at(extent))));
     for (opening, evicted) in openings {
         let evicted = evicted.map_handle(|extent| Ok(spill_file.at(extent)))?;
@@ -232,8 +235,8 @@ mod tests {
         snapshots.save(3, state_at(70, 1)).unwrap();
         snapshots.save(3, state_at(77, 1)).unwrap();
         assert_eq!(snapshots.load(3).unwrap().position, 77);
-        let whole = fs::read(snapshots.file(3)).unwrap();
-        fs::write(snapshots.file(3), &whole[..whole.len() - 1]).unwrap();
+        let whole = fs::read(snapshots.snapshot_path(3)).unwrap();
+        fs::write(snapshots.snapshot_path(3), &whole[..whole.len() - 1]).unwrap();
         assert!(snapshots.load(3).is_none());
     }
 
@@ -241,7 +244,7 @@ mod tests {
     fn a_snapshot_is_taken_once_a_day_if_there_are_enough_new_records() {
         let (writer, taken) = bounded(9);
         let snapshots = Snapshots::in_directory(PathBuf::new()).min_new_records(10);
-        let mut scheduler = SnapshotScheduler { snapshots, writer, last_checks: HashMap::new() };
+        let mut scheduler = SnapshotScheduler { snapshots, save_sender: writer, last_checks: HashMap::new() };
         for (position, day, takes) in
             [(9, 1, false), (50, 1, false), (51, 2, true), (99, 2, false), (60, 3, false), (61, 4, true)]
         {

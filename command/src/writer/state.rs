@@ -231,9 +231,9 @@ impl PartitionState {
         let chained = self.openings.entry_ref(opening).or_default();
         chained.fold(envelope, seq, chain)?;
         if let Event::PlanAdded(added) = &*envelope.event {
-            self.halls.share_new(&mut chained.opening, &added.name);
+            self.halls.deduplicate_new_hall(&mut chained.opening, &added.name);
         } else if let Event::OpeningScheduled(_) = &*envelope.event {
-            self.halls.share(&mut chained.opening);
+            self.halls.deduplicate_halls(&mut chained.opening);
         }
         Ok(Some(&chained.opening))
     }
@@ -262,7 +262,7 @@ impl PartitionState {
             self.archived.insert(opening.clone(), evicted.to_archived());
             archived_ids.push(opening);
         }
-        self.halls.prune(self.evicted.values().map(EvictedOpening::halls));
+        self.halls.drop_unused(self.evicted.values().map(EvictedOpening::halls));
         archived_ids
     }
 

@@ -34,21 +34,21 @@ const MAX_SLEEP: Duration = Duration::from_millis(500);
 #[derive(Debug)]
 pub(super) enum WriterInput {
     Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
-    Reported(Vec<AppendReport>),
+    AppendReports(Vec<AppendReport>),
     /// Records that the follower read under the instruction numbered `round`. The permit limits how many
     /// batches are queued.
-    Followed {
+    RecordsRead {
         partition: PartitionId,
         round: u64,
         records: Vec<DecodedRecord>,
         permit: OwnedSemaphorePermit,
     },
     /// The partition cannot be read any further, with the error message.
-    Unreadable(PartitionId, String),
-    EndSeen(PartitionId, Offset),
+    ReadFailed(PartitionId, String),
+    EndOffsetSeen(PartitionId, Offset),
     CatchUpTo(PartitionId, Offset),
-    Want(PartitionId, bool),
-    Assign(PartitionId, bool),
+    SetWanted(PartitionId, bool),
+    SetAssigned(PartitionId, bool),
     /// A command reporting visitors who timed out or returned. The permit limits how many are queued.
     PresenceNotice {
         partition: PartitionId,
@@ -56,7 +56,7 @@ pub(super) enum WriterInput {
         command: Box<Command>,
         permit: OwnedSemaphorePermit,
     },
-    Hashed {
+    HashResult {
         partition: PartitionId,
         purpose: HashPurpose,
         opening: OpeningId,
@@ -72,7 +72,7 @@ pub struct WriterThreads {
     writers: Writers,
     inboxes: Vec<Sender>,
     threads: Vec<JoinHandle<()>>,
-    snapshots: Option<JoinHandle<()>>,
+    snapshot_thread: Option<JoinHandle<()>>,
     followers: Followers,
     presence_thread: PresenceThread,
 }
@@ -93,7 +93,7 @@ impl WriterThreads {
         let followers = spawn_followers(&log, &inboxes);
         let mut threads = Vec::with_capacity(count);
         let presence_thread = PresenceThread::start(&config, Arc::clone(&presence), inboxes.clone())?;
-        let scheduler = config.snapshots.as_ref().map(Snapshots::start).transpose()?;
+        let scheduler = config.snapshots.as_ref().map(Snapshots::start_saving_thread).transpose()?;
         let (scheduler, snapshots) = scheduler.unzip();
         for (index, (sender, receiver)) in channels.into_iter().enumerate() {
             let shared = (&writers, &followers, &presence);
@@ -102,7 +102,7 @@ impl WriterThreads {
             let builder = std::thread::Builder::new().name(format!("usher-writer-{index}"));
             threads.push(builder.spawn(move || thread.run())?);
         }
-        Ok(Self { writers, inboxes, threads, snapshots, followers, presence_thread })
+        Ok(Self { writers, inboxes, threads, snapshot_thread: snapshots, followers, presence_thread })
     }
 
     /// Returns the handle for submitting commands.
@@ -113,7 +113,7 @@ impl WriterThreads {
     /// Takes over the `wanted` partitions, and stops deciding for all others at once.
     pub fn set_wanted_partitions(&self, wanted: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
-            drop(inbox.send(WriterInput::Want(partition, wanted.contains(&partition))));
+            drop(inbox.send(WriterInput::SetWanted(partition, wanted.contains(&partition))));
         }
     }
 
@@ -122,7 +122,7 @@ impl WriterThreads {
     pub fn assign(&self, assigned: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
             let is_assigned = assigned.contains(&partition);
-            drop(inbox.send(WriterInput::Assign(partition, is_assigned)));
+            drop(inbox.send(WriterInput::SetAssigned(partition, is_assigned)));
             self.writers.set_retiring(partition, !is_assigned);
         }
     }
@@ -151,7 +151,7 @@ impl WriterThreads {
         }
         self.followers.stop();
         self.presence_thread.stop();
-        for thread in self.threads.into_iter().chain(self.snapshots) {
+        for thread in self.threads.into_iter().chain(self.snapshot_thread) {
             if thread.join().is_err() {
                 error!("a writer thread panicked");
             }
@@ -164,17 +164,17 @@ struct WriterThread {
     inbox: Receiver,
     own_sender: Sender,
     log: Arc<dyn Log>,
-    reports: ReportSink,
+    report_sink: ReportSink,
     writers: Writers,
     followers: Followers,
     presence: Arc<Presence>,
-    index: usize,
-    stride: usize,
+    thread_index: usize,
+    thread_count: usize,
     partitions: Vec<Partition<ReplyTo>>,
     snapshot_scheduler: Option<SnapshotScheduler>,
     /// The permits of follower batches that are not folded yet.
-    permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
-    stopping: bool,
+    read_batch_permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
+    is_stopping: bool,
 }
 
 impl WriterThread {
@@ -202,16 +202,16 @@ impl WriterThread {
             inbox,
             own_sender: own,
             log: Arc::clone(log),
-            reports: Arc::new(move |reports| drop(sink.send(WriterInput::Reported(reports)))),
+            report_sink: Arc::new(move |reports| drop(sink.send(WriterInput::AppendReports(reports)))),
             writers: writers.clone(),
             followers: followers.clone(),
             presence: Arc::clone(presence),
-            index,
-            stride,
+            thread_index: index,
+            thread_count: stride,
             partitions,
             snapshot_scheduler: scheduler,
-            permits: HashMap::new(),
-            stopping: false,
+            read_batch_permits: HashMap::new(),
+            is_stopping: false,
         }
     }
 
@@ -223,12 +223,12 @@ impl WriterThread {
                 partition.resume(snapshot);
             }
         }
-        self.flush();
+        self.execute_outputs();
         loop {
             let inputs = self.inbox.take(MAX_INPUTS_PER_BATCH, self.time_until_next_tick());
             let now = Timestamp::now();
             for input in inputs {
-                self.handle(input, now);
+                self.handle_input(input, now);
             }
             let now = Timestamp::now();
             for partition in &mut self.partitions {
@@ -244,8 +244,8 @@ impl WriterThread {
                     scheduler.snapshot_if_due(partition.id(), partition.state());
                 }
             }
-            self.flush();
-            if self.stopping && self.partitions.iter().all(|p| !p.is_serving()) {
+            self.execute_outputs();
+            if self.is_stopping && self.partitions.iter().all(|p| !p.is_serving()) {
                 return self.snapshot_all();
             }
         }
@@ -265,10 +265,10 @@ impl WriterThread {
     }
 
     fn partition(&mut self, id: PartitionId) -> Option<&mut Partition<ReplyTo>> {
-        self.partitions.get_mut(id as usize / self.stride)
+        self.partitions.get_mut(id as usize / self.thread_count)
     }
 
-    fn handle(&mut self, input: WriterInput, now: Timestamp) {
+    fn handle_input(&mut self, input: WriterInput, now: Timestamp) {
         match input {
             WriterInput::Submit(id, mut submitted) => {
                 submitted.reply_to.begin_trace_step(submitted.request.id);
@@ -276,27 +276,27 @@ impl WriterThread {
                     partition.submit(submitted, now);
                 }
             }
-            WriterInput::Reported(reports) => {
+            WriterInput::AppendReports(reports) => {
                 let Some(id) = reports.first().map(|report| report.partition) else { return };
                 if let Some(partition) = self.partition(id) {
                     partition.on_delivery_reports(reports, now, rand::random());
                 }
             }
-            WriterInput::Followed { partition: id, round, records, permit } => {
-                if self.followers.round(id) == round
+            WriterInput::RecordsRead { partition: id, round, records, permit } => {
+                if self.followers.instruction_generation(id) == round
                     && let Some(partition) = self.partition(id)
                 {
                     partition.on_records_read(records, now, rand::random());
-                    self.permits.entry(id).or_default().push(permit);
+                    self.read_batch_permits.entry(id).or_default().push(permit);
                     self.report_position(id);
                 }
             }
-            WriterInput::Unreadable(id, fault) => {
+            WriterInput::ReadFailed(id, fault) => {
                 if let Some(partition) = self.partition(id) {
                     partition.on_read_error(fault, now);
                 }
             }
-            WriterInput::EndSeen(id, end) => {
+            WriterInput::EndOffsetSeen(id, end) => {
                 if let Some(partition) = self.partition(id) {
                     partition.on_end_offset(end, now, rand::random());
                 }
@@ -308,14 +308,14 @@ impl WriterThread {
                     self.report_position(id);
                 }
             }
-            WriterInput::Want(id, wanted) => {
-                let wanted = wanted && !self.stopping;
+            WriterInput::SetWanted(id, wanted) => {
+                let wanted = wanted && !self.is_stopping;
                 if let Some(partition) = self.partition(id) {
                     partition.set_wanted(wanted, now, rand::random());
                 }
             }
-            WriterInput::Assign(id, assigned) => {
-                let assigned = assigned && !self.stopping;
+            WriterInput::SetAssigned(id, assigned) => {
+                let assigned = assigned && !self.is_stopping;
                 if let Some(partition) = self.partition(id) {
                     partition.assign(assigned, now, rand::random());
                 }
@@ -326,7 +326,7 @@ impl WriterThread {
                 }
                 drop(permit);
             }
-            WriterInput::Hashed { partition: id, purpose, opening, command } => {
+            WriterInput::HashResult { partition: id, purpose, opening, command } => {
                 if let Some(partition) = self.partition(id) {
                     partition.on_hash_result(purpose, &opening, *command, now, rand::random());
                     self.report_position(id);
@@ -337,7 +337,7 @@ impl WriterThread {
                     partition.record_keys(changes, now);
                 }
             }
-            WriterInput::Stop => self.stopping = true,
+            WriterInput::Stop => self.is_stopping = true,
         }
     }
 
@@ -349,13 +349,14 @@ impl WriterThread {
         let is_blocked = partition.pending_draw_offset().is_some();
         self.followers.set_position(id, position, caught_up);
         if !is_blocked {
-            self.permits.remove(&id);
+            self.read_batch_permits.remove(&id);
         }
     }
 
-    fn flush(&mut self) {
+    fn execute_outputs(&mut self) {
         for slot in 0..self.partitions.len() {
-            let id = PartitionId::try_from(self.index + slot * self.stride).unwrap_or(PartitionId::MAX);
+            let id = PartitionId::try_from(self.thread_index + slot * self.thread_count)
+                .unwrap_or(PartitionId::MAX);
             for output in self.partitions[slot].take_outputs() {
                 self.execute_output(id, output);
             }
@@ -364,14 +365,14 @@ impl WriterThread {
 
     fn execute_output(&self, id: PartitionId, output: Output<ReplyTo>) {
         match output {
-            Output::Append(records) => self.log.append(id, records, &self.reports),
+            Output::Append(records) => self.log.append(id, records, &self.report_sink),
             Output::Reply(reply_to, reply) => reply_to.send(reply),
             Output::Follow(from) => self.followers.follow(id, Some(from)),
             Output::Unfollow => self.followers.follow(id, None),
             Output::Owner(owner) => self.set_owner(id, owner),
             Output::Fault(fault) => self.writers.set_blocking_error(id, fault),
             Output::Changed(changes, position) => self.presence.apply(id, changes, position),
-            Output::Hash(order) => self.hash(id, *order),
+            Output::Hash(order) => self.spawn_hash_job(id, *order),
             Output::Beacons(awaited) => self.writers.set_beacons(id, awaited),
         }
     }
@@ -379,7 +380,7 @@ impl WriterThread {
     /// Publishes a partition's owner. Presence tracking starts first, so that it is ready before heartbeats
     /// are routed here.
     fn set_owner(&self, id: PartitionId, owner: Owner) {
-        match (&owner, self.partitions.get(id as usize / self.stride)) {
+        match (&owner, self.partitions.get(id as usize / self.thread_count)) {
             (Owner::Me, Some(partition)) => self.presence.start_tracking(id, partition.state()),
             _ => self.presence.stop_tracking(id),
         }
@@ -387,13 +388,13 @@ impl WriterThread {
     }
 
     /// Runs a hash job on a new thread, because draws are rare and take seconds.
-    fn hash(&self, partition: PartitionId, order: HashRequest) {
+    fn spawn_hash_job(&self, partition: PartitionId, order: HashRequest) {
         let own = self.own_sender.clone();
         let HashRequest { purpose, opening, job, seed } = order;
         let builder = std::thread::Builder::new().name("usher-draw".to_owned());
         let spawned = builder.spawn(move || {
             let command = Box::new(run_exclusively(|| job.run(seed)));
-            drop(own.send(WriterInput::Hashed { partition, purpose, opening, command }));
+            drop(own.send(WriterInput::HashResult { partition, purpose, opening, command }));
         });
         if let Err(fault) = spawned {
             error!(partition, %fault, "cannot start the draw's hashing thread; the tenure continues without the draw");

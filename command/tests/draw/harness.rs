@@ -17,18 +17,18 @@ use usher_opening::{Command, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
 /// The time at which quicknet's round 1,000 was published.
-const ROUND_AT: Timestamp = Timestamp(1_692_806_364_000);
-const RANDOM: u64 = 0x5eed;
+const BEACON_ROUND_AT: Timestamp = Timestamp(1_692_806_364_000);
+const FIXED_RANDOM_INPUT: u64 = 0x5eed;
 
 /// Returns the time `seconds` after round 1,000 was published.
 pub(crate) fn at(seconds: i64) -> Timestamp {
-    Timestamp(ROUND_AT.0 + seconds * 1_000)
+    Timestamp(BEACON_ROUND_AT.0 + seconds * 1_000)
 }
 
 /// The opening time: a minute before the beacon round.
 pub(crate) const OPENS_AT_S: i64 = -60;
 
-pub(crate) fn opening(name: &str) -> OpeningId {
+pub(crate) fn opening_id(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn ticket(i: u8) -> Ticket {
 }
 
 pub(crate) fn beacon() -> Beacon {
-    Beacon { source: "drand-quicknet".to_owned(), round: 1_000, round_at: ROUND_AT }
+    Beacon { source: "drand-quicknet".to_owned(), round: 1_000, round_at: BEACON_ROUND_AT }
 }
 
 /// Returns round 1,000 as the HTTP layer passes it to the writer after verification.
@@ -83,15 +83,15 @@ impl TestLog {
 /// One instance's partition, with its outputs captured.
 pub(crate) struct TestWriter {
     pub(crate) partition: Partition<u64>,
-    keys: Arc<DrawKeys>,
+    draw_keys: Arc<DrawKeys>,
     /// Hash jobs that were requested but have not run.
     pub(crate) hash_requests: VecDeque<HashRequest>,
     /// Records that were sent but are not in the log yet.
-    pub(crate) unappended: VecDeque<Record>,
+    pub(crate) unappended_records: VecDeque<Record>,
     pub(crate) replies: Vec<(u64, Reply)>,
     /// The awaited beacon rounds that the partition last published.
-    pub(crate) beacons: Vec<(OpeningId, Beacon)>,
-    last_token: u64,
+    pub(crate) awaited_beacons: Vec<(OpeningId, Beacon)>,
+    last_reply_token: u64,
 }
 
 impl TestWriter {
@@ -102,12 +102,12 @@ impl TestWriter {
         let config = WriterConfig { hash_inline: 0, ..config };
         Self {
             partition: Partition::new(0, Arc::new(config)),
-            keys,
+            draw_keys: keys,
             hash_requests: VecDeque::new(),
-            unappended: VecDeque::new(),
+            unappended_records: VecDeque::new(),
             replies: Vec::new(),
-            beacons: Vec::new(),
-            last_token: 0,
+            awaited_beacons: Vec::new(),
+            last_reply_token: 0,
         }
     }
 
@@ -115,67 +115,73 @@ impl TestWriter {
     pub(crate) fn take_over(&mut self, log: &mut TestLog, now: Timestamp) {
         self.request_ownership(now);
         self.append_pending(log, now);
-        self.read(log, now);
+        self.read_log(log, now);
         assert!(self.partition.is_serving());
     }
 
     /// Asks the writer to take the partition over.
     pub(crate) fn request_ownership(&mut self, now: Timestamp) {
-        self.partition.set_wanted(true, now, RANDOM ^ now.0.cast_unsigned());
+        self.partition.set_wanted(true, now, FIXED_RANDOM_INPUT ^ now.0.cast_unsigned());
         self.drain_outputs();
     }
 
     /// Feeds the writer the records that it has not folded.
-    pub(crate) fn read(&mut self, log: &TestLog, now: Timestamp) {
+    pub(crate) fn read_log(&mut self, log: &TestLog, now: Timestamp) {
         let from = usize::try_from(self.partition.state().position).unwrap();
-        self.read_from(log, from, now);
+        self.read_log_from(log, from, now);
     }
 
     /// Feeds the writer the records from offset `from`.
-    pub(crate) fn read_from(&mut self, log: &TestLog, from: usize, now: Timestamp) {
+    pub(crate) fn read_log_from(&mut self, log: &TestLog, from: usize, now: Timestamp) {
         let stored = |(at, record): (usize, &Record)| StoredRecord {
             offset: at as u64,
             appended_at: now,
             record: record.clone(),
         };
         let new = log.records.iter().enumerate().skip(from).map(stored).collect();
-        self.partition.on_records_read(new, now, RANDOM);
+        self.partition.on_records_read(new, now, FIXED_RANDOM_INPUT);
         self.drain_outputs();
     }
 
     /// Submits a command and returns the token that identifies its reply.
     pub(crate) fn send(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> u64 {
-        self.last_token += 1;
+        self.last_reply_token += 1;
         let digest = command.digest(opening);
         let id = match &command {
             Command::Schedule(_) => schedule_id(opening),
-            command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_token.into()))),
+            command => {
+                command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_reply_token.into())))
+            }
         };
         let actor = Actor::Operator("desk".into());
         let request = Request { id, digest, actor, now, command };
         let patience_until = Timestamp(now.0 + 8_000);
-        let submitted =
-            SubmittedCommand { opening: opening.clone(), request, patience_until, reply_to: self.last_token };
+        let submitted = SubmittedCommand {
+            opening: opening.clone(),
+            request,
+            patience_until,
+            reply_to: self.last_reply_token,
+        };
         self.partition.submit(Box::new(submitted), now);
         self.drain_outputs();
-        self.last_token
+        self.last_reply_token
     }
 
     pub(crate) fn tick(&mut self, now: Timestamp) {
-        self.partition.tick(now, RANDOM);
+        self.partition.tick(now, FIXED_RANDOM_INPUT);
         self.drain_outputs();
     }
 
     /// Appends all pending records to the log and reports their delivery.
     pub(crate) fn append_pending(&mut self, log: &mut TestLog, now: Timestamp) {
-        while let Some(record) = self.unappended.pop_front() {
+        while let Some(record) = self.unappended_records.pop_front() {
             let (tenure, n) = (record.headers.tenure, record.headers.n);
             let outcome = Ok(log.records.len() as u64);
             log.records.push(record);
             self.partition.on_delivery_reports(
                 vec![AppendReport { partition: 0, tenure, n, outcome }],
                 now,
-                RANDOM,
+                FIXED_RANDOM_INPUT,
             );
             self.drain_outputs();
         }
@@ -185,7 +191,7 @@ impl TestWriter {
     pub(crate) fn run_next_hash_job(&mut self, now: Timestamp) {
         let HashRequest { purpose, opening, job, seed } =
             self.hash_requests.pop_front().expect("no hashes are asked for");
-        self.partition.on_hash_result(purpose, &opening, job.run(seed), now, RANDOM);
+        self.partition.on_hash_result(purpose, &opening, job.run(seed), now, FIXED_RANDOM_INPUT);
         self.drain_outputs();
     }
 
@@ -197,10 +203,10 @@ impl TestWriter {
             }
             for output in outputs {
                 match output {
-                    Output::Append(records) => self.unappended.extend(records),
+                    Output::Append(records) => self.unappended_records.extend(records),
                     Output::Reply(token, reply) => self.replies.push((token, reply)),
                     Output::Hash(order) => self.hash_requests.push_back(*order),
-                    Output::Beacons(awaited) => self.beacons = awaited,
+                    Output::Beacons(awaited) => self.awaited_beacons = awaited,
                     Output::Follow(_) | Output::Unfollow | Output::Owner(_) => {}
                     Output::Fault(_) | Output::Changed(..) => {}
                 }
@@ -214,9 +220,9 @@ impl TestWriter {
     }
 
     /// Builds the command that schedules an opening whose draw uses `beacon`.
-    pub(crate) fn schedule(&self, name: &str, beacon: Option<Beacon>) -> Command {
-        let opening = opening(name);
-        let (draw_key_id, seed_commitment) = self.keys.commit(&opening, schedule_id(&opening)).unwrap();
+    pub(crate) fn schedule_command(&self, name: &str, beacon: Option<Beacon>) -> Command {
+        let opening = opening_id(name);
+        let (draw_key_id, seed_commitment) = self.draw_keys.commit(&opening, schedule_id(&opening)).unwrap();
         Command::Schedule(Box::new(Schedule {
             titles: Default::default(),
             title: name.to_owned(),
@@ -233,8 +239,8 @@ impl TestWriter {
         }))
     }
 
-    pub(crate) fn seed(&self, name: &str) -> Hash {
-        let opening = opening(name);
-        self.keys.seed("test", &opening, schedule_id(&opening)).unwrap()
+    pub(crate) fn draw_seed(&self, name: &str) -> Hash {
+        let opening = opening_id(name);
+        self.draw_keys.seed("test", &opening, schedule_id(&opening)).unwrap()
     }
 }

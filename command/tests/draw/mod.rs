@@ -11,7 +11,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, CommandResult, Refusal};
 
 use harness::{
-    OPENS_AT_S, TestLog, TestWriter, at, beacon, beacon_value, opening, submit_beacon_command, ticket,
+    OPENS_AT_S, TestLog, TestWriter, at, beacon, beacon_value, opening_id, submit_beacon_command, ticket,
 };
 
 const LOBBY_VISITORS: std::ops::RangeInclusive<u8> = 1..=20;
@@ -22,10 +22,10 @@ fn fill_lobby(
     log: &mut TestLog,
     beacon: Option<usher_events::event::Beacon>,
 ) -> OpeningId {
-    let concert = opening("concert");
+    let concert = opening_id("concert");
     let now = at(OPENS_AT_S - 60);
     writer.take_over(log, now);
-    writer.send(&concert, writer.schedule("concert", beacon), now);
+    writer.send(&concert, writer.schedule_command("concert", beacon), now);
     for i in LOBBY_VISITORS {
         writer.send(&concert, Command::Join { ticket: ticket(i) }, now);
     }
@@ -46,7 +46,7 @@ fn fill_and_close_lobby(
     concert
 }
 
-fn number_of(writer: &TestWriter, concert: &OpeningId, ticket: Ticket) -> Option<u32> {
+fn queue_number(writer: &TestWriter, concert: &OpeningId, ticket: Ticket) -> Option<u32> {
     let chained = &writer.partition.state().openings[concert];
     chained.opening.queue().ticket(&ticket).and_then(|(_, number)| number)
 }
@@ -69,22 +69,22 @@ fn joined_number(reply: Option<&Reply>) -> Option<u32> {
     }
 }
 
-fn is_done(reply: Option<&Reply>) -> bool {
+fn is_success_reply(reply: Option<&Reply>) -> bool {
     matches!(reply, Some(Reply::Done { .. }))
 }
 
-fn expected_order(writer: &TestWriter, beacon: bool) -> Vec<Ticket> {
+fn expected_draw_order(writer: &TestWriter, beacon: bool) -> Vec<Ticket> {
     let mut cohort: Vec<Ticket> = LOBBY_VISITORS.map(ticket).collect();
     cohort.sort_unstable();
     let randomness = beacon_value().randomness;
     let root = merkle_root(&cohort);
-    drawn_order(&writer.seed("concert"), &root, beacon.then_some(&randomness), &cohort)
+    drawn_order(&writer.draw_seed("concert"), &root, beacon.then_some(&randomness), &cohort)
 }
 
 #[track_caller]
 fn assert_numbered_in_order(writer: &TestWriter, concert: &OpeningId, order: &[Ticket]) {
     for (number, ticket) in (1..).zip(order) {
-        assert_eq!(number_of(writer, concert, *ticket), Some(number));
+        assert_eq!(queue_number(writer, concert, *ticket), Some(number));
     }
 }
 
@@ -92,19 +92,19 @@ fn assert_numbered_in_order(writer: &TestWriter, concert: &OpeningId, order: &[T
 fn hashing_the_lobby_parks_its_commands_but_not_those_of_other_openings() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_lobby(&mut writer, &mut log, None);
-    let other = opening("other");
-    writer.send(&other, writer.schedule("other", None), at(OPENS_AT_S - 1));
+    let other = opening_id("other");
+    writer.send(&other, writer.schedule_command("other", None), at(OPENS_AT_S - 1));
     let now = at(OPENS_AT_S);
     let late = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
     let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
     let elsewhere = writer.send(&other, Command::Join { ticket: ticket(99) }, at(OPENS_AT_S - 1));
     writer.append_pending(&mut log, now);
     assert!(writer.reply(late).is_none() && writer.reply(left).is_none());
-    assert!(is_done(writer.reply(elsewhere)));
+    assert!(is_success_reply(writer.reply(elsewhere)));
     writer.run_next_hash_job(now);
     writer.append_pending(&mut log, now);
     assert_eq!(joined_number(writer.reply(late)), Some(21), "behind the whole lobby");
-    assert!(is_done(writer.reply(left)));
+    assert!(is_success_reply(writer.reply(left)));
 }
 
 #[test]
@@ -118,14 +118,14 @@ fn joins_and_leaves_continue_while_the_draw_is_hashed() {
     let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
     writer.append_pending(&mut log, now);
     assert_eq!(joined_number(writer.reply(joined)), Some(21));
-    assert!(is_done(writer.reply(left)));
+    assert!(is_success_reply(writer.reply(left)));
     assert!(draw_events(&log, &concert).is_empty());
     writer.run_next_hash_job(now);
     writer.append_pending(&mut log, now);
-    assert_numbered_in_order(&writer, &concert, &expected_order(&writer, false));
+    assert_numbered_in_order(&writer, &concert, &expected_draw_order(&writer, false));
     let queue = writer.partition.state().openings[&concert].opening.queue();
     assert_eq!(queue.ticket(&ticket(1)).map(|(state, _)| state), Some(TicketState::Left));
-    assert_eq!(number_of(&writer, &concert, ticket(99)), Some(21));
+    assert_eq!(queue_number(&writer, &concert, ticket(99)), Some(21));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn an_opening_closed_while_its_draw_is_hashed_is_not_drawn() {
     let closed = writer.send(&concert, Command::Close, at(OPENS_AT_S + 1));
     writer.run_next_hash_job(at(OPENS_AT_S + 2));
     writer.append_pending(&mut log, at(OPENS_AT_S + 2));
-    assert!(is_done(writer.reply(closed)));
+    assert!(is_success_reply(writer.reply(closed)));
     assert!(draw_events(&log, &concert).is_empty());
     assert!(matches!(log.events(&concert).last(), Some(Event::OpeningClosed(_))));
 }
@@ -145,7 +145,7 @@ fn an_opening_closed_while_its_draw_is_hashed_is_not_drawn() {
 fn with_a_beacon_the_draw_waits_for_its_round_and_later_joins_are_numbered_at_once() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
-    assert_eq!(writer.beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
+    assert_eq!(writer.awaited_beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
     writer.tick(at(600));
     assert!(writer.hash_requests.is_empty(), "never drawn without it");
     let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, at(600));
@@ -155,18 +155,18 @@ fn with_a_beacon_the_draw_waits_for_its_round_and_later_joins_are_numbered_at_on
     writer.run_next_hash_job(at(602));
     assert!(writer.reply(submission).is_none(), "no answer before it is durable");
     writer.append_pending(&mut log, at(602));
-    assert!(is_done(writer.reply(submission)));
-    let order = expected_order(&writer, true);
+    assert!(is_success_reply(writer.reply(submission)));
+    let order = expected_draw_order(&writer, true);
     let [held] = &draw_events(&log, &concert)[..] else { panic!("drawn once") };
     let expected = DrawHeld {
         at: at(602).max(held.at),
-        seed: writer.seed("concert"),
+        seed: writer.draw_seed("concert"),
         beacon: Some(beacon_value()),
         order_root: merkle_root(&order),
     };
     assert_eq!(*held, DrawHeld { at: held.at, ..expected });
     assert_numbered_in_order(&writer, &concert, &order);
-    assert!(writer.beacons.is_empty(), "nobody need bring it any more");
+    assert!(writer.awaited_beacons.is_empty(), "nobody need bring it any more");
     writer.tick(at(603));
     writer.append_pending(&mut log, at(603));
     assert!(log.events(&concert).iter().any(|event| matches!(event, Event::OpeningOpened(_))));
@@ -181,7 +181,7 @@ fn concurrent_beacon_submissions_both_succeed_and_draw_once() {
     assert_eq!(writer.hash_requests.len(), 1);
     writer.run_next_hash_job(at(2));
     writer.append_pending(&mut log, at(2));
-    assert!(is_done(writer.reply(first)) && is_done(writer.reply(second)));
+    assert!(is_success_reply(writer.reply(first)) && is_success_reply(writer.reply(second)));
     let third = writer.send(&concert, submit_beacon_command(), at(3));
     writer.append_pending(&mut log, at(3));
     assert!(matches!(writer.reply(third), Some(Reply::Done { created: false, .. })));
@@ -201,7 +201,7 @@ fn a_beacon_round_is_refused_while_the_lobby_is_open() {
     writer.run_next_hash_job(at(OPENS_AT_S));
     writer.run_next_hash_job(at(OPENS_AT_S));
     writer.append_pending(&mut log, at(OPENS_AT_S));
-    assert!(is_done(writer.reply(again)));
+    assert!(is_success_reply(writer.reply(again)));
 }
 
 #[test]
@@ -209,12 +209,12 @@ fn a_new_owner_awaits_the_same_beacon_round_and_draws_the_same_order() {
     let (mut first, mut second, mut log) = (TestWriter::new(), TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut first, &mut log, Some(beacon()));
     second.take_over(&mut log, at(10));
-    assert_eq!(second.beacons, [(concert.clone(), beacon())]);
+    assert_eq!(second.awaited_beacons, [(concert.clone(), beacon())]);
     let submission = second.send(&concert, submit_beacon_command(), at(11));
     second.run_next_hash_job(at(11));
     second.append_pending(&mut log, at(11));
-    assert!(is_done(second.reply(submission)));
-    assert_numbered_in_order(&second, &concert, &expected_order(&second, true));
+    assert!(is_success_reply(second.reply(submission)));
+    assert_numbered_in_order(&second, &concert, &expected_draw_order(&second, true));
 }
 
 /// A follower derives the same numbers from the log alone, and folds later records once the draw is hashed.
@@ -223,24 +223,24 @@ fn a_follower_hashes_a_large_draw_off_thread_and_loses_no_record() {
     let (mut owner, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut owner, &mut log, Some(beacon()));
     let mut follower = TestWriter::new();
-    follower.read(&log, at(0));
+    follower.read_log(&log, at(0));
     owner.send(&concert, submit_beacon_command(), at(1));
     owner.run_next_hash_job(at(1));
     owner.send(&concert, Command::Join { ticket: ticket(99) }, at(1));
     owner.append_pending(&mut log, at(1));
-    follower.read(&log, at(2));
+    follower.read_log(&log, at(2));
     let read = log.len();
     let waits_at = follower.partition.state().position;
     assert_eq!(follower.partition.pending_draw_offset(), Some(waits_at));
-    assert_eq!(number_of(&follower, &concert, ticket(99)), None, "what comes after the draw waits for it");
+    assert_eq!(queue_number(&follower, &concert, ticket(99)), None, "what comes after the draw waits for it");
     owner.send(&concert, Command::Join { ticket: ticket(98) }, at(3));
     owner.append_pending(&mut log, at(3));
-    follower.read_from(&log, read, at(3));
+    follower.read_log_from(&log, read, at(3));
     follower.run_next_hash_job(at(4));
     assert_eq!(follower.partition.pending_draw_offset(), None);
     assert_eq!(follower.partition.state().position, log.len() as u64);
-    assert_numbered_in_order(&follower, &concert, &expected_order(&owner, true));
-    assert_eq!(number_of(&follower, &concert, ticket(98)), Some(22));
+    assert_numbered_in_order(&follower, &concert, &expected_draw_order(&owner, true));
+    assert_eq!(queue_number(&follower, &concert, ticket(98)), Some(22));
     // The follower can then take over.
     follower.take_over(&mut log, at(5));
 }
@@ -254,17 +254,17 @@ fn a_new_owner_does_not_serve_until_the_draw_is_folded() {
     owner.run_next_hash_job(at(OPENS_AT_S + 1));
     owner.append_pending(&mut log, at(OPENS_AT_S + 1));
     let mut second = TestWriter::new();
-    second.read(&log, at(0));
+    second.read_log(&log, at(0));
     let read = log.len();
     // By this time the owner's takeover is old enough to be contested.
     second.request_ownership(at(10));
     second.append_pending(&mut log, at(10));
     let behind = usize::try_from(second.partition.state().position).unwrap();
-    second.read_from(&log, read, at(10));
+    second.read_log_from(&log, read, at(10));
     assert!(!second.partition.is_serving() && behind < log.len());
     second.run_next_hash_job(at(11));
     assert!(second.partition.is_serving());
-    assert_numbered_in_order(&second, &concert, &expected_order(&second, false));
+    assert_numbered_in_order(&second, &concert, &expected_draw_order(&second, false));
 }
 
 /// The tenure ends while the draw is being hashed or appended. The caller still gets a reply, based on hashes
@@ -279,11 +279,11 @@ fn a_submitted_beacon_round_survives_the_end_of_the_tenure() {
         if was_decided {
             // The draw is decided, but its record never reaches the log.
             writer.run_next_hash_job(at(1));
-            writer.unappended.clear();
+            writer.unappended_records.clear();
         }
         let stale = writer.hash_requests.pop_front();
         force_tenure_end(&mut writer, at(2));
-        assert!(writer.beacons.is_empty(), "somebody else may own the partition");
+        assert!(writer.awaited_beacons.is_empty(), "somebody else may own the partition");
         writer.take_over(&mut log, at(4));
         if let Some(order) = stale {
             let made = order.job.run(order.seed);
@@ -292,9 +292,9 @@ fn a_submitted_beacon_round_survives_the_end_of_the_tenure() {
         assert!(draw_events(&log, &concert).is_empty() && writer.reply(submission).is_none());
         writer.run_next_hash_job(at(5));
         writer.append_pending(&mut log, at(5));
-        assert!(is_done(writer.reply(submission)), "landed: {was_decided}");
+        assert!(is_success_reply(writer.reply(submission)), "landed: {was_decided}");
         assert!(log.len() > before);
-        assert_numbered_in_order(&writer, &concert, &expected_order(&writer, true));
+        assert_numbered_in_order(&writer, &concert, &expected_draw_order(&writer, true));
     }
 }
 
@@ -303,5 +303,5 @@ fn force_tenure_end(writer: &mut TestWriter, now: Timestamp) {
     writer.partition.on_end_offset(end, now, 7);
     assert!(!writer.partition.is_serving());
     writer.tick(now);
-    writer.unappended.retain(|record| record.key.is_none());
+    writer.unappended_records.retain(|record| record.key.is_none());
 }

@@ -3,9 +3,11 @@
 use axum::http::Method;
 use serde_json::Value;
 
-use crate::http::fixtures::{CONCERT, confirm, hold, join, schedule};
+use crate::http::fixtures::{CONCERT_PATH, confirm_hold, hold, join, schedule};
 use crate::http::instance::Instance;
-use crate::http::requests::{MERCHANT, OPERATOR, OTHER_OPERATOR, TestRequest, put, test_id, visitor};
+use crate::http::requests::{
+    MERCHANT_KEY, OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, put, test_id, visitor,
+};
 
 /// Builds a request for the route with no credentials and an invalid body.
 fn anonymous_request(template: &str, method: &str) -> TestRequest {
@@ -20,7 +22,7 @@ fn anonymous_request(template: &str, method: &str) -> TestRequest {
         .iter()
         .fold(path, |path, name| path.replace(name, &test_id(1).to_string()));
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap();
-    TestRequest { method, ..put(path).text("no JSON at all") }
+    TestRequest { method, ..put(path).raw_json("no JSON at all") }
 }
 
 /// Returns the roles that a route accepts, according to its OpenAPI operation.
@@ -32,7 +34,7 @@ fn accepted_roles(operation: &Value) -> Vec<&str> {
 #[tokio::test]
 async fn only_join_public_key_and_self_authenticating_routes_need_no_credentials() {
     let instance = Instance::new().await;
-    let routes = instance.spec.operations();
+    let routes = instance.api_spec.operations();
     let open = routes.iter().filter(|(_, _, operation)| accepted_roles(operation).is_empty());
     let open: Vec<_> = open.map(|(path, method, _)| (*path, *method)).collect();
     let expected = [
@@ -49,19 +51,22 @@ async fn only_join_public_key_and_self_authenticating_routes_need_no_credentials
 async fn missing_or_unknown_credentials_get_401_on_every_protected_route() {
     let instance = Instance::new().await;
     instance.open().await;
-    for (template, method, operation) in instance.spec.operations() {
+    for (template, method, operation) in instance.api_spec.operations() {
         if accepted_roles(operation).is_empty() {
             continue;
         }
         let call = anonymous_request(template, method);
-        let response = instance.send_refused(call.clone()).await;
+        let response = instance.send_expecting_refusal(call.clone()).await;
         assert_eq!(response.headers["www-authenticate"], "Bearer");
-        response.problem(401, "unauthorized");
+        response.expect_problem(401, "unauthorized");
         for credential in ["a-key-that-nobody-has-been-given-yet", "short"] {
-            instance.send_refused(call.clone().bearer(credential)).await.problem(401, "unauthorized");
+            instance
+                .send_expecting_refusal(call.clone().bearer(credential))
+                .await
+                .expect_problem(401, "unauthorized");
         }
         let basic = call.header("authorization", "Basic b3BlcmF0b3I6a2V5");
-        instance.send_refused(basic).await.problem(401, "unauthorized");
+        instance.send_expecting_refusal(basic).await.expect_problem(401, "unauthorized");
     }
 }
 
@@ -70,20 +75,22 @@ async fn credentials_for_another_role_or_opening_get_403_on_every_route() {
     let instance = Instance::new().await;
     instance.open().await;
     let visitor = visitor('a').secret;
-    for (template, method, operation) in instance.spec.operations() {
+    for (template, method, operation) in instance.api_spec.operations() {
         let roles = accepted_roles(operation);
         if roles.is_empty() {
             continue;
         }
-        for (role, credential) in [("operator", OPERATOR), ("merchant", MERCHANT), ("visitor", &visitor)] {
+        for (role, credential) in
+            [("operator", OPERATOR_KEY), ("merchant", MERCHANT_KEY), ("visitor", &visitor)]
+        {
             if !roles.contains(&role) {
                 let call = anonymous_request(template, method).bearer(credential);
-                instance.send_refused(call).await.problem(403, "forbidden");
+                instance.send_expecting_refusal(call).await.expect_problem(403, "forbidden");
             }
         }
         if roles.contains(&"operator") {
-            let call = anonymous_request(template, method).bearer(OTHER_OPERATOR);
-            instance.send_refused(call).await.problem(403, "forbidden");
+            let call = anonymous_request(template, method).bearer(RESTRICTED_OPERATOR_KEY);
+            instance.send_expecting_refusal(call).await.expect_problem(403, "forbidden");
         }
     }
 }
@@ -92,21 +99,27 @@ async fn credentials_for_another_role_or_opening_get_403_on_every_route() {
 async fn a_visitors_secret_is_valid_only_for_its_own_ticket() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
-    for (template, method, operation) in instance.spec.operations() {
+    for (template, method, operation) in instance.api_spec.operations() {
         if template.contains("{ticket}") && !accepted_roles(operation).is_empty() {
             let call = anonymous_request(template, method).bearer(&b.secret);
-            instance.send_refused(call).await.problem(403, "forbidden");
+            instance.send_expecting_refusal(call).await.expect_problem(403, "forbidden");
         }
     }
-    instance.send(&hold(1, &a, &["G7"])).await.expect(201);
+    instance.send(&hold(1, &a, &["G7"])).await.expect_status(201);
 }
 
 #[tokio::test]
 async fn a_prefix_scoped_operator_manages_only_matching_openings() {
     let instance = Instance::new().await;
     let body = crate::http::fixtures::opening(3_600);
-    instance.send_refused(schedule(&body).bearer(OTHER_OPERATOR)).await.problem(403, "forbidden");
-    instance.send(&put("/v1/openings/play-1").bearer(OTHER_OPERATOR).json(&body)).await.expect(201);
+    instance
+        .send_expecting_refusal(schedule(&body).bearer(RESTRICTED_OPERATOR_KEY))
+        .await
+        .expect_problem(403, "forbidden");
+    instance
+        .send(&put("/v1/openings/play-1").bearer(RESTRICTED_OPERATOR_KEY).json(&body))
+        .await
+        .expect_status(201);
 }
 
 #[tokio::test]
@@ -114,15 +127,21 @@ async fn credentials_in_the_url_are_ignored() {
     let instance = Instance::new().await;
     instance.open().await;
     let secret = visitor('a').secret;
-    let call = put(format!("{CONCERT}/tickets/{}/entry?secret={secret}&key={OPERATOR}", visitor('a').ticket));
-    instance.send_refused(call).await.problem(401, "unauthorized");
+    let call = put(format!(
+        "{CONCERT_PATH}/tickets/{}/entry?secret={secret}&key={OPERATOR_KEY}",
+        visitor('a').ticket
+    ));
+    instance.send_expecting_refusal(call).await.expect_problem(401, "unauthorized");
 }
 
 #[tokio::test]
 async fn joining_needs_no_credentials_and_ignores_invalid_ones() {
     let instance = Instance::new().await;
     instance.open().await;
-    instance.send(&join(&visitor('a')).bearer("short")).await.expect(201);
-    instance.send(&join(&visitor('a'))).await.expect(200);
-    instance.send_refused(confirm(1, 2, "p-1").bearer("short")).await.problem(401, "unauthorized");
+    instance.send(&join(&visitor('a')).bearer("short")).await.expect_status(201);
+    instance.send(&join(&visitor('a'))).await.expect_status(200);
+    instance
+        .send_expecting_refusal(confirm_hold(1, 2, "p-1").bearer("short"))
+        .await
+        .expect_problem(401, "unauthorized");
 }

@@ -7,14 +7,14 @@ use rand::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use usher_events::plan::Plan;
 
-use crate::http::fixtures::CONCERT;
+use crate::http::fixtures::CONCERT_PATH;
 use crate::http::instance::Instance;
-use crate::http::requests::{OPERATOR, put};
+use crate::http::requests::{OPERATOR_KEY, put};
 
-const PLAN_COUNT: usize = 400;
+const RANDOM_PLAN_COUNT: usize = 400;
 
 /// Builds a row with every field that pretix's editor writes, including those that usher ignores.
-fn row(zone: &str, number: u32) -> Value {
+fn editor_row(zone: &str, number: u32) -> Value {
     let seat = |seat: u32| {
         json!({
             "seat_number": seat.to_string(), "seat_guid": format!("{zone}-{number}-{seat}"),
@@ -30,7 +30,7 @@ fn row(zone: &str, number: u32) -> Value {
     })
 }
 
-fn area(shape: &str) -> Value {
+fn editor_area(shape: &str) -> Value {
     json!({
         "shape": shape, "color": "#cccccc", "border_color": "#000000", "rotation": 0,
         "uuid": "00000000-0000-4000-a000-000000000001", "position": {"x": 0, "y": 0},
@@ -45,8 +45,8 @@ fn editor_plan() -> Value {
     let zone = |zone: &str, y: u32| {
         json!({
             "name": zone, "zone_id": zone, "uuid": "00000000-0000-4000-b000-000000000001",
-            "position": {"x": 0, "y": y}, "rows": [row(zone, 1), row(zone, 2)],
-            "areas": [area("rectangle"), area("text")],
+            "position": {"x": 0, "y": y}, "rows": [editor_row(zone, 1), editor_row(zone, 2)],
+            "areas": [editor_area("rectangle"), editor_area("text")],
         })
     };
     json!({
@@ -123,7 +123,7 @@ fn a_plan_from_the_pretix_editor_loads_unmodified() {
 #[test]
 fn each_broken_plan_reports_the_path_of_its_error() {
     let mut random = StdRng::seed_from_u64(1);
-    for i in 0..PLAN_COUNT {
+    for i in 0..RANDOM_PLAN_COUNT {
         let (plan, path) = randomly_broken_plan(&mut random);
         let errors = Plan::read(&plan.to_string()).expect_err(&path);
         assert!(errors.iter().any(|fault| fault.path == path), "plan {i}, broken at {path}: {errors:?}");
@@ -135,7 +135,7 @@ fn each_broken_plan_reports_the_path_of_its_error() {
 fn a_plan_with_random_bytes_removed_never_causes_a_panic() {
     let text = valid_plan().to_string();
     let mut random = StdRng::seed_from_u64(2);
-    for _ in 0..PLAN_COUNT {
+    for _ in 0..RANDOM_PLAN_COUNT {
         let mut bytes = text.clone().into_bytes();
         let from = random.random_range(0..bytes.len());
         let to = (from + random.random_range(1..200)).min(bytes.len());
@@ -151,12 +151,12 @@ async fn broken_plans_are_refused_over_http_naming_the_field_and_append_nothing(
     let instance = Instance::new().await;
     instance.open().await;
     let mut random = StdRng::seed_from_u64(3);
-    for _ in 0..PLAN_COUNT / 2 {
+    for _ in 0..RANDOM_PLAN_COUNT / 2 {
         let (plan, path) = randomly_broken_plan(&mut random);
-        let call = put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&plan);
-        let problem = instance.send_refused(call).await.problem(422, "invalid");
+        let call = put(format!("{CONCERT_PATH}/plans/hall-2")).bearer(OPERATOR_KEY).json(&plan);
+        let problem = instance.send_expecting_refusal(call).await.expect_problem(422, "invalid");
         assert_eq!(problem["field"], path, "{problem}");
     }
-    let call = put(format!("{CONCERT}/plans/hall-2")).bearer(OPERATOR).json(&valid_plan());
+    let call = put(format!("{CONCERT_PATH}/plans/hall-2")).bearer(OPERATOR_KEY).json(&valid_plan());
     assert_eq!(instance.send(&call).await.status, 201);
 }

@@ -13,23 +13,23 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
 use crate::http::fixtures::{
-    CONCERT, admit, confirm, enter, hold, join, leave, leave_window, opening, schedule,
+    CONCERT_PATH, admit, confirm_hold, enter, hold, join, leave, leave_window, opening, schedule,
 };
 use crate::http::instance::Instance;
-use crate::http::requests::{OPERATOR, TestRequest, Visitor, patch, put, test_id, visitor};
+use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, patch, put, test_id, visitor};
 
 /// The bytes that precede an Ed25519 seed in PKCS #8.
 const PKCS8_PREFIX: [u8; 16] =
     [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
 
-fn shop_key() -> EncodingKey {
+fn shop_signing_key() -> EncodingKey {
     EncodingKey::from_ed_der(&[&PKCS8_PREFIX[..], &[1; 32]].concat())
 }
 
 /// An instance that accepts claims from the issuer `shop`, with its subject key store.
 struct ClaimsFixture {
     instance: Instance,
-    store: Arc<dyn SubjectKeyStore>,
+    subject_key_store: Arc<dyn SubjectKeyStore>,
     _dir: TempDir,
 }
 
@@ -42,40 +42,41 @@ impl ClaimsFixture {
         let dir = TempDir::new().unwrap();
         let file = dir.path().join("jwks.json");
         let mut key =
-            serde_json::to_value(Jwk::from_encoding_key(&shop_key(), Algorithm::EdDSA).unwrap()).unwrap();
+            serde_json::to_value(Jwk::from_encoding_key(&shop_signing_key(), Algorithm::EdDSA).unwrap())
+                .unwrap();
         key["kid"] = json!("a");
         std::fs::write(&file, json!({"keys": [key]}).to_string()).unwrap();
         let jwks = file.to_str().unwrap().to_owned();
         let issuer = IssuerConfig { issuer: "shop".to_owned(), audience: String::new(), jwks };
         let store: Arc<dyn SubjectKeyStore> = Arc::new(KeyFiles::new(dir.path().join("subjects")));
         let claims = Claims::start(vec![issuer], Arc::clone(&store)).await.unwrap();
-        Self { instance: Instance::with_claims(claims, set).await, store, _dir: dir }
+        Self { instance: Instance::with_claims(claims, set).await, subject_key_store: store, _dir: dir }
     }
 
     /// Creates the fixture with an open opening that requires claims.
-    async fn open() -> Self {
+    async fn with_open_opening() -> Self {
         let shop = Self::new().await;
-        shop.instance.open_with(requiring_claims(opening(-1))).await;
+        shop.instance.open_with(with_claims_required(opening(-1))).await;
         shop
     }
 }
 
-fn requiring_claims(mut opening: Value) -> Value {
+fn with_claims_required(mut opening: Value) -> Value {
     opening["policy"]["join"] = json!("claim");
     opening
 }
 
 fn claim_for(person: &str) -> String {
-    signed(&json!({"iss": "shop", "aud": "concert", "sub": person, "exp": in_seconds(60)}))
+    sign_claims(&json!({"iss": "shop", "aud": "concert", "sub": person, "exp": unix_time_from_now(60)}))
 }
 
-fn in_seconds(seconds: i64) -> i64 {
+fn unix_time_from_now(seconds: i64) -> i64 {
     Timestamp::now().0 / 1_000 + seconds
 }
 
-fn signed(claims: &Value) -> String {
+fn sign_claims(claims: &Value) -> String {
     let header = Header { kid: Some("a".to_owned()), ..Header::new(Algorithm::EdDSA) };
-    jsonwebtoken::encode(&header, claims, &shop_key()).unwrap()
+    jsonwebtoken::encode(&header, claims, &shop_signing_key()).unwrap()
 }
 
 fn with_claim(call: TestRequest, claim: &str) -> TestRequest {
@@ -88,39 +89,39 @@ fn join_as(letter: char, person: &str) -> TestRequest {
 
 #[tokio::test]
 async fn a_persons_place_moves_to_their_newest_ticket() {
-    let shop = ClaimsFixture::open().await;
+    let shop = ClaimsFixture::with_open_opening().await;
     let instance = &shop.instance;
-    let kim = instance.send(&join_as('a', "kim")).await.expect(201);
+    let kim = instance.send(&join_as('a', "kim")).await.expect_status(201);
     assert_eq!((&kim["state"], &kim["number"]), (&json!("waiting"), &json!(1)));
-    assert_eq!(instance.send(&join_as('b', "lee")).await.expect(201)["number"], 2);
-    let moved = instance.send(&join_as('c', "kim")).await.expect(201);
+    assert_eq!(instance.send(&join_as('b', "lee")).await.expect_status(201)["number"], 2);
+    let moved = instance.send(&join_as('c', "kim")).await.expect_status(201);
     assert_eq!((&moved["ticket"], &moved["number"]), (&json!(visitor('c').ticket), &json!(1)));
     // Joining again, as after a page reload, does not need the claim.
-    assert_eq!(instance.send(&join(&visitor('c'))).await.expect(200)["number"], 1);
-    assert_eq!(instance.send(&join(&visitor('a'))).await.expect(200)["state"], "left");
-    instance.send_refused(enter(&visitor('a'))).await.problem(410, "gone");
-    instance.send(&admit(1, 1)).await.expect(201);
-    instance.send(&enter(&visitor('c'))).await.expect(201);
+    assert_eq!(instance.send(&join(&visitor('c'))).await.expect_status(200)["number"], 1);
+    assert_eq!(instance.send(&join(&visitor('a'))).await.expect_status(200)["state"], "left");
+    instance.send_expecting_refusal(enter(&visitor('a'))).await.expect_problem(410, "gone");
+    instance.send(&admit(1, 1)).await.expect_status(201);
+    instance.send(&enter(&visitor('c'))).await.expect_status(201);
 }
 
 #[tokio::test]
 async fn joining_without_a_claim_is_refused_if_claims_are_required() {
-    let shop = ClaimsFixture::open().await;
-    shop.instance.send_refused(join(&visitor('a'))).await.problem(403, "claim-needed");
+    let shop = ClaimsFixture::with_open_opening().await;
+    shop.instance.send_expecting_refusal(join(&visitor('a'))).await.expect_problem(403, "claim-needed");
     shop.instance
-        .send_refused(join(&visitor('a')).json(&json!({"claim": null})))
+        .send_expecting_refusal(join(&visitor('a')).json(&json!({"claim": null})))
         .await
-        .problem(403, "claim-needed");
+        .expect_problem(403, "claim-needed");
 }
 
 #[tokio::test]
 async fn a_rejected_claim_gets_a_reason_and_is_not_echoed() {
-    let shop = ClaimsFixture::open().await;
-    let good = json!({"iss": "shop", "aud": "concert", "sub": "kim", "exp": in_seconds(60)});
+    let shop = ClaimsFixture::with_open_opening().await;
+    let good = json!({"iss": "shop", "aud": "concert", "sub": "kim", "exp": unix_time_from_now(60)});
     let with = |name: &str, value: Value| {
         let mut claims = good.clone();
         claims[name] = value;
-        signed(&claims)
+        sign_claims(&claims)
     };
     let huge = with("name", json!("x".repeat(5_000)));
     let (_, signature) =
@@ -129,102 +130,113 @@ async fn a_rejected_claim_gets_a_reason_and_is_not_echoed() {
     for (claim, reason) in [
         (with("aud", json!("play-1")), "audience"),
         (with("iss", json!("another")), "issuer"),
-        (with("exp", json!(in_seconds(-60))), "expired"),
-        (with("nbf", json!(in_seconds(60))), "not-yet-valid"),
+        (with("exp", json!(unix_time_from_now(-60))), "expired"),
+        (with("nbf", json!(unix_time_from_now(60))), "not-yet-valid"),
         (with("sub", json!("")), "subject"),
         (swapped, "signature"),
         (huge, "too-large"),
         ("a.b.c".to_owned(), "malformed"),
     ] {
-        let refused = shop.instance.send_refused(with_claim(join(&visitor('a')), &claim)).await;
-        let refused = refused.problem(403, "claim-refused");
+        let refused = shop.instance.send_expecting_refusal(with_claim(join(&visitor('a')), &claim)).await;
+        let refused = refused.expect_problem(403, "claim-refused");
         assert_eq!(refused["reason"], reason);
         assert!(!refused.to_string().contains(&claim));
     }
     for wrong in [json!({"claim": 7}), json!({"claim": ["kim"]}), json!({"claims": "x"})] {
-        shop.instance.send_refused(join(&visitor('a')).json(&wrong)).await.problem(422, "invalid");
+        shop.instance
+            .send_expecting_refusal(join(&visitor('a')).json(&wrong))
+            .await
+            .expect_problem(422, "invalid");
     }
-    assert!(shop.store.openings().await.unwrap().is_empty(), "no key was made for them");
+    assert!(shop.subject_key_store.openings().await.unwrap().is_empty(), "no key was made for them");
 }
 
 #[tokio::test]
 async fn a_person_cannot_rejoin_while_inside_or_after_booking_but_can_after_leaving() {
-    let shop = ClaimsFixture::open().await;
+    let shop = ClaimsFixture::with_open_opening().await;
     let instance = &shop.instance;
     for (n, letter, person) in [(1, 'a', "kim"), (2, 'b', "lee")] {
-        instance.send(&join_as(letter, person)).await.expect(201);
-        instance.send(&admit(n, 1)).await.expect(201);
-        instance.send(&enter(&visitor(letter))).await.expect(201);
+        instance.send(&join_as(letter, person)).await.expect_status(201);
+        instance.send(&admit(n, 1)).await.expect_status(201);
+        instance.send(&enter(&visitor(letter))).await.expect_status(201);
     }
-    instance.send_refused(join_as('c', "kim")).await.problem(409, "inside-elsewhere");
-    instance.send(&hold(3, &visitor('a'), &["G7"])).await.expect(201);
-    instance.send(&confirm(4, 3, "p-1")).await.expect(201);
-    let served = instance.send_refused(join_as('c', "kim")).await.problem(409, "already-served");
+    instance.send_expecting_refusal(join_as('c', "kim")).await.expect_problem(409, "inside-elsewhere");
+    instance.send(&hold(3, &visitor('a'), &["G7"])).await.expect_status(201);
+    instance.send(&confirm_hold(4, 3, "p-1")).await.expect_status(201);
+    let served =
+        instance.send_expecting_refusal(join_as('c', "kim")).await.expect_problem(409, "already-served");
     assert_eq!(served["state"], "done");
-    instance.send(&leave_window(&visitor('b'))).await.expect(200);
-    assert_eq!(instance.send(&join_as('d', "lee")).await.expect(201)["number"], 3);
+    instance.send(&leave_window(&visitor('b'))).await.expect_status(200);
+    assert_eq!(instance.send(&join_as('d', "lee")).await.expect_status(201)["number"], 3);
 }
 
 #[tokio::test]
 async fn an_optional_claim_is_verified_but_not_stored() {
     let shop = ClaimsFixture::new().await;
     shop.instance.open().await;
-    shop.instance.send(&join_as('a', "kim")).await.expect(201);
-    shop.instance.send(&join_as('b', "kim")).await.expect(201);
+    shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
+    shop.instance.send(&join_as('b', "kim")).await.expect_status(201);
     let wrong = with_claim(join(&visitor('c')), "a.b.c");
-    shop.instance.send_refused(wrong).await.problem(403, "claim-refused");
-    assert!(shop.store.openings().await.unwrap().is_empty());
+    shop.instance.send_expecting_refusal(wrong).await.expect_problem(403, "claim-refused");
+    assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
 }
 
 #[tokio::test]
 async fn no_subject_key_is_created_for_an_unknown_or_closed_opening() {
     let shop = ClaimsFixture::new().await;
-    shop.instance.send_refused(join_as('a', "kim")).await.problem(404, "unknown-opening");
-    shop.instance.open_with(requiring_claims(opening(-1))).await;
-    let close = crate::http::requests::post(format!("{CONCERT}/close")).bearer(OPERATOR).idempotency_key(1);
-    shop.instance.send(&close).await.expect(200);
-    shop.instance.send_refused(join_as('a', "kim")).await.problem(409, "wrong-state");
-    assert!(shop.store.openings().await.unwrap().is_empty());
+    shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(404, "unknown-opening");
+    shop.instance.open_with(with_claims_required(opening(-1))).await;
+    let close =
+        crate::http::requests::post(format!("{CONCERT_PATH}/close")).bearer(OPERATOR_KEY).idempotency_key(1);
+    shop.instance.send(&close).await.expect_status(200);
+    shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(409, "wrong-state");
+    assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
 }
 
 #[tokio::test]
 async fn a_destroyed_subject_key_is_not_recreated() {
     let shop = ClaimsFixture::new().await;
     let concert = OpeningId::new("concert").unwrap();
-    shop.store.key(&concert).await.unwrap();
-    assert!(shop.store.destroy(&concert).await.unwrap());
-    shop.instance.open_with(requiring_claims(opening(-1))).await;
-    shop.instance.send_refused(join_as('a', "kim")).await.problem(410, "subjects-destroyed");
-    shop.instance.send_refused(join_as('a', "kim")).await.problem(410, "subjects-destroyed");
+    shop.subject_key_store.key(&concert).await.unwrap();
+    assert!(shop.subject_key_store.destroy(&concert).await.unwrap());
+    shop.instance.open_with(with_claims_required(opening(-1))).await;
+    shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(410, "subjects-destroyed");
+    shop.instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(410, "subjects-destroyed");
 }
 
 #[tokio::test]
 async fn subject_keys_are_destroyed_only_after_the_retention_period() {
-    let shop = ClaimsFixture::open().await;
-    shop.instance.send(&join_as('a', "kim")).await.expect(201);
+    let shop = ClaimsFixture::with_open_opening().await;
+    shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
     let concert = OpeningId::new("concert").unwrap();
     let writers = shop.instance.writers();
     // The showing is in 90,000 s.
     let days = |days: u32| Timestamp::now().plus_s(90_000 + days * 86_400);
-    destroy_expired_keys(&*shop.store, &writers, 30, days(29)).await;
-    assert_eq!(shop.store.openings().await.unwrap(), [concert]);
-    destroy_expired_keys(&*shop.store, &writers, 30, days(31)).await;
-    assert!(shop.store.openings().await.unwrap().is_empty());
+    destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(29)).await;
+    assert_eq!(shop.subject_key_store.openings().await.unwrap(), [concert]);
+    destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(31)).await;
+    assert!(shop.subject_key_store.openings().await.unwrap().is_empty());
 }
 
 #[tokio::test]
 async fn a_policy_cannot_require_claims_without_a_configured_issuer() {
     let instance = Instance::new().await;
-    let refused =
-        instance.send_refused(schedule(&requiring_claims(opening(3_600)))).await.problem(422, "invalid");
+    let refused = instance
+        .send_expecting_refusal(schedule(&with_claims_required(opening(3_600))))
+        .await
+        .expect_problem(422, "invalid");
     assert_eq!(refused["field"], "policy.join");
     instance.open_lobby().await;
-    let change = patch(format!("{CONCERT}/policy"))
-        .bearer(OPERATOR)
+    let change = patch(format!("{CONCERT_PATH}/policy"))
+        .bearer(OPERATOR_KEY)
         .idempotency_key(1)
         .json(&json!({"join": "claim"}));
-    assert_eq!(instance.send_refused(change).await.problem(422, "invalid")["field"], "policy.join");
-    let refused = instance.send_refused(join_as('a', "kim")).await.problem(403, "claim-refused");
+    assert_eq!(
+        instance.send_expecting_refusal(change).await.expect_problem(422, "invalid")["field"],
+        "policy.join"
+    );
+    let refused =
+        instance.send_expecting_refusal(join_as('a', "kim")).await.expect_problem(403, "claim-refused");
     assert_eq!(refused["reason"], "issuer");
 }
 
@@ -232,46 +244,49 @@ async fn a_policy_cannot_require_claims_without_a_configured_issuer() {
 async fn the_claim_requirement_can_change_while_the_opening_is_open() {
     let shop = ClaimsFixture::new().await;
     shop.instance.open().await;
-    shop.instance.send(&join(&visitor('a'))).await.expect(201);
+    shop.instance.send(&join(&visitor('a'))).await.expect_status(201);
     let change = |n, join: Value| {
-        patch(format!("{CONCERT}/policy")).bearer(OPERATOR).idempotency_key(n).json(&json!({ "join": join }))
+        patch(format!("{CONCERT_PATH}/policy"))
+            .bearer(OPERATOR_KEY)
+            .idempotency_key(n)
+            .json(&json!({ "join": join }))
     };
-    let changed = shop.instance.send(&change(1, json!("claim"))).await.expect(200);
+    let changed = shop.instance.send(&change(1, json!("claim"))).await.expect_status(200);
     assert_eq!(changed["policy"]["join"], "claim");
-    shop.instance.send_refused(join(&visitor('b'))).await.problem(403, "claim-needed");
-    shop.instance.send(&join_as('b', "kim")).await.expect(201);
-    let changed = shop.instance.send(&change(2, json!(null))).await.expect(200);
+    shop.instance.send_expecting_refusal(join(&visitor('b'))).await.expect_problem(403, "claim-needed");
+    shop.instance.send(&join_as('b', "kim")).await.expect_status(201);
+    let changed = shop.instance.send(&change(2, json!(null))).await.expect_status(200);
     assert!(changed["policy"].get("join").is_none(), "anyone, as before there was a choice");
-    shop.instance.send(&join(&visitor('c'))).await.expect(201);
-    shop.instance.send_refused(change(3, json!("friends"))).await.problem(422, "invalid");
+    shop.instance.send(&join(&visitor('c'))).await.expect_status(201);
+    shop.instance.send_expecting_refusal(change(3, json!("friends"))).await.expect_problem(422, "invalid");
 }
 
 #[tokio::test]
 async fn a_transferred_place_cannot_be_left_or_used_with_the_old_secret() {
-    let shop = ClaimsFixture::open().await;
+    let shop = ClaimsFixture::with_open_opening().await;
     let (a, c): (Visitor, Visitor) = (visitor('a'), visitor('c'));
-    shop.instance.send(&join_as('a', "kim")).await.expect(201);
-    shop.instance.send(&join_as('c', "kim")).await.expect(201);
-    assert_eq!(shop.instance.send(&leave(&a)).await.expect(200)["state"], "left");
-    assert_eq!(shop.instance.send(&join(&c)).await.expect(200)["state"], "waiting");
-    let by_old = put(format!("{CONCERT}/holds/{}", test_id(1))).bearer(&a.secret);
+    shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
+    shop.instance.send(&join_as('c', "kim")).await.expect_status(201);
+    assert_eq!(shop.instance.send(&leave(&a)).await.expect_status(200)["state"], "left");
+    assert_eq!(shop.instance.send(&join(&c)).await.expect_status(200)["state"], "waiting");
+    let by_old = put(format!("{CONCERT_PATH}/holds/{}", test_id(1))).bearer(&a.secret);
     let by_old = by_old.json(&json!({"showing": "evening", "seats": ["G7"]}));
-    shop.instance.send_refused(by_old).await.problem(410, "gone");
+    shop.instance.send_expecting_refusal(by_old).await.expect_problem(410, "gone");
 }
 
 #[tokio::test]
 async fn joining_with_another_visitors_ticket_does_not_count_as_their_heartbeat() {
     let shop = ClaimsFixture::with_config(|config| config.presence_second = Duration::from_millis(10)).await;
-    let mut body = requiring_claims(opening(-1));
+    let mut body = with_claims_required(opening(-1));
     body["policy"]["away_after_s"] = json!(10);
     shop.instance.open_with(body).await;
-    shop.instance.send(&join_as('a', "kim")).await.expect(201);
+    shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
     shop.instance.wait_for_event().await;
     // Tickets are public, so Lee can send Kim's ticket with a valid claim of their own.
     for _ in 0..10 {
         shop.instance.send(&join_as('a', "lee")).await;
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    let early = shop.instance.send(&enter(&visitor('a'))).await.problem(403, "not-your-turn");
+    let early = shop.instance.send(&enter(&visitor('a'))).await.expect_problem(403, "not-your-turn");
     assert_eq!(early["state"], "away");
 }

@@ -4,12 +4,14 @@ use serde_json::{Value, json};
 use usher_events::time::Timestamp;
 
 use crate::http::instance::Instance;
-use crate::http::requests::{MERCHANT, OPERATOR, TestRequest, Visitor, delete, patch, post, put, test_id};
+use crate::http::requests::{
+    MERCHANT_KEY, OPERATOR_KEY, TestRequest, Visitor, delete, patch, post, put, test_id,
+};
 
-pub(crate) const CONCERT: &str = "/v1/openings/concert";
+pub(crate) const CONCERT_PATH: &str = "/v1/openings/concert";
 
 /// Returns the RFC 3339 time `seconds` from now.
-pub(crate) fn from_now(seconds: i64) -> String {
+pub(crate) fn timestamp_from_now(seconds: i64) -> String {
     Timestamp(Timestamp::now().0 + seconds * 1_000).to_rfc3339()
 }
 
@@ -33,95 +35,98 @@ pub(crate) fn seating() -> Value {
 pub(crate) fn opening(opens_in_s: i64) -> Value {
     json!({
         "title": "Northern Lights",
-        "opens_at": from_now(opens_in_s),
-        "closes_at": from_now(opens_in_s + 3_600),
+        "opens_at": timestamp_from_now(opens_in_s),
+        "closes_at": timestamp_from_now(opens_in_s + 3_600),
         "policy": {"capacity": 10, "max_seats": 4},
         "plans": {"hall-1": seating()},
         "details": {"hall-1": {"blocked": {"G1": "a pillar"}, "kinds": {"G8": "companion"}}},
         "showings": [
-            {"showing": "evening", "title": "Evening", "starts_at": from_now(90_000), "plan": "hall-1"}
+            {"showing": "evening", "title": "Evening", "starts_at": timestamp_from_now(90_000), "plan": "hall-1"}
         ],
     })
 }
 
 pub(crate) fn schedule(body: &Value) -> TestRequest {
-    put(CONCERT).bearer(OPERATOR).json(body)
+    put(CONCERT_PATH).bearer(OPERATOR_KEY).json(body)
 }
 
 pub(crate) fn join(visitor: &Visitor) -> TestRequest {
-    put(format!("{CONCERT}/tickets/{}", visitor.ticket))
+    put(format!("{CONCERT_PATH}/tickets/{}", visitor.ticket))
 }
 
 /// Builds join requests for `count` different visitors.
-pub(crate) fn crowd_joins(count: u32) -> Vec<TestRequest> {
-    (1..=count).map(|n| put(format!("{CONCERT}/tickets/{n:064x}"))).collect()
+pub(crate) fn join_requests(count: u32) -> Vec<TestRequest> {
+    (1..=count).map(|n| put(format!("{CONCERT_PATH}/tickets/{n:064x}"))).collect()
 }
 
 pub(crate) fn leave(visitor: &Visitor) -> TestRequest {
-    delete(format!("{CONCERT}/tickets/{}", visitor.ticket)).bearer(&visitor.secret)
+    delete(format!("{CONCERT_PATH}/tickets/{}", visitor.ticket)).bearer(&visitor.secret)
 }
 
 pub(crate) fn heartbeat_request(visitor: &Visitor) -> TestRequest {
-    post(format!("{CONCERT}/tickets/{}/presence", visitor.ticket)).bearer(&visitor.secret)
+    post(format!("{CONCERT_PATH}/tickets/{}/presence", visitor.ticket)).bearer(&visitor.secret)
 }
 
 pub(crate) fn enter(visitor: &Visitor) -> TestRequest {
-    put(format!("{CONCERT}/tickets/{}/entry", visitor.ticket)).bearer(&visitor.secret)
+    put(format!("{CONCERT_PATH}/tickets/{}/entry", visitor.ticket)).bearer(&visitor.secret)
 }
 
 pub(crate) fn leave_window(visitor: &Visitor) -> TestRequest {
-    delete(format!("{CONCERT}/tickets/{}/entry", visitor.ticket)).bearer(&visitor.secret)
+    delete(format!("{CONCERT_PATH}/tickets/{}/entry", visitor.ticket)).bearer(&visitor.secret)
 }
 
 pub(crate) fn admit(n: u128, count: u32) -> TestRequest {
-    put(format!("{CONCERT}/admissions/{}", test_id(n))).bearer(OPERATOR).json(&json!({"count": count}))
+    put(format!("{CONCERT_PATH}/admissions/{}", test_id(n)))
+        .bearer(OPERATOR_KEY)
+        .json(&json!({"count": count}))
 }
 
 pub(crate) fn hold(n: u128, visitor: &Visitor, seats: &[&str]) -> TestRequest {
-    put(format!("{CONCERT}/holds/{}", test_id(n)))
+    put(format!("{CONCERT_PATH}/holds/{}", test_id(n)))
         .bearer(&visitor.secret)
         .json(&json!({"showing": "evening", "seats": seats}))
 }
 
 pub(crate) fn hold_best(n: u128, visitor: &Visitor, best: Value) -> TestRequest {
-    put(format!("{CONCERT}/holds/{}", test_id(n)))
+    put(format!("{CONCERT_PATH}/holds/{}", test_id(n)))
         .bearer(&visitor.secret)
         .json(&json!({"showing": "evening", "best": best}))
 }
 
-pub(crate) fn swap(n: u128, key: u128, visitor: &Visitor, seats: &[&str]) -> TestRequest {
-    patch(format!("{CONCERT}/holds/{}", test_id(n)))
+pub(crate) fn swap_seats(n: u128, key: u128, visitor: &Visitor, seats: &[&str]) -> TestRequest {
+    patch(format!("{CONCERT_PATH}/holds/{}", test_id(n)))
         .bearer(&visitor.secret)
         .idempotency_key(key)
         .json(&json!({"seats": seats}))
 }
 
-pub(crate) fn extend(n: u128, extension: u128, visitor: &Visitor) -> TestRequest {
-    put(format!("{CONCERT}/holds/{}/extensions/{}", test_id(n), test_id(extension))).bearer(&visitor.secret)
+pub(crate) fn extend_hold(n: u128, extension: u128, visitor: &Visitor) -> TestRequest {
+    put(format!("{CONCERT_PATH}/holds/{}/extensions/{}", test_id(n), test_id(extension)))
+        .bearer(&visitor.secret)
 }
 
-pub(crate) fn release(n: u128, visitor: &Visitor) -> TestRequest {
-    delete(format!("{CONCERT}/holds/{}", test_id(n))).bearer(&visitor.secret)
+pub(crate) fn release_hold(n: u128, visitor: &Visitor) -> TestRequest {
+    delete(format!("{CONCERT_PATH}/holds/{}", test_id(n))).bearer(&visitor.secret)
 }
 
-pub(crate) fn confirm(n: u128, hold: u128, reference: &str) -> TestRequest {
-    put(format!("{CONCERT}/bookings/{}", test_id(n)))
-        .bearer(MERCHANT)
+pub(crate) fn confirm_hold(n: u128, hold: u128, reference: &str) -> TestRequest {
+    put(format!("{CONCERT_PATH}/bookings/{}", test_id(n)))
+        .bearer(MERCHANT_KEY)
         .json(&json!({"hold": test_id(hold), "payment_reference": reference}))
 }
 
-pub(crate) fn cancel(n: u128) -> TestRequest {
-    delete(format!("{CONCERT}/bookings/{}", test_id(n))).bearer(MERCHANT)
+pub(crate) fn cancel_booking(n: u128) -> TestRequest {
+    delete(format!("{CONCERT_PATH}/bookings/{}", test_id(n))).bearer(MERCHANT_KEY)
 }
 
 pub(crate) fn cancel_seat(n: u128, seat: &str) -> TestRequest {
-    delete(format!("{CONCERT}/bookings/{}/seats/{seat}", test_id(n))).bearer(MERCHANT)
+    delete(format!("{CONCERT_PATH}/bookings/{}/seats/{seat}", test_id(n))).bearer(MERCHANT_KEY)
 }
 
 impl Instance {
     /// Schedules the test opening so that its lobby is open.
     pub(crate) async fn open_lobby(&self) {
-        self.send(&schedule(&opening(3_600))).await.expect(201);
+        self.send(&schedule(&opening(3_600))).await.expect_status(201);
     }
 
     /// Opens the test opening and pauses it, so that visitors are admitted only manually.
@@ -130,8 +135,10 @@ impl Instance {
     }
 
     pub(crate) async fn open_with(&self, body: Value) {
-        self.send(&schedule(&body)).await.expect(201);
-        self.send(&post(format!("{CONCERT}/pause")).bearer(OPERATOR).idempotency_key(900)).await.expect(200);
+        self.send(&schedule(&body)).await.expect_status(201);
+        self.send(&post(format!("{CONCERT_PATH}/pause")).bearer(OPERATOR_KEY).idempotency_key(900))
+            .await
+            .expect_status(200);
     }
 
     /// Opens the test opening and brings the given visitors into the seat window.
@@ -143,9 +150,9 @@ impl Instance {
     pub(crate) async fn join_and_enter<const N: usize>(&self, letters: [char; N]) -> [Visitor; N] {
         let visitors = letters.map(crate::http::requests::visitor);
         for (n, visitor) in (910..).zip(&visitors) {
-            self.send(&join(visitor)).await.expect(201);
-            self.send(&admit(n, 1)).await.expect(201);
-            self.send(&enter(visitor)).await.expect(201);
+            self.send(&join(visitor)).await.expect_status(201);
+            self.send(&admit(n, 1)).await.expect_status(201);
+            self.send(&enter(visitor)).await.expect_status(201);
         }
         visitors
     }

@@ -17,22 +17,22 @@ use usher_events::ids::OpeningId;
 use usher_log::simulated::SimulatedLog;
 
 use crate::http::fixtures::{
-    CONCERT, admit, confirm, enter, heartbeat_request, hold, join, opening, schedule,
+    CONCERT_PATH, admit, confirm_hold, enter, heartbeat_request, hold, join, opening, schedule,
 };
-use crate::http::instance::{Instance, PARTITIONS, WAIT, writer_config};
-use crate::http::requests::{OPERATOR, TestRequest, post, visitor};
+use crate::http::instance::{Instance, PARTITION_COUNT, POLLING_WAIT, writer_config};
+use crate::http::requests::{OPERATOR_KEY, TestRequest, post, visitor};
 
 /// How long a forwarder waits in these tests.
-pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
+pub(crate) const FORWARD_TIMEOUT: Duration = Duration::from_secs(10);
 /// A forwarder timeout that outlasts any test.
-const LONG_TIMEOUT: Duration = Duration::from_secs(3_600);
+const LONG_FORWARD_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// How long a test waits for a response before it fails.
 const TEST_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// An instance that listens on a loopback port.
 pub(crate) struct ListeningInstance {
     instance: Instance,
-    _stop: oneshot::Sender<()>,
+    _shutdown_sender: oneshot::Sender<()>,
 }
 
 impl Deref for ListeningInstance {
@@ -52,14 +52,14 @@ pub(crate) fn refusing_address() -> (TcpSocket, String) {
 }
 
 /// Starts instance number `node` on the shared `log`, listening on a loopback port.
-pub(crate) async fn serve(log: &SimulatedLog, node: usize) -> ListeningInstance {
+pub(crate) async fn start_listening_instance(log: &SimulatedLog, node: usize) -> ListeningInstance {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let instance = instance_at(log, node, &address, TIMEOUT);
+    let instance = instance_at(log, node, &address, FORWARD_TIMEOUT);
     let (stop, stopped) = oneshot::channel::<()>();
     let until_stopped = async move { drop(stopped.await) };
     tokio::spawn(usher_http::server::serve(listener, instance.router.clone(), until_stopped));
-    ListeningInstance { instance, _stop: stop }
+    ListeningInstance { instance, _shutdown_sender: stop }
 }
 
 /// Creates instance number `node`, which advertises `address` in its takeovers.
@@ -67,7 +67,7 @@ pub(crate) fn instance_at(log: &SimulatedLog, node: usize, address: &str, timeou
     Instance::on_log(
         Arc::new(log.node(node)),
         writer_config(address),
-        Some(Forwarder::new(PARTITIONS, timeout)),
+        Some(Forwarder::new(PARTITION_COUNT, timeout)),
     )
 }
 
@@ -75,15 +75,17 @@ impl Instance {
     /// Waits until this instance knows that another one owns the test opening.
     pub(crate) async fn wait_for_other_owner(&self) {
         let (writers, concert) = (self.writers(), OpeningId::new("concert").unwrap());
-        WAIT.until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_))).await;
+        POLLING_WAIT
+            .until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_)))
+            .await;
     }
 }
 
 /// Starts one instance that owns all partitions and one that owns none.
-pub(crate) async fn owner_and_other() -> (ListeningInstance, ListeningInstance) {
-    let log = SimulatedLog::new(PARTITIONS);
-    let owner = serve(&log, 0).await;
-    let other = serve(&log, 1).await;
+pub(crate) async fn start_owner_and_non_owner() -> (ListeningInstance, ListeningInstance) {
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = start_listening_instance(&log, 0).await;
+    let other = start_listening_instance(&log, 1).await;
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
     (owner, other)
@@ -91,27 +93,27 @@ pub(crate) async fn owner_and_other() -> (ListeningInstance, ListeningInstance) 
 
 #[tokio::test]
 async fn every_command_may_be_sent_to_an_instance_that_owns_nothing() {
-    let (_owner, other) = owner_and_other().await;
+    let (_owner, other) = start_owner_and_non_owner().await;
     let [a, b] = other.open_and_enter(['a', 'b']).await;
-    other.send(&hold(1, &a, &["G7", "G8"])).await.expect(201);
-    let taken = other.send(&hold(2, &b, &["G7"])).await.problem(409, "seats-taken");
+    other.send(&hold(1, &a, &["G7", "G8"])).await.expect_status(201);
+    let taken = other.send(&hold(2, &b, &["G7"])).await.expect_problem(409, "seats-taken");
     assert_eq!(taken["seats"], json!([{"seat": "G7", "why": "held"}]));
-    assert_eq!(other.send(&confirm(3, 1, "p-1")).await.expect(201)["state"], "booked");
+    assert_eq!(other.send(&confirm_hold(3, 1, "p-1")).await.expect_status(201)["state"], "booked");
     assert_eq!(other.writers().owned_count(), 0);
 }
 
 #[tokio::test]
 async fn the_owners_response_is_forwarded_unchanged() {
-    let (owner, other) = owner_and_other().await;
+    let (owner, other) = start_owner_and_non_owner().await;
     other.open().await;
-    other.send(&join(&visitor('a'))).await.expect(201);
+    other.send(&join(&visitor('a'))).await.expect_status(201);
     let calls = [
         enter(&visitor('a')),
         enter(&visitor('b')),
         enter(&visitor('a')).bearer("short"),
-        join(&visitor('a')).text("{"),
+        join(&visitor('a')).raw_json("{"),
         hold(1, &visitor('a'), &["G7"]),
-        post(format!("{CONCERT}/pause")),
+        post(format!("{CONCERT_PATH}/pause")),
     ];
     for call in calls {
         let call = call.header("x-request-id", "one-and-the-same");
@@ -128,102 +130,105 @@ async fn the_owners_response_is_forwarded_unchanged() {
 
 #[tokio::test]
 async fn a_pass_is_signed_by_the_owner_and_holds_seats_through_any_instance() {
-    let (owner, other) = owner_and_other().await;
+    let (owner, other) = start_owner_and_non_owner().await;
     let [a] = other.open_and_enter(['a']).await;
-    let entered = other.send(&enter(&a)).await.expect(200);
+    let entered = other.send(&enter(&a)).await.expect_status(200);
     let pass = entered["pass"].as_str().unwrap();
-    other.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect(201);
-    owner.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect(200);
+    other.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect_status(201);
+    owner.send(&hold(1, &a, &["G7"]).bearer(pass)).await.expect_status(200);
 }
 
 #[tokio::test]
 async fn a_command_is_deduplicated_whether_sent_directly_or_forwarded() {
-    let (owner, other) = owner_and_other().await;
+    let (owner, other) = start_owner_and_non_owner().await;
     other.open().await;
-    let resume = post(format!("{CONCERT}/resume")).bearer(OPERATOR).idempotency_key(1);
-    other.send(&resume).await.expect(200);
-    other.send(&post(format!("{CONCERT}/pause")).bearer(OPERATOR).idempotency_key(2)).await.expect(200);
-    let repeated = owner.send(&resume).await.expect(200);
+    let resume = post(format!("{CONCERT_PATH}/resume")).bearer(OPERATOR_KEY).idempotency_key(1);
+    other.send(&resume).await.expect_status(200);
+    other
+        .send(&post(format!("{CONCERT_PATH}/pause")).bearer(OPERATOR_KEY).idempotency_key(2))
+        .await
+        .expect_status(200);
+    let repeated = owner.send(&resume).await.expect_status(200);
     assert_eq!(repeated["state"], "paused", "it was done once");
-    other.send(&join(&visitor('a'))).await.expect(201);
-    other.send(&admit(3, 1)).await.expect(201);
-    owner.send(&admit(3, 1)).await.expect(200);
+    other.send(&join(&visitor('a'))).await.expect_status(201);
+    other.send(&admit(3, 1)).await.expect_status(201);
+    owner.send(&admit(3, 1)).await.expect_status(200);
 }
 
 #[tokio::test]
 async fn a_command_is_forwarded_at_most_once() {
-    let (_owner, other) = owner_and_other().await;
+    let (_owner, other) = start_owner_and_non_owner().await;
     other.open().await;
-    let response = other.send_refused(join(&visitor('a')).header("usher-hop", "1")).await;
+    let response = other.send_expecting_refusal(join(&visitor('a')).header("usher-hop", "1")).await;
     assert!(response.headers.contains_key("retry-after"));
-    response.problem(503, "owner-changed");
+    response.expect_problem(503, "owner-changed");
 }
 
 #[tokio::test]
 async fn a_takeover_with_a_wrong_address_causes_no_forwarding_loop() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let other = instance_at(&log, 1, &address, TIMEOUT);
+    let other = instance_at(&log, 1, &address, FORWARD_TIMEOUT);
     let served = usher_http::server::serve(listener, other.router.clone(), std::future::pending());
     tokio::spawn(served);
     // The owner advertises the other instance's address.
-    let owner = instance_at(&log, 0, &address, TIMEOUT);
+    let owner = instance_at(&log, 0, &address, FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
-    other.send_refused(join(&visitor('a'))).await.problem(503, "owner-changed");
+    other.send_expecting_refusal(join(&visitor('a'))).await.expect_problem(503, "owner-changed");
 }
 
 #[tokio::test]
 async fn a_command_waiting_for_an_owner_is_forwarded_after_a_takeover() {
-    let log = SimulatedLog::new(PARTITIONS);
-    let owner = serve(&log, 0).await;
-    let other = serve(&log, 1).await;
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = start_listening_instance(&log, 0).await;
+    let other = start_listening_instance(&log, 1).await;
     let router = other.router.clone();
     let sent = tokio::spawn(async move {
-        let request = schedule(&opening(3_600)).request();
+        let request = schedule(&opening(3_600)).to_http_request();
         tower::ServiceExt::oneshot(router, request).await.unwrap()
     });
     tokio::task::yield_now().await;
     owner.own_all_partitions().await;
     let response = crate::http::instance::read_response(sent.await.unwrap()).await;
-    assert_eq!(response.expect(201)["opening"], "concert");
+    assert_eq!(response.expect_status(201)["opening"], "concert");
 }
 
 #[tokio::test]
 async fn after_a_handover_the_former_owner_forwards_commands() {
-    let (first, second) = owner_and_other().await;
+    let (first, second) = start_owner_and_non_owner().await;
     first.open().await;
-    first.send(&join(&visitor('a'))).await.expect(201);
+    first.send(&join(&visitor('a'))).await.expect_status(201);
     first.release_partitions();
     second.own_all_partitions().await;
     first.wait_for_other_owner().await;
-    let again = first.send(&join(&visitor('a'))).await.expect(200);
+    let again = first.send(&join(&visitor('a'))).await.expect_status(200);
     assert_eq!((&again["state"], &again["number"]), (&json!("waiting"), &json!(1)));
-    assert_eq!(second.send(&join(&visitor('b'))).await.expect(201)["number"], 2);
+    assert_eq!(second.send(&join(&visitor('b'))).await.expect_status(201)["number"], 2);
 }
 
 #[tokio::test]
 async fn an_unreachable_owner_results_in_503_with_retry_after() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let (_reserved, gone) = refusing_address();
-    let owner = instance_at(&log, 0, &gone, TIMEOUT);
-    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    let owner = instance_at(&log, 0, &gone, FORWARD_TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
-    let response = other.send_refused(join(&visitor('a'))).await;
+    let response = other.send_expecting_refusal(join(&visitor('a'))).await;
     assert!(response.headers.contains_key("retry-after"));
-    response.problem(503, "owner-unreachable");
+    response.expect_problem(503, "owner-unreachable");
 }
 
 #[tokio::test]
 async fn an_invalid_owner_address_results_in_503() {
-    let log = SimulatedLog::new(PARTITIONS);
-    let owner = instance_at(&log, 0, "nowhere at all", TIMEOUT);
-    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = instance_at(&log, 0, "nowhere at all", FORWARD_TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
-    other.send_refused(join(&visitor('a'))).await.problem(503, "owner-unreachable");
+    other.send_expecting_refusal(join(&visitor('a'))).await.expect_problem(503, "owner-unreachable");
 }
 
 /// Starts a fake owner that accepts connections but never responds. It keeps them open, or with `closes`
@@ -265,22 +270,23 @@ async fn hanging_owner() -> (String, Arc<AtomicUsize>) {
 }
 
 async fn assert_outcome_unknown(address: &str, timeout: Duration) {
-    let log = SimulatedLog::new(PARTITIONS);
-    let owner = instance_at(&log, 0, address, TIMEOUT);
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let owner = instance_at(&log, 0, address, FORWARD_TIMEOUT);
     let other = instance_at(&log, 1, "http://127.0.0.1:1", timeout);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
-    let response = tokio::time::timeout(TEST_TIMEOUT, other.send_refused(join(&visitor('a')))).await;
+    let response =
+        tokio::time::timeout(TEST_TIMEOUT, other.send_expecting_refusal(join(&visitor('a')))).await;
     let response = response.expect("the forwarder stops waiting");
     assert!(response.headers.contains_key("retry-after"));
-    response.problem(503, "outcome-unknown");
+    response.expect_problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn an_unresponsive_owner_results_in_outcome_unknown() {
     let (address, connections) = unresponsive_owner(false).await;
     assert_outcome_unknown(&address, Duration::from_millis(300)).await;
-    WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
+    POLLING_WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
@@ -293,32 +299,34 @@ async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
 
 #[tokio::test]
 async fn a_forwarded_request_stops_waiting_once_its_owner_is_replaced() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let (address, requests) = hanging_owner().await;
-    let silent = instance_at(&log, 0, &address, TIMEOUT);
-    let other = instance_at(&log, 1, "http://127.0.0.1:1", LONG_TIMEOUT);
+    let silent = instance_at(&log, 0, &address, FORWARD_TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", LONG_FORWARD_TIMEOUT);
     silent.own_all_partitions().await;
     other.wait_for_other_owner().await;
     let router = other.router.clone();
-    let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).request()));
-    WAIT.until("a request", async || requests.load(Ordering::SeqCst) > 0).await;
+    let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).to_http_request()));
+    POLLING_WAIT.until("a request", async || requests.load(Ordering::SeqCst) > 0).await;
     other.own_all_partitions().await;
     let response = tokio::time::timeout(TEST_TIMEOUT, sent).await.expect("the takeover ends the wait");
-    crate::http::instance::read_response(response.unwrap().unwrap()).await.problem(503, "outcome-unknown");
+    crate::http::instance::read_response(response.unwrap().unwrap())
+        .await
+        .expect_problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn a_dropped_connection_results_in_outcome_unknown_without_a_retry() {
     let (address, connections) = unresponsive_owner(true).await;
-    assert_outcome_unknown(&address, LONG_TIMEOUT).await;
+    assert_outcome_unknown(&address, LONG_FORWARD_TIMEOUT).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
 /// Starts an owner that hangs on requests for openings named `stuck…`, and an instance that owns nothing.
-async fn half_stuck_owner_and_other() -> (Instance, Instance) {
-    let log = SimulatedLog::new(PARTITIONS);
+async fn start_partly_stuck_owner_and_non_owner() -> (Instance, Instance) {
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
+    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), FORWARD_TIMEOUT);
     let sticking = from_fn(|request: Request, next: Next| async move {
         if request.uri().path().starts_with("/v1/openings/stuck") {
             std::future::pending::<()>().await;
@@ -327,7 +335,7 @@ async fn half_stuck_owner_and_other() -> (Instance, Instance) {
     });
     let router = owner.router.clone().layer(sticking);
     tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
     (owner, other)
@@ -335,31 +343,31 @@ async fn half_stuck_owner_and_other() -> (Instance, Instance) {
 
 #[tokio::test]
 async fn a_stuck_partition_sheds_excess_commands_and_does_not_block_others() {
-    let (_owner, other) = half_stuck_owner_and_other().await;
+    let (_owner, other) = start_partly_stuck_owner_and_non_owner().await;
     other.open().await;
     let partition = |name: &str| other.writers().partition_of(&OpeningId::new(name).unwrap());
     let names = (0..).map(|n| format!("stuck-{n}"));
     let stuck = names.into_iter().find(|name| partition(name) != partition("concert")).unwrap();
-    let call = post(format!("/v1/openings/{stuck}/pause")).bearer(OPERATOR).idempotency_key(1);
+    let call = post(format!("/v1/openings/{stuck}/pause")).bearer(OPERATOR_KEY).idempotency_key(1);
     let mut in_flight: FuturesUnordered<_> = (0..5_000).map(|_| other.send(&call)).collect();
     // The first response is for a command over the limit; the others are still waiting.
     let refused = in_flight.next().await.unwrap();
     assert!(refused.headers.contains_key("retry-after"));
-    refused.problem(503, "overloaded");
-    other.send(&join(&visitor('a'))).await.expect(201);
-    other.send(&heartbeat_request(&visitor('a'))).await.expect(200);
+    refused.expect_problem(503, "overloaded");
+    other.send(&join(&visitor('a'))).await.expect_status(201);
+    other.send(&heartbeat_request(&visitor('a'))).await.expect_status(200);
 }
 
 #[tokio::test]
 async fn an_oversized_body_is_refused_before_it_is_forwarded() {
-    let (_owner, other) = owner_and_other().await;
+    let (_owner, other) = start_owner_and_non_owner().await;
     other.open().await;
-    let large: TestRequest = join(&visitor('a')).text(&format!("{{}}{}", " ".repeat(64 * 1024)));
-    other.send_refused(large).await.problem(413, "too-large");
+    let large: TestRequest = join(&visitor('a')).raw_json(&format!("{{}}{}", " ".repeat(64 * 1024)));
+    other.send_expecting_refusal(large).await.expect_problem(413, "too-large");
     // Operators may send larger bodies.
     let mut body = opening(-1);
     body["title"] = json!("Northern Lights");
     let padded = format!("{body}{}", " ".repeat(64 * 1024));
-    let plans = crate::http::requests::put("/v1/openings/other").bearer(OPERATOR).text(&padded);
-    other.send(&plans).await.expect(201);
+    let plans = crate::http::requests::put("/v1/openings/other").bearer(OPERATOR_KEY).raw_json(&padded);
+    other.send(&plans).await.expect_status(201);
 }

@@ -21,10 +21,10 @@ use usher_testing::Wait;
 
 use crate::http::fixtures::{opening, schedule};
 use crate::http::forwarding::instance_at;
-use crate::http::instance::{Instance, PARTITIONS, pass_keys, writer_config};
+use crate::http::instance::{Instance, PARTITION_COUNT, pass_keys, writer_config};
 
 const TEST_TIMEOUT: Duration = Duration::from_secs(120);
-const WAIT: Wait = Wait::up_to(TEST_TIMEOUT).every_ms(20);
+const POLLING_WAIT: Wait = Wait::up_to(TEST_TIMEOUT).every_ms(20);
 
 fn gate_router(instance: &Instance, api: &Router) -> Router {
     let site = json!({
@@ -41,7 +41,7 @@ fn gate_router(instance: &Instance, api: &Router) -> Router {
         join_rates: Arc::new(JoinRateLimits::unlimited()),
     };
     let (sites, forwarder) =
-        ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITIONS, TEST_TIMEOUT));
+        ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITION_COUNT, TEST_TIMEOUT));
     let (routes, upkeep) = gate::router("https://queue.example", &sites, &state, api, Some(&forwarder));
     tokio::spawn(upkeep);
     routes
@@ -59,7 +59,8 @@ async fn proxy_request(gate: &Router, route: &str, cookie: &str, target: &str) -
 
 #[tokio::test]
 async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_the_visit() {
-    let (log, listener) = (SimulatedLog::new(PARTITIONS), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let (log, listener) =
+        (SimulatedLog::new(PARTITION_COUNT), TcpListener::bind("127.0.0.1:0").await.unwrap());
     let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TEST_TIMEOUT);
     let other = instance_at(&log, 1, "http://127.0.0.1:1", TEST_TIMEOUT);
     let forwarded = Arc::new(Mutex::new(String::new()));
@@ -77,11 +78,11 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
     tokio::spawn(usher_http::server::serve(listener, at_owner.clone().merge(api), std::future::pending()));
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
-    owner.send(&schedule(&opening(-1))).await.expect(201);
+    owner.send(&schedule(&opening(-1))).await.expect_status(201);
 
     // Until the opening has opened, visitors are sent to the waiting room.
     let probe = format!("usher_shop_probe={}", "A".repeat(43));
-    let entered = WAIT.until("a session", async || {
+    let entered = POLLING_WAIT.until("a session", async || {
         let response = proxy_request(&at_other, "start?return=/films", &probe, "").await;
         response.headers().contains_key(SET_COOKIE).then_some(response)
     });
@@ -95,6 +96,6 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
     assert_eq!(proxy_request(&at_other, "auth-request", cookie, "/thanks").await.status(), 204);
     for gate in [&at_owner, &at_other] {
         let refused = async || proxy_request(gate, "auth-request", cookie, "/").await.status() == 401;
-        WAIT.until("the session to end", refused).await;
+        POLLING_WAIT.until("the session to end", refused).await;
     }
 }

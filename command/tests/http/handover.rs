@@ -2,51 +2,57 @@
 
 use futures::future::join_all;
 
-use crate::http::fixtures::{crowd_joins, heartbeat_request, join};
-use crate::http::forwarding::serve;
-use crate::http::instance::{PARTITIONS, WAIT};
+use crate::http::fixtures::{heartbeat_request, join, join_requests};
+use crate::http::forwarding::start_listening_instance;
+use crate::http::instance::{PARTITION_COUNT, POLLING_WAIT};
 use crate::http::requests::visitor;
 
 #[tokio::test]
 async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
-    let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
-    let instances = [serve(&log, 0).await, serve(&log, 1).await, serve(&log, 2).await];
+    let log = usher_log::simulated::SimulatedLog::new(PARTITION_COUNT);
+    let instances = [
+        start_listening_instance(&log, 0).await,
+        start_listening_instance(&log, 1).await,
+        start_listening_instance(&log, 2).await,
+    ];
     let [old, new, bystander] = &instances;
     old.own_all_partitions().await;
     new.wait_for_other_owner().await;
     bystander.wait_for_other_owner().await;
     old.open().await;
     let ann = visitor('a');
-    old.send(&join(&ann)).await.expect(201);
+    old.send(&join(&ann)).await.expect_status(201);
 
     old.assign(&[]);
-    bystander.send(&join(&visitor('b'))).await.expect(201);
-    let (crowd, heartbeat) = (crowd_joins(600), heartbeat_request(&ann));
+    bystander.send(&join(&visitor('b'))).await.expect_status(201);
+    let (crowd, heartbeat) = (join_requests(600), heartbeat_request(&ann));
     let sale = join_all(instances.iter().zip(crowd.chunks(200)).map(async |(instance, joins)| {
         for (nth, join) in joins.iter().enumerate() {
             if nth == 20 {
-                new.assign(&(0..PARTITIONS).collect::<Vec<_>>());
+                new.assign(&(0..PARTITION_COUNT).collect::<Vec<_>>());
             }
             let response = instance.send(join).await;
             assert!([200, 201].contains(&response.status), "{}", response.body);
-            instance.send(&heartbeat).await.expect(200);
+            instance.send(&heartbeat).await.expect_status(200);
         }
     }));
     sale.await;
-    WAIT.until("the handover", async || new.writers().owned_count() == PARTITIONS as usize).await;
-    assert_eq!(old.send(&join(&visitor('c'))).await.expect(201)["number"], 603);
+    POLLING_WAIT
+        .until("the handover", async || new.writers().owned_count() == PARTITION_COUNT as usize)
+        .await;
+    assert_eq!(old.send(&join(&visitor('c'))).await.expect_status(201)["number"], 603);
 }
 
 #[tokio::test]
 async fn a_retiring_owner_proves_ownership_before_refusing_an_unknown_tickets_heartbeat() {
-    let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
-    let records = || (0..PARTITIONS).map(|partition| log.end_of(partition)).sum::<u64>();
-    let old = serve(&log, 0).await;
+    let log = usher_log::simulated::SimulatedLog::new(PARTITION_COUNT);
+    let records = || (0..PARTITION_COUNT).map(|partition| log.end_of(partition)).sum::<u64>();
+    let old = start_listening_instance(&log, 0).await;
     old.own_all_partitions().await;
     old.open().await;
     old.assign(&[]);
 
     let before = records();
-    old.send(&heartbeat_request(&visitor('a'))).await.problem(404, "unknown-ticket");
+    old.send(&heartbeat_request(&visitor('a'))).await.expect_problem(404, "unknown-ticket");
     assert!(records() > before, "only a confirmed record shows that no successor has accepted the join");
 }

@@ -26,14 +26,14 @@ use usher_log::embedded::EmbeddedLog;
 use usher_testing::Wait;
 
 use crate::http::openapi::assert_matches_spec;
-use crate::http::requests::{MERCHANT, OPERATOR, OTHER_OPERATOR, TestRequest, TestResponse};
+use crate::http::requests::{MERCHANT_KEY, OPERATOR_KEY, RESTRICTED_OPERATOR_KEY, TestRequest, TestResponse};
 
-pub(crate) const PARTITIONS: u32 = 4;
+pub(crate) const PARTITION_COUNT: u32 = 4;
 
 /// A test instance with routes, writers and a log. Dropping it stops the writers.
 pub(crate) struct Instance {
     pub(crate) router: Router,
-    pub(crate) spec: ApiSpec,
+    pub(crate) api_spec: ApiSpec,
     log: Arc<dyn Log>,
     writers: Option<WriterThreads>,
     _directory: Option<TempDir>,
@@ -115,7 +115,7 @@ impl Instance {
         let (routes, openapi) = router(state, forwarder);
         Self {
             router: with_middleware(routes, Duration::from_secs(30), ApiGate::new(true), &Cors::default()),
-            spec: ApiSpec::new(&openapi),
+            api_spec: ApiSpec::new(&openapi),
             log,
             writers: Some(writers),
             _directory: None,
@@ -132,9 +132,9 @@ impl Instance {
 
     /// Takes over every partition and waits until it owns them.
     pub(crate) async fn own_all_partitions(&self) {
-        self.threads().set_wanted_partitions(&(0..PARTITIONS).collect::<Vec<_>>());
+        self.threads().set_wanted_partitions(&(0..PARTITION_COUNT).collect::<Vec<_>>());
         let writers = self.writers();
-        WAIT.until("ownership", async || writers.owned_count() == PARTITIONS as usize).await;
+        POLLING_WAIT.until("ownership", async || writers.owned_count() == PARTITION_COUNT as usize).await;
     }
 
     /// Simulates the consumer group assigning `partitions` to this instance.
@@ -149,9 +149,9 @@ impl Instance {
 
     /// Sends a request and validates the response against the OpenAPI document.
     pub(crate) async fn send(&self, call: &TestRequest) -> TestResponse {
-        let response = self.router.clone().oneshot(call.request()).await.unwrap();
+        let response = self.router.clone().oneshot(call.to_http_request()).await.unwrap();
         let test_response = read_response(response).await;
-        assert_matches_spec(&self.spec, call, &test_response);
+        assert_matches_spec(&self.api_spec, call, &test_response);
         test_response
     }
 
@@ -159,7 +159,7 @@ impl Instance {
     /// before it refuses a command.
     pub(crate) async fn event_count(&self) -> u64 {
         let mut events = 0;
-        for partition in 0..PARTITIONS {
+        for partition in 0..PARTITION_COUNT {
             let (end, mut read) = (self.log.end(partition).await.unwrap(), 0);
             let mut reader = self.log.read(partition, 0);
             while read < end {
@@ -173,7 +173,7 @@ impl Instance {
 
     /// Sends a request and asserts that it fails and appends no event.
     #[track_caller]
-    pub(crate) fn send_refused(&self, call: TestRequest) -> impl Future<Output = TestResponse> {
+    pub(crate) fn send_expecting_refusal(&self, call: TestRequest) -> impl Future<Output = TestResponse> {
         let from = std::panic::Location::caller();
         async move {
             let before = self.event_count().await;
@@ -204,17 +204,17 @@ pub(crate) async fn read_response(response: axum::response::Response) -> TestRes
     TestResponse { status: head.status.as_u16(), headers: head.headers, body }
 }
 
-pub(crate) const WAIT: Wait = Wait::DEFAULT.every_ms(2);
+pub(crate) const POLLING_WAIT: Wait = Wait::DEFAULT.every_ms(2);
 
 fn embedded_log(directory: &Path) -> Arc<dyn Log> {
-    Arc::new(EmbeddedLog::open(&directory.join("log.usher"), PARTITIONS).unwrap())
+    Arc::new(EmbeddedLog::open(&directory.join("log.usher"), PARTITION_COUNT).unwrap())
 }
 
 /// Returns the writer settings of an instance that advertises `address`.
 pub(crate) fn writer_config(address: &str) -> WriterConfig {
     let key = SecretString::from("a-draw-key-of-at-least-32-characters");
     let draw_keys = Arc::new(DrawKeys::new(vec![("test".to_owned(), key)]).unwrap());
-    WriterConfig::new(PARTITIONS, address.to_owned(), draw_keys)
+    WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys)
 }
 
 /// Returns the pass keys of the deployment `issuer`, with a seed made of `letter` repeated.
@@ -227,9 +227,12 @@ fn api_keys() -> Keys {
     let key =
         |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(text)).unwrap();
     Keys::new(vec![
-        key("box-office", KeyKind::Operator, OPERATOR),
-        key("till", KeyKind::Merchant, MERCHANT),
-        KeyConfig { prefixes: vec!["play-".to_owned()], ..key("theatre", KeyKind::Operator, OTHER_OPERATOR) },
+        key("box-office", KeyKind::Operator, OPERATOR_KEY),
+        key("till", KeyKind::Merchant, MERCHANT_KEY),
+        KeyConfig {
+            prefixes: vec!["play-".to_owned()],
+            ..key("theatre", KeyKind::Operator, RESTRICTED_OPERATOR_KEY)
+        },
     ])
     .unwrap()
 }

@@ -23,7 +23,7 @@ pub(crate) fn assert_matches_spec(spec: &ApiSpec, call: &TestRequest, actual: &T
 #[tokio::test]
 async fn the_openapi_document_lists_exactly_the_expected_routes() {
     let instance = Instance::new().await;
-    let routes = instance.spec.operations();
+    let routes = instance.api_spec.operations();
     let routes: BTreeSet<(&str, &str)> = routes.iter().map(|(path, method, _)| (*path, *method)).collect();
     let expected = BTreeSet::from([
         ("/.well-known/jwks.json", "get"),
@@ -76,25 +76,25 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
 #[tokio::test]
 async fn every_route_documents_its_success_and_problem_schemas() {
     let instance = Instance::new().await;
-    for (path, method, spec_entry) in instance.spec.operations() {
+    for (path, method, spec_entry) in instance.api_spec.operations() {
         for (status, response) in spec_entry["responses"].as_object().unwrap() {
             let what = format!("{method} {path} {status}: {response}");
             if status.starts_with('2') {
                 let schema = &response["content"]["application/json"]["schema"];
-                assert!(instance.spec.schema(schema)["properties"].is_object(), "{what}");
+                assert!(instance.api_spec.schema(schema)["properties"].is_object(), "{what}");
             } else {
                 let schema = &response["content"]["application/problem+json"]["schema"];
                 assert_eq!(schema["$ref"], "#/components/schemas/Problem", "{what}");
             }
         }
     }
-    assert!(instance.spec.document()["components"]["schemas"]["Problem"].is_object());
+    assert!(instance.api_spec.document()["components"]["schemas"]["Problem"].is_object());
 }
 
 #[tokio::test]
 async fn every_request_and_response_schema_has_an_example() {
     let instance = Instance::new().await;
-    let schemas = instance.spec.document()["components"]["schemas"].as_object().unwrap();
+    let schemas = instance.api_spec.document()["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {
         if name == "Problem" || schema.get("example").is_some() {
             continue;
@@ -115,12 +115,13 @@ async fn every_request_and_response_schema_has_an_example() {
 #[tokio::test]
 async fn there_is_one_security_scheme_and_optional_patch_collections_are_nullable() {
     let instance = Instance::new().await;
-    let schemes = instance.spec.document()["components"]["securitySchemes"].as_object().unwrap();
+    let schemes = instance.api_spec.document()["components"]["securitySchemes"].as_object().unwrap();
     assert_eq!(schemes.keys().collect::<Vec<_>>(), ["bearer"]);
     for (path, _, spec_entry) in
-        instance.spec.operations().into_iter().filter(|(_, method, _)| *method == "patch")
+        instance.api_spec.operations().into_iter().filter(|(_, method, _)| *method == "patch")
     {
-        let body = instance.spec.schema(&spec_entry["requestBody"]["content"]["application/json"]["schema"]);
+        let body =
+            instance.api_spec.schema(&spec_entry["requestBody"]["content"]["application/json"]["schema"]);
         for (name, field) in body["properties"].as_object().into_iter().flatten() {
             let required = body["required"].as_array().is_some_and(|all| all.contains(&name.as_str().into()));
             assert!(required || (field["type"] != "object" && field["type"] != "array"), "{path}: {name}");

@@ -6,17 +6,17 @@ use std::time::Duration;
 use futures::stream::{FuturesUnordered, StreamExt};
 use usher_log::simulated::SimulatedLog;
 
-use crate::http::fixtures::{crowd_joins, enter, join};
-use crate::http::instance::{Instance, PARTITIONS, writer_config};
+use crate::http::fixtures::{enter, join, join_requests};
+use crate::http::instance::{Instance, PARTITION_COUNT, writer_config};
 use crate::http::requests::visitor;
 
 #[tokio::test]
 async fn a_full_mailbox_refuses_immediately_with_retry_after() {
     let instance = Instance::with_config(|config| config.mailbox = 0).await;
-    let response = instance.send_refused(join(&visitor('a'))).await;
+    let response = instance.send_expecting_refusal(join(&visitor('a'))).await;
     let seconds: u64 = response.headers["retry-after"].to_str().unwrap().parse().unwrap();
     assert!((1..=60).contains(&seconds), "{seconds}");
-    assert_eq!(response.problem(503, "overloaded")["retry_after_s"], seconds);
+    assert_eq!(response.expect_problem(503, "overloaded")["retry_after_s"], seconds);
 }
 
 #[tokio::test]
@@ -32,26 +32,26 @@ async fn retry_after_is_randomised_under_overload() {
 
 #[tokio::test]
 async fn a_command_that_times_out_gets_outcome_unknown_with_retry_after() {
-    let log = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
+    let log = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     let mut config = writer_config("http://127.0.0.1:1");
     config.patience = Duration::from_millis(50);
     let instance = Instance::on_log(log, config, None);
-    let response = instance.send_refused(join(&visitor('a'))).await;
+    let response = instance.send_expecting_refusal(join(&visitor('a'))).await;
     assert!(response.headers.contains_key("retry-after"));
-    response.problem(503, "outcome-unknown");
+    response.expect_problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn joins_that_fill_the_mailbox_leave_room_for_an_entry() {
-    let log = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
+    let log = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     let mut config = writer_config("http://127.0.0.1:1");
     config.mailbox = 3;
     // Nobody owns the partition yet, so every command waits.
     let instance = Instance::on_log(log, config, None);
-    let crowd = crowd_joins(4);
+    let crowd = join_requests(4);
     let mut joining: FuturesUnordered<_> = crowd.iter().map(|call| instance.send(call)).collect();
-    joining.next().await.unwrap().problem(503, "overloaded");
+    joining.next().await.unwrap().expect_problem(503, "overloaded");
     let entry = enter(&visitor('a'));
     let (entered, ()) = futures::join!(instance.send(&entry), instance.own_all_partitions());
-    entered.problem(404, "unknown-opening");
+    entered.expect_problem(404, "unknown-opening");
 }

@@ -8,16 +8,18 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::pass::Visit;
 
-use crate::http::fixtures::{CONCERT, confirm, enter, extend, hold, join, leave_window, release};
+use crate::http::fixtures::{
+    CONCERT_PATH, confirm_hold, enter, extend_hold, hold, join, leave_window, release_hold,
+};
 use crate::http::instance::{Instance, pass_keys};
-use crate::http::requests::{MERCHANT, TestRequest, Visitor, delete, put, test_id, visitor};
+use crate::http::requests::{MERCHANT_KEY, TestRequest, Visitor, delete, put, test_id, visitor};
 
 fn with_pass(call: TestRequest, pass: &str) -> TestRequest {
     call.bearer(pass)
 }
 
 async fn fetch_pass(instance: &Instance, visitor: &Visitor) -> String {
-    instance.send(&enter(visitor)).await.expect(200)["pass"].as_str().unwrap().to_owned()
+    instance.send(&enter(visitor)).await.expect_status(200)["pass"].as_str().unwrap().to_owned()
 }
 
 /// Signs a pass for `visitor` with a chosen opening, issuer, key and time offset.
@@ -35,7 +37,7 @@ async fn entering_returns_a_pass_that_describes_the_visit() {
     let [a] = instance.open_and_enter(['a']).await;
     let entered = instance.send(&enter(&a)).await;
     assert_eq!(entered.headers[header::CACHE_CONTROL], "no-store");
-    let entered = entered.expect(200);
+    let entered = entered.expect_status(200);
     let opening = OpeningId::new("concert").unwrap();
     let pass = entered["pass"].as_str().unwrap();
     let claims = pass_keys("usher", 'p').verify(pass, &opening, Timestamp::now()).unwrap();
@@ -49,7 +51,7 @@ async fn entering_returns_a_pass_that_describes_the_visit() {
 async fn the_pass_keys_are_public_and_cacheable() {
     let instance = Instance::new().await;
     let call = TestRequest { method: axum::http::Method::GET, ..put("/.well-known/jwks.json") };
-    let response = instance.router.clone().oneshot(call.request()).await.unwrap();
+    let response = instance.router.clone().oneshot(call.to_http_request()).await.unwrap();
     assert_eq!(response.status(), 200);
     assert_eq!(response.headers()[header::CACHE_CONTROL], "public, max-age=300");
     let body = response.into_body().collect().await.unwrap().to_bytes();
@@ -64,12 +66,18 @@ async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let (of_a, of_b) = (fetch_pass(&instance, &a).await, fetch_pass(&instance, &b).await);
-    instance.send(&with_pass(hold(1, &a, &["G7"]), &of_a)).await.expect(201);
+    instance.send(&with_pass(hold(1, &a, &["G7"]), &of_a)).await.expect_status(201);
     // The secret and the pass identify the same visitor, so this is a retry.
-    instance.send(&hold(1, &a, &["G7"])).await.expect(200);
-    instance.send(&with_pass(extend(1, 2, &a), &of_a)).await.expect(201);
-    instance.send_refused(with_pass(release(1, &b), &of_b)).await.problem(404, "unknown-hold");
-    assert_eq!(instance.send(&with_pass(release(1, &a), &of_a)).await.expect(200)["state"], "released");
+    instance.send(&hold(1, &a, &["G7"])).await.expect_status(200);
+    instance.send(&with_pass(extend_hold(1, 2, &a), &of_a)).await.expect_status(201);
+    instance
+        .send_expecting_refusal(with_pass(release_hold(1, &b), &of_b))
+        .await
+        .expect_problem(404, "unknown-hold");
+    assert_eq!(
+        instance.send(&with_pass(release_hold(1, &a), &of_a)).await.expect_status(200)["state"],
+        "released"
+    );
 }
 
 #[tokio::test]
@@ -78,19 +86,19 @@ async fn a_site_renews_and_ends_a_visit_with_its_pass_or_the_merchant_key_but_ca
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let pass = fetch_pass(&instance, &a).await;
     for call in [enter(&b), leave_window(&b)] {
-        instance.send_refused(call.bearer(&pass)).await.problem(403, "forbidden");
+        instance.send_expecting_refusal(call.bearer(&pass)).await.expect_problem(403, "forbidden");
     }
-    for (visitor, credential) in [(&a, pass.as_str()), (&b, MERCHANT)] {
-        let renewed = instance.send(&enter(visitor).bearer(credential)).await.expect(200);
+    for (visitor, credential) in [(&a, pass.as_str()), (&b, MERCHANT_KEY)] {
+        let renewed = instance.send(&enter(visitor).bearer(credential)).await.expect_status(200);
         assert!(renewed["pass"].as_str().is_some_and(|renewed| renewed != pass), "{renewed}");
         assert_eq!(
-            instance.send(&leave_window(visitor).bearer(credential)).await.expect(200)["state"],
+            instance.send(&leave_window(visitor).bearer(credential)).await.expect_status(200)["state"],
             "left"
         );
-        instance.send(&enter(visitor).bearer(credential)).await.problem(410, "gone");
+        instance.send(&enter(visitor).bearer(credential)).await.expect_problem(410, "gone");
     }
-    instance.send(&join(&visitor('c'))).await.expect(201);
-    instance.send(&enter(&visitor('c')).bearer(MERCHANT)).await.problem(403, "not-inside");
+    instance.send(&join(&visitor('c'))).await.expect_status(201);
+    instance.send(&enter(&visitor('c')).bearer(MERCHANT_KEY)).await.expect_problem(403, "not-inside");
 }
 
 #[tokio::test]
@@ -101,18 +109,18 @@ async fn a_pass_is_rejected_for_leaving_the_queue_bookings_and_heartbeats() {
     instance.open_with(body).await;
     let [a] = instance.join_and_enter(['a']).await;
     let pass = fetch_pass(&instance, &a).await;
-    instance.send(&hold(1, &a, &["G7"])).await.expect(201);
-    let ticket = format!("{CONCERT}/tickets/{}", a.ticket);
+    instance.send(&hold(1, &a, &["G7"])).await.expect_status(201);
+    let ticket = format!("{CONCERT_PATH}/tickets/{}", a.ticket);
     for call in [
         delete(ticket),
-        confirm(2, 1, "p-1"),
-        delete(format!("{CONCERT}/bookings/{}", test_id(2))),
+        confirm_hold(2, 1, "p-1"),
+        delete(format!("{CONCERT_PATH}/bookings/{}", test_id(2))),
         crate::http::fixtures::heartbeat_request(&a),
     ] {
-        instance.send_refused(with_pass(call, &pass)).await.problem(401, "unauthorized");
+        instance.send_expecting_refusal(with_pass(call, &pass)).await.expect_problem(401, "unauthorized");
     }
-    let in_url = put(format!("{CONCERT}/holds/{}?pass={pass}", test_id(3)));
-    instance.send_refused(in_url).await.problem(401, "unauthorized");
+    let in_url = put(format!("{CONCERT_PATH}/holds/{}?pass={pass}", test_id(3)));
+    instance.send_expecting_refusal(in_url).await.expect_problem(401, "unauthorized");
 }
 
 #[tokio::test]
@@ -131,11 +139,11 @@ async fn an_invalid_pass_is_refused_with_a_reason() {
         (format!("{good}{}", "A".repeat(4_096)), "malformed"),
         ("a.b.c".to_owned(), "malformed"),
     ] {
-        let response = instance.send_refused(with_pass(hold(1, &a, &["G7"]), &pass)).await;
+        let response = instance.send_expecting_refusal(with_pass(hold(1, &a, &["G7"]), &pass)).await;
         assert_eq!(response.headers["www-authenticate"], "Bearer");
-        assert_eq!(response.problem(401, "pass-refused")["reason"], reason, "{pass}");
+        assert_eq!(response.expect_problem(401, "pass-refused")["reason"], reason, "{pass}");
     }
-    instance.send(&with_pass(hold(1, &a, &["G7"]), &good)).await.expect(201);
+    instance.send(&with_pass(hold(1, &a, &["G7"]), &good)).await.expect_status(201);
 }
 
 #[tokio::test]
@@ -143,8 +151,8 @@ async fn after_a_visit_ends_no_pass_is_issued_and_the_old_one_cannot_hold_seats(
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let pass = fetch_pass(&instance, &a).await;
-    let left = instance.send(&leave_window(&a)).await.expect(200);
+    let left = instance.send(&leave_window(&a)).await.expect_status(200);
     assert!(left.get("pass").is_none(), "{left}");
-    instance.send_refused(enter(&a)).await.problem(410, "gone");
-    instance.send_refused(with_pass(hold(1, &a, &["G7"]), &pass)).await.problem(410, "gone");
+    instance.send_expecting_refusal(enter(&a)).await.expect_problem(410, "gone");
+    instance.send_expecting_refusal(with_pass(hold(1, &a, &["G7"]), &pass)).await.expect_problem(410, "gone");
 }

@@ -12,10 +12,10 @@ use tokio::net::TcpListener;
 use usher_log::simulated::SimulatedLog;
 use usher_testing::Wait;
 
-use crate::http::fixtures::{CONCERT, admit, enter, heartbeat_request, join, leave, opening};
-use crate::http::forwarding::{TIMEOUT, instance_at, owner_and_other, refusing_address};
-use crate::http::instance::{Instance, PARTITIONS};
-use crate::http::requests::{OPERATOR, TestRequest, Visitor, post, visitor};
+use crate::http::fixtures::{CONCERT_PATH, admit, enter, heartbeat_request, join, leave, opening};
+use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_owner_and_non_owner};
+use crate::http::instance::{Instance, PARTITION_COUNT};
+use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, post, visitor};
 
 /// Starts an instance whose presence tick is 10 ms, with an opening whose visitors are away after ten ticks.
 async fn fast_clock_instance() -> Instance {
@@ -26,21 +26,22 @@ async fn fast_clock_instance() -> Instance {
     instance
 }
 
-const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(5);
+const POLLING_WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(5);
 
 impl Instance {
     /// Sends heartbeats until the visitor's ticket is in `state`.
     async fn heartbeat_until(&self, visitor: &Visitor, state: &str) {
-        WAIT.until(state, async || {
-            self.send(&heartbeat_request(visitor)).await.expect(200)["state"] == state
-        })
-        .await;
+        POLLING_WAIT
+            .until(state, async || {
+                self.send(&heartbeat_request(visitor)).await.expect_status(200)["state"] == state
+            })
+            .await;
     }
 
     /// Waits until another event is appended to the log.
     pub(crate) async fn wait_for_event(&self) {
         let before = self.event_count().await;
-        WAIT.until("a new record", async || self.event_count().await != before).await;
+        POLLING_WAIT.until("a new record", async || self.event_count().await != before).await;
     }
 }
 
@@ -48,17 +49,17 @@ impl Instance {
 async fn an_away_visitor_is_skipped_and_regains_their_place_after_a_heartbeat() {
     let instance = fast_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
-    instance.send(&join(&a)).await.expect(201);
+    instance.send(&join(&a)).await.expect_status(201);
     instance.wait_for_event().await;
     // A new visitor queues behind the away visitor.
-    instance.send(&join(&b)).await.expect(201);
-    instance.send(&admit(1, 1)).await.expect(201);
-    instance.send(&enter(&b)).await.expect(201);
-    let early = instance.send(&enter(&a)).await.problem(403, "not-your-turn");
+    instance.send(&join(&b)).await.expect_status(201);
+    instance.send(&admit(1, 1)).await.expect_status(201);
+    instance.send(&enter(&b)).await.expect_status(201);
+    let early = instance.send(&enter(&a)).await.expect_problem(403, "not-your-turn");
     assert_eq!((&early["state"], &early["number"]), (&json!("away"), &json!(1)));
     instance.heartbeat_until(&a, "waiting").await;
-    instance.send(&admit(2, 1)).await.expect(201);
-    instance.send(&enter(&a)).await.expect(201);
+    instance.send(&admit(2, 1)).await.expect_status(201);
+    instance.send(&enter(&a)).await.expect_status(201);
 }
 
 #[tokio::test]
@@ -66,35 +67,38 @@ async fn admitted_and_inside_visitors_need_no_heartbeats() {
     let instance = fast_clock_instance().await;
     let [a] = instance.join_and_enter(['a']).await;
     let b = visitor('b');
-    instance.send(&join(&b)).await.expect(201);
-    instance.send(&admit(1, 1)).await.expect(201);
+    instance.send(&join(&b)).await.expect_status(201);
+    instance.send(&admit(1, 1)).await.expect_status(201);
     // Only the waiting visitor times out.
-    instance.send(&join(&visitor('c'))).await.expect(201);
+    instance.send(&join(&visitor('c'))).await.expect_status(201);
     instance.wait_for_event().await;
-    assert_eq!(instance.send(&heartbeat_request(&a)).await.expect(200)["state"], "inside");
-    assert_eq!(instance.send(&heartbeat_request(&b)).await.expect(200)["state"], "admitted");
+    assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "inside");
+    assert_eq!(instance.send(&heartbeat_request(&b)).await.expect_status(200)["state"], "admitted");
 }
 
 #[tokio::test]
 async fn a_heartbeat_with_another_secret_is_refused() {
     let instance = fast_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
-    instance.send(&join(&a)).await.expect(201);
-    let of_a = format!("{CONCERT}/tickets/{}/presence", a.ticket);
-    instance.send(&post(of_a.clone()).bearer(&b.secret)).await.problem(403, "forbidden");
-    instance.send(&post(of_a.clone()).bearer(OPERATOR)).await.problem(403, "forbidden");
-    instance.send(&post(of_a)).await.problem(401, "unauthorized");
+    instance.send(&join(&a)).await.expect_status(201);
+    let of_a = format!("{CONCERT_PATH}/tickets/{}/presence", a.ticket);
+    instance.send(&post(of_a.clone()).bearer(&b.secret)).await.expect_problem(403, "forbidden");
+    instance.send(&post(of_a.clone()).bearer(OPERATOR_KEY)).await.expect_problem(403, "forbidden");
+    instance.send(&post(of_a)).await.expect_problem(401, "unauthorized");
 }
 
 #[tokio::test]
 async fn a_heartbeat_in_a_closed_opening_succeeds_and_changes_nothing() {
     let instance = fast_clock_instance().await;
     let a = visitor('a');
-    instance.send(&join(&a)).await.expect(201);
+    instance.send(&join(&a)).await.expect_status(201);
     instance.wait_for_event().await;
-    instance.send(&post(format!("{CONCERT}/close")).bearer(OPERATOR).idempotency_key(1)).await.expect(200);
+    instance
+        .send(&post(format!("{CONCERT_PATH}/close")).bearer(OPERATOR_KEY).idempotency_key(1))
+        .await
+        .expect_status(200);
     for _ in 0..10 {
-        assert_eq!(instance.send(&heartbeat_request(&a)).await.expect(200)["state"], "away");
+        assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "away");
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
 }
@@ -103,12 +107,12 @@ async fn a_heartbeat_in_a_closed_opening_succeeds_and_changes_nothing() {
 
 #[tokio::test]
 async fn a_heartbeat_gets_the_same_response_through_any_instance() {
-    let (owner, other) = owner_and_other().await;
+    let (owner, other) = start_owner_and_non_owner().await;
     other.open().await;
     let [a, b, c] = ['a', 'b', 'c'].map(visitor);
-    other.send(&join(&a)).await.expect(201);
-    other.send(&join(&b)).await.expect(201);
-    other.send(&leave(&b)).await.expect(200);
+    other.send(&join(&a)).await.expect_status(201);
+    other.send(&join(&b)).await.expect_status(201);
+    other.send(&leave(&b)).await.expect_status(200);
     let elsewhere = heartbeat_request(&a).path.replace("concert", "matinee");
     let calls = [
         heartbeat_request(&a),
@@ -116,7 +120,7 @@ async fn a_heartbeat_gets_the_same_response_through_any_instance() {
         heartbeat_request(&c),
         heartbeat_request(&a).bearer(&b.secret),
         post(elsewhere).bearer(&a.secret),
-        heartbeat_request(&a).text("{"),
+        heartbeat_request(&a).raw_json("{"),
     ];
     for call in calls {
         let (mut direct, mut forwarded) = (owner.send(&call).await, other.send(&call).await);
@@ -129,10 +133,10 @@ async fn a_heartbeat_gets_the_same_response_through_any_instance() {
 }
 
 /// Starts an owner that counts heartbeat batch requests, and an instance that owns nothing.
-async fn counting_owner_and_other() -> (Instance, Instance, Arc<AtomicUsize>) {
-    let log = SimulatedLog::new(PARTITIONS);
+async fn start_batch_counting_owner_and_non_owner() -> (Instance, Instance, Arc<AtomicUsize>) {
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TIMEOUT);
+    let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), FORWARD_TIMEOUT);
     let requests = Arc::new(AtomicUsize::new(0));
     let counted = Arc::clone(&requests);
     let counting = from_fn(move |request: Request, next: Next| {
@@ -141,7 +145,7 @@ async fn counting_owner_and_other() -> (Instance, Instance, Arc<AtomicUsize>) {
     });
     let router = owner.router.clone().layer(counting);
     tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-    let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+    let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
     (owner, other, requests)
@@ -149,18 +153,18 @@ async fn counting_owner_and_other() -> (Instance, Instance, Arc<AtomicUsize>) {
 
 #[tokio::test]
 async fn concurrent_heartbeats_are_forwarded_to_the_owner_in_batches() {
-    let (_owner, other, requests) = counting_owner_and_other().await;
+    let (_owner, other, requests) = start_batch_counting_owner_and_non_owner().await;
     other.open().await;
     let letters: Vec<char> = ('a'..='z').chain('A'..='Z').collect();
     let visitors: Vec<Visitor> = letters.into_iter().map(visitor).collect();
     for visitor in &visitors {
-        other.send(&join(visitor)).await.expect(201);
+        other.send(&join(visitor)).await.expect_status(201);
     }
     let calls: Vec<TestRequest> = visitors.iter().map(heartbeat_request).collect();
     // Send enough concurrent heartbeats to fill two batches.
     let responses = join_all(calls.iter().cycle().take(520).map(|call| other.send(call))).await;
     for (response, visitor) in responses.into_iter().zip(visitors.iter().cycle()) {
-        let body = response.expect(200);
+        let body = response.expect_status(200);
         assert_eq!((&body["ticket"], &body["state"]), (&json!(visitor.ticket), &json!("waiting")));
     }
     // Expect two full batches and a few partial ones.
@@ -169,42 +173,42 @@ async fn concurrent_heartbeats_are_forwarded_to_the_owner_in_batches() {
 
 #[tokio::test]
 async fn a_heartbeat_gets_503_with_retry_after_if_the_owner_is_unreachable() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let (_reserved, gone) = refusing_address();
     for address in [gone, "nowhere at all".to_owned()] {
-        let owner = instance_at(&log, 0, &address, TIMEOUT);
-        let other = instance_at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
+        let owner = instance_at(&log, 0, &address, FORWARD_TIMEOUT);
+        let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
         owner.own_all_partitions().await;
         other.wait_for_other_owner().await;
         let response = other.send(&heartbeat_request(&visitor('a'))).await;
         assert!(response.headers.contains_key("retry-after"), "{address}");
-        response.problem(503, "owner-unreachable");
+        response.expect_problem(503, "owner-unreachable");
     }
 }
 
 #[tokio::test]
 async fn a_heartbeat_gets_503_with_retry_after_if_the_partition_has_no_owner() {
-    let log = SimulatedLog::new(PARTITIONS);
-    let nobody = instance_at(&log, 0, "http://127.0.0.1:1", TIMEOUT);
+    let log = SimulatedLog::new(PARTITION_COUNT);
+    let nobody = instance_at(&log, 0, "http://127.0.0.1:1", FORWARD_TIMEOUT);
     let response = nobody.send(&heartbeat_request(&visitor('a'))).await;
     assert!(response.headers.contains_key("retry-after"));
-    response.problem(503, "owner-changed");
+    response.expect_problem(503, "owner-changed");
 }
 
 #[tokio::test]
 async fn a_new_owner_knows_who_is_present_and_who_is_away() {
-    let (first, second) = owner_and_other().await;
+    let (first, second) = start_owner_and_non_owner().await;
     first.open().await;
     let [a, b] = ['a', 'b'].map(visitor);
-    first.send(&join(&a)).await.expect(201);
-    first.send(&join(&b)).await.expect(201);
-    first.send(&leave(&b)).await.expect(200);
+    first.send(&join(&a)).await.expect_status(201);
+    first.send(&join(&b)).await.expect_status(201);
+    first.send(&leave(&b)).await.expect_status(200);
     first.release_partitions();
     second.own_all_partitions().await;
     first.wait_for_other_owner().await;
     for instance in [&first, &second] {
-        assert_eq!(instance.send(&heartbeat_request(&a)).await.expect(200)["state"], "waiting");
-        instance.send(&heartbeat_request(&b)).await.problem(410, "gone");
+        assert_eq!(instance.send(&heartbeat_request(&a)).await.expect_status(200)["state"], "waiting");
+        instance.send(&heartbeat_request(&b)).await.expect_problem(410, "gone");
     }
 }
 
@@ -220,12 +224,12 @@ fn heartbeat_batch(secrets: &[&str]) -> TestRequest {
 async fn each_heartbeat_in_a_batch_is_authenticated_by_its_own_secret() {
     let instance = fast_clock_instance().await;
     let [a, b, c] = ['a', 'b', 'c'].map(visitor);
-    instance.send(&join(&a)).await.expect(201);
-    instance.send(&join(&b)).await.expect(201);
-    instance.send(&leave(&b)).await.expect(200);
+    instance.send(&join(&a)).await.expect_status(201);
+    instance.send(&join(&b)).await.expect_status(201);
+    instance.send(&leave(&b)).await.expect_status(200);
     let body =
         instance.send(&heartbeat_batch(&[&a.secret, &b.secret, &c.secret, "no secret", &a.ticket])).await;
-    let body = body.expect(200);
+    let body = body.expect_status(200);
     let outcomes: Vec<&Value> =
         body["answers"].as_array().unwrap().iter().map(|response| &response["heard"]).collect();
     assert_eq!(outcomes, ["here", "gone", "unknown-ticket", "no-secret", "no-secret"]);
@@ -234,11 +238,11 @@ async fn each_heartbeat_in_a_batch_is_authenticated_by_its_own_secret() {
 
 #[tokio::test]
 async fn a_heartbeat_batch_is_not_forwarded_again() {
-    let (_owner, other) = owner_and_other().await;
+    let (_owner, other) = start_owner_and_non_owner().await;
     other.open().await;
     let a = visitor('a');
-    other.send(&join(&a)).await.expect(201);
-    let body = other.send(&heartbeat_batch(&[&a.secret])).await.expect(200);
+    other.send(&join(&a)).await.expect_status(201);
+    let body = other.send(&heartbeat_batch(&[&a.secret])).await.expect_status(200);
     assert_eq!(body["answers"], json!([{"heard": "elsewhere"}]));
 }
 
@@ -246,7 +250,7 @@ async fn a_heartbeat_batch_is_not_forwarded_again() {
 async fn a_heartbeat_batch_is_limited_to_256() {
     let instance = fast_clock_instance().await;
     let secret = visitor('a').secret;
-    instance.send(&heartbeat_batch(&vec![secret.as_str(); 256])).await.expect(200);
-    instance.send(&heartbeat_batch(&vec![secret.as_str(); 257])).await.problem(422, "invalid");
-    instance.send(&post("/v1/heartbeats").json(&json!({}))).await.expect(422);
+    instance.send(&heartbeat_batch(&vec![secret.as_str(); 256])).await.expect_status(200);
+    instance.send(&heartbeat_batch(&vec![secret.as_str(); 257])).await.expect_problem(422, "invalid");
+    instance.send(&post("/v1/heartbeats").json(&json!({}))).await.expect_status(422);
 }

@@ -7,10 +7,10 @@ use usher_events::ids::Ticket;
 use usher_http::auth::decode_secret;
 use uuid::Uuid;
 
-pub(crate) const OPERATOR: &str = "an-operator-key-of-at-least-32-characters";
-pub(crate) const MERCHANT: &str = "a-merchant-key-of-at-least-32-characters";
+pub(crate) const OPERATOR_KEY: &str = "an-operator-key-of-at-least-32-characters";
+pub(crate) const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters";
 /// An operator key that manages only openings whose ids begin with `play-`.
-pub(crate) const OTHER_OPERATOR: &str = "an-operator-key-that-is-for-plays-only";
+pub(crate) const RESTRICTED_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-only";
 
 /// A test visitor's secret and queue ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -75,15 +75,15 @@ impl TestRequest {
     }
 
     pub(crate) fn json(self, body: &Value) -> Self {
-        self.text(&body.to_string())
+        self.raw_json(&body.to_string())
     }
 
-    pub(crate) fn text(mut self, body: &str) -> Self {
+    pub(crate) fn raw_json(mut self, body: &str) -> Self {
         self.body = body.as_bytes().to_vec();
         self.header("content-type", "application/json")
     }
 
-    pub(crate) fn request(&self) -> Request<Body> {
+    pub(crate) fn to_http_request(&self) -> Request<Body> {
         let mut request = Request::new(Body::from(self.body.clone()));
         *request.method_mut() = self.method.clone();
         *request.uri_mut() = self.path.parse().unwrap();
@@ -103,15 +103,15 @@ pub(crate) struct TestResponse {
 impl TestResponse {
     /// Asserts the status and returns the body.
     #[track_caller]
-    pub(crate) fn expect(self, status: u16) -> Value {
+    pub(crate) fn expect_status(self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.body);
         self.body
     }
 
     /// Asserts the status and problem type, and returns the problem document.
     #[track_caller]
-    pub(crate) fn problem(self, status: u16, kind: &str) -> Value {
-        let body = self.expect(status);
+    pub(crate) fn expect_problem(self, status: u16, kind: &str) -> Value {
+        let body = self.expect_status(status);
         assert_eq!(body["type"], format!("urn:usher:problem:{kind}"), "{body}");
         body
     }

@@ -5,14 +5,14 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Refusal};
 
-use crate::on_time::writer::{TestWriter, at, policy, visitor};
+use crate::on_time::writer::{TestWriter, at, default_policy, visitor_ticket};
 
 /// Schedules an opening that opens at time 0, drains after 10 minutes and closes after 20, with three
 /// visitors in the lobby.
 fn scheduled_with_lobby() -> TestWriter {
-    let mut writer = TestWriter::with_opening(policy(), Some(at(600)), at(1_200));
+    let mut writer = TestWriter::with_opening(default_policy(), Some(at(600)), at(1_200));
     for n in 1..=3 {
-        writer.submit_ok(Command::Join { ticket: visitor(n) });
+        writer.submit_ok(Command::Join { ticket: visitor_ticket(n) });
     }
     writer
 }
@@ -59,7 +59,7 @@ fn an_opening_due_to_drain_during_an_outage_refuses_joins_on_restart() {
     writer.advance_to(at(1));
     writer.outage_until(at(900));
     assert_eq!(state_transitions(&writer).last(), Some(&("OpeningDrained", at(900))));
-    let late = writer.submit(Command::Join { ticket: visitor(9) });
+    let late = writer.submit(Command::Join { ticket: visitor_ticket(9) });
     assert!(matches!(late, Err(Refusal::WrongState { .. })), "{late:?}");
 }
 
@@ -82,33 +82,37 @@ fn overdue_timers_run_before_the_first_command_after_an_outage() {
     writer.restart();
     // No timer has fired yet.
     assert_eq!(state_transitions(&writer), []);
-    writer.submit_ok(Command::Join { ticket: visitor(9) });
-    assert_eq!(writer.state_of(visitor(9)), TicketState::Waiting, "behind the lobby, not drawn with it");
+    writer.submit_ok(Command::Join { ticket: visitor_ticket(9) });
+    assert_eq!(
+        writer.ticket_state(visitor_ticket(9)),
+        TicketState::Waiting,
+        "behind the lobby, not drawn with it"
+    );
 }
 
 #[test]
 fn visitors_deadlines_are_extended_after_an_outage() {
-    let rules = Policy { enter_within_s: 20, stay_for_s: 60, ..policy() };
-    let mut admitted = TestWriter::open(rules.clone(), 2);
+    let rules = Policy { enter_within_s: 20, stay_for_s: 60, ..default_policy() };
+    let mut admitted = TestWriter::with_open_queue(rules.clone(), 2);
     admitted.outage_until(at(300));
-    assert_eq!(admitted.state_of(visitor(1)), TicketState::Admitted);
+    assert_eq!(admitted.ticket_state(visitor_ticket(1)), TicketState::Admitted);
     admitted.advance_to(at(329));
-    admitted.submit_ok(Command::Enter { ticket: visitor(1) });
+    admitted.submit_ok(Command::Enter { ticket: visitor_ticket(1) });
 
-    let mut inside = TestWriter::open(rules, 2);
-    inside.submit_ok(Command::Enter { ticket: visitor(1) });
+    let mut inside = TestWriter::with_open_queue(rules, 2);
+    inside.submit_ok(Command::Enter { ticket: visitor_ticket(1) });
     inside.outage_until(at(300));
     inside.advance_to(at(329));
-    assert_eq!(inside.state_of(visitor(1)), TicketState::Inside);
+    assert_eq!(inside.ticket_state(visitor_ticket(1)), TicketState::Inside);
     inside.advance_to(at(331));
-    assert_eq!(inside.times_of("VisitsEnded"), [at(330)]);
-    assert_eq!(inside.admissions()[1], (visitor(2), at(330)));
+    assert_eq!(inside.event_times("VisitsEnded"), [at(330)]);
+    assert_eq!(inside.admissions()[1], (visitor_ticket(2), at(330)));
 }
 
 #[test]
 fn admissions_do_not_burst_after_an_outage() {
-    let slow = Policy { capacity: 100, admissions_per_minute: Some(60), ..policy() };
-    let mut writer = TestWriter::open(slow, 30);
+    let slow = Policy { capacity: 100, admissions_per_minute: Some(60), ..default_policy() };
+    let mut writer = TestWriter::with_open_queue(slow, 30);
     writer.advance_to(at(2));
     let before = writer.admissions().len();
     writer.outage_until(at(600));
@@ -119,12 +123,12 @@ fn admissions_do_not_burst_after_an_outage() {
 
 #[test]
 fn an_away_visitor_stays_away_across_an_outage() {
-    let mut writer = TestWriter::open(policy(), 3);
+    let mut writer = TestWriter::with_open_queue(default_policy(), 3);
     writer.report_presence(Command::GoAway { indexes: vec![1] });
     writer.outage_until(at(30));
-    assert_eq!(writer.state_of(visitor(2)), TicketState::Away);
-    assert_eq!(writer.state_of(visitor(3)), TicketState::Waiting);
-    writer.submit_ok(Command::Leave { ticket: visitor(1) });
+    assert_eq!(writer.ticket_state(visitor_ticket(2)), TicketState::Away);
+    assert_eq!(writer.ticket_state(visitor_ticket(3)), TicketState::Waiting);
+    writer.submit_ok(Command::Leave { ticket: visitor_ticket(1) });
     writer.advance_to(at(31));
-    assert_eq!(writer.admissions()[1].0, visitor(3));
+    assert_eq!(writer.admissions()[1].0, visitor_ticket(3));
 }

@@ -7,24 +7,24 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, Refusal};
 use uuid::Uuid;
 
-use crate::on_time::writer::{TestWriter, at, at_ms, policy, seat, showing_id, visitor};
+use crate::on_time::writer::{TestWriter, at, at_ms, default_policy, seat, showing_id, visitor_ticket};
 
 /// The maximum delay between a slot becoming free and the next admission, in milliseconds.
 const MAX_ADMISSION_DELAY_MS: i64 = 200;
 
 fn enter(n: u8) -> Command {
-    Command::Enter { ticket: visitor(n) }
+    Command::Enter { ticket: visitor_ticket(n) }
 }
 
 fn leave(n: u8) -> Command {
-    Command::Leave { ticket: visitor(n) }
+    Command::Leave { ticket: visitor_ticket(n) }
 }
 
 fn hold(seats: &[&str]) -> Command {
     let seats = seats.iter().map(|name| seat(name)).collect();
     Command::Hold {
         hold: HoldId(Uuid::from_u128(1)),
-        ticket: visitor(1),
+        ticket: visitor_ticket(1),
         showing: showing_id(),
         seats,
         wheelchair: false,
@@ -32,7 +32,7 @@ fn hold(seats: &[&str]) -> Command {
     }
 }
 
-fn book() -> Command {
+fn confirm_hold_command() -> Command {
     let payment_reference = PaymentReference::new("none").unwrap();
     let (booking, hold) = (BookingId(Uuid::from_u128(2)), HoldId(Uuid::from_u128(1)));
     Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
@@ -45,10 +45,10 @@ fn change_policy(patch: serde_json::Value) -> Command {
 /// Creates an opening with capacity 1, in which the first visitor has been inside for a second and two more
 /// are waiting.
 fn opening_with_one_inside() -> TestWriter {
-    let mut writer = TestWriter::open(policy(), 3);
+    let mut writer = TestWriter::with_open_queue(default_policy(), 3);
     writer.submit_ok(enter(1));
     writer.advance_to(at(1));
-    assert_eq!(writer.admissions(), [(visitor(1), at(0))]);
+    assert_eq!(writer.admissions(), [(visitor_ticket(1), at(0))]);
     writer
 }
 
@@ -58,14 +58,14 @@ fn assert_second_admitted_promptly(writer: &mut TestWriter, freed: Timestamp) {
     writer.advance_to(Timestamp(freed.0 + 1_000));
     let (next, admitted_at) = writer.admissions()[1];
     let waited = admitted_at.ms_since(freed);
-    assert_eq!(next, visitor(2));
+    assert_eq!(next, visitor_ticket(2));
     assert!((0..=MAX_ADMISSION_DELAY_MS).contains(&waited), "the next one waited {waited} ms");
 }
 
 #[test]
 fn leaving_the_seat_window_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
-    writer.submit_ok(Command::LeaveWindow { ticket: visitor(1) });
+    writer.submit_ok(Command::LeaveWindow { ticket: visitor_ticket(1) });
     assert_second_admitted_promptly(&mut writer, at(1));
 }
 
@@ -74,7 +74,7 @@ fn leaving_the_queue_after_admission_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(leave(1));
     assert_second_admitted_promptly(&mut writer, at(1));
-    let mut not_entered = TestWriter::open(policy(), 3);
+    let mut not_entered = TestWriter::with_open_queue(default_policy(), 3);
     not_entered.advance_to(at(1));
     not_entered.submit_ok(leave(1));
     assert_second_admitted_promptly(&mut not_entered, at(1));
@@ -85,40 +85,40 @@ fn booking_promptly_admits_the_next_visitor() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(hold(&["G7"]));
     writer.advance_to(at(2));
-    writer.submit_ok(book());
-    assert_eq!(writer.state_of(visitor(1)), TicketState::Done);
+    writer.submit_ok(confirm_hold_command());
+    assert_eq!(writer.ticket_state(visitor_ticket(1)), TicketState::Done);
     assert_second_admitted_promptly(&mut writer, at(2));
 }
 
 #[test]
 fn an_expired_admission_promptly_admits_the_next_visitor() {
-    let mut writer = TestWriter::open(Policy { enter_within_s: 20, ..policy() }, 3);
+    let mut writer = TestWriter::with_open_queue(Policy { enter_within_s: 20, ..default_policy() }, 3);
     writer.advance_to(at(30));
-    assert_eq!(writer.times_of("AdmissionsExpired"), [at(20)]);
+    assert_eq!(writer.event_times("AdmissionsExpired"), [at(20)]);
     assert_second_admitted_promptly(&mut writer, at(20));
 }
 
 #[test]
 fn an_expired_visit_promptly_admits_the_next_visitor() {
-    let mut writer = TestWriter::open(Policy { stay_for_s: 60, ..policy() }, 3);
+    let mut writer = TestWriter::with_open_queue(Policy { stay_for_s: 60, ..default_policy() }, 3);
     writer.submit_ok(enter(1));
     writer.advance_to(at(70));
-    assert_eq!(writer.times_of("VisitsEnded"), [at(60)]);
+    assert_eq!(writer.event_times("VisitsEnded"), [at(60)]);
     assert_second_admitted_promptly(&mut writer, at(60));
 }
 
 #[test]
 fn a_hold_in_progress_extends_the_visit_and_its_end_admits_the_next() {
-    let rules = Policy { stay_for_s: 60, hold_for_s: 300, ..policy() };
-    let mut writer = TestWriter::open(rules, 3);
+    let rules = Policy { stay_for_s: 60, hold_for_s: 300, ..default_policy() };
+    let mut writer = TestWriter::with_open_queue(rules, 3);
     writer.submit_ok(enter(1));
     writer.advance_to(at(50));
     writer.submit_ok(hold(&["G7"]));
     writer.advance_to(at(349));
-    assert_eq!(writer.state_of(visitor(1)), TicketState::Inside);
+    assert_eq!(writer.ticket_state(visitor_ticket(1)), TicketState::Inside);
     writer.advance_to(at(400));
     assert_eq!(
-        (writer.times_of("HoldsExpired"), writer.times_of("VisitsEnded")),
+        (writer.event_times("HoldsExpired"), writer.event_times("VisitsEnded")),
         (vec![at(350)], vec![at(350)])
     );
     assert_second_admitted_promptly(&mut writer, at(350));
@@ -126,7 +126,7 @@ fn a_hold_in_progress_extends_the_visit_and_its_end_admits_the_next() {
 
 #[test]
 fn slots_freed_in_quick_succession_are_each_refilled_promptly() {
-    let mut writer = TestWriter::open(Policy { capacity: 2, ..policy() }, 9);
+    let mut writer = TestWriter::with_open_queue(Policy { capacity: 2, ..default_policy() }, 9);
     let mut freed = Vec::new();
     for n in 1..=7 {
         // Free the slots 30 ms apart, faster than admission events are written.
@@ -148,8 +148,8 @@ fn slots_freed_in_quick_succession_are_each_refilled_promptly() {
 
 #[test]
 fn the_admission_rate_spaces_admissions_without_bursts_or_extra_delay() {
-    let slow = Policy { capacity: 2, admissions_per_minute: Some(6), ..policy() };
-    let mut writer = TestWriter::open(slow, 4);
+    let slow = Policy { capacity: 2, admissions_per_minute: Some(6), ..default_policy() };
+    let mut writer = TestWriter::with_open_queue(slow, 4);
     writer.advance_to(at(60));
     let times = |writer: &TestWriter| -> Vec<Timestamp> {
         writer.admissions().into_iter().map(|(_, at)| at).collect()
@@ -167,11 +167,11 @@ fn the_admission_rate_spaces_admissions_without_bursts_or_extra_delay() {
 
 // --- away visitors ---
 
-fn go_away(index: u32) -> Command {
+fn go_away_command(index: u32) -> Command {
     Command::GoAway { indexes: vec![index] }
 }
 
-fn come_back(index: u32) -> Command {
+fn return_command(index: u32) -> Command {
     Command::Return { indexes: vec![index] }
 }
 
@@ -182,33 +182,33 @@ fn admitted_tickets(writer: &TestWriter) -> Vec<Ticket> {
 #[test]
 fn an_away_visitor_is_skipped_and_admitted_first_after_returning() {
     let mut writer = opening_with_one_inside();
-    writer.report_presence(go_away(1));
+    writer.report_presence(go_away_command(1));
     writer.submit_ok(leave(1));
     writer.advance_to(at(2));
-    assert_eq!(admitted_tickets(&writer), [visitor(1), visitor(3)]);
-    writer.submit_ok(Command::Join { ticket: visitor(4) });
-    writer.report_presence(come_back(1));
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1), visitor_ticket(3)]);
+    writer.submit_ok(Command::Join { ticket: visitor_ticket(4) });
+    writer.report_presence(return_command(1));
     writer.submit_ok(leave(3));
     writer.advance_to(at(3));
-    assert_eq!(admitted_tickets(&writer), [visitor(1), visitor(3), visitor(2)]);
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1), visitor_ticket(3), visitor_ticket(2)]);
 }
 
 #[test]
 fn a_visitor_who_returns_while_a_slot_is_free_is_admitted_promptly() {
     let mut writer = opening_with_one_inside();
-    writer.report_presence(go_away(1));
-    writer.report_presence(go_away(2));
+    writer.report_presence(go_away_command(1));
+    writer.report_presence(go_away_command(2));
     writer.submit_ok(leave(1));
     writer.advance_to(at(5));
-    assert_eq!(admitted_tickets(&writer), [visitor(1)]);
-    writer.report_presence(come_back(1));
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1)]);
+    writer.report_presence(return_command(1));
     assert_second_admitted_promptly(&mut writer, at(5));
 }
 
 #[test]
 fn presence_events_have_timer_actors_and_are_not_duplicated() {
     let mut writer = opening_with_one_inside();
-    for command in [go_away(1), go_away(1), come_back(1), come_back(1)] {
+    for command in [go_away_command(1), go_away_command(1), return_command(1), return_command(1)] {
         writer.report_presence(command);
     }
     let noticed: Vec<(String, &str)> = writer
@@ -235,7 +235,7 @@ fn raising_the_capacity_admits_at_once_and_logs_the_operator() {
 
 #[test]
 fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_a_slot_is_free() {
-    let mut writer = TestWriter::open(Policy { capacity: 3, ..policy() }, 5);
+    let mut writer = TestWriter::with_open_queue(Policy { capacity: 3, ..default_policy() }, 5);
     for n in 1..=3 {
         writer.advance_to(at_ms(i64::from(n) * 100));
         writer.submit_ok(enter(n));
@@ -243,7 +243,7 @@ fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_a_slot_is_free()
     writer.submit_ok(change_policy(serde_json::json!({"capacity": 1})));
     writer.advance_to(at(10));
     for n in 1..=3 {
-        assert_eq!(writer.state_of(visitor(n)), TicketState::Inside);
+        assert_eq!(writer.ticket_state(visitor_ticket(n)), TicketState::Inside);
     }
     writer.submit_ok(leave(1));
     writer.submit_ok(leave(2));
@@ -251,7 +251,7 @@ fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_a_slot_is_free()
     assert_eq!(writer.admissions().len(), 3);
     writer.submit_ok(leave(3));
     writer.advance_to(at(21));
-    assert_eq!(admitted_tickets(&writer)[3..], [visitor(4)]);
+    assert_eq!(admitted_tickets(&writer)[3..], [visitor_ticket(4)]);
 }
 
 #[test]
@@ -260,17 +260,17 @@ fn pausing_stops_only_automatic_admissions_and_is_idempotent() {
     writer.submit_ok(Command::Pause);
     writer.submit_ok(Command::Pause);
     writer.submit_ok(leave(1));
-    writer.submit_ok(Command::Join { ticket: visitor(4) });
+    writer.submit_ok(Command::Join { ticket: visitor_ticket(4) });
     writer.advance_to(at(30));
-    assert_eq!(admitted_tickets(&writer), [visitor(1)]);
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1)]);
     writer.submit_ok(Command::AdmitByHand { admission: AdmissionId(Uuid::from_u128(9)), count: 1 });
     writer.submit_ok(leave(2));
     writer.submit_ok(Command::Resume);
     writer.submit_ok(Command::Resume);
     writer.advance_to(at(31));
-    assert_eq!(admitted_tickets(&writer), [visitor(1), visitor(2), visitor(3)]);
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1), visitor_ticket(2), visitor_ticket(3)]);
     for kind in ["OpeningPaused", "OpeningResumed"] {
-        assert_eq!(writer.times_of(kind).len(), 1, "{kind}");
+        assert_eq!(writer.event_times(kind).len(), 1, "{kind}");
     }
 }
 
@@ -279,14 +279,17 @@ fn draining_refuses_joins_serves_the_queue_and_closes_when_it_is_empty() {
     let mut writer = opening_with_one_inside();
     writer.submit_ok(Command::Drain);
     writer.submit_ok(Command::Drain);
-    let refused = writer.submit(Command::Join { ticket: visitor(4) });
+    let refused = writer.submit(Command::Join { ticket: visitor_ticket(4) });
     assert!(matches!(refused, Err(Refusal::WrongState { .. })), "{refused:?}");
     for n in 1..=3 {
         writer.submit_ok(leave(n));
         writer.advance_to(Timestamp(writer.now.0 + 200));
     }
-    assert_eq!(admitted_tickets(&writer), [visitor(1), visitor(2), visitor(3)]);
-    assert_eq!((writer.times_of("OpeningDrained").len(), writer.times_of("OpeningClosed").len()), (1, 1));
+    assert_eq!(admitted_tickets(&writer), [visitor_ticket(1), visitor_ticket(2), visitor_ticket(3)]);
+    assert_eq!(
+        (writer.event_times("OpeningDrained").len(), writer.event_times("OpeningClosed").len()),
+        (1, 1)
+    );
     writer.submit_ok(Command::Close);
-    assert_eq!(writer.times_of("OpeningClosed").len(), 1);
+    assert_eq!(writer.event_times("OpeningClosed").len(), 1);
 }

@@ -30,7 +30,7 @@ pub(crate) fn at(seconds: i64) -> Timestamp {
     at_ms(seconds * 1_000)
 }
 
-pub(crate) fn concert() -> OpeningId {
+pub(crate) fn opening_id() -> OpeningId {
     OpeningId::new("concert").unwrap()
 }
 
@@ -43,12 +43,12 @@ pub(crate) fn seat(name: &str) -> SeatId {
 }
 
 /// The default test policy: a seat window with capacity 1 and no payment.
-pub(crate) fn policy() -> Policy {
+pub(crate) fn default_policy() -> Policy {
     Policy { capacity: 1, payment: Payment::None, ..Policy::default() }
 }
 
 /// Returns the ticket of visitor number `n`.
-pub(crate) fn visitor(n: u8) -> Ticket {
+pub(crate) fn visitor_ticket(n: u8) -> Ticket {
     Ticket([n; 32])
 }
 
@@ -59,7 +59,7 @@ pub(crate) struct TestWriter {
     pub(crate) log: Vec<StoredRecord>,
     pub(crate) now: Timestamp,
     replies: HashMap<u64, Reply>,
-    last_token: u64,
+    last_reply_token: u64,
 }
 
 impl TestWriter {
@@ -73,7 +73,7 @@ impl TestWriter {
             log: Vec::new(),
             now: at(-3_600),
             replies: HashMap::new(),
-            last_token: 0,
+            last_reply_token: 0,
         };
         writer.restart();
         writer
@@ -86,7 +86,7 @@ impl TestWriter {
         let seating = serde_json::json!({"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]});
         let seating = serde_json::from_value(seating).unwrap();
         let hall = PlanName::new("hall").unwrap();
-        let seed = writer.config.draw_keys.seed("a", &concert(), schedule_id(&concert())).unwrap();
+        let seed = writer.config.draw_keys.seed("a", &opening_id(), schedule_id(&opening_id())).unwrap();
         let schedule = Schedule {
             titles: Default::default(),
             title: "Concert".to_owned(),
@@ -120,11 +120,11 @@ impl TestWriter {
     }
 
     /// Starts a writer with an open opening that `visitors` visitors have joined.
-    pub(crate) fn open(policy: Policy, visitors: u8) -> Self {
+    pub(crate) fn with_open_queue(policy: Policy, visitors: u8) -> Self {
         let mut writer = Self::with_opening(policy, None, at(86_400));
         writer.advance_to(at(0));
         for n in 1..=visitors {
-            writer.submit_ok(Command::Join { ticket: visitor(n) });
+            writer.submit_ok(Command::Join { ticket: visitor_ticket(n) });
         }
         writer
     }
@@ -215,11 +215,13 @@ impl TestWriter {
 
     /// Submits a command and returns its result.
     pub(crate) fn submit(&mut self, command: Command) -> Result<CommandResult, Refusal> {
-        self.last_token += 1;
-        let digest = command.digest(&concert());
+        self.last_reply_token += 1;
+        let digest = command.digest(&opening_id());
         let id = match &command {
-            Command::Schedule(_) => schedule_id(&concert()),
-            command => command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_token.into()))),
+            Command::Schedule(_) => schedule_id(&opening_id()),
+            command => {
+                command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.last_reply_token.into())))
+            }
         };
         let actor = match &command {
             Command::Join { ticket }
@@ -227,13 +229,13 @@ impl TestWriter {
             | Command::Enter { ticket }
             | Command::LeaveWindow { ticket }
             | Command::Hold { ticket, .. } => Actor::Visitor(*ticket),
-            Command::Confirm { .. } => Actor::Visitor(visitor(1)),
+            Command::Confirm { .. } => Actor::Visitor(visitor_ticket(1)),
             _ => Actor::Operator("desk".into()),
         };
-        let (now, token) = (self.now, self.last_token);
+        let (now, token) = (self.now, self.last_reply_token);
         let request = Request { id, digest, actor, now, command };
         let patience_until = now.plus_s(5);
-        let submitted = SubmittedCommand { opening: concert(), request, patience_until, reply_to: token };
+        let submitted = SubmittedCommand { opening: opening_id(), request, patience_until, reply_to: token };
         self.partition().submit(Box::new(submitted), now);
         self.drain_outputs();
         match self.replies.remove(&token).expect("every command is answered at once here") {
@@ -255,7 +257,7 @@ impl TestWriter {
     /// Delivers a presence command, which reports that visitors went away or returned.
     pub(crate) fn report_presence(&mut self, command: Command) {
         let now = self.now;
-        self.partition().on_presence_notice(&concert(), command, now);
+        self.partition().on_presence_notice(&opening_id(), command, now);
         self.drain_outputs();
     }
 
@@ -271,7 +273,7 @@ impl TestWriter {
     }
 
     /// Returns the times of all events of type `kind`.
-    pub(crate) fn times_of(&self, kind: &str) -> Vec<Timestamp> {
+    pub(crate) fn event_times(&self, kind: &str) -> Vec<Timestamp> {
         let events = self.events();
         events.iter().filter(|(_, event)| event.kind() == kind).map(|(_, event)| event.at()).collect()
     }
@@ -287,8 +289,8 @@ impl TestWriter {
         admissions
     }
 
-    pub(crate) fn state_of(&mut self, ticket: Ticket) -> TicketState {
+    pub(crate) fn ticket_state(&mut self, ticket: Ticket) -> TicketState {
         let state = self.partition().state();
-        state.openings[&concert()].opening.queue().ticket(&ticket).unwrap().0
+        state.openings[&opening_id()].opening.queue().ticket(&ticket).unwrap().0
     }
 }

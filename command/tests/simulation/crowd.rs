@@ -24,9 +24,9 @@ use usher_opening::{
 use uuid::Uuid;
 
 /// The number of concurrent visitors.
-const VISITORS: u8 = 8;
+const VISITOR_COUNT: u8 = 8;
 /// The number of seats in the hall.
-const SEATS: usize = 12;
+const SEAT_COUNT: usize = 12;
 /// The prefix of every visitor's secret, which makes leaks easy to search for.
 const SECRET_PREFIX: [u8; 16] = [0xc3; 16];
 const DRAW_KEY: &str = "the draw key of the simulated keyring";
@@ -76,7 +76,7 @@ fn seat(i: usize) -> SeatId {
 enum VisitorGoal {
     Join,
     Enter,
-    Seats,
+    HoldSeats,
     /// Pay for the hold after sending this many other requests.
     Pay(HoldId, u8),
     Leave,
@@ -99,7 +99,7 @@ struct Client {
     holds: Vec<HoldId>,
     bookings: Vec<BookingId>,
     /// The client's last accepted request.
-    last_accepted: Option<Request>,
+    last_accepted_request: Option<Request>,
 }
 
 /// All simulated clients.
@@ -112,7 +112,7 @@ pub(crate) struct Crowd {
 
 /// Builds the request that schedules the opening, with randomised settings.
 pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
-    let seats: Vec<_> = (0..SEATS).map(|i| serde_json::json!({"seat_guid": seat(i).as_str()})).collect();
+    let seats: Vec<_> = (0..SEAT_COUNT).map(|i| serde_json::json!({"seat_guid": seat(i).as_str()})).collect();
     let seating = serde_json::from_value(serde_json::json!({
         "name": "Hall", "zones": [{"rows": [{"seats": seats}]}]
     }));
@@ -152,16 +152,24 @@ fn request(actor: Actor, id: Option<CommandId>, command: Command) -> Request {
     Request { id, digest, actor, now: Timestamp(0), command }
 }
 
-fn uuid(random: &mut StdRng) -> Uuid {
+fn random_uuid(random: &mut StdRng) -> Uuid {
     Uuid::from_u128(random.random())
 }
 
 impl Crowd {
     /// Creates the clients: the operator first, then the visitors.
     pub(crate) fn new() -> Self {
-        let clients = (0..=VISITORS).map(|client_index| {
-            let role = if client_index == 0 { ClientRole::Operator } else { visitor(client_index, 0) };
-            Client { client_index, generation: 0, role, holds: vec![], bookings: vec![], last_accepted: None }
+        let clients = (0..=VISITOR_COUNT).map(|client_index| {
+            let role =
+                if client_index == 0 { ClientRole::Operator } else { new_visitor_role(client_index, 0) };
+            Client {
+                client_index,
+                generation: 0,
+                role,
+                holds: vec![],
+                bookings: vec![],
+                last_accepted_request: None,
+            }
         });
         Self { clients: clients.collect(), all_holds: Vec::new() }
     }
@@ -171,8 +179,8 @@ impl Crowd {
     }
 
     /// Returns the next request of `client`.
-    pub(crate) fn next(&mut self, client: usize, random: &mut StdRng) -> Request {
-        let request = self.clients[client].next(&self.all_holds, random);
+    pub(crate) fn next_request(&mut self, client: usize, random: &mut StdRng) -> Request {
+        let request = self.clients[client].next_request(&self.all_holds, random);
         if let Command::Hold { hold, .. } | Command::HoldBest { hold, .. } = &request.command {
             self.clients[client].holds.push(*hold);
             self.all_holds.push(*hold);
@@ -184,7 +192,7 @@ impl Crowd {
     pub(crate) fn on_reply(&mut self, client: usize, request: &Request, reply: &Reply, random: &mut StdRng) {
         let client = &mut self.clients[client];
         if let Reply::Done { created: true, .. } = reply {
-            client.last_accepted = Some(request.clone());
+            client.last_accepted_request = Some(request.clone());
         }
         let ClientRole::Visitor { ticket, goal } = client.role else { return };
         let goal = next_goal(goal, &request.command, reply, random);
@@ -193,13 +201,13 @@ impl Crowd {
             // The ticket is finished, so the client continues as a new visitor.
             None => {
                 client.generation += 1;
-                visitor(client.client_index, client.generation)
+                new_visitor_role(client.client_index, client.generation)
             }
         };
     }
 }
 
-fn visitor(client_index: u8, generation: u8) -> ClientRole {
+fn new_visitor_role(client_index: u8, generation: u8) -> ClientRole {
     let mut secret = [0; 32];
     secret[..16].copy_from_slice(&SECRET_PREFIX);
     secret[16..18].copy_from_slice(&[client_index, generation]);
@@ -220,7 +228,7 @@ fn next_goal(
             }
             CommandResult::Entry { state: TicketState::Inside, .. } => match goal {
                 VisitorGoal::Pay(..) => goal,
-                _ => VisitorGoal::Seats,
+                _ => VisitorGoal::HoldSeats,
             },
             CommandResult::Hold { hold, state: HoldState::Live, .. } => {
                 let patient = random.random_bool(0.7);
@@ -246,17 +254,17 @@ fn next_goal(
 }
 
 impl Client {
-    fn next(&mut self, all_holds: &[HoldId], random: &mut StdRng) -> Request {
+    fn next_request(&mut self, all_holds: &[HoldId], random: &mut StdRng) -> Request {
         let (ticket, goal) = match self.role {
             ClientRole::Operator => return operator_request(random),
             ClientRole::Visitor { ticket, goal } => (ticket, goal),
         };
-        match (random.random_range(0..100), self.last_accepted.clone()) {
+        match (random.random_range(0..100), self.last_accepted_request.clone()) {
             (0..5, Some(again)) => again,
-            (5..8, Some(other)) => self.reuse_id(other, ticket),
+            (5..8, Some(other)) => self.request_with_reused_id(other, ticket),
             (8..11, _) if !all_holds.is_empty() => {
                 let hold = *all_holds.choose(random).unwrap();
-                request(Actor::Visitor(ticket), None, self.hold(hold, ticket, random))
+                request(Actor::Visitor(ticket), None, self.hold_command(hold, ticket, random))
             }
             (11..30, _) => self.random_request(ticket, random),
             (30..34, _) => request(Actor::Visitor(ticket), None, Command::AskReceipt { ticket }),
@@ -265,7 +273,7 @@ impl Client {
     }
 
     /// Builds a request that reuses an accepted command's id with different content.
-    fn reuse_id(&self, other: Request, ticket: Ticket) -> Request {
+    fn request_with_reused_id(&self, other: Request, ticket: Ticket) -> Request {
         let command = match other.command.clone() {
             Command::Hold { hold, ticket, seats, .. } => Command::Hold {
                 hold,
@@ -285,8 +293,8 @@ impl Client {
         let command = match goal {
             VisitorGoal::Join => Command::Join { ticket },
             VisitorGoal::Enter => Command::Enter { ticket },
-            VisitorGoal::Seats => self.hold(HoldId(uuid(random)), ticket, random),
-            VisitorGoal::Pay(hold, 0) => return self.pay(hold, ticket, random),
+            VisitorGoal::HoldSeats => self.hold_command(HoldId(random_uuid(random)), ticket, random),
+            VisitorGoal::Pay(hold, 0) => return self.payment_request(hold, ticket, random),
             VisitorGoal::Pay(hold, more) => {
                 self.role = ClientRole::Visitor { ticket, goal: VisitorGoal::Pay(hold, more - 1) };
                 Command::Enter { ticket }
@@ -296,9 +304,9 @@ impl Client {
         request(visitor, None, command)
     }
 
-    fn hold(&self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Command {
-        let first = random.random_range(0..SEATS);
-        let seats = (first..SEATS.min(first + random.random_range(1..4))).map(seat).collect();
+    fn hold_command(&self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Command {
+        let first = random.random_range(0..SEAT_COUNT);
+        let seats = (first..SEAT_COUNT.min(first + random.random_range(1..4))).map(seat).collect();
         let showing = showing(["evening", "matinee"].choose(random).unwrap()).showing;
         if random.random_bool(0.3) {
             let relax = *[Relaxation::Nothing, Relaxation::Single, Relaxation::Split].choose(random).unwrap();
@@ -314,10 +322,10 @@ impl Client {
         let command = match random.random_range(0..12) {
             0 => Command::Join { ticket },
             1 => Command::Enter { ticket },
-            2 | 3 => self.hold(HoldId(uuid(random)), ticket, random),
-            4..7 => return self.pay(hold, ticket, random),
+            2 | 3 => self.hold_command(HoldId(random_uuid(random)), ticket, random),
+            4..7 => return self.payment_request(hold, ticket, random),
             7 => Command::Release { hold, ticket },
-            8 => Command::Extend { hold, ticket, extension: ExtensionId(uuid(random)) },
+            8 => Command::Extend { hold, ticket, extension: ExtensionId(random_uuid(random)) },
             9 if random.random_bool(0.2) => Command::Leave { ticket },
             10 if random.random_bool(0.2) => Command::LeaveWindow { ticket },
             _ => Command::Enter { ticket },
@@ -327,15 +335,15 @@ impl Client {
 
     /// Builds a request that settles a payment, sometimes repeating one under another booking id, or that
     /// cancels a booking.
-    fn pay(&mut self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Request {
+    fn payment_request(&mut self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Request {
         let merchant = Actor::Merchant("shop".into());
         if random.random_bool(0.4)
             && let Some(booking) = self.bookings.choose(random).copied()
         {
-            let seat = random.random_bool(0.2).then(|| seat(random.random_range(0..SEATS)));
+            let seat = random.random_bool(0.2).then(|| seat(random.random_range(0..SEAT_COUNT)));
             return request(merchant, None, Command::Cancel { booking, seat });
         }
-        let booking = BookingId(uuid(random));
+        let booking = BookingId(random_uuid(random));
         self.bookings.push(booking);
         let payment_reference = PaymentReference::new(&format!("p{}", random.random_range(0..3))).unwrap();
         let actor = if random.random_bool(0.1) { Actor::Visitor(ticket) } else { merchant };
@@ -349,12 +357,12 @@ impl Client {
 
 fn operator_request(random: &mut StdRng) -> Request {
     let actor = Actor::Operator("simulated".into());
-    let key = Some(CommandId(uuid(random)));
+    let key = Some(CommandId(random_uuid(random)));
     match random.random_range(0..600) {
         0..40 => request(actor, key, Command::Pause),
         40..240 => request(actor, key, Command::Resume),
         240..360 => {
-            let admission = AdmissionId(uuid(random));
+            let admission = AdmissionId(random_uuid(random));
             request(actor, None, Command::AdmitByHand { admission, count: random.random_range(1..5) })
         }
         360..400 => {

@@ -24,7 +24,7 @@ use crate::simulation::summary::CoverageCounts;
 use crate::simulation::world::World;
 
 /// The number of seeds in each test run.
-const SEEDS: u64 = 1_500;
+const SEED_COUNT: u64 = 1_500;
 /// The number of seeds within which a disabled safeguard must be detected.
 const MAX_SEEDS_TO_DETECT: u64 = 1_500;
 
@@ -34,7 +34,7 @@ fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
         let mut world = World::new(seed, rules);
         world.run();
         world.settle()?;
-        rule_checker::check(&world)
+        rule_checker::check_invariants(&world)
     }));
     result.unwrap_or_else(|panic| {
         let message = panic.downcast_ref::<String>().cloned();
@@ -48,7 +48,7 @@ fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
 fn invariants_hold_under_all_injected_faults() {
     let one =
         std::env::var("USHER_STACK_SEED").ok().map(|seed| seed.parse::<u64>().expect("a seed is a number"));
-    let seeds = one.map_or(0..SEEDS, |seed| seed..seed + 1);
+    let seeds = one.map_or(0..SEED_COUNT, |seed| seed..seed + 1);
     let all = Mutex::new(CoverageCounts::default());
     let cores = std::thread::available_parallelism().unwrap().get();
     std::thread::scope(|scope| {
@@ -68,22 +68,27 @@ fn invariants_hold_under_all_injected_faults() {
     if one.is_none() {
         // Check that the simulation reached each case, because an uneventful one would find nothing.
         assert!(
-            all.bookings > SEEDS
-                && all.takeovers > 2 * SEEDS
-                && all.void_records > SEEDS
-                && all.refunds > SEEDS / 2,
+            all.bookings > SEED_COUNT
+                && all.takeovers > 2 * SEED_COUNT
+                && all.void_records > SEED_COUNT
+                && all.refunds > SEED_COUNT / 2,
             "{all:?}"
         );
         assert!(
-            all.late_bookings > SEEDS / 10
-                && all.cancelled > SEEDS / 2
-                && all.expired_holds > SEEDS
-                && all.owner_changes > SEEDS,
+            all.late_bookings > SEED_COUNT / 10
+                && all.cancelled_bookings > SEED_COUNT / 2
+                && all.expired_holds > SEED_COUNT
+                && all.owner_changes > SEED_COUNT,
             "{all:?}"
         );
-        assert!(all.missed_admissions > SEEDS && all.closed > SEEDS / 10 && all.archived > SEEDS, "{all:?}");
-        assert!(all.batched > SEEDS && all.during_handover > SEEDS / 2, "{all:?}");
-        assert!(all.followers_receipts > SEEDS / 20, "{all:?}");
+        assert!(
+            all.missed_admissions > SEED_COUNT
+                && all.closed_openings > SEED_COUNT / 10
+                && all.archived_refusals > SEED_COUNT,
+            "{all:?}"
+        );
+        assert!(all.batched_replies > SEED_COUNT && all.commands_during_handover > SEED_COUNT / 2, "{all:?}");
+        assert!(all.follower_receipts > SEED_COUNT / 20, "{all:?}");
     }
 }
 

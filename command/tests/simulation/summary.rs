@@ -11,22 +11,22 @@ pub(crate) struct CoverageCounts {
     pub(crate) refunds: u64,
     /// Bookings of holds that had expired.
     pub(crate) late_bookings: u64,
-    pub(crate) cancelled: u64,
+    pub(crate) cancelled_bookings: u64,
     /// Holds that expired.
     pub(crate) expired_holds: u64,
     /// Admissions that expired unused.
     pub(crate) missed_admissions: u64,
-    pub(crate) closed: u64,
+    pub(crate) closed_openings: u64,
     /// Commands that were refused because the opening was archived.
-    pub(crate) archived: u64,
+    pub(crate) archived_refusals: u64,
     /// Takeovers by a different process than the previous owner.
     pub(crate) owner_changes: u64,
     /// Definite replies that were delivered as part of a batch.
-    pub(crate) batched: u64,
+    pub(crate) batched_replies: u64,
     /// Commands that an owner accepted after it had lost its assignment.
-    pub(crate) during_handover: u64,
+    pub(crate) commands_during_handover: u64,
     /// Receipts that a follower issued.
-    pub(crate) followers_receipts: u64,
+    pub(crate) follower_receipts: u64,
 }
 
 impl CoverageCounts {
@@ -38,14 +38,14 @@ impl CoverageCounts {
         self.bookings += other.bookings;
         self.refunds += other.refunds;
         self.late_bookings += other.late_bookings;
-        self.cancelled += other.cancelled;
+        self.cancelled_bookings += other.cancelled_bookings;
         self.expired_holds += other.expired_holds;
         self.missed_admissions += other.missed_admissions;
-        self.closed += other.closed;
-        self.archived += other.archived;
+        self.closed_openings += other.closed_openings;
+        self.archived_refusals += other.archived_refusals;
         self.owner_changes += other.owner_changes;
-        self.batched += other.batched;
-        self.during_handover += other.during_handover;
-        self.followers_receipts += other.followers_receipts;
+        self.batched_replies += other.batched_replies;
+        self.commands_during_handover += other.commands_during_handover;
+        self.follower_receipts += other.follower_receipts;
     }
 }

@@ -20,13 +20,13 @@ use crate::simulation::crowd::{self, Crowd, opening};
 use crate::simulation::summary::CoverageCounts;
 
 /// The number of random steps before faults stop and the world settles.
-const STEPS: usize = 2_500;
+const FAULTY_STEP_COUNT: usize = 2_500;
 /// The number of concurrent processes.
-const NODES: usize = 3;
+const NODE_COUNT: usize = 3;
 /// One in this many runs continues until long after the opening has ended.
-const LONG_LIVED_ONE_IN: u64 = 9;
+const SEEDS_PER_LONG_RUN: u64 = 9;
 /// The number of steps in each further half-year of a long run.
-const LATE_STEPS: usize = 150;
+const STEPS_PER_HALF_YEAR: usize = 150;
 /// The maximum number of fault-free steps until every caller must have a reply.
 const MAX_SETTLING_STEPS: usize = 20_000;
 
@@ -46,12 +46,12 @@ pub(crate) struct ObservedReply {
     pub(crate) request: Request,
     pub(crate) reply: Reply,
     /// When the reply arrived.
-    pub(crate) at: Timestamp,
+    pub(crate) received_at: Timestamp,
 }
 
 impl ObservedReply {
     /// Whether the reply is a refusal because the opening is archived.
-    pub(crate) fn is_archived(&self) -> bool {
+    pub(crate) fn is_archived_refusal(&self) -> bool {
         matches!(&self.reply, Reply::Refused { refusal, .. } if matches!(**refusal, Refusal::Archived { .. }))
     }
 }
@@ -61,7 +61,7 @@ struct Node {
     /// A new id after each crash, so that reports for the old process's records are dropped.
     id: usize,
     partition: Partition<u64>,
-    inbox: VecDeque<AppendReport>,
+    pending_reports: VecDeque<AppendReport>,
     paused_until: Timestamp,
     /// Whether the consumer group has revoked its assignment.
     is_revoked: bool,
@@ -71,26 +71,26 @@ struct Node {
 pub(crate) struct World {
     pub(crate) log: SimulatedLog,
     pub(crate) replies: Vec<ObservedReply>,
-    pub(crate) unanswered: usize,
+    pub(crate) unanswered_count: usize,
     /// Counts of the cases that cannot be seen in the log.
-    pub(crate) counts: CoverageCounts,
+    pub(crate) coverage_counts: CoverageCounts,
     /// The directory for the spill file and snapshots.
     directory: TempDir,
     random: StdRng,
     faults: FaultRates,
-    long_lived: bool,
+    is_long_run: bool,
     now: Timestamp,
     config: WriterConfig,
     nodes: Vec<Node>,
-    next_node: usize,
+    last_node_id: usize,
     crowd: Crowd,
     /// The token of each client's outstanding command, if any.
-    outstanding: Vec<Option<u64>>,
-    waiting: HashMap<u64, PendingRequest>,
+    outstanding_tokens: Vec<Option<u64>>,
+    pending_requests: HashMap<u64, PendingRequest>,
     /// Batches in flight: each member, with its reply once there is one.
     batches: Vec<Vec<(u64, Option<Reply>)>>,
     /// The tokens of commands to retry.
-    to_retry: Vec<u64>,
+    retry_tokens: Vec<u64>,
     next_token: u64,
 }
 
@@ -110,24 +110,24 @@ impl World {
             directory,
             log: SimulatedLog::new(1),
             replies: Vec::new(),
-            unanswered: 0,
-            counts: CoverageCounts::default(),
+            unanswered_count: 0,
+            coverage_counts: CoverageCounts::default(),
             batches: Vec::new(),
             random: StdRng::seed_from_u64(seed),
             // Half of the runs have fewer faults, so that they make more progress.
             faults: if seed.is_multiple_of(2) { FaultRates::ALL } else { FaultRates::ALL.scaled(0.2) },
-            long_lived: seed % LONG_LIVED_ONE_IN == 1,
+            is_long_run: seed % SEEDS_PER_LONG_RUN == 1,
             now: Timestamp(1_700_000_000_000),
             config,
             nodes: Vec::new(),
-            next_node: 0,
-            outstanding: vec![None; crowd.len()],
+            last_node_id: 0,
+            outstanding_tokens: vec![None; crowd.len()],
             crowd,
-            waiting: HashMap::new(),
-            to_retry: Vec::new(),
+            pending_requests: HashMap::new(),
+            retry_tokens: Vec::new(),
             next_token: 0,
         };
-        for _ in 0..NODES {
+        for _ in 0..NODE_COUNT {
             let node = world.new_node();
             world.nodes.push(node);
         }
@@ -137,13 +137,13 @@ impl World {
     }
 
     fn new_node(&mut self) -> Node {
-        self.next_node += 1;
-        let address = format!("http://127.0.0.1:{}", self.next_node);
+        self.last_node_id += 1;
+        let address = format!("http://127.0.0.1:{}", self.last_node_id);
         let config = Arc::new(WriterConfig { address, ..self.config.clone() });
         Node {
-            id: self.next_node,
+            id: self.last_node_id,
             partition: Partition::new(0, config),
-            inbox: VecDeque::new(),
+            pending_reports: VecDeque::new(),
             paused_until: Timestamp(0),
             is_revoked: false,
         }
@@ -152,10 +152,10 @@ impl World {
     /// Runs the simulation's random steps, with faults.
     pub(crate) fn run(&mut self) {
         self.assign_exclusively(0);
-        self.run_steps(STEPS);
-        for _ in 0..if self.long_lived { 3 } else { 0 } {
+        self.run_steps(FAULTY_STEP_COUNT);
+        for _ in 0..if self.is_long_run { 3 } else { 0 } {
             self.now = self.now.plus_s(HALF_A_YEAR_S);
-            self.run_steps(LATE_STEPS);
+            self.run_steps(STEPS_PER_HALF_YEAR);
         }
     }
 
@@ -165,21 +165,21 @@ impl World {
             match self.random.random_range(0..1_000) {
                 0..300 => self.step_log(),
                 300..480 => self.deliver_reports(),
-                480..600 => self.follow(),
+                480..600 => self.read_log_on_random_node(),
                 600..815 => self.send_next_request(),
                 815..830 => self.send_batch(),
                 830..840 => self.report_random_presence(),
                 840..975 => self.pass_time(2_000),
                 975..980 => self.pass_time(40_000),
                 980..983 => {
-                    let owner = self.random.random_range(0..NODES);
+                    let owner = self.random.random_range(0..NODE_COUNT);
                     self.assign_exclusively(owner);
                 }
                 983..985 => self.rebalance(),
                 985..990 => self.assign_one_node_only(),
                 990..994 => self.check_end_offset(),
-                994..997 => self.pause(),
-                _ => self.crash(),
+                994..997 => self.pause_random_node(),
+                _ => self.crash_random_node(),
             }
         }
     }
@@ -197,17 +197,17 @@ impl World {
                 self.step_log();
             }
             self.deliver_reports();
-            self.follow();
+            self.read_log_on_random_node();
             self.pass_time(200);
             self.check_end_offset();
-            let answered = self.outstanding.iter().all(Option::is_none);
+            let answered = self.outstanding_tokens.iter().all(Option::is_none);
             if step > 50 && answered && self.log.in_flight() == 0 && self.nodes[0].partition.in_flight() == 0
             {
                 return Ok(());
             }
         }
-        self.unanswered = self.outstanding.iter().flatten().count();
-        Err(format!("{} callers got no answer in peace", self.unanswered))
+        self.unanswered_count = self.outstanding_tokens.iter().flatten().count();
+        Err(format!("{} callers got no answer in peace", self.unanswered_count))
     }
 
     /// The partition of the process that is the owner after settling.
@@ -216,7 +216,7 @@ impl World {
     }
 
     fn random_running_node(&mut self) -> Option<usize> {
-        let node = self.random.random_range(0..NODES);
+        let node = self.random.random_range(0..NODE_COUNT);
         (self.nodes[node].paused_until <= self.now).then_some(node)
     }
 
@@ -224,20 +224,20 @@ impl World {
         if let Some((id, report)) = self.log.step(&self.faults, &mut self.random)
             && let Some(node) = self.nodes.iter_mut().find(|node| node.id == id)
         {
-            node.inbox.push_back(report);
+            node.pending_reports.push_back(report);
         }
     }
 
     fn deliver_reports(&mut self) {
         let Some(node_index) = self.random_running_node() else { return };
-        let count = self.random.random_range(0..=self.nodes[node_index].inbox.len());
-        let reports: Vec<AppendReport> = self.nodes[node_index].inbox.drain(..count).collect();
+        let count = self.random.random_range(0..=self.nodes[node_index].pending_reports.len());
+        let reports: Vec<AppendReport> = self.nodes[node_index].pending_reports.drain(..count).collect();
         let random = self.random.random();
         self.nodes[node_index].partition.on_delivery_reports(reports, self.now, random);
         self.execute_outputs(node_index);
     }
 
-    fn follow(&mut self) {
+    fn read_log_on_random_node(&mut self) {
         let Some(node_index) = self.random_running_node() else { return };
         if !self.nodes[node_index].partition.is_following() {
             return;
@@ -251,8 +251,8 @@ impl World {
 
     fn send_next_request(&mut self) {
         let client = self.random.random_range(0..self.crowd.len());
-        if self.outstanding[client].is_none() {
-            let request = self.crowd.next(client, &mut self.random);
+        if self.outstanding_tokens[client].is_none() {
+            let request = self.crowd.next_request(client, &mut self.random);
             self.send(client, request);
         }
     }
@@ -261,8 +261,8 @@ impl World {
     fn send_batch(&mut self) {
         let (node_index, mut batch) = (self.pick_node(), Vec::new());
         for client in 1..self.crowd.len() {
-            if self.outstanding[client].is_none() && self.random.random_bool(0.5) {
-                let request = self.crowd.next(client, &mut self.random);
+            if self.outstanding_tokens[client].is_none() && self.random.random_bool(0.5) {
+                let request = self.crowd.next_request(client, &mut self.random);
                 batch.push((self.submit(node_index, client, request), None));
             }
         }
@@ -280,15 +280,15 @@ impl World {
     fn pick_node(&mut self) -> usize {
         match self.nodes.iter().position(|node| node.partition.is_serving()) {
             Some(owner) if self.random.random_bool(0.9) => owner,
-            _ => self.random.random_range(0..NODES),
+            _ => self.random.random_range(0..NODE_COUNT),
         }
     }
 
     fn submit(&mut self, node_index: usize, client: usize, request: Request) -> u64 {
         let token = self.next_token;
         self.next_token += 1;
-        self.outstanding[client] = Some(token);
-        self.waiting.insert(token, PendingRequest { client, request: request.clone() });
+        self.outstanding_tokens[client] = Some(token);
+        self.pending_requests.insert(token, PendingRequest { client, request: request.clone() });
         let patience_until = self.now + self.config.patience;
         let submitted = SubmittedCommand { opening: opening(), request, patience_until, reply_to: token };
         self.nodes[node_index].partition.submit(Box::new(submitted), self.now);
@@ -297,10 +297,10 @@ impl World {
 
     fn pass_time(&mut self, max_ms: i64) {
         self.now = Timestamp(self.now.0 + self.random.random_range(1..=max_ms));
-        for token in std::mem::take(&mut self.to_retry) {
+        for token in std::mem::take(&mut self.retry_tokens) {
             self.retry(token);
         }
-        for node_index in 0..NODES {
+        for node_index in 0..NODE_COUNT {
             if self.nodes[node_index].paused_until <= self.now {
                 let random = self.random.random();
                 self.nodes[node_index].partition.tick(self.now, random);
@@ -311,7 +311,7 @@ impl World {
     }
 
     fn assign_exclusively(&mut self, owner: usize) {
-        for node_index in 0..NODES {
+        for node_index in 0..NODE_COUNT {
             self.assign(node_index, node_index == owner);
             if node_index != owner {
                 self.nodes[node_index].partition.set_wanted(false, self.now, self.random.random());
@@ -322,8 +322,8 @@ impl World {
 
     /// The consumer group revokes the partition, and assigns it now or in its next rebalance.
     fn rebalance(&mut self) {
-        let assignee = self.random.random_range(0..=NODES);
-        for node_index in 0..NODES {
+        let assignee = self.random.random_range(0..=NODE_COUNT);
+        for node_index in 0..NODE_COUNT {
             self.assign(node_index, node_index == assignee);
         }
     }
@@ -337,7 +337,7 @@ impl World {
     /// Changes one node's assignment without informing the others, so that two nodes or none may try to own
     /// the partition.
     fn assign_one_node_only(&mut self) {
-        let node_index = self.random.random_range(0..NODES);
+        let node_index = self.random.random_range(0..NODE_COUNT);
         let assigned = self.random.random_bool(0.8);
         self.assign(node_index, assigned);
     }
@@ -365,19 +365,19 @@ impl World {
         self.execute_outputs(node_index);
     }
 
-    fn pause(&mut self) {
-        let node_index = self.random.random_range(0..NODES);
+    fn pause_random_node(&mut self) {
+        let node_index = self.random.random_range(0..NODE_COUNT);
         self.nodes[node_index].paused_until = Timestamp(self.now.0 + self.random.random_range(1_000..30_000));
     }
 
     /// Crashes a random process and replaces it. Waiting clients retry.
-    fn crash(&mut self) {
-        let node_index = self.random.random_range(0..NODES);
+    fn crash_random_node(&mut self) {
+        let node_index = self.random.random_range(0..NODE_COUNT);
         self.log.crash(self.nodes[node_index].id, &mut self.random);
         let mut node = self.new_node();
         if self.random.random_bool(0.5) {
             // Resume from a snapshot of any node's state.
-            let source_node = self.random.random_range(0..NODES);
+            let source_node = self.random.random_range(0..NODE_COUNT);
             let snapshots = Snapshots::in_directory(self.directory.path().to_owned());
             snapshots
                 .save(0, self.nodes[source_node].partition.state().clone())
@@ -388,17 +388,17 @@ impl World {
         // A real caller's connection would break. Here every waiting client retries the same command with the
         // same id.
         self.batches.clear();
-        let mut lost: Vec<u64> = self.waiting.keys().copied().collect();
+        let mut lost: Vec<u64> = self.pending_requests.keys().copied().collect();
         lost.sort_unstable();
         for token in lost {
             self.retry(token);
         }
-        let owner = self.random.random_range(0..NODES);
+        let owner = self.random.random_range(0..NODE_COUNT);
         self.assign_exclusively(owner);
     }
 
     fn retry(&mut self, token: u64) {
-        if let Some(PendingRequest { client, request }) = self.waiting.remove(&token) {
+        if let Some(PendingRequest { client, request }) = self.pending_requests.remove(&token) {
             self.send(client, request);
         }
     }
@@ -432,8 +432,8 @@ impl World {
         let Reply::Done { created, resource, .. } = reply else { return };
         let Node { partition, is_revoked, .. } = &self.nodes[node_index];
         let is_receipt = matches!(**resource, CommandResult::Receipt { .. });
-        self.counts.during_handover += u64::from(*created && *is_revoked);
-        self.counts.followers_receipts += u64::from(is_receipt && partition.is_following());
+        self.coverage_counts.commands_during_handover += u64::from(*created && *is_revoked);
+        self.coverage_counts.follower_receipts += u64::from(is_receipt && partition.is_following());
     }
 
     /// A batch's replies wait for its last one. Its response can be lost, and all its clients then retry.
@@ -449,20 +449,20 @@ impl World {
             for (token, reply) in batch {
                 self.deliver_reply(token, reply.filter(|_| !is_lost).unwrap_or(Reply::Unknown));
             }
-            self.counts.batched += (self.replies.len() - answers) as u64;
+            self.coverage_counts.batched_replies += (self.replies.len() - answers) as u64;
         }
     }
 
     fn deliver_reply(&mut self, token: u64, reply: Reply) {
         match reply {
             // A client without a definite reply retries later.
-            Reply::Unknown | Reply::Elsewhere(_) => self.to_retry.push(token),
+            Reply::Unknown | Reply::Elsewhere(_) => self.retry_tokens.push(token),
             definite => {
                 // Ignore a late reply to an attempt that has already been retried.
-                if let Some(PendingRequest { client, request }) = self.waiting.remove(&token) {
-                    self.outstanding[client] = None;
+                if let Some(PendingRequest { client, request }) = self.pending_requests.remove(&token) {
+                    self.outstanding_tokens[client] = None;
                     self.crowd.on_reply(client, &request, &definite, &mut self.random);
-                    self.replies.push(ObservedReply { request, reply: definite, at: self.now });
+                    self.replies.push(ObservedReply { request, reply: definite, received_at: self.now });
                 }
             }
         }

@@ -46,13 +46,13 @@ fn append_release_of_unknown_hold(cluster: &mut TestCluster) -> u64 {
 
 #[test]
 fn an_inapplicable_record_halts_its_partition_until_an_operator_skips_it() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let offset = append_release_of_unknown_hold(&mut cluster);
     let late = cluster.add_node(config());
-    cluster.read(late);
+    cluster.read_log(late);
     cluster.set_wanted(late, true);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(late), 0, "nobody knows which seats are free");
+    assert_eq!(cluster.in_flight_count(late), 0, "nobody knows which seats are free");
     assert!(
         cluster.blocking_error(late).contains(&format!("record at offset {offset} cannot be applied")),
         "{}",

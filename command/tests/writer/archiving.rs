@@ -10,19 +10,19 @@ use usher_opening::Refusal;
 use uuid::Uuid;
 
 use crate::writer::cluster::{TestCluster, config};
-use crate::writer::commands::{at, draw_keys, join, message, opening, schedule};
+use crate::writer::commands::{at, draw_keys, join, opening, schedule, set_message_command};
 
 const DAY_S: i64 = 86_400;
 /// The showing begins a day after the opening opens.
-const OVER_AT_S: i64 = DAY_S;
+const SHOWING_STARTS_AT_S: i64 = DAY_S;
 
 /// Returns the time `days` after the last showing.
-fn days_after(days: i64) -> Timestamp {
-    at(OVER_AT_S + days * DAY_S)
+fn days_after_showing(days: i64) -> Timestamp {
+    at(SHOWING_STARTS_AT_S + days * DAY_S)
 }
 
 /// Returns a node's archive record of the opening, or `None` while the node still has the full opening.
-fn archived(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
+fn archived_opening(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
     let state = cluster.partition(node).state();
     let archived_state = state.archived.get(&opening()).cloned();
     assert_eq!(archived_state.is_none(), state.openings.contains_key(&opening()));
@@ -30,68 +30,68 @@ fn archived(cluster: &mut TestCluster, node: usize) -> Option<ArchivedOpening> {
 }
 
 /// Creates a closed opening, with the clock set to `days` after its last showing.
-fn ended_days_ago(days: i64) -> TestCluster {
-    let mut cluster = TestCluster::opened();
-    cluster.advance_to(days_after(0));
+fn cluster_days_after_showing(days: i64) -> TestCluster {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.advance_to(days_after_showing(0));
     cluster.append_and_report(0);
     assert!(matches!(cluster.events().last(), Some(Event::OpeningClosed(_))));
-    cluster.advance_to(days_after(days));
+    cluster.advance_to(days_after_showing(days));
     cluster
 }
 
 #[test]
 fn an_opening_accepts_commands_for_half_a_year_after_its_last_showing() {
-    let mut cluster = ended_days_ago(179);
-    cluster.advance_to(Timestamp(days_after(180).0 - 1));
-    cluster.send_ok(0, message("Thanks for coming"));
+    let mut cluster = cluster_days_after_showing(179);
+    cluster.advance_to(Timestamp(days_after_showing(180).0 - 1));
+    cluster.send_ok(0, set_message_command("Thanks for coming"));
     cluster.advance_ms(1);
-    for command in [message("Come again"), join(1), schedule(&draw_keys("k"))] {
+    for command in [set_message_command("Come again"), join(1), schedule(&draw_keys("k"))] {
         let late = cluster.send(0, command);
         cluster.append_and_report(0);
-        assert_eq!(*cluster.expect_refused(late).0, Refusal::Archived { over_at: at(OVER_AT_S) });
+        assert_eq!(*cluster.expect_refused(late).0, Refusal::Archived { over_at: at(SHOWING_STARTS_AT_S) });
     }
-    assert_eq!(archived(&mut cluster, 0), None, "it is forgotten a day later");
+    assert_eq!(archived_opening(&mut cluster, 0), None, "it is forgotten a day later");
 }
 
 #[test]
 fn the_owner_and_followers_archive_identically_at_the_first_record_of_a_day() {
-    let mut cluster = ended_days_ago(181);
+    let mut cluster = cluster_days_after_showing(181);
     for command in [join(1), join(1), schedule(&draw_keys("k"))] {
         let late = cluster.send(0, command);
         cluster.append_and_report(0);
-        assert_eq!(*cluster.expect_refused(late).0, Refusal::Archived { over_at: at(OVER_AT_S) });
+        assert_eq!(*cluster.expect_refused(late).0, Refusal::Archived { over_at: at(SHOWING_STARTS_AT_S) });
     }
     let records = cluster.log.records(0, 0, usize::MAX);
     let last = records.iter().rfind(|stored| stored.record.key.is_some()).unwrap();
     let Headers { seq, chain, .. } = last.record.headers;
-    let archived_state = Some(ArchivedOpening { seq, chain, over_at: at(OVER_AT_S) });
-    assert_eq!(archived(&mut cluster, 0), archived_state);
-    cluster.read(1);
-    assert_eq!(archived(&mut cluster, 1), archived_state, "by the log's time, not by a clock");
+    let archived_state = Some(ArchivedOpening { seq, chain, over_at: at(SHOWING_STARTS_AT_S) });
+    assert_eq!(archived_opening(&mut cluster, 0), archived_state);
+    cluster.read_log(1);
+    assert_eq!(archived_opening(&mut cluster, 1), archived_state, "by the log's time, not by a clock");
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0, "it has no timers, and refusals are not counted");
+    assert_eq!(cluster.in_flight_count(0), 0, "it has no timers, and refusals are not counted");
 }
 
 #[test]
 fn an_opening_left_open_by_an_outage_is_closed_before_it_can_be_archived() {
-    let mut cluster = TestCluster::opened();
-    cluster.read(1);
-    cluster.now = days_after(200);
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
+    cluster.now = days_after_showing(200);
     cluster.make_owner(1);
-    assert_eq!(archived(&mut cluster, 1), None);
+    assert_eq!(archived_opening(&mut cluster, 1), None);
     cluster.advance_ms(60_000);
     cluster.append_and_report(1);
     assert!(matches!(cluster.events().last(), Some(Event::OpeningClosed(_))));
-    cluster.send_ok(1, message("We are back"));
+    cluster.send_ok(1, set_message_command("We are back"));
 }
 
 #[test]
 fn a_late_record_for_an_archived_opening_continues_its_hash_chain() {
-    let mut cluster = ended_days_ago(181);
+    let mut cluster = cluster_days_after_showing(181);
     let late = cluster.send(0, join(1));
     cluster.append_and_report(0);
     cluster.expect_refused(late);
-    let before = archived(&mut cluster, 0).unwrap();
+    let before = archived_opening(&mut cluster, 0).unwrap();
     let takeover = WriterClaimed {
         at: cluster.now,
         address: "http://2".to_owned(),
@@ -114,7 +114,7 @@ fn a_late_record_for_an_archived_opening_continues_its_hash_chain() {
     let value = encode(&MessageChanged { at: cluster.now, message: None }.into()).unwrap();
     cluster.append_external(Record { key: Some(opening()), value: value.into(), headers });
     let follower = cluster.add_node(config());
-    cluster.read(follower);
+    cluster.read_log(follower);
     let after = ArchivedOpening { seq: before.seq + 1, chain: Hash([7; 32]), ..before };
-    assert_eq!(archived(&mut cluster, follower), Some(after));
+    assert_eq!(archived_opening(&mut cluster, follower), Some(after));
 }

@@ -25,10 +25,10 @@ pub(crate) const COMMAND_TIMEOUT_S: i64 = 8;
 struct Node {
     partition: Partition<u64>,
     owner: Owner,
-    error: Option<String>,
+    blocking_error: Option<String>,
     /// Records that were sent but are not in the log yet.
-    unappended: VecDeque<Record>,
-    reports: Vec<AppendReport>,
+    unappended_records: VecDeque<Record>,
+    pending_reports: Vec<AppendReport>,
 }
 
 /// Several instances with a shared log and clock.
@@ -37,7 +37,7 @@ pub(crate) struct TestCluster {
     pub(crate) now: Timestamp,
     nodes: Vec<Node>,
     replies: Vec<(u64, Reply)>,
-    last_token: u64,
+    last_reply_token: u64,
     random: StdRng,
 }
 
@@ -62,7 +62,7 @@ impl TestCluster {
             now: at(-3_600),
             nodes: Vec::new(),
             replies: Vec::new(),
-            last_token: 0,
+            last_reply_token: 0,
             random: StdRng::seed_from_u64(1),
         };
         for _ in 0..count {
@@ -79,16 +79,16 @@ impl TestCluster {
         self.nodes.push(Node {
             partition,
             owner: Owner::Nobody,
-            error: None,
-            unappended: VecDeque::new(),
-            reports: Vec::new(),
+            blocking_error: None,
+            unappended_records: VecDeque::new(),
+            pending_reports: Vec::new(),
         });
         self.execute_outputs(node);
         node
     }
 
     /// Creates two instances, of which the first owns the partition and has scheduled the opening.
-    pub(crate) fn scheduled() -> Self {
+    pub(crate) fn with_scheduled_opening() -> Self {
         let mut cluster = Self::new(2);
         cluster.make_owner(0);
         let token = cluster.send(0, schedule(&draw_keys("k")));
@@ -98,8 +98,8 @@ impl TestCluster {
     }
 
     /// Creates a cluster whose opening is open, with visitors 1 and 2 inside and visitor 3 waiting.
-    pub(crate) fn opened() -> Self {
-        let mut cluster = Self::scheduled();
+    pub(crate) fn with_open_opening() -> Self {
+        let mut cluster = Self::with_scheduled_opening();
         cluster.advance_to(at(1));
         for visitor in 1..=3 {
             cluster.send_ok(0, crate::writer::commands::join(visitor));
@@ -115,37 +115,41 @@ impl TestCluster {
     // --- the log ------------------------------------------------------------
 
     /// Returns the number of records that a node has sent but that are not in the log yet.
-    pub(crate) fn in_flight(&self, node: usize) -> usize {
-        self.nodes[node].unappended.len()
+    pub(crate) fn in_flight_count(&self, node: usize) -> usize {
+        self.nodes[node].unappended_records.len()
     }
 
     /// Appends a node's next `count` records to the log, without delivering their reports.
-    pub(crate) fn append_next(&mut self, node: usize, count: usize) {
+    pub(crate) fn append_next_records(&mut self, node: usize, count: usize) {
         self.log.set_now(self.now);
         for record in self.take_in_flight(node, count) {
             self.log.submit(node, 0, vec![record]);
             let landed = self.log.step(&FaultRates::NONE, &mut self.random);
-            self.nodes[node].reports.extend(landed.map(|(_, report)| report));
+            self.nodes[node].pending_reports.extend(landed.map(|(_, report)| report));
         }
     }
 
     /// Drops a node's next `count` records and queues failure reports for them.
-    pub(crate) fn lose_next(&mut self, node: usize, count: usize) {
+    pub(crate) fn lose_next_records(&mut self, node: usize, count: usize) {
         for record in self.take_in_flight(node, count) {
             let (tenure, n) = (record.headers.tenure, record.headers.n);
             let outcome = Err(AppendError::Unknown("timed out".to_owned()));
-            self.nodes[node].reports.push(AppendReport { partition: 0, tenure, n, outcome });
+            self.nodes[node].pending_reports.push(AppendReport { partition: 0, tenure, n, outcome });
         }
     }
 
     fn take_in_flight(&mut self, node: usize, count: usize) -> Vec<Record> {
-        assert!(self.in_flight(node) >= count, "{} records are on their way", self.in_flight(node));
-        self.nodes[node].unappended.drain(..count).collect()
+        assert!(
+            self.in_flight_count(node) >= count,
+            "{} records are on their way",
+            self.in_flight_count(node)
+        );
+        self.nodes[node].unappended_records.drain(..count).collect()
     }
 
     /// Delivers a node's queued delivery reports.
     pub(crate) fn deliver_reports(&mut self, node: usize) {
-        let reports = std::mem::take(&mut self.nodes[node].reports);
+        let reports = std::mem::take(&mut self.nodes[node].pending_reports);
         let now = self.now;
         self.nodes[node].partition.on_delivery_reports(reports, now, 7);
         self.execute_outputs(node);
@@ -153,25 +157,25 @@ impl TestCluster {
 
     /// Removes a node's queued delivery reports without delivering them.
     pub(crate) fn take_reports(&mut self, node: usize) -> Vec<AppendReport> {
-        std::mem::take(&mut self.nodes[node].reports)
+        std::mem::take(&mut self.nodes[node].pending_reports)
     }
 
     /// Delivers `reports` to a node.
     pub(crate) fn deliver_given_reports(&mut self, node: usize, reports: Vec<AppendReport>) {
-        self.nodes[node].reports = reports;
+        self.nodes[node].pending_reports = reports;
         self.deliver_reports(node);
     }
 
     /// Appends and reports all of a node's records, including any that it sends as a result.
     pub(crate) fn append_and_report(&mut self, node: usize) {
-        while self.in_flight(node) > 0 {
-            self.append_next(node, self.in_flight(node));
+        while self.in_flight_count(node) > 0 {
+            self.append_next_records(node, self.in_flight_count(node));
             self.deliver_reports(node);
         }
     }
 
     /// Feeds a node its unread records, if it is following the log.
-    pub(crate) fn read(&mut self, node: usize) {
+    pub(crate) fn read_log(&mut self, node: usize) {
         let partition = &mut self.nodes[node].partition;
         if partition.is_following() {
             let from = partition.next_read_offset();
@@ -222,9 +226,9 @@ impl TestCluster {
 
     /// Makes a node take over the partition and serve it.
     pub(crate) fn make_owner(&mut self, node: usize) {
-        self.read(node);
+        self.read_log(node);
         self.set_wanted(node, true);
-        if self.in_flight(node) == 0 {
+        if self.in_flight_count(node) == 0 {
             // Wait until another node's recent takeover may be contested.
             self.now = Timestamp(self.now.0 + 1_500);
             self.tick(node);
@@ -235,9 +239,9 @@ impl TestCluster {
 
     /// Appends a node's takeover record, reports it and lets the node read it.
     pub(crate) fn complete_takeover(&mut self, node: usize) {
-        self.append_next(node, 1);
+        self.append_next_records(node, 1);
         self.deliver_reports(node);
-        self.read(node);
+        self.read_log(node);
     }
 
     pub(crate) fn is_serving(&self, node: usize) -> bool {
@@ -255,7 +259,7 @@ impl TestCluster {
 
     /// Returns the error that a node last reported as preventing ownership.
     pub(crate) fn blocking_error(&self, node: usize) -> &str {
-        self.nodes[node].error.as_deref().unwrap_or_default()
+        self.nodes[node].blocking_error.as_deref().unwrap_or_default()
     }
 
     /// Makes a node check the log's end offset for other writers' records.
@@ -290,11 +294,11 @@ impl TestCluster {
     fn execute_outputs(&mut self, node: usize) {
         for output in self.nodes[node].partition.take_outputs() {
             match output {
-                Output::Append(records) => self.nodes[node].unappended.extend(records),
+                Output::Append(records) => self.nodes[node].unappended_records.extend(records),
                 Output::Reply(token, reply) => self.replies.push((token, reply)),
                 Output::Owner(owner) => self.nodes[node].owner = owner,
                 Output::Hash(_) => panic!("few tickets are hashed at once"),
-                Output::Fault(fault) => self.nodes[node].error = fault,
+                Output::Fault(fault) => self.nodes[node].blocking_error = fault,
                 Output::Follow(_) | Output::Unfollow | Output::Beacons(_) | Output::Changed(..) => {}
             }
         }
@@ -304,8 +308,8 @@ impl TestCluster {
 
     /// Sends a command to a node and returns the token that identifies its reply.
     pub(crate) fn send(&mut self, node: usize, command: Command) -> u64 {
-        self.last_token += 1;
-        let key = u128::from(self.last_token);
+        self.last_reply_token += 1;
+        let key = u128::from(self.last_reply_token);
         self.send_with_key(node, command, key)
     }
 
@@ -319,7 +323,7 @@ impl TestCluster {
     /// Sends several commands before taking any output, so that their records form one batch.
     pub(crate) fn send_together<const N: usize>(&mut self, node: usize, commands: [Command; N]) -> [u64; N] {
         let tokens = commands.map(|command| {
-            let key = u128::from(self.last_token) + 1;
+            let key = u128::from(self.last_reply_token) + 1;
             self.submit(node, command, key)
         });
         self.execute_outputs(node);
@@ -327,14 +331,14 @@ impl TestCluster {
     }
 
     fn submit(&mut self, node: usize, command: Command, key: u128) -> u64 {
-        self.last_token += 1;
+        self.last_reply_token += 1;
         let patience_until = Timestamp(self.now.0 + COMMAND_TIMEOUT_S * 1_000);
         let request = request(command, key);
         let submitted =
-            SubmittedCommand { opening: opening(), request, patience_until, reply_to: self.last_token };
+            SubmittedCommand { opening: opening(), request, patience_until, reply_to: self.last_reply_token };
         let now = self.now;
         self.nodes[node].partition.submit(Box::new(submitted), now);
-        self.last_token
+        self.last_reply_token
     }
 
     /// Sends a command, appends its records and asserts that it succeeds.

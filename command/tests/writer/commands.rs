@@ -102,7 +102,7 @@ pub(crate) fn hold(id: u128, visitor: u8, seats: &[usize]) -> Command {
 }
 
 /// Builds the command that confirms a hold's payment. The booking id is derived from the hold's.
-pub(crate) fn confirm(hold: u128, payment: &str) -> Command {
+pub(crate) fn confirm_hold(hold: u128, payment: &str) -> Command {
     Command::Confirm {
         booking: BookingId(Uuid::from_u128(hold + 100)),
         hold: HoldId(Uuid::from_u128(hold)),
@@ -113,11 +113,11 @@ pub(crate) fn confirm(hold: u128, payment: &str) -> Command {
 }
 
 /// Builds the command that cancels a hold's booking, or one seat of it.
-pub(crate) fn cancel(hold: u128, seat_index: Option<usize>) -> Command {
+pub(crate) fn cancel_booking(hold: u128, seat_index: Option<usize>) -> Command {
     Command::Cancel { booking: BookingId(Uuid::from_u128(hold + 100)), seat: seat_index.map(seat) }
 }
 
-pub(crate) fn message(text: &str) -> Command {
+pub(crate) fn set_message_command(text: &str) -> Command {
     Command::SetMessage { message: Some(text.to_owned()) }
 }
 

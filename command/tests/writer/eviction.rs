@@ -12,16 +12,18 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal};
 
 use crate::writer::cluster::{TestCluster, config};
-use crate::writer::commands::{cancel, confirm, enter, hold, join, message, request};
+use crate::writer::commands::{
+    cancel_booking, confirm_hold, enter, hold, join, request, set_message_command,
+};
 
 /// A command and its delay after the previous one.
 #[derive(Debug, Clone)]
 struct DelayedCommand {
-    after_s: i64,
+    delay_s: i64,
     command: Command,
 }
 
-fn delayed_command(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = DelayedCommand> {
+fn delayed_command_strategy(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = DelayedCommand> {
     let (hold_id, visitor, seats) = (1..8_u128, 1..3_u8, prop::collection::btree_set(0..6_usize, 1..3));
     let payment = prop::sample::select(&["p-1", "p-2"][..]);
     let command = prop_oneof![
@@ -29,23 +31,24 @@ fn delayed_command(pauses: &'static [i64], payments: u32) -> impl Strategy<Value
         3 => (1..6_u8).prop_map(enter),
         6 => (hold_id, visitor, seats)
             .prop_map(|(id, visitor, seats)| hold(id, visitor, &seats.into_iter().collect::<Vec<_>>())),
-        payments => (1..8_u128, payment).prop_map(|(id, payment)| confirm(id, payment)),
-        2 => (1..8_u128, prop::option::of(0..6_usize)).prop_map(|(id, one)| cancel(id, one)),
-        1 => (0..2_u8).prop_map(|day| message(&format!("Doors open at {day}"))),
+        payments => (1..8_u128, payment).prop_map(|(id, payment)| confirm_hold(id, payment)),
+        2 => (1..8_u128, prop::option::of(0..6_usize)).prop_map(|(id, one)| cancel_booking(id, one)),
+        1 => (0..2_u8).prop_map(|day| set_message_command(&format!("Doors open at {day}"))),
     ];
-    (prop::sample::select(pauses), command).prop_map(|(after_s, command)| DelayedCommand { after_s, command })
+    (prop::sample::select(pauses), command)
+        .prop_map(|(after_s, command)| DelayedCommand { delay_s: after_s, command })
 }
 
 /// Generates the commands sent before and after the opening closes.
-fn history() -> impl Strategy<Value = (Vec<DelayedCommand>, Vec<DelayedCommand>)> {
-    let busy = prop::collection::vec(delayed_command(&[0, 1, 20], 2), 10..40);
-    (busy, prop::collection::vec(delayed_command(&[5, 61, 3_700, 3_700], 20), 5..25))
+fn command_history_strategy() -> impl Strategy<Value = (Vec<DelayedCommand>, Vec<DelayedCommand>)> {
+    let busy = prop::collection::vec(delayed_command_strategy(&[0, 1, 20], 2), 10..40);
+    (busy, prop::collection::vec(delayed_command_strategy(&[5, 61, 3_700, 3_700], 20), 5..25))
 }
 
 /// Advances the clock and makes all resulting records durable.
 fn advance_and_flush(cluster: &mut TestCluster, seconds: i64) {
     cluster.advance_ms(seconds * 1_000);
-    while cluster.in_flight(0) > 0 {
+    while cluster.in_flight_count(0) > 0 {
         cluster.append_and_report(0);
         cluster.tick(0);
     }
@@ -69,7 +72,7 @@ fn replay_log(cluster: &TestCluster) -> (Opening, Timestamp) {
 
 /// Creates an open opening that accepts late payments for five hours.
 fn opened_with_long_payment_grace() -> TestCluster {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let patch = serde_json::json!({ "late_payment_grace_s": 18_000 });
     cluster.send_ok(0, Command::ChangePolicy { patch });
     cluster
@@ -83,13 +86,13 @@ fn run_history(
     outcomes: &mut BTreeMap<&'static str, usize>,
 ) {
     let mut cluster = opened_with_long_payment_grace();
-    for DelayedCommand { after_s, command } in before {
+    for DelayedCommand { delay_s: after_s, command } in before {
         advance_and_flush(&mut cluster, after_s);
         cluster.send(0, command);
         cluster.append_and_report(0);
     }
     cluster.send_ok(0, Command::Close);
-    for (key, DelayedCommand { after_s, command }) in (1_000..).zip(after) {
+    for (key, DelayedCommand { delay_s: after_s, command }) in (1_000..).zip(after) {
         advance_and_flush(&mut cluster, after_s);
         let is_evicted = cluster.partition(0).state().evicted().count() == 1;
         let (opening, last_at) = replay_log(&cluster);
@@ -130,7 +133,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn eviction_does_not_change_the_replies_of_a_closed_opening((before, after) in history()) {
+    fn eviction_does_not_change_the_replies_of_a_closed_opening((before, after) in command_history_strategy()) {
         run_history(before, after, &mut BTreeMap::new());
     }
 }
@@ -140,7 +143,7 @@ proptest! {
 fn generated_histories_reach_every_outcome_on_an_evicted_opening() {
     let (mut runner, mut outcomes) = (TestRunner::deterministic(), BTreeMap::new());
     for _ in 0..64 {
-        let (before, after) = history().new_tree(&mut runner).unwrap().current();
+        let (before, after) = command_history_strategy().new_tree(&mut runner).unwrap().current();
         run_history(before, after, &mut outcomes);
     }
     for kind in ["BookingConfirmed", "BookingCancelled", "RefundDue", "again", "refused"] {
@@ -158,19 +161,19 @@ fn copies_in_memory(cluster: &mut TestCluster) -> usize {
 
 #[test]
 fn a_closed_opening_is_evicted_after_a_minute_without_events() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     advance_and_flush(&mut cluster, 580);
     cluster.send_ok(0, hold(1, 1, &[0]));
     advance_and_flush(&mut cluster, 400);
     assert_eq!(copies_in_memory(&mut cluster), 2, "it is open");
     cluster.send_ok(0, Command::Close);
     advance_and_flush(&mut cluster, 200);
-    cluster.send_ok(0, message("Thanks for coming"));
+    cluster.send_ok(0, set_message_command("Thanks for coming"));
     advance_and_flush(&mut cluster, 59);
     assert_eq!(copies_in_memory(&mut cluster), 2, "somebody may still be paying");
     advance_and_flush(&mut cluster, 61);
     assert_eq!(copies_in_memory(&mut cluster), 0);
-    let late = cluster.send(0, confirm(1, "p-1"));
+    let late = cluster.send(0, confirm_hold(1, "p-1"));
     cluster.advance_ms(120_000);
     assert_eq!(copies_in_memory(&mut cluster), 2, "its payment is not durable yet");
     cluster.expect_unknown(late);
@@ -179,7 +182,7 @@ fn a_closed_opening_is_evicted_after_a_minute_without_events() {
     assert_eq!(copies_in_memory(&mut cluster), 1, "who came once may come again");
     advance_and_flush(&mut cluster, 3_600);
     assert_eq!(copies_in_memory(&mut cluster), 0);
-    let again = cluster.send(0, confirm(1, "p-1"));
+    let again = cluster.send(0, confirm_hold(1, "p-1"));
     cluster.append_and_report(0);
     let Some(Reply::Done { created: false, resource, .. }) = cluster.reply(again) else {
         panic!("it was paid")
@@ -197,7 +200,7 @@ fn advance_until_evicted(cluster: &mut TestCluster) {
 
 #[test]
 fn querying_an_evicted_openings_end_time_does_not_reload_it() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.send_ok(0, Command::Close);
     let over_at = replay_log(&cluster).0.resource(&Command::AskWhenOver);
     advance_until_evicted(&mut cluster);
@@ -210,7 +213,7 @@ fn querying_an_evicted_openings_end_time_does_not_reload_it() {
 
 #[test]
 fn ticket_queries_work_on_an_evicted_opening() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.send_ok(0, Command::Close);
     advance_until_evicted(&mut cluster);
     let mut query_ticket = |visitor| {
@@ -243,9 +246,9 @@ fn a_command_for_a_corrupted_evicted_opening_succeeds_after_a_log_replay() {
     let file = std::fs::read_dir(directory.path()).unwrap().next().unwrap().unwrap().path();
     let whole = std::fs::read(&file).unwrap();
     std::fs::write(&file, vec![b'x'; whole.len()]).unwrap();
-    let submitted = cluster.send(late, confirm(1, "p-1"));
+    let submitted = cluster.send(late, confirm_hold(1, "p-1"));
     assert!(!cluster.is_serving(late));
-    cluster.read(late);
+    cluster.read_log(late);
     cluster.advance_ms(2_000);
     cluster.complete_takeover(late);
     cluster.append_and_report(late);

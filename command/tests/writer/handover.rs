@@ -14,7 +14,7 @@ fn redirects_to(reply: Option<&Reply>, address: &str) -> bool {
 
 #[test]
 fn an_owner_told_to_stop_finishes_in_flight_records_and_then_follows() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
     assert!(cluster.is_serving(0), "its record is in flight");
@@ -22,38 +22,38 @@ fn an_owner_told_to_stop_finishes_in_flight_records_and_then_follows() {
     cluster.expect_done(sent);
     assert!(!cluster.is_serving(0));
     assert!(cluster.partition(0).is_following());
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.make_owner(1);
     cluster.send_ok(1, join(2));
-    cluster.read(0);
+    cluster.read_log(0);
     assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
     assert_eq!(*cluster.owner(1), Owner::Me);
 }
 
 #[test]
 fn an_owner_told_to_stop_decides_no_new_commands_or_timers() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     cluster.advance_to(at(-1));
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
     let waiting = cluster.send(0, join(2));
     // Not even the due timers run.
     cluster.advance_to(at(1));
-    cluster.append_next(0, 1);
-    assert_eq!(cluster.in_flight(0), 0, "else it would never be done with what is in flight");
+    cluster.append_next_records(0, 1);
+    assert_eq!(cluster.in_flight_count(0), 0, "else it would never be done with what is in flight");
     assert!(cluster.partition(0).next_tick() > at(1), "it has nothing to do");
     cluster.deliver_reports(0);
     cluster.expect_done(sent);
     cluster.expect_no_reply(waiting);
     cluster.make_owner(1);
-    cluster.read(0);
+    cluster.read_log(0);
     assert!(redirects_to(cluster.reply(waiting), "http://1"));
 }
 
 #[test]
 fn a_follower_redirects_commands_to_the_owner() {
-    let mut cluster = TestCluster::scheduled();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_scheduled_opening();
+    cluster.read_log(1);
     cluster.set_wanted(1, false);
     let token = cluster.send(1, join(1));
     assert!(redirects_to(cluster.reply(token), "http://0"));
@@ -61,14 +61,14 @@ fn a_follower_redirects_commands_to_the_owner() {
 
 #[test]
 fn an_owner_unaware_of_its_replacement_acknowledges_no_more_commands() {
-    let mut cluster = TestCluster::opened();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
     cluster.make_owner(1);
     // The old owner was suspended, and still believes that it owns the partition.
     assert!(cluster.is_serving(0) && cluster.is_serving(1));
     let held = cluster.send(0, hold(1, 1, &[0]));
     let already = cluster.send(0, enter(2));
-    cluster.append_next(0, 2);
+    cluster.append_next_records(0, 2);
     cluster.deliver_reports(0);
     assert!(!cluster.is_serving(0));
     cluster.expect_no_reply(held);
@@ -77,11 +77,11 @@ fn an_owner_unaware_of_its_replacement_acknowledges_no_more_commands() {
     // takes over again and then decides the command.
     cluster.set_wanted(0, false);
     let other = cluster.send(1, hold(2, 2, &[0]));
-    cluster.append_next(1, 1);
+    cluster.append_next_records(1, 1);
     cluster.deliver_reports(1);
     cluster.expect_no_reply(other);
     cluster.advance_ms(1_500);
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.complete_takeover(1);
     cluster.append_and_report(1);
     cluster.expect_done(other);
@@ -90,10 +90,10 @@ fn an_owner_unaware_of_its_replacement_acknowledges_no_more_commands() {
 
 #[test]
 fn an_owner_stops_serving_when_the_log_has_records_that_it_did_not_write() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.check_end_offset(0);
     assert!(cluster.is_serving(0));
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.make_owner(1);
     cluster.check_end_offset(0);
     assert!(!cluster.is_serving(0));
@@ -101,12 +101,12 @@ fn an_owner_stops_serving_when_the_log_has_records_that_it_did_not_write() {
 
 #[test]
 fn a_command_retried_on_the_next_owner_takes_effect_once() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let lost = cluster.send_with_key(0, hold(1, 1, &[0]), 1);
     // The record is appended, but its owner never gets the delivery report.
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.take_reports(0);
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.make_owner(1);
     let again = cluster.send_with_key(1, hold(1, 1, &[0]), 1);
     cluster.append_and_report(1);
@@ -118,15 +118,15 @@ fn a_command_retried_on_the_next_owner_takes_effect_once() {
 
 #[test]
 fn unconfirmed_events_are_discarded_when_the_tenure_ends() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let lost = cluster.send(0, hold(1, 1, &[0]));
-    cluster.lose_next(0, 1);
+    cluster.lose_next_records(0, 1);
     cluster.deliver_reports(0);
     // The command times out while no instance is serving.
     cluster.now = Timestamp(cluster.now.0 + 60_000);
     cluster.tick(0);
     cluster.expect_unknown(lost);
-    cluster.read(0);
+    cluster.read_log(0);
     cluster.complete_takeover(0);
     let other = cluster.send(0, hold(2, 2, &[0]));
     cluster.append_and_report(0);
@@ -135,32 +135,32 @@ fn unconfirmed_events_are_discarded_when_the_tenure_ends() {
 
 #[test]
 fn a_retiring_owner_keeps_deciding_until_another_instance_takes_over() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.partition(0).retire();
     cluster.send_ok(0, hold(1, 1, &[0]));
     assert!(cluster.is_serving(0), "nobody else decides yet");
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.make_owner(1);
     // The new owner's takeover is in the log, but the old owner has not seen it.
     let late = cluster.send(0, hold(2, 2, &[1]));
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
-    cluster.read(0);
+    cluster.read_log(0);
     assert!(redirects_to(cluster.reply(late), "http://1"), "{:?}", cluster.reply(late));
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0, "it takes nothing back, though it is still suggested to it");
+    assert_eq!(cluster.in_flight_count(0), 0, "it takes nothing back, though it is still suggested to it");
     assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
 }
 
 #[test]
 fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assigned_again() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.assign(0, false);
     cluster.advance_ms(60_000);
     cluster.send_ok(0, join(4));
     cluster.make_owner(1);
     cluster.check_end_offset(0);
-    cluster.read(0);
+    cluster.read_log(0);
     assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
     cluster.advance_ms(2_000);
     cluster.assign(0, true);
@@ -170,7 +170,7 @@ fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assi
 
 #[test]
 fn an_unassigned_owner_stops_immediately_when_told_to() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.assign(0, false);
     cluster.set_wanted(0, false);
     assert!(!cluster.is_serving(0));
@@ -178,7 +178,7 @@ fn an_unassigned_owner_stops_immediately_when_told_to() {
 
 #[test]
 fn an_owner_that_lost_its_assignment_refuses_nothing_that_its_successor_would_accept() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.make_owner(1);
     cluster.send_ok(1, join(9));
     cluster.now = at(2);
@@ -186,15 +186,15 @@ fn an_owner_that_lost_its_assignment_refuses_nothing_that_its_successor_would_ac
     let token = cluster.send(0, enter(9));
     cluster.expect_no_reply(token);
     cluster.append_and_report(0);
-    cluster.read(0);
+    cluster.read_log(0);
     assert!(redirects_to(cluster.reply(token), "http://1"), "{:?}", cluster.reply(token));
 }
 
 #[test]
 fn a_follower_gives_receipts_only_once_it_has_caught_up() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let receipt = || Command::AskReceipt { ticket: ticket(3) };
-    cluster.read(1);
+    cluster.read_log(1);
     let end = cluster.end_offset();
     let token = cluster.send(1, receipt());
     assert_eq!(cluster.expect_done(token), end);

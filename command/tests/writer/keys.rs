@@ -31,7 +31,7 @@ fn each_key_change_is_logged_once_and_the_import_completes_after_the_last() {
     assert_eq!(logged, LoggedKeys { changes: changes.clone(), is_complete: true });
     record_key_changes(&mut cluster, &changes);
     assert_eq!(cluster.end_offset(), end);
-    cluster.read(1);
+    cluster.read_log(1);
     assert_eq!(cluster.partition(1).state().keys, logged);
 }
 

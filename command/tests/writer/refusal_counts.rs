@@ -6,7 +6,9 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, Schedule};
 
 use crate::writer::cluster::TestCluster;
-use crate::writer::commands::{at, draw_keys, enter, hold, join, message, schedule, seat, showing};
+use crate::writer::commands::{
+    at, draw_keys, enter, hold, join, schedule, seat, set_message_command, showing,
+};
 
 fn refusal_count_events(cluster: &TestCluster) -> Vec<RefusalsCounted> {
     let count = |event| match event {
@@ -24,7 +26,7 @@ fn send_refused(cluster: &mut TestCluster, command: Command) {
 
 #[test]
 fn refusals_are_counted_once_a_minute_by_reason_and_by_seat() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(3));
     cluster.send_ok(0, hold(1, 1, &[0, 1]));
     cluster.advance_to(at(10));
@@ -47,7 +49,7 @@ fn refusals_are_counted_once_a_minute_by_reason_and_by_seat() {
 
 #[test]
 fn a_minute_without_refusals_appends_no_count_event() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
     cluster.advance_to(at(70));
@@ -63,7 +65,7 @@ fn a_minute_without_refusals_appends_no_count_event() {
 
 #[test]
 fn an_owner_records_refusal_counts_before_it_hands_over() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
     cluster.set_wanted(0, false);
@@ -74,7 +76,7 @@ fn an_owner_records_refusal_counts_before_it_hands_over() {
 
 #[test]
 fn a_retiring_owner_records_refusal_counts_within_a_second() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));
     cluster.partition(0).retire();
@@ -92,7 +94,7 @@ fn refusals_for_an_unknown_opening_are_not_counted() {
     send_refused(&mut cluster, Command::Schedule(Box::new(Schedule { title: String::new(), ..*scheduled })));
     assert_eq!(cluster.partition(0).next_tick(), Timestamp::MAX);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
-    cluster.send_ok(0, message("Welcome"));
+    cluster.send_ok(0, set_message_command("Welcome"));
 }

@@ -9,14 +9,14 @@ use usher_log::record::MAX_RECORD_BYTES;
 use usher_opening::{Command, CommandResult, Refusal, SeatProblem};
 
 use crate::writer::cluster::{COMMAND_TIMEOUT_S, TestCluster, config};
-use crate::writer::commands::{draw_keys, enter, hold, join, message, schedule};
+use crate::writer::commands::{draw_keys, enter, hold, join, schedule, set_message_command};
 
 #[test]
 fn a_success_reply_waits_until_its_event_is_durable() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let token = cluster.send(0, join(1));
     cluster.expect_no_reply(token);
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.expect_no_reply(token);
     cluster.deliver_reports(0);
     assert_eq!(cluster.expect_done(token), cluster.end_offset());
@@ -24,11 +24,11 @@ fn a_success_reply_waits_until_its_event_is_durable() {
 
 #[test]
 fn a_success_waits_for_every_earlier_record() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let tokens = [cluster.send(0, join(1)), cluster.send(0, join(2))];
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     let first = cluster.take_reports(0);
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     for token in tokens {
         cluster.expect_no_reply(token);
@@ -41,7 +41,7 @@ fn a_success_waits_for_every_earlier_record() {
 
 #[test]
 fn a_slow_append_times_out_as_unknown_but_still_takes_effect() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let token = cluster.send(0, join(1));
     cluster.advance_ms(COMMAND_TIMEOUT_S * 1_000 - 1);
     cluster.expect_no_reply(token);
@@ -55,7 +55,7 @@ fn a_slow_append_times_out_as_unknown_but_still_takes_effect() {
 
 #[test]
 fn commands_are_decided_while_earlier_ones_are_in_flight_and_build_on_them() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let held = cluster.send(0, hold(1, 1, &[0, 1]));
     let refused = cluster.send(0, hold(2, 2, &[1]));
     let end = cluster.end_offset();
@@ -70,7 +70,7 @@ fn commands_are_decided_while_earlier_ones_are_in_flight_and_build_on_them() {
 
 #[test]
 fn a_refusal_waits_only_for_records_in_flight_when_it_was_decided() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let invalid_command = || Command::SetMessage { message: Some(String::new()) };
     let immediate = cluster.send(0, invalid_command());
     cluster.expect_refused(immediate);
@@ -78,7 +78,7 @@ fn a_refusal_waits_only_for_records_in_flight_when_it_was_decided() {
     let refused = cluster.send(0, hold(2, 2, &[0]));
     let later = cluster.send(0, join(9));
     cluster.expect_no_reply(refused);
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     cluster.expect_done(held);
     cluster.expect_refused(refused);
@@ -87,7 +87,7 @@ fn a_refusal_waits_only_for_records_in_flight_when_it_was_decided() {
 
 #[test]
 fn an_idle_writer_appends_a_heartbeat_before_it_refuses() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let invalid_command = || Command::SetMessage { message: Some(String::new()) };
     let end = cluster.end_offset();
     cluster.now = Timestamp(cluster.now.0 + 1_001);
@@ -106,8 +106,8 @@ fn an_idle_writer_appends_a_heartbeat_before_it_refuses() {
 
 #[test]
 fn a_suspended_writer_does_not_refuse_from_stale_state() {
-    let mut cluster = TestCluster::opened();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
     cluster.set_wanted(1, true);
     cluster.now = Timestamp(cluster.now.0 + 20_000);
     cluster.tick(1);
@@ -124,10 +124,10 @@ fn a_suspended_writer_does_not_refuse_from_stale_state() {
 
 #[test]
 fn a_refusal_based_on_a_lost_record_is_not_sent() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let held = cluster.send(0, hold(1, 1, &[0]));
     let refused = cluster.send(0, hold(2, 2, &[0]));
-    cluster.lose_next(0, 1);
+    cluster.lose_next_records(0, 1);
     // The failed append ends the tenure, so neither caller gets a reply yet.
     cluster.deliver_reports(0);
     cluster.expect_no_reply(held);
@@ -137,14 +137,14 @@ fn a_refusal_based_on_a_lost_record_is_not_sent() {
 
 #[test]
 fn no_op_commands_wait_for_one_shared_writer_heartbeat() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let end = cluster.end_offset();
     // Submit in one batch, so that all are decided before any output is taken.
     let tokens = cluster.send_together(0, [enter(1), enter(2), enter(1)]);
     for token in tokens {
         cluster.expect_no_reply(token);
     }
-    assert_eq!((cluster.in_flight(0), cluster.heartbeat_count()), (1, 0));
+    assert_eq!((cluster.in_flight_count(0), cluster.heartbeat_count()), (1, 0));
     cluster.append_and_report(0);
     for token in tokens {
         assert_eq!(cluster.expect_done(token), end, "true of what it was decided on");
@@ -156,7 +156,7 @@ fn no_op_commands_wait_for_one_shared_writer_heartbeat() {
 
 #[test]
 fn a_no_op_command_needs_no_writer_heartbeat_if_an_event_follows() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let [already, joined] = cluster.send_together(0, [enter(1), join(9)]);
     cluster.append_and_report(0);
     cluster.expect_done(already);
@@ -166,10 +166,10 @@ fn a_no_op_command_needs_no_writer_heartbeat_if_an_event_follows() {
 
 #[test]
 fn an_earlier_record_does_not_release_the_reply_to_a_no_op_command() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let joined = cluster.send(0, join(9));
     let already = cluster.send(0, enter(1));
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     cluster.expect_done(joined);
     cluster.expect_no_reply(already);
@@ -179,7 +179,7 @@ fn an_earlier_record_does_not_release_the_reply_to_a_no_op_command() {
 
 #[test]
 fn a_retry_gets_its_reply_once_the_original_is_durable() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let first = cluster.send(0, hold(1, 1, &[0]));
     let again = cluster.send(0, hold(1, 1, &[0]));
     cluster.expect_no_reply(again);
@@ -189,23 +189,23 @@ fn a_retry_gets_its_reply_once_the_original_is_durable() {
     assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })));
     let later = cluster.send(0, hold(1, 1, &[0]));
     cluster.expect_done(later);
-    assert_eq!(cluster.in_flight(0), 0, "a repeat needs no record");
+    assert_eq!(cluster.in_flight_count(0), 0, "a repeat needs no record");
 }
 
 #[test]
 fn waiting_commands_are_decided_again_after_a_failed_append() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let before = cluster.events().len();
     let held = cluster.send(0, hold(1, 1, &[0]));
     let refused = cluster.send(0, hold(2, 2, &[0]));
     let joined = cluster.send(0, join(9));
     // The first record is lost, so the second is void although it is appended.
-    cluster.lose_next(0, 1);
-    cluster.append_next(0, 1);
+    cluster.lose_next_records(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     assert!(!cluster.is_serving(0));
     cluster.advance_ms(1_000);
-    cluster.read(0);
+    cluster.read_log(0);
     cluster.complete_takeover(0);
     assert!(cluster.is_serving(0));
     cluster.append_and_report(0);
@@ -220,16 +220,16 @@ fn waiting_commands_are_decided_again_after_a_failed_append() {
 
 #[test]
 fn an_append_reported_at_an_unexpected_offset_ends_the_tenure() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let token = cluster.send(0, join(1));
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     let mut reports = cluster.take_reports(0);
     reports[0].outcome = Ok(0);
     cluster.deliver_given_reports(0, reports);
     assert!(!cluster.is_serving(0));
     cluster.expect_no_reply(token);
     cluster.advance_ms(1_000);
-    cluster.read(0);
+    cluster.read_log(0);
     cluster.complete_takeover(0);
     cluster.append_and_report(0);
     assert!(matches!(cluster.reply(token), Some(Reply::Done { created: false, .. })), "it had landed");
@@ -241,10 +241,10 @@ fn commands_beyond_the_in_flight_limit_wait() {
     cluster.make_owner(0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
     let tokens: Vec<u64> = (1..=5).map(|visitor| cluster.send(0, join(visitor))).collect();
-    assert_eq!(cluster.in_flight(0), 2);
-    cluster.append_next(0, 1);
+    assert_eq!(cluster.in_flight_count(0), 2);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
-    assert_eq!(cluster.in_flight(0), 2);
+    assert_eq!(cluster.in_flight_count(0), 2);
     cluster.append_and_report(0);
     for token in tokens {
         cluster.expect_done(token);
@@ -253,8 +253,9 @@ fn commands_beyond_the_in_flight_limit_wait() {
 
 #[test]
 fn replies_carry_the_log_position_that_they_reflect() {
-    let mut cluster = TestCluster::scheduled();
-    let tokens = [cluster.send(0, join(1)), cluster.send(0, join(1)), cluster.send(0, message("Welcome"))];
+    let mut cluster = TestCluster::with_scheduled_opening();
+    let tokens =
+        [cluster.send(0, join(1)), cluster.send(0, join(1)), cluster.send(0, set_message_command("Welcome"))];
     cluster.append_and_report(0);
     let positions = tokens.map(|token| cluster.expect_done(token));
     let end = cluster.end_offset();
@@ -276,6 +277,6 @@ fn an_oversized_event_is_refused_without_ending_the_tenure() {
     let token = cluster.send(0, Command::Schedule(large_schedule));
     let (refusal, _) = cluster.expect_refused(token);
     assert_eq!(*refusal, Refusal::TooLarge { max_bytes: MAX_RECORD_BYTES });
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
 }

@@ -21,7 +21,7 @@ use uuid::Uuid;
 
 use crate::writer::commands::{draw_keys, join, request, schedule_at};
 
-const MIGRATION: &str = include_str!("../../../migrations/0025_snapshots.sql");
+const SNAPSHOTS_MIGRATION_SQL: &str = include_str!("../../../migrations/0025_snapshots.sql");
 
 fn opening_id(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
@@ -38,7 +38,7 @@ async fn empty_database() -> PgPool {
 
 async fn migrated_database() -> PgPool {
     let database = empty_database().await;
-    execute_sql(&database, MIGRATION).await;
+    execute_sql(&database, SNAPSHOTS_MIGRATION_SQL).await;
     database
 }
 
@@ -49,7 +49,7 @@ async fn stored_parts(database: &PgPool) -> BTreeMap<String, String> {
 }
 
 /// The openings that have been uploaded since `before`.
-async fn uploaded_since(database: &PgPool, before: &BTreeMap<String, String>) -> Vec<String> {
+async fn openings_uploaded_since(database: &PgPool, before: &BTreeMap<String, String>) -> Vec<String> {
     let new = stored_parts(database).await.into_iter().filter(|(part, by)| before.get(part) != Some(by));
     new.filter_map(|(part, _)| Some(part.strip_prefix("opening/")?.split_once('/')?.0.to_owned())).collect()
 }
@@ -109,25 +109,25 @@ impl LogFixture {
         let disk = TempDir::new().unwrap();
         let local = Snapshots::in_directory(disk.path().join("snapshots")).min_new_records(1);
         let shared = SharedSnapshots::new(local.clone(), database.clone().into(), Arc::clone(&self.log), 1);
-        Instance { local, shared, _disk: disk }
+        Instance { local_snapshots: local, shared_snapshots: shared, _directory: disk }
     }
 
     /// Creates an instance that has replayed the log and written a local snapshot.
     async fn instance_with_snapshot(&self, database: &PgPool) -> Instance {
         let instance = self.instance(database);
-        instance.local.save(0, self.replay_log().await).unwrap();
+        instance.local_snapshots.save(0, self.replay_log().await).unwrap();
         instance
     }
 
     async fn upload(&self, database: &PgPool) {
-        self.instance_with_snapshot(database).await.shared.upload(0).await.unwrap();
+        self.instance_with_snapshot(database).await.shared_snapshots.upload(0).await.unwrap();
     }
 
     /// Returns the snapshot that a new instance would download.
     async fn download(&self, database: &PgPool) -> Option<PartitionState> {
         let instance = self.instance(database);
-        instance.shared.download().await;
-        instance.local.load(0)
+        instance.shared_snapshots.download().await;
+        instance.local_snapshots.load(0)
     }
 
     async fn assert_shared_snapshot_equals_the_log(&self, database: &PgPool) {
@@ -142,9 +142,9 @@ impl LogFixture {
 }
 
 struct Instance {
-    local: Snapshots,
-    shared: SharedSnapshots,
-    _disk: TempDir,
+    local_snapshots: Snapshots,
+    shared_snapshots: SharedSnapshots,
+    _directory: TempDir,
 }
 
 async fn take_over(log: &Arc<dyn Log>, snapshots: Option<Snapshots>) -> WriterThreads {
@@ -165,7 +165,7 @@ async fn only_changed_openings_are_uploaded_and_their_old_parts_are_deleted() {
     let before = stored_parts(&database).await;
     fixture.send_ok("concert", join(2)).await;
     fixture.upload(&database).await;
-    assert_eq!(uploaded_since(&database, &before).await, ["concert"]);
+    assert_eq!(openings_uploaded_since(&database, &before).await, ["concert"]);
     assert_eq!(stored_parts(&database).await.len(), before.len());
     fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
@@ -177,7 +177,7 @@ async fn after_a_takeover_only_unclosed_openings_are_uploaded_again() {
     let before = stored_parts(&database).await;
     let fixture = fixture.restart(None).await;
     fixture.upload(&database).await;
-    assert_eq!(uploaded_since(&database, &before).await, ["ballet", "concert"]);
+    assert_eq!(openings_uploaded_since(&database, &before).await, ["ballet", "concert"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -202,8 +202,8 @@ async fn concurrent_uploads_leave_the_newest_snapshot() {
         fixture.send_ok("concert", join(visitor)).await;
         instances.push(fixture.instance_with_snapshot(&database).await);
     }
-    try_join_all(instances.iter().map(|instance| instance.shared.upload(0))).await.unwrap();
-    instances[0].shared.upload(0).await.unwrap();
+    try_join_all(instances.iter().map(|instance| instance.shared_snapshots.upload(0))).await.unwrap();
+    instances[0].shared_snapshots.upload(0).await.unwrap();
     fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
 
@@ -245,10 +245,10 @@ async fn a_local_snapshot_of_another_log_is_not_uploaded_and_is_replaced_on_down
     other.send_ok("concert", join(2)).await;
     fixture.upload(&database).await;
     let instance = fixture.instance(&database);
-    instance.local.save(0, other.replay_log().await).unwrap();
-    instance.shared.upload(0).await.unwrap();
-    instance.shared.download().await;
-    assert_eq!(instance.local.load(0).unwrap().position, fixture.log.end(0).await.unwrap());
+    instance.local_snapshots.save(0, other.replay_log().await).unwrap();
+    instance.shared_snapshots.upload(0).await.unwrap();
+    instance.shared_snapshots.download().await;
+    assert_eq!(instance.local_snapshots.load(0).unwrap().position, fixture.log.end(0).await.unwrap());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -262,8 +262,8 @@ async fn a_local_snapshot_is_replaced_only_by_a_newer_one() {
     for (instance, position) in
         [(behind, shared), (fixture.instance_with_snapshot(&database).await, shared + 1)]
     {
-        instance.shared.download().await;
-        assert_eq!(instance.local.load(0).unwrap().position, position);
+        instance.shared_snapshots.download().await;
+        assert_eq!(instance.local_snapshots.load(0).unwrap().position, position);
     }
 }
 
@@ -283,7 +283,7 @@ async fn another_version_is_ignored_and_kept_until_it_has_been_unused_for_a_week
             &format!("UPDATE usher_snapshots.heads SET used_at = now() - interval '{days} days'"),
         )
         .await;
-        fixture.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
+        fixture.instance(&database).shared_snapshots.build(&BTreeSet::new()).await.unwrap();
         let versions =
             sqlx::query_scalar::<_, i64>("SELECT count(DISTINCT version) FROM usher_snapshots.chunks");
         assert_eq!(versions.fetch_one(&database).await.unwrap(), expected, "after {days} days");
@@ -294,14 +294,14 @@ async fn another_version_is_ignored_and_kept_until_it_has_been_unused_for_a_week
 #[tokio::test(flavor = "multi_thread")]
 async fn building_continues_from_the_shared_snapshot_and_skips_a_recent_one() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
-    let build = async || fixture.instance(&database).shared.build(&BTreeSet::new()).await.unwrap();
+    let build = async || fixture.instance(&database).shared_snapshots.build(&BTreeSet::new()).await.unwrap();
     build().await;
     let before = stored_parts(&database).await;
     build().await;
     assert_eq!(stored_parts(&database).await, before);
     fixture.send_ok("ballet", join(2)).await;
     build().await;
-    assert_eq!(uploaded_since(&database, &before).await, ["ballet"]);
+    assert_eq!(openings_uploaded_since(&database, &before).await, ["ballet"]);
     fixture.assert_shared_snapshot_equals_the_log(&database).await;
 }
 
@@ -309,8 +309,8 @@ async fn building_continues_from_the_shared_snapshot_and_skips_a_recent_one() {
 async fn a_running_instance_uploads_the_snapshots_of_its_writers() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     let instance = fixture.instance(&database);
-    tokio::spawn(instance.shared.clone().keep_uploading());
-    let fixture = fixture.restart(Some(instance.local.clone())).await;
+    tokio::spawn(instance.shared_snapshots.clone().keep_uploading());
+    let fixture = fixture.restart(Some(instance.local_snapshots.clone())).await;
     let uploaded = async || fixture.download(&database).await.is_some();
     Wait::up_to(Duration::from_secs(60)).every_ms(100).until("the upload", uploaded).await;
 }
@@ -327,7 +327,7 @@ async fn the_migration_gives_access_to_the_role_that_writes_subject_keys_and_to_
             (*admin.connect_options()).clone().username(&role).password("test"),
         ));
     }
-    execute_sql(&admin, MIGRATION).await;
+    execute_sql(&admin, SNAPSHOTS_MIGRATION_SQL).await;
     fixture.upload(&logins[0]).await;
     fixture.assert_shared_snapshot_equals_the_log(&logins[0]).await;
     assert!(fixture.download(&logins[1]).await.is_none());

@@ -4,7 +4,7 @@ use serde_json::Value;
 use usher_command::writer::{PartitionState, Snapshots};
 
 use crate::writer::cluster::{TestCluster, config};
-use crate::writer::commands::{draw_keys, join, message, schedule};
+use crate::writer::commands::{draw_keys, join, schedule, set_message_command};
 
 /// Writes a node's state to a snapshot file and reads it back.
 fn snapshot_round_trip(cluster: &mut TestCluster, node: usize) -> PartitionState {
@@ -31,13 +31,13 @@ fn snapshot_of_another_log() -> PartitionState {
 
 #[test]
 fn resuming_from_a_snapshot_gives_the_same_state_as_a_full_replay() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let snapshot = snapshot_round_trip(&mut cluster, 0);
-    cluster.send_ok(0, message("Back soon"));
+    cluster.send_ok(0, set_message_command("Back soon"));
     let late = cluster.add_node(config());
     cluster.partition(late).resume(snapshot);
     let before = cluster.partition(late).next_read_offset();
-    cluster.read(late);
+    cluster.read_log(late);
     assert!(before > 0 && before < cluster.end_offset());
     assert_eq!(state_json(&mut cluster, late), state_json(&mut cluster, 0));
     cluster.make_owner(late);
@@ -46,12 +46,12 @@ fn resuming_from_a_snapshot_gives_the_same_state_as_a_full_replay() {
 
 #[test]
 fn a_snapshot_of_another_log_is_not_used() {
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     let late = cluster.add_node(config());
     cluster.partition(late).resume(snapshot_of_another_log());
-    cluster.read(late);
+    cluster.read_log(late);
     assert_eq!(cluster.partition(late).next_read_offset(), 0);
-    cluster.read(late);
+    cluster.read_log(late);
     assert_eq!(state_json(&mut cluster, late), state_json(&mut cluster, 0));
 }
 
@@ -60,7 +60,7 @@ fn a_snapshot_beyond_the_end_of_the_log_is_not_used() {
     let mut cluster = TestCluster::new(1);
     cluster.partition(0).resume(snapshot_of_another_log());
     cluster.set_wanted(0, true);
-    assert_eq!(cluster.in_flight(0), 0, "it may be of another log");
+    assert_eq!(cluster.in_flight_count(0), 0, "it may be of another log");
     cluster.partition(0).catch_up_to(0);
     assert!(cluster.partition(0).state().openings.is_empty());
     cluster.tick(0);

@@ -17,12 +17,12 @@ fn commands_wait_during_a_takeover_and_are_decided_after_it() {
     let mut cluster = TestCluster::new(1);
     cluster.set_wanted(0, true);
     let early = cluster.send(0, schedule(&draw_keys("k")));
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     let earlier = cluster.send(0, join(1));
     assert!(!cluster.is_serving(0), "the takeover is not folded");
     cluster.expect_no_reply(early);
-    cluster.read(0);
+    cluster.read_log(0);
     assert!(cluster.is_serving(0));
     assert_eq!(*cluster.owner(0), Owner::Me);
     cluster.append_and_report(0);
@@ -51,30 +51,30 @@ fn a_command_that_times_out_without_an_owner_gets_unknown_and_is_dropped() {
 fn an_unassigned_instance_does_not_take_over() {
     let mut cluster = TestCluster::new(1);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     assert_eq!(*cluster.owner(0), Owner::Nobody);
 }
 
 #[test]
 fn no_takeover_starts_before_the_instance_has_caught_up() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     let late = cluster.add_node(config());
     let end = cluster.end_offset();
     cluster.partition(late).catch_up_to(end);
     cluster.set_wanted(late, true);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(late), 0);
-    cluster.read(late);
-    assert_eq!(cluster.in_flight(late), 1, "it takes over");
+    assert_eq!(cluster.in_flight_count(late), 0);
+    cluster.read_log(late);
+    assert_eq!(cluster.in_flight_count(late), 1, "it takes over");
 }
 
 #[test]
 fn a_lost_takeover_is_retried_after_a_backoff() {
     let mut cluster = TestCluster::new(1);
     cluster.set_wanted(0, true);
-    cluster.lose_next(0, 1);
+    cluster.lose_next_records(0, 1);
     cluster.deliver_reports(0);
-    assert_eq!(cluster.in_flight(0), 0, "not at once");
+    assert_eq!(cluster.in_flight_count(0), 0, "not at once");
     cluster.advance_ms(100);
     cluster.complete_takeover(0);
     assert!(cluster.is_serving(0));
@@ -87,19 +87,19 @@ fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
         cluster.set_wanted(0, true);
         // Stamp the takeover with a log clock that is behind this instance's.
         cluster.now = Timestamp(cluster.now.0 - behind_ms);
-        cluster.append_next(0, 1);
+        cluster.append_next_records(0, 1);
         cluster.now = Timestamp(cluster.now.0 + behind_ms);
         cluster.deliver_reports(0);
-        cluster.read(0);
+        cluster.read_log(0);
         assert_eq!(cluster.is_serving(0), serves, "{behind_ms} ms");
     }
     let mut ahead = TestCluster::new(1);
     ahead.set_wanted(0, true);
     ahead.now = Timestamp(ahead.now.0 + 2_001);
-    ahead.append_next(0, 1);
+    ahead.append_next_records(0, 1);
     ahead.now = Timestamp(ahead.now.0 - 2_001);
     ahead.deliver_reports(0);
-    ahead.read(0);
+    ahead.read_log(0);
     assert!(!ahead.is_serving(0));
     assert!(ahead.blocking_error(0).contains("clock"), "{}", ahead.blocking_error(0));
     ahead.advance_ms(10_000);
@@ -110,36 +110,36 @@ fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
 
 #[test]
 fn an_instance_with_the_wrong_draw_key_does_not_take_over() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     for wrong in [draw_keys("z"), {
         let keys = vec![("another".to_owned(), "k".repeat(32).into())];
         std::sync::Arc::new(usher_command::draw_keys::DrawKeys::new(keys).unwrap())
     }] {
         let other = cluster.add_node(WriterConfig { draw_keys: wrong, ..config() });
-        cluster.read(other);
+        cluster.read_log(other);
         cluster.set_wanted(other, true);
         cluster.advance_ms(20_000);
-        assert_eq!(cluster.in_flight(other), 0);
+        assert_eq!(cluster.in_flight_count(other), 0);
         assert!(
             cluster.blocking_error(other).contains("does not match the commitment"),
             "{}",
             cluster.blocking_error(other)
         );
     }
-    cluster.read(1);
+    cluster.read_log(1);
     cluster.set_wanted(1, true);
-    assert_eq!(cluster.in_flight(1), 1, "with the right keys it takes over");
+    assert_eq!(cluster.in_flight_count(1), 1, "with the right keys it takes over");
 }
 
 #[test]
 fn an_opening_does_not_need_its_draw_key_after_the_draw() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     cluster.advance_to(at(1));
     cluster.append_and_report(0);
     let other = cluster.add_node(WriterConfig { draw_keys: draw_keys("z"), ..config() });
-    cluster.read(other);
+    cluster.read_log(other);
     cluster.set_wanted(other, true);
-    assert_eq!(cluster.in_flight(other), 1);
+    assert_eq!(cluster.in_flight_count(other), 1);
 }
 
 #[test]
@@ -147,19 +147,19 @@ fn a_recent_takeover_is_not_contested_for_at_least_a_second() {
     let mut cluster = TestCluster::new(2);
     cluster.set_wanted(1, true);
     cluster.set_wanted(0, true);
-    cluster.append_next(0, 1);
+    cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
-    cluster.read(1);
-    cluster.append_next(1, 1);
+    cluster.read_log(1);
+    cluster.append_next_records(1, 1);
     // Both takeovers are in the log. The second wins and ends the first one's tenure.
     cluster.deliver_reports(1);
-    cluster.read(1);
-    cluster.read(0);
+    cluster.read_log(1);
+    cluster.read_log(0);
     assert!(cluster.is_serving(1) && !cluster.is_serving(0));
     cluster.advance_ms(999);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     cluster.advance_ms(501);
-    assert_eq!(cluster.in_flight(0), 1, "it is still wanted, too");
+    assert_eq!(cluster.in_flight_count(0), 1, "it is still wanted, too");
 }
 
 /// Builds a record with an event type that this binary does not know.
@@ -190,11 +190,11 @@ fn an_undecodable_record_prevents_takeovers() {
         Record::for_writer(FencingToken { tenure: 5, n: 0 }, &Event::WriterClaimed(takeover)).unwrap();
     cluster.append_external(takeover);
     cluster.append_external(record_with_unknown_event(5, 1));
-    cluster.read(0);
+    cluster.read_log(0);
     cluster.set_wanted(0, true);
     let waiting = cluster.send(0, join(1));
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     cluster.expect_unknown(waiting);
     assert_eq!(cluster.partition(0).state().position, 1, "it stands before the record");
     assert!(
@@ -210,13 +210,13 @@ fn a_terminal_read_error_prevents_takeovers() {
     cluster.partition(0).on_read_error("a record is in format 2".to_owned(), Timestamp(0));
     cluster.set_wanted(0, true);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     assert_eq!(cluster.blocking_error(0), "a record is in format 2");
 }
 
 #[test]
 fn an_undecodable_fenced_record_is_ignored() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     cluster.append_external(record_with_unknown_event(5, 1));
     cluster.set_wanted(0, false);
     cluster.make_owner(1);
@@ -225,8 +225,8 @@ fn an_undecodable_fenced_record_is_ignored() {
 
 #[test]
 fn a_follower_has_the_owners_state_but_runs_no_timers() {
-    let mut cluster = TestCluster::opened();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
     let opening_json = |cluster: &mut TestCluster, node| {
         let chained = &cluster.partition(node).state().openings[&opening()];
         serde_json::to_value(&chained.opening).unwrap()
@@ -236,5 +236,5 @@ fn a_follower_has_the_owners_state_but_runs_no_timers() {
     assert!(matches!(due, Some(DueTimer::Decide(Command::EndVisits))), "{due:?}");
     cluster.now = at(700);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight(1), 0, "a follower has no timers");
+    assert_eq!(cluster.in_flight_count(1), 0, "a follower has no timers");
 }

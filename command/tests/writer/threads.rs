@@ -18,25 +18,27 @@ use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, Refusal};
 use usher_testing::Wait;
 
-use crate::writer::commands::{draw_keys, enter, join, message, opening, request, schedule_at, ticket};
+use crate::writer::commands::{
+    draw_keys, enter, join, opening, request, schedule_at, set_message_command, ticket,
+};
 
-const PARTITIONS: u32 = 4;
+const PARTITION_COUNT: u32 = 4;
 
 fn config(address: &str) -> WriterConfig {
-    WriterConfig::new(PARTITIONS, address.to_owned(), draw_keys("k"))
+    WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys("k"))
 }
 
-fn start(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
+fn start_writers(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
     WriterThreads::start(config, Arc::clone(log)).unwrap()
 }
 
 fn all_partitions() -> Vec<u32> {
-    (0..PARTITIONS).collect()
+    (0..PARTITION_COUNT).collect()
 }
 
 /// Starts the writers for all partitions and waits until they own the test opening's.
 async fn start_as_owner(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
-    let threads = start(config, log);
+    let threads = start_writers(config, log);
     threads.set_wanted_partitions(&all_partitions());
     wait_until_owner(&threads.writers()).await;
     threads
@@ -49,14 +51,14 @@ async fn wait_until_owner(writers: &Writers) {
 }
 
 /// Closes a log once the stopped followers have dropped their references to it.
-async fn wait_until_released(log: Arc<dyn Log>) {
+async fn close_log_once_unused(log: Arc<dyn Log>) {
     while Arc::strong_count(&log) > 1 {
         tokio::task::yield_now().await;
     }
 }
 
 fn embedded_log(directory: &TempDir) -> Arc<dyn Log> {
-    Arc::new(EmbeddedLog::open(&directory.path().join("log.usher"), PARTITIONS).unwrap())
+    Arc::new(EmbeddedLog::open(&directory.path().join("log.usher"), PARTITION_COUNT).unwrap())
 }
 
 async fn send(writers: &Writers, command: Command, key: u128) -> Reply {
@@ -84,7 +86,7 @@ async fn send_ok(writers: &Writers, command: Command) {
 
 /// Folds the opening's partition from the log.
 async fn fold_log(log: &Arc<dyn Log>) -> PartitionState {
-    let partition = partition_of(&opening(), PARTITIONS);
+    let partition = partition_of(&opening(), PARTITION_COUNT);
     let mut state = PartitionState::default();
     let end = log.end(partition).await.unwrap();
     let mut reader = log.read(partition, 0);
@@ -107,7 +109,7 @@ async fn acknowledged_commands_are_in_the_log_after_it_is_reopened() {
     let replies = futures::future::join_all(joins).await;
     assert!(replies.iter().all(|reply| matches!(reply, Reply::Done { created: true, .. })), "{replies:?}");
     tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
-    wait_until_released(log).await;
+    close_log_once_unused(log).await;
     let state = fold_log(&embedded_log(&directory)).await;
     let queue = state.openings[&opening()].opening.queue();
     assert_eq!(queue.count(TicketState::Lobby), 50);
@@ -120,9 +122,9 @@ async fn acknowledged_commands_are_in_the_log_after_it_is_reopened() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_full_mailbox_refuses_at_once() {
-    let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
+    let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     // No partition has an owner, so commands wait.
-    let threads = start(WriterConfig { mailbox: 2, ..config("http://one") }, &log);
+    let threads = start_writers(WriterConfig { mailbox: 2, ..config("http://one") }, &log);
     let writers = threads.writers();
     let mut waiting = Vec::new();
     for visitor in 1..=2 {
@@ -143,18 +145,19 @@ async fn a_full_mailbox_refuses_at_once() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_command_times_out_as_unknown_while_the_partition_has_no_owner() {
-    let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITIONS).node(0));
-    let threads = start(WriterConfig { patience: Duration::from_millis(20), ..config("http://one") }, &log);
+    let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
+    let threads =
+        start_writers(WriterConfig { patience: Duration::from_millis(20), ..config("http://one") }, &log);
     let reply = send(&threads.writers(), join(1), 1).await;
     assert!(matches!(reply, Reply::Unknown), "{reply:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_next_owner_continues_from_the_previous_owners_state() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
     let one = start_as_owner(config("http://one"), &nodes[0]).await;
-    let two = start(config("http://two"), &nodes[1]);
+    let two = start_writers(config("http://two"), &nodes[1]);
     send_ok(&one.writers(), schedule_with_open_lobby()).await;
     send_ok(&one.writers(), join(1)).await;
     one.set_wanted_partitions(&[]);
@@ -173,7 +176,7 @@ async fn the_next_owner_continues_from_the_previous_owners_state() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_owner_detects_its_replacement_without_being_notified() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let nodes: [Arc<dyn Log>; 2] = [Arc::new(log.node(0)), Arc::new(log.node(1))];
     let one = start_as_owner(config("http://one"), &nodes[0]).await;
     // The first owner is not notified of this takeover.
@@ -196,7 +199,7 @@ async fn a_no_op_command_gets_its_reply_after_a_writer_heartbeat() {
     assert!(matches!(reply, Reply::Done { created: false, .. }), "{reply:?}");
     let state = fold_log(&log).await;
     assert_eq!(state.position, before + 1);
-    let partition = partition_of(&opening(), PARTITIONS);
+    let partition = partition_of(&opening(), PARTITION_COUNT);
     let last = log.read(partition, before).next().await.unwrap().remove(0);
     assert!(matches!(*last.record.event().unwrap(), Event::WriterAlive(_)));
     assert!(matches!(
@@ -233,15 +236,15 @@ async fn stopping_the_writers_replies_to_every_accepted_command() {
 
 #[tokio::test]
 async fn a_log_with_a_different_partition_count_is_refused() {
-    let log = SimulatedLog::new(PARTITIONS);
+    let log = SimulatedLog::new(PARTITION_COUNT);
     let node: Arc<dyn Log> = Arc::new(log.node(0));
-    check_partition_count(&*node, PARTITIONS).await.unwrap();
+    check_partition_count(&*node, PARTITION_COUNT).await.unwrap();
     let threads = start_as_owner(config("http://one"), &node).await;
-    check_partition_count(&*node, PARTITIONS).await.unwrap();
-    let refused = check_partition_count(&*node, PARTITIONS - 1).await;
+    check_partition_count(&*node, PARTITION_COUNT).await.unwrap();
+    let refused = check_partition_count(&*node, PARTITION_COUNT - 1).await;
     assert!(matches!(refused, Err(StartError::PartitionCount { configured: 3, actual: 4 })), "{refused:?}");
     send_ok(&threads.writers(), schedule_with_open_lobby()).await;
-    send_ok(&threads.writers(), message("Welcome")).await;
+    send_ok(&threads.writers(), set_message_command("Welcome")).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -249,7 +252,7 @@ async fn an_instance_starts_with_a_missing_intact_or_truncated_snapshot() {
     let directory = TempDir::new().unwrap();
     let log = embedded_log(&directory);
     let snapshot_dir = directory.path().join("snapshots");
-    let file = snapshot_dir.join(format!("{}.snapshot", partition_of(&opening(), PARTITIONS)));
+    let file = snapshot_dir.join(format!("{}.snapshot", partition_of(&opening(), PARTITION_COUNT)));
     let snapshots = Some(Snapshots::in_directory(snapshot_dir).min_new_records(1));
     let threads = start_as_owner(config("http://one"), &log).await;
     send_ok(&threads.writers(), schedule_with_open_lobby()).await;

@@ -6,48 +6,54 @@ use usher_events::time::Timestamp;
 use crate::writer::cluster::TestCluster;
 use crate::writer::commands::{at, draw_keys, enter, hold, opening, schedule, ticket};
 
-fn kinds(events: &[Event]) -> Vec<&'static str> {
+fn event_kinds(events: &[Event]) -> Vec<&'static str> {
     events.iter().map(Event::kind).collect()
 }
 
 #[test]
 fn the_opening_opens_on_schedule_with_one_event_per_step() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     cluster.advance_to(Timestamp(at(0).0 - 1));
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     assert_eq!(cluster.partition(0).next_tick(), at(0));
     cluster.advance_to(at(0));
     cluster.append_and_report(0);
-    assert_eq!(kinds(&cluster.events()), ["OpeningScheduled", "LobbyClosed", "DrawHeld", "OpeningOpened"]);
+    assert_eq!(
+        event_kinds(&cluster.events()),
+        ["OpeningScheduled", "LobbyClosed", "DrawHeld", "OpeningOpened"]
+    );
 }
 
 #[test]
 fn no_timer_fires_before_the_takeover_completes() {
-    let mut cluster = TestCluster::scheduled();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_scheduled_opening();
+    cluster.read_log(1);
     cluster.now = at(100);
     cluster.set_wanted(1, true);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight(1), 1, "nothing but the takeover");
-    cluster.append_next(1, 1);
+    assert_eq!(cluster.in_flight_count(1), 1, "nothing but the takeover");
+    cluster.append_next_records(1, 1);
     cluster.deliver_reports(1);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight(1), 0, "it is not folded yet");
-    cluster.read(1);
+    assert_eq!(cluster.in_flight_count(1), 0, "it is not folded yet");
+    cluster.read_log(1);
     cluster.tick(1);
     cluster.append_and_report(1);
-    assert_eq!(kinds(&cluster.events()), ["OpeningScheduled", "LobbyClosed", "DrawHeld", "OpeningOpened"]);
+    assert_eq!(
+        event_kinds(&cluster.events()),
+        ["OpeningScheduled", "LobbyClosed", "DrawHeld", "OpeningOpened"]
+    );
 }
 
 #[test]
 fn due_timers_are_decided_before_a_command() {
-    let mut cluster = TestCluster::scheduled();
+    let mut cluster = TestCluster::with_scheduled_opening();
     // Pass the opening time without a tick.
     cluster.now = at(5);
     let token = cluster.send(0, crate::writer::commands::join(1));
     cluster.append_and_report(0);
     cluster.expect_done(token);
-    let kinds = kinds(&cluster.events());
+    let kinds = event_kinds(&cluster.events());
     assert_eq!(kinds[1..5], ["LobbyClosed", "DrawHeld", "OpeningOpened", "VisitorJoined"]);
 }
 
@@ -55,10 +61,10 @@ fn due_timers_are_decided_before_a_command() {
 fn deadlines_that_pass_during_an_outage_are_extended() {
     // Visitor 3 is admitted as soon as a slot is free. Visitors 1 and 2 are inside until 602 s, and visitor
     // 1's hold lasts until 304 s.
-    let mut cluster = TestCluster::opened();
+    let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(4));
     cluster.send_ok(0, hold(1, 1, &[0]));
-    cluster.read(1);
+    cluster.read_log(1);
     // No writer runs until 700 s.
     cluster.now = at(700);
     cluster.make_owner(1);
@@ -70,14 +76,14 @@ fn deadlines_that_pass_during_an_outage_are_extended() {
         let (state, _) = chained.opening.queue().ticket(&ticket(1)).unwrap();
         assert_eq!(state == TicketState::Inside, inside, "at {second}");
     }
-    let kinds = kinds(&cluster.events());
+    let kinds = event_kinds(&cluster.events());
     assert!(kinds.ends_with(&["HoldsExpired", "VisitsEnded", "VisitorsAdmitted"]), "{kinds:?}");
 }
 
 #[test]
 fn time_in_an_opening_never_runs_backwards() {
-    let mut cluster = TestCluster::opened();
-    cluster.read(1);
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
     // The next owner's clock is a second behind.
     cluster.now = at(1);
     cluster.make_owner(1);
@@ -94,11 +100,11 @@ fn a_timer_event_has_the_same_command_id_on_any_owner() {
         let own = records.filter(|stored| stored.record.key.is_some());
         own.skip(1).map(|stored| stored.record.headers.command_id).collect::<Vec<_>>()
     };
-    let mut one = TestCluster::scheduled();
+    let mut one = TestCluster::with_scheduled_opening();
     one.advance_to(at(0));
     one.append_and_report(0);
-    let mut other = TestCluster::scheduled();
-    other.read(1);
+    let mut other = TestCluster::with_scheduled_opening();
+    other.read_log(1);
     other.now = at(9);
     other.make_owner(1);
     other.tick(1);
@@ -115,6 +121,6 @@ fn an_unscheduled_opening_has_no_timers() {
     cluster.append_and_report(0);
     cluster.expect_refused(token);
     cluster.advance_ms(600_000);
-    assert_eq!(cluster.in_flight(0), 0);
+    assert_eq!(cluster.in_flight_count(0), 0);
     cluster.send_ok(0, schedule(&draw_keys("k")));
 }

@@ -21,7 +21,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Returns the CPU seconds of this process (`self`) or thread (`thread-self`). Linux counts them in
 /// hundredths.
-fn cpu_s(proc_entry: &str) -> f64 {
+fn cpu_time_s(proc_entry: &str) -> f64 {
     let stat = std::fs::read_to_string(format!("/proc/{proc_entry}/stat")).unwrap();
     let times = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);
     times.map(|ticks| ticks.parse::<f64>().unwrap() / 100.0).sum()
@@ -30,8 +30,8 @@ fn cpu_s(proc_entry: &str) -> f64 {
 fn main() {
     let start = Instant::now();
     let clocks = || {
-        let rules = cpu_s("thread-self");
-        [start.elapsed().as_secs_f64(), rules, cpu_s("self") - rules]
+        let rules = cpu_time_s("thread-self");
+        [start.elapsed().as_secs_f64(), rules, cpu_time_s("self") - rules]
     };
     let (mut validator, spent) = (LogValidator::default(), RefCell::new([0.0; 3]));
     let mut log = LogGenerator::new(|records| {

@@ -6,18 +6,18 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 /// Whether `at` is earlier than `offset_s` seconds after the start. The deadline itself is too late.
-fn is_before(at: Timestamp, starts_at: Timestamp, offset_s: i128) -> bool {
+fn is_before_deadline(at: Timestamp, starts_at: Timestamp, offset_s: i128) -> bool {
     i128::from(at.0) - i128::from(starts_at.0) < offset_s * 1_000
 }
 
 /// Sales stop `sold_until_s` after the start, or before it if that is negative.
 pub(crate) fn allows_sale(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {
-    is_before(at, starts_at, policy.sold_until_s.into())
+    is_before_deadline(at, starts_at, policy.sold_until_s.into())
 }
 
 /// Visitors may cancel until `cancel_until_s` before the start, and never without that setting.
 pub(crate) fn allows_cancellation(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {
-    policy.cancel_until_s.is_some_and(|before_s| is_before(at, starts_at, -i128::from(before_s)))
+    policy.cancel_until_s.is_some_and(|before_s| is_before_deadline(at, starts_at, -i128::from(before_s)))
 }
 
 /// Wheelchair spaces are reserved until `wheelchair_until_s` before the start. `None` without that setting.
@@ -26,23 +26,23 @@ pub(crate) fn reserves_wheelchair_spaces(
     starts_at: Timestamp,
     at: Timestamp,
 ) -> Option<bool> {
-    policy.wheelchair_until_s.map(|before_s| is_before(at, starts_at, -i128::from(before_s)))
+    policy.wheelchair_until_s.map(|before_s| is_before_deadline(at, starts_at, -i128::from(before_s)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const START: Timestamp = Timestamp(1_000_000);
+    const SHOWING_START: Timestamp = Timestamp(1_000_000);
 
     #[test]
     fn each_rule_applies_until_the_millisecond_before_its_deadline() {
         let (cancel_until_s, wheelchair_until_s) = (Some(60), Some(120));
         let policy = Policy { sold_until_s: -30, cancel_until_s, wheelchair_until_s, ..Policy::default() };
         let around = |deadline_ms| [Timestamp(deadline_ms - 1), Timestamp(deadline_ms)];
-        assert_eq!(around(970_000).map(|at| allows_sale(&policy, START, at)), [true, false]);
-        assert_eq!(around(940_000).map(|at| allows_cancellation(&policy, START, at)), [true, false]);
-        let reserved = around(880_000).map(|at| reserves_wheelchair_spaces(&policy, START, at));
+        assert_eq!(around(970_000).map(|at| allows_sale(&policy, SHOWING_START, at)), [true, false]);
+        assert_eq!(around(940_000).map(|at| allows_cancellation(&policy, SHOWING_START, at)), [true, false]);
+        let reserved = around(880_000).map(|at| reserves_wheelchair_spaces(&policy, SHOWING_START, at));
         assert_eq!(reserved, [Some(true), Some(false)]);
     }
 }

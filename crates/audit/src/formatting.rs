@@ -93,7 +93,8 @@ impl TimeFormatter {
         if let Ok(at) = Timestamp::parse_rfc3339(text) {
             return Ok(at);
         }
-        let time = || text.parse::<jiff::civil::Time>().map(|time| self.zoned(near).date().to_datetime(time));
+        let time =
+            || text.parse::<jiff::civil::Time>().map(|time| self.to_zoned(near).date().to_datetime(time));
         let civil = text.parse::<jiff::civil::DateTime>().or_else(|_| time());
         let zoned = civil.and_then(|civil| civil.to_zoned(self.zone.clone()));
         let zoned = zoned
@@ -106,33 +107,33 @@ impl TimeFormatter {
         self.zone.iana_name().unwrap_or("UTC")
     }
 
-    fn zoned(&self, at: Timestamp) -> Zoned {
+    fn to_zoned(&self, at: Timestamp) -> Zoned {
         jiff::Timestamp::from_millisecond(at.0).unwrap_or_default().to_zoned(self.zone.clone())
     }
 
     /// Formats the time of day, such as `20:27:26`.
     pub fn time(&self, at: Timestamp) -> String {
-        self.zoned(at).strftime("%H:%M:%S").to_string()
+        self.to_zoned(at).strftime("%H:%M:%S").to_string()
     }
 
     /// Formats the time of day without seconds, such as `20:27`.
     pub fn minute(&self, at: Timestamp) -> String {
-        self.zoned(at).strftime("%H:%M").to_string()
+        self.to_zoned(at).strftime("%H:%M").to_string()
     }
 
     /// Formats the time of day with milliseconds, such as `20:27:26.769`.
     pub fn time_with_millis(&self, at: Timestamp) -> String {
-        self.zoned(at).strftime("%H:%M:%S%.3f").to_string()
+        self.to_zoned(at).strftime("%H:%M:%S%.3f").to_string()
     }
 
     /// Formats the date in ISO form, such as `2026-12-15`.
     pub fn day(&self, at: Timestamp) -> String {
-        self.zoned(at).strftime("%Y-%m-%d").to_string()
+        self.to_zoned(at).strftime("%Y-%m-%d").to_string()
     }
 
     /// Formats the date in words, such as `Tuesday 15 December 2026` or `2026년 12월 15일 화요일`.
     pub fn date(&self, at: Timestamp, language: Language) -> String {
-        let at = self.zoned(at);
+        let at = self.to_zoned(at);
         let part = |format: &str| at.strftime(format).to_string();
         let weekday = say!(language, "weekday", name = part("%A"));
         let month = say!(language, "month", name = part("%B"));
@@ -141,7 +142,7 @@ impl TimeFormatter {
 
     /// How far the zone is ahead of UTC, in seconds.
     pub fn offset_s(&self, at: Timestamp) -> i64 {
-        self.zoned(at).offset().seconds().into()
+        self.to_zoned(at).offset().seconds().into()
     }
 
     /// Formats the zone's offset from UTC, such as `UTC+9`.

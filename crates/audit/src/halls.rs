@@ -19,7 +19,7 @@ pub struct Hall {
     pub blocked: Vec<u32>,
     /// The seat ids, in plan order.
     pub seats: Vec<SeatId>,
-    index: HashMap<SeatId, u32>,
+    seat_indexes: HashMap<SeatId, u32>,
     prices: Prices,
     labels: OnceLock<Vec<Box<str>>>,
     categories: OnceLock<Vec<Box<str>>>,
@@ -33,7 +33,7 @@ impl Hall {
         let blocked = blocked.into_iter().filter_map(|seat| index.get(seat).copied()).collect();
         let prices = if keeps_plan { plan.details.prices() } else { Prices::default() };
         let plan = keeps_plan.then(|| Box::new(plan.clone()));
-        Self { plan, blocked, seats, index, prices, ..Self::default() }
+        Self { plan, blocked, seats, seat_indexes: index, prices, ..Self::default() }
     }
 
     /// Returns the hall's display name.
@@ -95,7 +95,7 @@ impl Hall {
 
     /// Returns a seat's index in the plan.
     pub fn find(&self, seat: &SeatId) -> Option<u32> {
-        self.index.get(seat).copied()
+        self.seat_indexes.get(seat).copied()
     }
 }
 

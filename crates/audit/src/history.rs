@@ -146,18 +146,18 @@ pub struct History {
     pub joins_without_source: u64,
     /// The actor of each record in which staff, a shop or the gate ended a visit, by offset.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
-    limits_sources: bool,
-    stock_changes: stock::SeatChanges,
-    is_taken_over: bool,
+    has_per_source_limit: bool,
+    seat_changes: stock::SeatChanges,
+    has_pending_takeover: bool,
     hold_log: Vec<HoldRecord>,
     /// Maps the subject of each identity claim to the index of the first visitor who presented it.
-    subjects: HashMap<Hash, u32>,
+    first_visitor_by_subject: HashMap<Hash, u32>,
     /// Maps each visitor with an identity claim to the first visitor index of the same person.
     first_visitor_of_person: HashMap<u32, u32>,
     visitor_indexes: HashMap<Ticket, u32>,
     /// The tickets that take part in the draw.
-    cohort: Vec<Ticket>,
-    cohort_root: Hash,
+    draw_tickets: Vec<Ticket>,
+    draw_tickets_root: Hash,
 }
 
 impl History {
@@ -169,7 +169,7 @@ impl History {
             (self.opening, self.partition) = (Some(valid_record.opening.clone()), valid_record.partition);
             self.first = (when, headers.chain);
         }
-        if std::mem::take(&mut self.is_taken_over) {
+        if std::mem::take(&mut self.has_pending_takeover) {
             self.record_outage(event);
         }
         self.records += 1;
@@ -183,16 +183,16 @@ impl History {
         if let Event::OpeningScheduled(OpeningScheduled { policy, .. })
         | Event::PolicyChanged(PolicyChanged { policy, .. }) = &**event
         {
-            self.limits_sources = policy.max_per_source.is_some();
+            self.has_per_source_limit = policy.max_per_source.is_some();
         }
         let added = self.halls.apply(event);
         self.apply_queue_event(when, event, &headers.actor);
         let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
-        self.stock_changes.apply(when, event, &entries, &self.halls, added);
+        self.seat_changes.apply(when, event, &entries, &self.halls, added);
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
-            self.log_hold(when, &headers.actor, entry);
+            self.record_hold_change(when, &headers.actor, entry);
         }
         let is_staff_action = entries.first().is_some_and(|entry| match entry.cause {
             Cause::Blocked(_) | Cause::Unblocked => !matches!(**event, Event::HouseSeatsReleased(_)),
@@ -222,11 +222,11 @@ impl History {
                 let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
                 let (ticket, number) = (joined.ticket, joined.number.unwrap_or(0));
                 let is_unknown = joined.source.is_none() && joined.subject.is_none();
-                self.joins_without_source += u64::from(self.limits_sources && is_unknown);
+                self.joins_without_source += u64::from(self.has_per_source_limit && is_unknown);
                 self.visitor_indexes.insert(ticket, visitor);
                 if let Some(subject) = joined.subject {
                     self.first_visitor_of_person
-                        .insert(visitor, *self.subjects.entry(subject).or_insert(visitor));
+                        .insert(visitor, *self.first_visitor_by_subject.entry(subject).or_insert(visitor));
                 }
                 self.visitors.push(Visitor { ticket, number, joined: when, state });
                 self.steps.push(TicketTransition {
@@ -246,9 +246,9 @@ impl History {
             }
             Event::LobbyClosed(closed) => {
                 let lobby = self.visitors.iter().filter(|place| place.number == 0 && !place.state.is_final());
-                self.cohort = lobby.map(|place| place.ticket).collect();
-                self.cohort.sort_unstable();
-                self.cohort_root = closed.cohort_root;
+                self.draw_tickets = lobby.map(|place| place.ticket).collect();
+                self.draw_tickets.sort_unstable();
+                self.draw_tickets_root = closed.cohort_root;
                 self.record_opening_event(when, actor, event);
             }
             Event::DrawHeld(drawn) => {
@@ -364,8 +364,8 @@ impl History {
 
     fn assign_draw_numbers(&mut self, when: EventTime, drawn: &DrawHeld) {
         let beacon = drawn.beacon.as_ref().map(|value| &value.randomness);
-        let cohort = std::mem::take(&mut self.cohort);
-        let order = draw::compute_drawn_order(&drawn.seed, &self.cohort_root, beacon, cohort);
+        let cohort = std::mem::take(&mut self.draw_tickets);
+        let order = draw::compute_drawn_order(&drawn.seed, &self.draw_tickets_root, beacon, cohort);
         for (number, ticket) in (1..).zip(order) {
             let Some(visitor) = self.visitor_indexes.get(&ticket).copied() else { continue };
             let place = &mut self.visitors[visitor as usize];
@@ -425,7 +425,7 @@ impl History {
     }
 
     /// Returns when the opening was closed, if it was.
-    pub(crate) fn closed(&self) -> Option<EventTime> {
+    pub(crate) fn closed_at(&self) -> Option<EventTime> {
         self.acts.iter().find(|act| matches!(*act.event, Event::OpeningClosed(_))).map(|act| act.when)
     }
 

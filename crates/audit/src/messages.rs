@@ -7,9 +7,10 @@ use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
 use crate::formatting::{Language, format_count};
 
-const ENGLISH: [&str; 2] =
+const ENGLISH_FLUENT_FILES: [&str; 2] =
     [include_str!("../messages/en/report.ftl"), include_str!("../messages/en/why.ftl")];
-const KOREAN: [&str; 2] = [include_str!("../messages/ko/report.ftl"), include_str!("../messages/ko/why.ftl")];
+const KOREAN_FLUENT_FILES: [&str; 2] =
+    [include_str!("../messages/ko/report.ftl"), include_str!("../messages/ko/why.ftl")];
 
 /// Formats a localised message as plain text: `say!(language, "seats-sold", seats = 12, hall = name)`.
 ///
@@ -21,7 +22,7 @@ macro_rules! say {
 }
 pub(crate) use say;
 
-fn bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
+fn build_bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(locale.parse().into_iter().collect());
     // Disable Unicode isolation marks: terminals display them, and neither language is written from right to
     // left.
@@ -39,8 +40,9 @@ fn bundle(locale: &str, files: [&str; 2]) -> FluentBundle<FluentResource> {
 
 impl Language {
     pub(crate) fn message(self, id: &str, values: Vec<(&str, FluentValue<'_>)>) -> String {
-        static BUNDLES: LazyLock<[FluentBundle<FluentResource>; 2]> =
-            LazyLock::new(|| [bundle("en", ENGLISH), bundle("ko", KOREAN)]);
+        static BUNDLES: LazyLock<[FluentBundle<FluentResource>; 2]> = LazyLock::new(|| {
+            [build_bundle("en", ENGLISH_FLUENT_FILES), build_bundle("ko", KOREAN_FLUENT_FILES)]
+        });
         let bundle = &BUNDLES[self as usize];
         let (values, mut errors) = (FluentArgs::from_iter(values), Vec::new());
         let pattern = bundle.get_message(id).and_then(|message| message.value());
@@ -57,7 +59,7 @@ mod tests {
     use super::*;
 
     /// Each message's id with the variables that it uses.
-    fn messages(files: [&str; 2]) -> BTreeMap<&str, BTreeSet<&str>> {
+    fn variables_by_message(files: [&str; 2]) -> BTreeMap<&str, BTreeSet<&str>> {
         let (mut all, mut id) = (BTreeMap::<_, BTreeSet<_>>::new(), "");
         for file in files {
             FluentResource::try_new(file.to_owned()).map_err(|(_, errors)| errors).unwrap();
@@ -77,7 +79,8 @@ mod tests {
 
     #[test]
     fn korean_has_every_message_and_needs_no_value_that_english_lacks() {
-        let (english, korean) = (messages(ENGLISH), messages(KOREAN));
+        let (english, korean) =
+            (variables_by_message(ENGLISH_FLUENT_FILES), variables_by_message(KOREAN_FLUENT_FILES));
         assert_eq!(Vec::from_iter(english.keys()), Vec::from_iter(korean.keys()));
         for (id, values) in korean {
             assert!(values.is_subset(&english[id]), "{id}");

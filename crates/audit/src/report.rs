@@ -47,7 +47,7 @@ pub use figures::ReportFigures;
 pub use limits::{Unprovable, UnprovableKind};
 pub use removals::{Removal, SourceRuling};
 
-const STYLE: &str = include_str!("report/page.css");
+const STYLE_SHEET: &str = include_str!("report/page.css");
 /// Maximum number of rows in a table that does not set its own limit.
 const MAX_TABLE_ROWS: usize = 50;
 /// Maximum number of seats or queue numbers that one sentence lists.
@@ -104,7 +104,7 @@ struct ReportPage<'a> {
     clock: &'a TimeFormatter,
     figures: ReportFigures,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
-    opened: Timestamp,
+    opened_at: Timestamp,
 }
 
 /// Renders a hash with a line break opportunity after every eight digits.
@@ -131,7 +131,7 @@ impl<'a> ReportPage<'a> {
             history: report.history,
             clock: report.clock,
             figures,
-            opened: report.history.began_at(),
+            opened_at: report.history.began_at(),
         }
     }
 
@@ -139,7 +139,7 @@ impl<'a> ReportPage<'a> {
         let ReportFigures { opening, records, chain, .. } = &self.figures;
         // The footer goes into the style sheet unescaped: an opening id has no quotes or angle brackets.
         let footer = t!(self, "footer", opening = opening.as_str(), records = *records, chain = &chain[..32]);
-        let style = STYLE.replace("THE-LOG", &footer);
+        let style = STYLE_SHEET.replace("THE-LOG", &footer);
         let hash = STANDARD.encode(Sha256::digest(&style));
         let page = html! {
             (DOCTYPE)
@@ -199,7 +199,7 @@ impl<'a> ReportPage<'a> {
         html! {
             thead { tr {
                 @for column in columns {
-                    th.count_with_unit[matches!(*column, "count" | "amount")] scope="col" {
+                    th.n[matches!(*column, "count" | "amount")] scope="col" {
                         (t!(self, &format!("column-{column}")))
                     }
                 }
@@ -216,7 +216,7 @@ impl<'a> ReportPage<'a> {
         t!(self, &format!("n-{unit}"), n = number.try_into().unwrap_or_default())
     }
 
-    fn and_more(&self, list: String, rest: usize) -> String {
+    fn with_remaining_count(&self, list: String, rest: usize) -> String {
         if rest == 0 { list } else { t!(self, "and-more", list = list, n = rest) }
     }
 
@@ -262,7 +262,7 @@ impl<'a> ReportPage<'a> {
     /// Formats seat labels with their showing, such as `G7 G8 (Evening)`.
     fn seats_with_showing(&self, showing: u32, seats: &[u32]) -> String {
         let (named, rest) = seats.split_at(seats.len().min(MAX_NAMED_ITEMS));
-        let named = self.and_more(self.history.halls.seat_labels(showing, named), rest.len());
+        let named = self.with_remaining_count(self.history.halls.seat_labels(showing, named), rest.len());
         format!("{named} ({})", self.showing_name(showing)).trim_start().to_owned()
     }
 

@@ -136,13 +136,13 @@ struct WriterInfo {
     /// The latest takeover time. It never decreases, because a writer whose clock is behind still honours an
     /// earlier writer's takeover time.
     taken_over_at: Timestamp,
-    is_legacy: bool,
-    allows_quiet: bool,
+    is_legacy_release: bool,
+    allows_heartbeat_pauses: bool,
 }
 
 /// Returns whether `version` is a release before 0.4.0, which removed quiet intervals. A version that is not
 /// three numbers returns false.
-fn allows_quiet(version: &str) -> bool {
+fn allows_heartbeat_pauses(version: &str) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
     matches!(numbers.as_deref(), Ok([0, ..4, _]))
 }
@@ -151,7 +151,7 @@ fn allows_quiet(version: &str) -> bool {
 #[derive(Debug, Default)]
 pub struct RuleChecker {
     openings: HashMap<OpeningId, Box<TrackedOpening>>,
-    writers: HashMap<Partition, WriterInfo>,
+    writers_by_partition: HashMap<Partition, WriterInfo>,
     totals: AuditTotals,
     violations: Vec<Violation>,
     violation_count: BTreeMap<Rule, u64>,
@@ -161,13 +161,13 @@ pub struct RuleChecker {
 impl RuleChecker {
     /// Checks the next valid event and applies it to the opening's state.
     pub fn check_event(&mut self, recorded: RecordedEvent<'_>) {
-        let writer = self.writers.get(&recorded.partition).copied().unwrap_or_default();
+        let writer = self.writers_by_partition.get(&recorded.partition).copied().unwrap_or_default();
         let new = || Box::new(TrackedOpening { partition: recorded.partition, ..TrackedOpening::default() });
         let tracked = self.openings.entry_ref(recorded.opening).or_insert_with(new);
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
         tracked.sale.check_event(&mut check);
-        self.short_admissions += u64::from(check.excused_as_quiet);
+        self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
         for kind in check.violations() {
             self.record_violation(recorded.offset, recorded.opening, kind);
         }
@@ -176,7 +176,7 @@ impl RuleChecker {
     /// Records that a new writer took over the partition, which grants its openings a grace period on
     /// deadlines.
     pub fn record_takeover(&mut self, partition: Partition, at: Timestamp) {
-        let writer = self.writers.entry(partition).or_default();
+        let writer = self.writers_by_partition.entry(partition).or_default();
         writer.taken_over_at = writer.taken_over_at.max(at);
         for tracked in self.openings.values_mut().filter(|tracked| tracked.partition == partition) {
             tracked.sale.extend_deadlines(writer.taken_over_at.plus_s(TAKEOVER_GRACE_S));
@@ -186,13 +186,13 @@ impl RuleChecker {
     /// Sets the usher version whose rules apply to the partition's following events. The default is the
     /// current version.
     pub fn set_writer_version(&mut self, partition: Partition, version: &str) {
-        let writer = self.writers.entry(partition).or_default();
-        writer.is_legacy = version == LEGACY_VERSION;
-        writer.allows_quiet = allows_quiet(version);
+        let writer = self.writers_by_partition.entry(partition).or_default();
+        writer.is_legacy_release = version == LEGACY_VERSION;
+        writer.allows_heartbeat_pauses = allows_heartbeat_pauses(version);
     }
 
     pub(crate) fn has_legacy_writer(&self, partition: Partition) -> bool {
-        self.writers.get(&partition).is_some_and(|writer| writer.is_legacy)
+        self.writers_by_partition.get(&partition).is_some_and(|writer| writer.is_legacy_release)
     }
 
     pub(crate) fn record_violation(&mut self, offset: Offset, opening: &OpeningId, kind: ViolationKind) {
@@ -234,7 +234,7 @@ impl RuleChecker {
     pub fn is_free(&self, opening: &OpeningId, showing: &ShowingId, seat: &SeatId) -> bool {
         let holder = || {
             let seats = &self.openings.get(opening)?.sale.seats;
-            let shown = seats.showing(*seats.index.get(showing)?);
+            let shown = seats.showing(*seats.showing_indexes.get(showing)?);
             Some(shown.holders[shown.hall.find(seat)? as usize])
         };
         holder() == Some(seats::FREE)

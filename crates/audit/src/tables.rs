@@ -121,14 +121,14 @@ impl<'a> Table<'a> {
 #[derive(Debug, Default)]
 pub struct TableSource {
     history: History,
-    notes: ledger_details::LedgerDetails,
+    ledger_details: ledger_details::LedgerDetails,
 }
 
 impl TableSource {
     /// Applies the opening's next valid record.
     pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
         self.history.apply(valid_record);
-        self.notes.apply(self.history.last.0, &valid_record.event, &self.history);
+        self.ledger_details.apply(self.history.last.0, &valid_record.event, &self.history);
     }
 
     /// The opening's history.
@@ -183,7 +183,7 @@ impl History {
 }
 
 #[allow(clippy::cast_precision_loss, reason = "years in milliseconds")]
-fn seconds(ms: i64) -> f64 {
+fn ms_to_seconds(ms: i64) -> f64 {
     ms as f64 / 1_000.0
 }
 

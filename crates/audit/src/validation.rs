@@ -20,7 +20,7 @@ use crate::published_heads::{ChainHead, PublishedHeads};
 use crate::rule_checker::{RecordedEvent, RuleChecker, ViolationKind};
 
 /// How many void records are remembered per opening, to detect a writer that built on one of them.
-const MAX_REMEMBERED_VOIDS: usize = 16;
+const MAX_REMEMBERED_VOID_RECORDS: usize = 16;
 
 /// An error that prevents validating a log.
 #[derive(Debug, thiserror::Error)]
@@ -43,8 +43,8 @@ pub enum LogValidationError {
 #[derive(Debug, Default)]
 struct FencingState {
     tenure: u64,
-    n: u64,
-    is_open: bool,
+    last_record_number: u64,
+    accepts_records: bool,
     next_offset: Offset,
 }
 
@@ -60,14 +60,16 @@ impl FencingState {
         let (tenure, n) = (record.headers.tenure, record.headers.n);
         self.next_offset = offset + 1;
         if n == 0 {
-            (self.tenure, self.n, self.is_open) = (tenure.wrapping_add(offset), 0, true);
+            (self.tenure, self.last_record_number, self.accepts_records) =
+                (tenure.wrapping_add(offset), 0, true);
             return FencingVerdict::Takeover;
         }
-        if self.is_open && tenure == self.tenure && n.checked_sub(1) == Some(self.n) {
-            self.n = n;
+        if self.accepts_records && tenure == self.tenure && n.checked_sub(1) == Some(self.last_record_number)
+        {
+            self.last_record_number = n;
             return FencingVerdict::Valid;
         }
-        self.is_open = false;
+        self.accepts_records = false;
         FencingVerdict::Void
     }
 }
@@ -118,10 +120,10 @@ fn chain_hash(previous: &Hash, opening: &OpeningId, record: &Record) -> Hash {
 #[derive(Debug, Default)]
 struct OpeningChain {
     partition: Partition,
-    last: ChainLink,
+    last_link: ChainLink,
     latest_time: Timestamp,
     /// The opening's most recent void (fenced-out) records.
-    voids: VecDeque<ChainLink>,
+    void_records: VecDeque<ChainLink>,
 }
 
 impl OpeningChain {
@@ -135,7 +137,7 @@ impl OpeningChain {
         follows: Option<Hash>,
     ) -> Option<ViolationKind> {
         let (record, before) =
-            (&stored.record, std::mem::replace(&mut self.last, ChainLink::from_record(stored)));
+            (&stored.record, std::mem::replace(&mut self.last_link, ChainLink::from_record(stored)));
         let went_back = ViolationKind::WentBack { at, before: self.latest_time };
         let is_later = at >= self.latest_time;
         self.latest_time = self.latest_time.max(at);
@@ -143,7 +145,7 @@ impl OpeningChain {
         if is_verified || before.is_followed_by(opening, record) {
             return (!is_later).then_some(went_back);
         }
-        if let Some(obeyed) = self.voids.iter().find(|void| void.is_followed_by(opening, record)) {
+        if let Some(obeyed) = self.void_records.iter().find(|void| void.is_followed_by(opening, record)) {
             return Some(ViolationKind::Obeyed { void: obeyed.offset });
         }
         let (seq, expected) = (record.headers.seq, before.seq + 1);
@@ -151,8 +153,8 @@ impl OpeningChain {
     }
 
     fn remember_void(&mut self, stored: &StoredRecord) {
-        self.voids.truncate(MAX_REMEMBERED_VOIDS - 1);
-        self.voids.push_front(ChainLink::from_record(stored));
+        self.void_records.truncate(MAX_REMEMBERED_VOID_RECORDS - 1);
+        self.void_records.push_front(ChainLink::from_record(stored));
     }
 }
 
@@ -204,11 +206,11 @@ pub struct LogValidator {
     pub has_gaps: bool,
     /// The checkpoints and receipts that the log was compared with.
     pub evidence: Evidence,
-    tenures: HashMap<Partition, FencingState>,
+    fencing_states: HashMap<Partition, FencingState>,
     chains: HashMap<OpeningId, OpeningChain>,
     only_opening: Option<OpeningId>,
     excluded_records: Vec<(Partition, Offset)>,
-    published: PublishedHeads,
+    published_heads: PublishedHeads,
     /// Number of records read, including void ones.
     pub records: u64,
     pub void: u64,
@@ -224,21 +226,21 @@ impl LogValidator {
     /// Adds a chain head from a receipt or checkpoint. The log must match it on reaching its position.
     pub fn add_published_head(&mut self, head: ChainHead) {
         if self.only_opening.as_ref().is_none_or(|only| *only == head.opening) {
-            self.published.add(head);
+            self.published_heads.add(head);
         }
     }
 
     /// Checks the published heads whose positions have been read so far.
     pub fn compare_published_heads(&mut self) {
         let ends: Vec<_> =
-            self.tenures.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
+            self.fencing_states.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
         ends.into_iter().for_each(|(partition, next)| self.compare_heads_up_to(partition, next));
     }
 
     /// Checks the published heads at the end of the log, and reports those beyond the end as truncation.
     pub fn finish(&mut self) {
         self.compare_published_heads();
-        for head in self.published.take_remaining() {
+        for head in self.published_heads.take_remaining() {
             self.referee.record_violation(
                 head.position,
                 &head.opening,
@@ -248,8 +250,9 @@ impl LogValidator {
     }
 
     fn compare_heads_up_to(&mut self, partition: Partition, position: Offset) {
-        for head in self.published.take_due(partition, position) {
-            let last = self.chains.get(&head.opening).map_or_else(ChainLink::default, |chain| chain.last);
+        for head in self.published_heads.take_due(partition, position) {
+            let last =
+                self.chains.get(&head.opening).map_or_else(ChainLink::default, |chain| chain.last_link);
             if (last.seq, last.chain) != (head.seq, head.chain) {
                 let (told_seq, told, seq, chain) = (head.seq, head.chain, last.seq, last.chain);
                 let rewritten = ViolationKind::Rewritten { told_seq, told, seq, chain };
@@ -260,12 +263,12 @@ impl LogValidator {
 
     /// Returns the current chain head of each opening.
     pub fn heads(&self) -> impl Iterator<Item = ChainHead> {
-        self.chains.iter().filter(|(_, chain)| chain.last.seq > 0).map(|(opening, chain)| ChainHead {
+        self.chains.iter().filter(|(_, chain)| chain.last_link.seq > 0).map(|(opening, chain)| ChainHead {
             opening: opening.clone(),
             partition: chain.partition,
-            position: chain.last.offset + 1,
-            seq: chain.last.seq,
-            chain: chain.last.chain,
+            position: chain.last_link.offset + 1,
+            seq: chain.last_link.seq,
+            chain: chain.last_link.chain,
         })
     }
 
@@ -285,7 +288,7 @@ impl LogValidator {
         prepared: PreparedRecord,
     ) -> Result<RecordClass<'a>, LogValidationError> {
         let (offset, record) = (stored.offset, &stored.record);
-        let tenure = self.tenures.entry(partition).or_default();
+        let tenure = self.fencing_states.entry(partition).or_default();
         if tenure.next_offset == 0 && offset > 0 {
             return Err(LogValidationError::NoBeginning { partition, offset });
         }
@@ -294,7 +297,7 @@ impl LogValidator {
         }
         self.records += 1;
         self.compare_heads_up_to(partition, offset);
-        let tenure = self.tenures.entry(partition).or_default();
+        let tenure = self.fencing_states.entry(partition).or_default();
         let verdict = tenure.classify(offset, record);
         let opening =
             record.key.as_ref().filter(|key| self.only_opening.as_ref().is_none_or(|only| only == *key));
@@ -319,7 +322,9 @@ impl LogValidator {
         };
         let chain = self.chains.entry_ref(opening).or_default();
         chain.partition = partition;
-        if let Some(violation) = chain.verify_and_append(opening, stored, event.at(), prepared.follows) {
+        if let Some(violation) =
+            chain.verify_and_append(opening, stored, event.at(), prepared.verified_previous_hash)
+        {
             self.referee.record_violation(offset, opening, violation);
         }
         if self.excluded_records.contains(&(partition, offset)) {

@@ -54,7 +54,7 @@ fn is_mostly_sold(sold: i64, for_sale: i64) -> bool {
 }
 
 impl SaleOutcome {
-    fn with_waits(mut self, mut waits: Vec<i64>) -> Self {
+    fn with_wait_percentiles(mut self, mut waits: Vec<i64>) -> Self {
         waits.sort_unstable();
         (self.half_waited_ms, self.most_waited_ms) = (percentile(&waits, 50), percentile(&waits, 95));
         self
@@ -80,7 +80,7 @@ impl SaleOutcome {
             buyers: buyers.len(),
             ..Self::default()
         }
-        .with_waits(waits.into_iter().flatten().collect())
+        .with_wait_percentiles(waits.into_iter().flatten().collect())
     }
 
     /// Simulates the sale under `rules` and returns its outcome.

@@ -100,7 +100,7 @@ pub struct LocalizedExplainer<'a> {
 }
 
 impl LocalizedExplainer<'_> {
-    fn opening(&self) -> &str {
+    fn opening_id(&self) -> &str {
         self.history.opening.as_ref().map_or("", |opening| opening.as_str())
     }
 
@@ -154,7 +154,7 @@ impl LocalizedExplainer<'_> {
     }
 
     /// Formats a time, and adds its date if that differs from the date of `near`.
-    fn time(&self, at: Timestamp, near: Timestamp) -> String {
+    fn format_time(&self, at: Timestamp, near: Timestamp) -> String {
         self.with_date_if_different(self.clock.time(at), at, near)
     }
 
@@ -165,7 +165,7 @@ impl LocalizedExplainer<'_> {
 
     /// Formats a duration. Short ones are in milliseconds, so that staff actions in quick succession do not
     /// read as "0 s".
-    fn duration(&self, ms: i64) -> String {
+    fn format_duration(&self, ms: i64) -> String {
         if ms < 1_000 {
             say!(self.language, "why-milliseconds", ms = ms.max(0))
         } else {

@@ -91,7 +91,7 @@ impl Key {
         &self.config
     }
 
-    fn allows(&self, scope: Scope, opening: Option<&OpeningId>) -> Result<(), Problem> {
+    fn check_access(&self, scope: Scope, opening: Option<&OpeningId>) -> Result<(), Problem> {
         let prefixes = &self.config.prefixes;
         if let Some(opening) = opening
             && !prefixes.is_empty()
@@ -109,16 +109,16 @@ impl Key {
 /// The set of valid API keys. Clones share the same set.
 #[derive(Debug, Clone, Default)]
 pub struct Keys {
-    keys: Arc<RwLock<KeyRegistry>>,
+    registry: Arc<RwLock<KeyRegistry>>,
 }
 
 #[derive(Debug, Default)]
 struct KeyRegistry {
-    configured: Vec<Arc<Key>>,
+    configured_keys: Vec<Arc<Key>>,
     /// Keys that operators created at runtime.
-    created: Vec<Arc<Key>>,
+    runtime_keys: Vec<Arc<Key>>,
     /// The hashes of revoked keys, whether configured or created at runtime.
-    revoked: Vec<Hash>,
+    revoked_hashes: Vec<Hash>,
     /// True until the revocations have been loaded.
     is_suspended: bool,
 }
@@ -138,13 +138,15 @@ impl Keys {
             let name = config.name.as_str().into();
             keys.push(Arc::new(Key { config, name }));
         }
-        Ok(Self { keys: Arc::new(RwLock::new(KeyRegistry { configured: keys, ..KeyRegistry::default() })) })
+        Ok(Self {
+            registry: Arc::new(RwLock::new(KeyRegistry { configured_keys: keys, ..KeyRegistry::default() })),
+        })
     }
 
     /// Replaces the configured keys with those of `keys`.
     pub fn replace(&self, keys: &Self) {
         let keys = keys.configured();
-        self.keys.write().configured = keys;
+        self.registry.write().configured_keys = keys;
     }
 
     /// Sets the keys that were created at runtime, and the hashes of revoked keys of either kind. This ends a
@@ -152,22 +154,22 @@ impl Keys {
     pub fn set_runtime_keys(&self, created: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
         let created =
             created.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
-        let mut known = self.keys.write();
-        (known.created, known.revoked, known.is_suspended) = (created, revoked, false);
+        let mut known = self.registry.write();
+        (known.runtime_keys, known.revoked_hashes, known.is_suspended) = (created, revoked, false);
     }
 
     /// Responds to every API key with 503 until [`Keys::set_runtime_keys`] provides the revocations.
     pub fn suspend(&self) {
-        self.keys.write().is_suspended = true;
+        self.registry.write().is_suspended = true;
     }
 
     /// Returns the keys from the settings.
     pub fn configured(&self) -> Vec<Arc<Key>> {
-        self.read_registry().configured.clone()
+        self.read_registry().configured_keys.clone()
     }
 
     fn read_registry(&self) -> RwLockReadGuard<'_, KeyRegistry> {
-        self.keys.read()
+        self.registry.read()
     }
 
     /// Builds the settings of a key given in plaintext. Only its hash is retained.
@@ -179,27 +181,27 @@ impl Keys {
         if key.expose_secret().chars().count() < MIN_KEY_CHARS {
             return Err(KeyError::TooShort(name));
         }
-        let sha256 = hash_of(key.expose_secret());
+        let sha256 = hash_key(key.expose_secret());
         Ok(KeyConfig { name: name.to_owned(), kind, sha256, scopes: Vec::new(), prefixes: Vec::new() })
     }
 
     /// Whether any configured key may manage openings.
     pub fn has_operator(&self) -> bool {
         self.read_registry()
-            .configured
+            .configured_keys
             .iter()
             .any(|key| key.config.rights().any(|right| right == Right::Manage))
     }
 
     fn find(&self, credential: &str) -> Result<Option<Arc<Key>>, Problem> {
-        let hash = hash_of(credential);
+        let hash = hash_key(credential);
         // Compare every key in constant time, so that timing reveals nothing.
         let mut found = None;
         let all = self.read_registry();
         // Keys created at runtime start with `usher_`, so visitors' secrets, which arrive in large numbers,
         // skip them.
-        let created = if credential.starts_with("usher_") { &all.created[..] } else { &[] };
-        for key in created.iter().chain(&all.configured) {
+        let created = if credential.starts_with("usher_") { &all.runtime_keys[..] } else { &[] };
+        for key in created.iter().chain(&all.configured_keys) {
             if bool::from(key.config.sha256.0.ct_eq(&hash.0)) {
                 found = Some(Arc::clone(key));
             }
@@ -210,7 +212,7 @@ impl Keys {
                 "this instance has not loaded the key revocations yet",
             ));
         }
-        Ok(found.filter(|_| !all.revoked.contains(&hash)))
+        Ok(found.filter(|_| !all.revoked_hashes.contains(&hash)))
     }
 
     /// Identifies the caller from the `Authorization` header. A request without one is anonymous, and an
@@ -231,21 +233,21 @@ impl Keys {
     }
 }
 
-fn hash_of(key: &str) -> Hash {
+fn hash_key(key: &str) -> Hash {
     Hash(Sha256::digest(key).into())
 }
 
 /// Returns the bearer token in the `Authorization` header, if there is one.
 pub fn credential(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     let Some(value) = headers.get(header::AUTHORIZATION) else { return Ok(None) };
-    match value.to_str().ok().and_then(bearer) {
+    match value.to_str().ok().and_then(parse_bearer_token) {
         Some(credential) => Ok(Some(credential)),
         None => Err(Problem::unauthorized("expected `Authorization: Bearer ...`")),
     }
 }
 
 /// Returns the token after the `Bearer` scheme, whose name is case-insensitive.
-fn bearer(value: &str) -> Option<&str> {
+fn parse_bearer_token(value: &str) -> Option<&str> {
     let (scheme, credential) = value.split_once(' ')?;
     scheme.eq_ignore_ascii_case("bearer").then(|| credential.trim_start_matches(' '))
 }
@@ -278,7 +280,7 @@ pub fn generate_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
         KeyKind::Reader => "usher_rd_",
     };
     let key = format!("{prefix}{}", generate_secret());
-    let sha256 = hash_of(&key);
+    let sha256 = hash_key(&key);
     let config = KeyConfig { name: name.to_owned(), kind, sha256, scopes: Vec::new(), prefixes: Vec::new() };
     (SecretString::from(key), config)
 }
@@ -305,7 +307,7 @@ impl Caller {
         let forbidden = || Problem::forbidden(right.denial_message());
         match self {
             Self::Operator(key) | Self::Staff(key) => {
-                key.allows(right.scope(), opening)?;
+                key.check_access(right.scope(), opening)?;
                 key.config.rights().any(|own| own == right).then_some(&key.name).ok_or_else(forbidden)
             }
             Self::Anonymous => Err(Problem::unauthorized(right.denial_message())),
@@ -324,23 +326,23 @@ impl Caller {
 
     /// Checks `right` and returns the actor. The log records all staff as operators, distinguished by key
     /// name.
-    fn actor_with(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
+    fn authorize_actor(&self, right: Right, opening: &OpeningId) -> Result<Actor, Problem> {
         self.authorize(right, Some(opening)).map(|name| Actor::Operator(Arc::clone(name)))
     }
 
     /// Checks that the caller may manage `opening`, and returns the actor.
     pub fn operator(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.actor_with(Right::Manage, opening)
+        self.authorize_actor(Right::Manage, opening)
     }
 
     /// Checks that the caller may sell the seats of `opening` for the house, and returns the actor.
     pub fn box_office(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.actor_with(Right::Sell, opening)
+        self.authorize_actor(Right::Sell, opening)
     }
 
     /// Checks that the caller may check in the guests of `opening`, and returns the actor.
     pub fn door(&self, opening: &OpeningId) -> Result<Actor, Problem> {
-        self.actor_with(Right::CheckIn, opening)
+        self.authorize_actor(Right::CheckIn, opening)
     }
 
     /// Checks that the caller may read the staff views of `opening`, or of the whole deployment if that is
@@ -353,7 +355,7 @@ impl Caller {
     pub fn merchant(&self, opening: &OpeningId) -> Result<Actor, Problem> {
         match self {
             Self::Merchant(key) => {
-                key.allows(Scope::Write, Some(opening))?;
+                key.check_access(Scope::Write, Some(opening))?;
                 Ok(Actor::Merchant(Arc::clone(&key.name)))
             }
             Self::Anonymous => Err(Problem::unauthorized("a merchant key is required")),
@@ -398,7 +400,7 @@ impl Caller {
 
     fn authorize_merchant_or_right(&self, right: Right, opening: &OpeningId) -> Result<(), Problem> {
         match self {
-            Self::Merchant(key) => key.allows(right.scope(), Some(opening)),
+            Self::Merchant(key) => key.check_access(right.scope(), Some(opening)),
             _ => self.authorize(right, Some(opening)).map(drop),
         }
     }

@@ -66,7 +66,7 @@ pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
         Err(error) => {
             return match serde_json::from_slice(json) {
                 Ok(body) if nulls::is_null_at(&body, error.path()) => {
-                    nulls::read_as_omitted(&body).map_err(json_problem)
+                    nulls::deserialize_omitting_nulls(&body).map_err(json_problem)
                 }
                 _ => Err(json_problem(error)),
             };
@@ -179,13 +179,13 @@ mod tests {
         seats: Vec<u32>,
     }
 
-    fn problem(json: &str) -> serde_json::Value {
+    fn parse_problem(json: &str) -> serde_json::Value {
         serde_json::to_value(parse::<Body>(json.as_bytes()).unwrap_err()).unwrap()
     }
 
     #[test]
     fn a_wrong_type_names_its_field() {
-        let problem = problem(r#"{"seats": [1, "two"]}"#);
+        let problem = parse_problem(r#"{"seats": [1, "two"]}"#);
         assert_eq!(problem["field"], "seats[1]");
         assert_eq!(problem["status"], 422);
     }
@@ -197,12 +197,12 @@ mod tests {
 
     #[test]
     fn an_unknown_field_is_named_in_the_problem() {
-        assert!(problem(r#"{"seats": [], "sets": 1}"#)["detail"].as_str().unwrap().contains("sets"));
+        assert!(parse_problem(r#"{"seats": [], "sets": 1}"#)["detail"].as_str().unwrap().contains("sets"));
     }
 
     #[derive(Debug, Deserialize)]
     #[serde(deny_unknown_fields)]
-    struct Parameters {
+    struct TestQuery {
         since: Option<u64>,
     }
 
@@ -210,7 +210,7 @@ mod tests {
         let result = std::sync::Arc::new(std::sync::Mutex::new(None));
         let result_slot = std::sync::Arc::clone(&result);
         let handler = move |path: Result<Path<OpeningId>, Problem>, query| async move {
-            let query: Result<Query<Parameters>, Problem> = query;
+            let query: Result<Query<TestQuery>, Problem> = query;
             let both = path.and_then(|path| query.map(|query| (path.0, query.0.since)));
             *result_slot.lock().unwrap() = Some(both);
         };
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn malformed_json_and_trailing_text_are_400() {
-        assert_eq!(problem("{\"seats\": [")["status"], 400);
-        assert_eq!(problem("{\"seats\": []} x")["status"], 400);
+        assert_eq!(parse_problem("{\"seats\": [")["status"], 400);
+        assert_eq!(parse_problem("{\"seats\": []} x")["status"], 400);
     }
 }

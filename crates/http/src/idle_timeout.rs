@@ -15,9 +15,9 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval_at};
 
 /// How often a connection checks whether it is idle.
-const CHECK_INTERVAL: Duration = Duration::from_secs(15);
+const IDLE_CHECK_INTERVAL: Duration = Duration::from_secs(15);
 /// The idle check interval for a connection accepted near the connection limit.
-const SHORT_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+const SHORT_LIVED_IDLE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The number of idle checks within which the first request must arrive completely.
 const FIRST_REQUEST_TIMEOUT_TICKS: u32 = 2;
@@ -50,7 +50,7 @@ pub(crate) struct IdleTimeoutStream<S> {
     /// The number of idle checks since the last write.
     idle_ticks: u32,
     /// Whether anything has been written to this connection.
-    has_sent: bool,
+    has_written: bool,
     /// Whether a write is waiting for the client to read.
     is_write_blocked: bool,
     pending_request: PendingRequestFlag,
@@ -59,7 +59,7 @@ pub(crate) struct IdleTimeoutStream<S> {
 impl<S> IdleTimeoutStream<S> {
     /// Wraps `stream`, which times out within seconds if it is `short_lived`, and otherwise within minutes.
     pub(crate) fn new(stream: S, short_lived: bool) -> Self {
-        let interval = if short_lived { SHORT_CHECK_INTERVAL } else { CHECK_INTERVAL };
+        let interval = if short_lived { SHORT_LIVED_IDLE_CHECK_INTERVAL } else { IDLE_CHECK_INTERVAL };
         let mut ticker = interval_at(Instant::now() + interval, interval);
         // Time during which this process was suspended must not count as the client being idle.
         ticker.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -70,7 +70,7 @@ impl<S> IdleTimeoutStream<S> {
             short_lived,
             ticker,
             idle_ticks: 0,
-            has_sent: false,
+            has_written: false,
             is_write_blocked: false,
             pending_request,
         }
@@ -91,7 +91,7 @@ impl<S> IdleTimeoutStream<S> {
             ("timed out writing to the client", WRITE_TIMEOUT_TICKS)
         } else if self.pending_request.0.load(Ordering::Relaxed) {
             ("timed out waiting for the response", RESPONSE_TIMEOUT_TICKS)
-        } else if self.has_sent {
+        } else if self.has_written {
             ("timed out waiting for the next request", KEEP_ALIVE_TIMEOUT_TICKS)
         } else {
             ("timed out waiting for a complete request", FIRST_REQUEST_TIMEOUT_TICKS)
@@ -124,7 +124,7 @@ impl<S> IdleTimeoutStream<S> {
         if self.is_write_blocked {
             return self.poll_timeout(context);
         }
-        self.has_sent = true;
+        self.has_written = true;
         self.pending_request.set(false);
         sent
     }

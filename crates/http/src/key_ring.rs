@@ -51,36 +51,36 @@ pub struct PublicKey {
 struct KeyRingState {
     keys: Vec<SigningKey>,
     /// Former keys, which only verify.
-    retained: Vec<PublicKey>,
-    published: Bytes,
+    retained_keys: Vec<PublicKey>,
+    jwks_json: Bytes,
 }
 
 #[derive(Clone)]
 struct SigningKey {
-    public: PublicKey,
+    public_key: PublicKey,
     /// Parsed once: deriving the pair from its seed costs as much as a signature.
-    signing: Arc<Ed25519KeyPair>,
+    key_pair: Arc<Ed25519KeyPair>,
     seed: [u8; 32],
 }
 
 impl KeyRingState {
     fn new(keys: Vec<SigningKey>, retained: Vec<PublicKey>) -> Arc<Self> {
-        let mut ring = Self { keys, retained, published: Bytes::new() };
+        let mut ring = Self { keys, retained_keys: retained, jwks_json: Bytes::new() };
         let jwk = |key: &PublicKey| json!({ "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": key.id, "x": key.x });
-        ring.published =
+        ring.jwks_json =
             json!({ "keys": ring.public_keys().map(jwk).collect::<Vec<_>>() }).to_string().into();
         Arc::new(ring)
     }
 
     fn public_keys(&self) -> impl Iterator<Item = &PublicKey> {
-        let active = || self.keys.iter().map(|key| &key.public);
-        active().chain(self.retained.iter().filter(move |retained| active().all(|key| key != *retained)))
+        let active = || self.keys.iter().map(|key| &key.public_key);
+        active().chain(self.retained_keys.iter().filter(move |retained| active().all(|key| key != *retained)))
     }
 }
 
 impl fmt::Debug for KeyRing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.ring().public_keys().map(|key| &key.id)).finish()
+        f.debug_list().entries(self.current_state().public_keys().map(|key| &key.id)).finish()
     }
 }
 
@@ -92,7 +92,7 @@ impl KeyRing {
         }
         let mut ring: Vec<SigningKey> = Vec::with_capacity(keys.len());
         for (id, secret) in keys {
-            if ring.iter().any(|earlier| earlier.public.id == id) {
+            if ring.iter().any(|earlier| earlier.public_key.id == id) {
                 return Err(KeyRingError::Twice(id));
             }
             ring.push(SigningKey::new(id, &secret)?);
@@ -107,9 +107,9 @@ impl KeyRing {
     /// Replaces the signing keys with those of `keys`. No valid token is rejected if the documented rotation
     /// steps are followed, because the old and new keys overlap.
     pub fn replace(&self, keys: &Self) {
-        let keys = keys.ring().keys.clone();
+        let keys = keys.current_state().keys.clone();
         let mut ring = self.0.write();
-        *ring = KeyRingState::new(keys, ring.retained.clone());
+        *ring = KeyRingState::new(keys, ring.retained_keys.clone());
     }
 
     /// Sets the former keys that stay published and valid for verification.
@@ -120,7 +120,7 @@ impl KeyRing {
 
     /// Returns the public halves of the keys that have secrets, without the retained ones.
     pub fn active(&self) -> Vec<PublicKey> {
-        self.ring().keys.iter().map(|key| key.public.clone()).collect()
+        self.current_state().keys.iter().map(|key| key.public_key.clone()).collect()
     }
 
     /// Derives a symmetric key for `purpose` from each secret, in key ring order. A derived key reveals
@@ -128,39 +128,39 @@ impl KeyRing {
     pub fn derive(&self, purpose: &str) -> Vec<[u8; 32]> {
         let derive =
             |key: &SigningKey| Sha256::new().chain_update(purpose).chain_update(key.seed).finalize().into();
-        self.ring().keys.iter().map(derive).collect()
+        self.current_state().keys.iter().map(derive).collect()
     }
 
     /// Whether the key ring has no keys, not even retained ones.
     pub fn is_empty(&self) -> bool {
-        self.ring().public_keys().next().is_none()
+        self.current_state().public_keys().next().is_none()
     }
 
-    fn ring(&self) -> Arc<KeyRingState> {
+    fn current_state(&self) -> Arc<KeyRingState> {
         Arc::clone(&self.0.read())
     }
 
     /// The public keys, as a JSON Web Key Set (RFC 7517).
     pub fn published(&self) -> Bytes {
-        self.ring().published.clone()
+        self.current_state().jwks_json.clone()
     }
 
     /// Signs `claims` as a JWT whose `typ` is `kind`.
     pub(crate) fn sign(&self, kind: &str, claims: &impl Serialize) -> Result<String, Problem> {
-        let ring = self.ring();
+        let ring = self.current_state();
         // Only the receipt key ring can lack a signing key.
         let key =
             ring.keys.first().ok_or_else(|| Problem::not_found("cannot sign: `receipt.keys` is not set"))?;
-        let (typ, kid) = (Some(kind.to_owned()), Some(key.public.id.clone()));
+        let (typ, kid) = (Some(kind.to_owned()), Some(key.public_key.id.clone()));
         let header = Header { typ, kid, ..Header::new(Algorithm::EdDSA) };
-        let signed = format!("{}.{}", jwt_part(&header)?, jwt_part(claims)?);
-        let signature = key.signing.try_sign(signed.as_bytes()).map_err(Problem::internal)?;
+        let signed = format!("{}.{}", encode_jwt_part(&header)?, encode_jwt_part(claims)?);
+        let signature = key.key_pair.try_sign(signed.as_bytes()).map_err(Problem::internal)?;
         Ok(format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature)))
     }
 
     /// Returns the verification key with this id.
     pub(crate) fn verifying_key(&self, id: &str) -> Option<DecodingKey> {
-        DecodingKey::from_ed_components(&self.ring().public_keys().find(|key| key.id == id)?.x).ok()
+        DecodingKey::from_ed_components(&self.current_state().public_keys().find(|key| key.id == id)?.x).ok()
     }
 }
 
@@ -177,11 +177,11 @@ impl SigningKey {
             return Err(KeyRingError::BadSecret(id));
         };
         let x = URL_SAFE_NO_PAD.encode(signing.public_key());
-        Ok(Self { public: PublicKey { id, x }, signing: Arc::new(signing), seed })
+        Ok(Self { public_key: PublicKey { id, x }, key_pair: Arc::new(signing), seed })
     }
 }
 
-fn jwt_part(part: &impl Serialize) -> Result<String, Problem> {
+fn encode_jwt_part(part: &impl Serialize) -> Result<String, Problem> {
     serde_json::to_vec(part).map(|json| URL_SAFE_NO_PAD.encode(json)).map_err(Problem::internal)
 }
 
@@ -193,6 +193,6 @@ pub fn derive_key_id(secret: &SecretString) -> Result<String, KeyRingError> {
 
 /// Returns the public half of an unnamed key, with the id that [`derive_key_id`] gives it.
 pub fn public_key_of(secret: &SecretString) -> Result<PublicKey, KeyRingError> {
-    let x = SigningKey::new("unnamed".to_owned(), secret)?.public.x;
+    let x = SigningKey::new("unnamed".to_owned(), secret)?.public_key.x;
     Ok(PublicKey { id: URL_SAFE_NO_PAD.encode(&Sha256::digest(&x)[..12]), x })
 }

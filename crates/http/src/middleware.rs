@@ -27,7 +27,7 @@ use crate::server::ApiGate;
 const LOG_TARGET: &str = "usher_http::bounded";
 
 /// The header that identifies a request in the logs of every instance that handles it.
-pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
+pub(crate) const REQUEST_ID_HEADER: HeaderName = HeaderName::from_static("x-request-id");
 /// The maximum length of a client-supplied request id, in bytes.
 const MAX_REQUEST_ID_BYTES: usize = 64;
 
@@ -51,7 +51,7 @@ impl<S> Layer<S> for MiddlewareLayer {
     type Service = Middleware<S>;
 
     fn layer(&self, inner: S) -> Middleware<S> {
-        Middleware { inner, shared: Arc::clone(&self.0) }
+        Middleware { inner, state: Arc::clone(&self.0) }
     }
 }
 
@@ -59,7 +59,7 @@ impl<S> Layer<S> for MiddlewareLayer {
 #[derive(Clone)]
 pub(crate) struct Middleware<S> {
     inner: S,
-    shared: Arc<MiddlewareState>,
+    state: Arc<MiddlewareState>,
 }
 
 impl<S> Service<Request<Body>> for Middleware<S>
@@ -77,13 +77,13 @@ where
 
     fn call(&mut self, mut request: Request<Body>) -> Self::Future {
         let request_context = RequestContext {
-            start: Instant::now(),
-            id: request_id(request.headers_mut()),
+            started_at: Instant::now(),
+            request_id: request_id(request.headers_mut()),
             route: request.extensions().get::<MatchedPath>().cloned(),
             method: method_label(request.method()),
-            shared: Arc::clone(&self.shared),
+            middleware_state: Arc::clone(&self.state),
         };
-        if let Some(problem) = self.shared.gate.refusal(request.uri().path()) {
+        if let Some(problem) = self.state.gate.refusal(request.uri().path()) {
             return Box::pin(ready(Ok(request_context.finish(problem.into_response()))));
         }
         let response_future = match catch_unwind(AssertUnwindSafe(|| self.inner.call(request))) {
@@ -94,7 +94,7 @@ where
         };
         // Use a combinator, because an `async` block would double the size of this future and many wait at
         // once.
-        let timeout = self.shared.timeout;
+        let timeout = self.state.timeout;
         Box::pin(tokio::time::timeout(timeout, response_future).map(move |outcome| {
             let response = match outcome {
                 Ok(Ok(Ok(response))) => response,
@@ -108,17 +108,17 @@ where
 
 /// The details of a request that are needed for its metrics and log line.
 struct RequestContext {
-    start: Instant,
-    id: HeaderValue,
+    started_at: Instant,
+    request_id: HeaderValue,
     route: Option<MatchedPath>,
     method: &'static str,
-    shared: Arc<MiddlewareState>,
+    middleware_state: Arc<MiddlewareState>,
 }
 
 impl RequestContext {
     /// Records metrics, logs the request and adds its id to the response.
     fn finish(self, mut response: Response) -> Response {
-        let Self { start, id, route, method, shared } = self;
+        let Self { started_at: start, request_id: id, route, method, middleware_state: shared } = self;
         let took = start.elapsed();
         let route = route.as_ref().map_or("none", MatchedPath::as_str);
         let status = response.status();
@@ -132,7 +132,7 @@ impl RequestContext {
         }
         let (status, took_us) = (status.as_u16(), took.as_micros());
         debug!(target: LOG_TARGET, request = id_text, method, route, status, took_us, "answered");
-        response.headers_mut().insert(REQUEST_ID, id);
+        response.headers_mut().insert(REQUEST_ID_HEADER, id);
         response
     }
 }
@@ -154,7 +154,7 @@ fn timeout_problem(after: Duration) -> Problem {
 /// so that it is preserved when the request is forwarded.
 pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
     let is_allowed_byte = |b: &u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'.');
-    let given = headers.get(REQUEST_ID).filter(|id| {
+    let given = headers.get(REQUEST_ID_HEADER).filter(|id| {
         !id.is_empty() && id.len() <= MAX_REQUEST_ID_BYTES && id.as_bytes().iter().all(is_allowed_byte)
     });
     if let Some(id) = given {
@@ -162,7 +162,7 @@ pub(crate) fn request_id(headers: &mut HeaderMap) -> HeaderValue {
     }
     let id = const_hex::Buffer::<8>::new().const_format(&rand::random()).as_str().parse();
     let id = id.unwrap_or(HeaderValue::from_static("none"));
-    headers.insert(REQUEST_ID, id.clone());
+    headers.insert(REQUEST_ID_HEADER, id.clone());
     id
 }
 

@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::problem::fields::RefusedSeat;
 
 /// The name of the only security scheme.
-const BEARER: &str = "bearer";
+const BEARER_SCHEME_NAME: &str = "bearer";
 const CREDENTIALS_DESCRIPTION: &str = "Each route lists the roles that may call it. `visitor`: the visitor's secret, 32 random \
     bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
     `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
@@ -41,11 +41,11 @@ pub fn complete(openapi: &mut OpenApi, common: &CommonProblems) {
     register::<RefusedSeat>(components);
     let mut bearer = Http::new(HttpAuthScheme::Bearer);
     bearer.description = Some(CREDENTIALS_DESCRIPTION.to_owned());
-    components.security_schemes.insert(BEARER.to_owned(), RefOr::T(SecurityScheme::Http(bearer)));
+    components.security_schemes.insert(BEARER_SCHEME_NAME.to_owned(), RefOr::T(SecurityScheme::Http(bearer)));
     for operation in openapi.paths.paths.values_mut().flat_map(operations) {
         add_problems(operation, common);
         add_response_schemas(operation);
-        operation.security.iter_mut().flatten().for_each(as_bearer_role);
+        operation.security.iter_mut().flatten().for_each(convert_to_bearer_roles);
     }
 }
 
@@ -67,12 +67,12 @@ pub fn merge(openapi: &mut OpenApi, mut other: OpenApi) {
 
 /// Routes name each caller as a scheme. The document has one scheme with the callers as its roles, because a
 /// generated client's `setBearerToken` sets the token of only one scheme.
-fn as_bearer_role(requirement: &mut SecurityRequirement) {
+fn convert_to_bearer_roles(requirement: &mut SecurityRequirement) {
     // `SecurityRequirement` exposes its names only through serialisation.
     if let Ok(Value::Object(callers)) = serde_json::to_value(&*requirement)
         && !callers.is_empty()
     {
-        *requirement = SecurityRequirement::new(BEARER, callers.keys());
+        *requirement = SecurityRequirement::new(BEARER_SCHEME_NAME, callers.keys());
     }
 }
 

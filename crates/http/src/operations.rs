@@ -16,7 +16,7 @@ use serde::Serialize;
 /// The health of the components that this process needs in order to be ready.
 #[derive(Debug, Clone, Default)]
 pub struct Readiness {
-    parts: Arc<RwLock<BTreeMap<&'static str, ComponentStatus>>>,
+    components: Arc<RwLock<BTreeMap<&'static str, ComponentStatus>>>,
     is_stopping: Arc<AtomicBool>,
 }
 
@@ -24,7 +24,7 @@ pub struct Readiness {
 struct ComponentStatus {
     error: Option<String>,
     /// Whether the component can serve requests.
-    ready: bool,
+    is_ready: bool,
 }
 
 #[derive(Serialize)]
@@ -37,13 +37,13 @@ struct ReadinessReport {
 impl Readiness {
     /// Sets the health of the component `part`. An error makes the process unready.
     pub fn set(&self, part: &'static str, state: Result<(), String>) {
-        self.set_status(part, ComponentStatus { ready: state.is_ok(), error: state.err() });
+        self.set_status(part, ComponentStatus { is_ready: state.is_ok(), error: state.err() });
     }
 
     /// Reports a partial failure of `part`. The process stays ready, so that one opening's error does not
     /// take down all others.
     pub fn set_degraded(&self, part: &'static str, fault: String) {
-        self.set_status(part, ComponentStatus { ready: true, error: Some(fault) });
+        self.set_status(part, ComponentStatus { is_ready: true, error: Some(fault) });
     }
 
     /// Marks the process as shutting down, and so unready whatever its components report. Existing
@@ -58,7 +58,7 @@ impl Readiness {
     }
 
     fn set_status(&self, part: &'static str, state: ComponentStatus) {
-        self.parts.write().insert(part, state);
+        self.components.write().insert(part, state);
     }
 
     /// Whether this process should receive requests.
@@ -72,9 +72,9 @@ impl Readiness {
     }
 
     fn report(&self) -> ReadinessReport {
-        let parts = self.parts.read();
+        let parts = self.components.read();
         ReadinessReport {
-            ready: parts.values().all(|state| state.ready),
+            ready: parts.values().all(|state| state.is_ready),
             parts: parts.iter().map(|(part, state)| (*part, state.error.clone())).collect(),
         }
     }
@@ -95,7 +95,7 @@ pub struct OperationsState {
 pub fn operations(state: OperationsState) -> Router {
     Router::new()
         .route("/health/live", get(|| async { Json(serde_json::json!({"live": true})) }))
-        .route("/health/ready", get(ready))
+        .route("/health/ready", get(readiness_handler))
         .route("/metrics", get(metrics))
         .route("/openapi.json", get(openapi))
         .route("/docs", get(|| async { Html(include_str!("docs.html")) }))
@@ -103,7 +103,7 @@ pub fn operations(state: OperationsState) -> Router {
         .with_state(state)
 }
 
-async fn ready(State(state): State<OperationsState>) -> Response {
+async fn readiness_handler(State(state): State<OperationsState>) -> Response {
     let ready = state.readiness.report();
     let status = if ready.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, Json(ready)).into_response()

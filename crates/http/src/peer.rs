@@ -6,7 +6,7 @@ pub use crate::deprecated::peer::*;
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use ipnet::IpNet;
 
-const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
+const FORWARDED_FOR_HEADER: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// The address at the other end of a request's connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ impl Peer {
     /// Appends this peer to `X-Forwarded-For` in a request that is being forwarded, as proxies do.
     pub fn append_forwarded_for(self, headers: &mut HeaderMap) {
         if let Ok(from) = HeaderValue::from_str(&self.0.to_string()) {
-            headers.append(FORWARDED_FOR, from);
+            headers.append(FORWARDED_FOR_HEADER, from);
         }
     }
 }
@@ -53,7 +53,7 @@ impl Proxies {
     /// Returns the client address of a request from `peer`: the nearest hop that is not a trusted proxy.
     /// Entries added by untrusted hops are ignored.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
-        let forwarded_for = headers.get_all(FORWARDED_FOR).into_iter().rev();
+        let forwarded_for = headers.get_all(FORWARDED_FOR_HEADER).into_iter().rev();
         let forwarded_for = forwarded_for.flat_map(|value| value.to_str().unwrap_or_default().rsplit(','));
         let mut client = peer.to_canonical();
         for from in forwarded_for {
@@ -76,50 +76,50 @@ fn parse_address(text: &str) -> Option<IpAddr> {
 mod tests {
     use super::*;
 
-    const PROXY: &str = "10.0.0.1";
+    const PROXY_ADDRESS: &str = "10.0.0.1";
 
     /// Returns the client address for a request from `peer` with these `X-Forwarded-For` values.
-    fn client(peer: &str, forwarded_for: &[&str]) -> String {
+    fn resolve_client(peer: &str, forwarded_for: &[&str]) -> String {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned(), "fd00::1".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
         for value in forwarded_for {
-            headers.append(FORWARDED_FOR, value.parse().unwrap());
+            headers.append(FORWARDED_FOR_HEADER, value.parse().unwrap());
         }
         proxies.client(peer.parse().unwrap(), &headers).to_string()
     }
 
     #[test]
     fn forwarded_for_is_used_only_from_trusted_proxies() {
-        assert_eq!(client(PROXY, &["192.0.2.7"]), "192.0.2.7");
-        assert_eq!(client("fd00::1", &["2001:db8::7"]), "2001:db8::7");
-        assert_eq!(client("192.0.2.7", &["192.0.2.8"]), "192.0.2.7");
-        assert_eq!(client("fd00::2", &["192.0.2.8"]), "fd00::2");
-        assert_eq!(client(PROXY, &[]), PROXY);
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.7"]), "192.0.2.7");
+        assert_eq!(resolve_client("fd00::1", &["2001:db8::7"]), "2001:db8::7");
+        assert_eq!(resolve_client("192.0.2.7", &["192.0.2.8"]), "192.0.2.7");
+        assert_eq!(resolve_client("fd00::2", &["192.0.2.8"]), "fd00::2");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &[]), PROXY_ADDRESS);
     }
 
     #[test]
     fn forwarded_for_entries_forged_by_the_client_are_ignored() {
-        assert_eq!(client(PROXY, &["192.0.2.8, 192.0.2.7"]), "192.0.2.7");
-        assert_eq!(client(PROXY, &["192.0.2.8", "192.0.2.7"]), "192.0.2.7");
-        assert_eq!(client(PROXY, &["192.0.2.8, 192.0.2.7, 10.0.0.2"]), "192.0.2.7");
-        assert_eq!(client(PROXY, &["192.0.2.8, no address"]), PROXY);
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.8, 192.0.2.7"]), "192.0.2.7");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.8", "192.0.2.7"]), "192.0.2.7");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.8, 192.0.2.7, 10.0.0.2"]), "192.0.2.7");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.8, no address"]), PROXY_ADDRESS);
     }
 
     #[test]
     fn the_address_appended_by_a_forwarding_instance_is_the_client() {
         let proxies = Proxies::new(&["10.0.0.0/8".to_owned()]).unwrap();
         let mut headers = HeaderMap::new();
-        headers.append(FORWARDED_FOR, "192.0.2.8".parse().unwrap());
+        headers.append(FORWARDED_FOR_HEADER, "192.0.2.8".parse().unwrap());
         let client_address: IpAddr = "2001:db8::7".parse().unwrap();
         Peer(client_address).append_forwarded_for(&mut headers);
-        assert_eq!(proxies.client(PROXY.parse().unwrap(), &headers), client_address);
+        assert_eq!(proxies.client(PROXY_ADDRESS.parse().unwrap(), &headers), client_address);
     }
 
     #[test]
     fn ports_and_ipv4_mapped_addresses_are_normalised() {
-        assert_eq!(client(PROXY, &["192.0.2.7:4711"]), "192.0.2.7");
-        assert_eq!(client(PROXY, &["[2001:db8::7]:4711"]), "2001:db8::7");
-        assert_eq!(client("::ffff:10.0.0.1", &["::ffff:192.0.2.7"]), "192.0.2.7");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["192.0.2.7:4711"]), "192.0.2.7");
+        assert_eq!(resolve_client(PROXY_ADDRESS, &["[2001:db8::7]:4711"]), "2001:db8::7");
+        assert_eq!(resolve_client("::ffff:10.0.0.1", &["::ffff:192.0.2.7"]), "192.0.2.7");
     }
 
     #[test]

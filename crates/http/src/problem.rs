@@ -26,13 +26,13 @@ pub const TYPE_PREFIX: &str = "urn:usher:problem:";
 }))]
 pub struct Problem {
     /// `urn:usher:problem:` followed by a stable name.
-    #[serde(rename = "type", serialize_with = "as_urn")]
+    #[serde(rename = "type", serialize_with = "serialize_kind_as_urn")]
     #[schema(value_type = String)]
     kind: &'static str,
     /// Human-readable summary of the problem type.
     title: &'static str,
     /// The HTTP status.
-    #[serde(serialize_with = "as_number")]
+    #[serde(serialize_with = "serialize_status_as_number")]
     #[schema(value_type = u16)]
     status: StatusCode,
     /// Explanation of this occurrence.
@@ -54,11 +54,17 @@ pub struct Problem {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct InternalErrorDetail(pub(crate) Box<str>);
 
-fn as_urn<S: serde::Serializer>(kind: &&'static str, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_kind_as_urn<S: serde::Serializer>(
+    kind: &&'static str,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_str(&format_args!("{TYPE_PREFIX}{kind}"))
 }
 
-fn as_number<S: serde::Serializer>(status: &StatusCode, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_status_as_number<S: serde::Serializer>(
+    status: &StatusCode,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.serialize_u16(status.as_u16())
 }
 

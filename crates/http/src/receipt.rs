@@ -28,7 +28,7 @@ pub use crate::deprecated::receipt::*;
 /// The `typ` in a receipt's JWT header.
 const JWT_TYPE: &str = "usher-receipt+jwt";
 /// The maximum size of a receipt, in bytes; real ones are a third of this.
-const MAX_BYTES: usize = 2_048;
+const MAX_RECEIPT_BYTES: usize = 2_048;
 
 /// The claims of a receipt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -130,7 +130,7 @@ pub enum ReceiptError {
 impl Receipt {
     /// Verifies the receipt `text` with the `published` keys and returns its claims.
     pub fn verify(text: &str, published: &JwkSet) -> Result<Self, ReceiptError> {
-        if text.len() > MAX_BYTES {
+        if text.len() > MAX_RECEIPT_BYTES {
             return Err(ReceiptError::Malformed);
         }
         verify_signed(JWT_TYPE, text, published)
@@ -174,7 +174,7 @@ mod tests {
         OpeningId::new("concert").unwrap()
     }
 
-    fn place(opening: &OpeningId) -> QueuePosition<'_> {
+    fn sample_queue_position(opening: &OpeningId) -> QueuePosition<'_> {
         let (ticket, chain) = (Ticket([7; 32]), Hash([9; 32]));
         let as_of = AsOf::one(3, 1_042);
         QueuePosition {
@@ -188,25 +188,25 @@ mod tests {
         }
     }
 
-    fn published(keys: &ReceiptKeys) -> JwkSet {
+    fn published_keys(keys: &ReceiptKeys) -> JwkSet {
         serde_json::from_slice(&keys.published()).unwrap()
     }
 
     #[test]
     fn a_receipt_verifies_only_with_the_published_signing_key() {
         let keys = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
-        let text = keys.sign(place(&opening()), Timestamp(1_790_000_000_250)).unwrap();
-        let read = Receipt::verify(&text, &published(&keys)).unwrap();
+        let text = keys.sign(sample_queue_position(&opening()), Timestamp(1_790_000_000_250)).unwrap();
+        let read = Receipt::verify(&text, &published_keys(&keys)).unwrap();
         assert_eq!((read.ticket, read.number, read.seq), (Ticket([7; 32]), Some(12), 901));
         assert_eq!((read.as_of, read.chain, read.iat), (AsOf::one(3, 1_042), Hash([9; 32]), 1_790_000_000));
         let other = ReceiptKeys::new("usher", vec![("a".to_owned(), generate_secret().into())]).unwrap();
-        assert_eq!(Receipt::verify(&text, &published(&other)), Err(ReceiptError::Signature));
+        assert_eq!(Receipt::verify(&text, &published_keys(&other)), Err(ReceiptError::Signature));
         let renamed = ReceiptKeys::new("usher", vec![("b".to_owned(), generate_secret().into())]).unwrap();
         assert_eq!(
-            Receipt::verify(&text, &published(&renamed)),
+            Receipt::verify(&text, &published_keys(&renamed)),
             Err(ReceiptError::UnknownKey("a".to_owned()))
         );
-        assert_eq!(Receipt::verify(&text[1..], &published(&keys)), Err(ReceiptError::Malformed));
+        assert_eq!(Receipt::verify(&text[1..], &published_keys(&keys)), Err(ReceiptError::Malformed));
     }
 
     #[test]
@@ -216,11 +216,11 @@ mod tests {
         let (receipts, passes) =
             (ReceiptKeys::new("usher", ring()).unwrap(), PassKeys::new("usher", ring()).unwrap());
         let (opening, now) = (opening(), Timestamp(1_790_000_000_000));
-        let receipt = receipts.sign(place(&opening), now).unwrap();
+        let receipt = receipts.sign(sample_queue_position(&opening), now).unwrap();
         assert_eq!(passes.verify(&receipt, &opening, now), Err(PassError::Malformed));
         let visit =
             crate::pass::Visit { opening: &opening, ticket: Ticket([7; 32]), leave_by: now, max_seats: 4 };
         let pass = passes.sign(visit, now).unwrap();
-        assert_eq!(Receipt::verify(&pass, &published(&receipts)), Err(ReceiptError::Malformed));
+        assert_eq!(Receipt::verify(&pass, &published_keys(&receipts)), Err(ReceiptError::Malformed));
     }
 }

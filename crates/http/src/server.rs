@@ -21,7 +21,7 @@ use crate::middleware::MiddlewareLayer;
 pub use crate::operations::{OperationsState, Readiness, operations};
 use crate::problem::Problem;
 use acceptor::Acceptor;
-use connection::MakeConnection;
+use connection::ConnectionServiceFactory;
 pub use connection_limit::ConnectionLimit;
 pub use gate::ApiGate;
 
@@ -60,7 +60,7 @@ pub async fn serve_with_limits(
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> std::io::Result<()> {
     let acceptor = Acceptor::new(listener, connection_limit, readiness.clone());
-    axum::serve(acceptor, MakeConnection::new(router, readiness)).with_graceful_shutdown(stop).await
+    axum::serve(acceptor, ConnectionServiceFactory::new(router, readiness)).with_graceful_shutdown(stop).await
 }
 
 #[cfg(test)]
@@ -74,10 +74,10 @@ mod tests {
     use tower::ServiceExt;
 
     use super::*;
-    use crate::middleware::REQUEST_ID;
+    use crate::middleware::REQUEST_ID_HEADER;
     use crate::peer::Peer;
 
-    const TIMEOUT: Duration = Duration::from_secs(30);
+    const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
     fn router() -> Router {
         let never = || async { std::future::pending::<()>().await };
@@ -89,18 +89,18 @@ mod tests {
             .route("/things/{thing}", get(|| async { "a thing" }))
             .route("/never", get(never))
             .route("/panics", get(panicking));
-        with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default())
+        with_middleware(router, REQUEST_TIMEOUT, ApiGate::new(true), &Cors::default())
     }
 
     async fn send(request: Request<Body>) -> Response {
         router().oneshot(request).await.unwrap()
     }
 
-    async fn get_at(uri: &str) -> Response {
+    async fn get_uri(uri: &str) -> Response {
         send(Request::get(uri).body(Body::empty()).unwrap()).await
     }
 
-    async fn problem(response: Response) -> serde_json::Value {
+    async fn read_problem(response: Response) -> serde_json::Value {
         assert_eq!(response.headers()[header::CONTENT_TYPE], "application/problem+json");
         let body = axum::body::to_bytes(response.into_body(), 10_000).await.unwrap();
         serde_json::from_slice(&body).unwrap()
@@ -108,24 +108,24 @@ mod tests {
 
     #[tokio::test]
     async fn an_unknown_route_or_method_gets_a_problem_document() {
-        assert_eq!(problem(get_at("/nowhere").await).await["status"], 404);
+        assert_eq!(read_problem(get_uri("/nowhere").await).await["status"], 404);
         let response = send(Request::delete("/things/1").body(Body::empty()).unwrap()).await;
         assert_eq!(response.headers()[header::ALLOW], "GET,HEAD");
-        assert_eq!(problem(response).await["type"], "urn:usher:problem:method-not-allowed");
+        assert_eq!(read_problem(response).await["type"], "urn:usher:problem:method-not-allowed");
     }
 
     #[tokio::test]
     async fn a_panic_is_a_500_that_leaks_nothing() {
-        let problem = problem(get_at("/panics").await).await;
+        let problem = read_problem(get_uri("/panics").await).await;
         assert_eq!(problem["status"], 500);
         assert!(!problem.to_string().contains("1234"), "{problem}");
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_request_that_times_out_gets_503_with_retry_after() {
-        let response = get_at("/never").await;
+        let response = get_uri("/never").await;
         assert!(response.headers().contains_key(header::RETRY_AFTER));
-        assert_eq!(problem(response).await["type"], "urn:usher:problem:timed-out");
+        assert_eq!(read_problem(response).await["type"], "urn:usher:problem:timed-out");
     }
 
     #[tokio::test]
@@ -133,16 +133,16 @@ mod tests {
         let gate = ApiGate::new(false);
         let inside = || async { "inside" };
         let router = Router::new().route("/v1/things", get(inside)).route("/health/live", get(inside));
-        let router = with_middleware(router, TIMEOUT, gate.clone(), &Cors::default());
+        let router = with_middleware(router, REQUEST_TIMEOUT, gate.clone(), &Cors::default());
         let pending = |uri| router.clone().oneshot(Request::get(uri).body(Body::empty()).unwrap());
         let closed = pending("/v1/things").await.unwrap();
         assert!(closed.headers().contains_key(header::RETRY_AFTER));
-        assert_eq!(problem(closed).await["type"], "urn:usher:problem:starting");
+        assert_eq!(read_problem(closed).await["type"], "urn:usher:problem:starting");
         assert_eq!(pending("/health/live").await.unwrap().status(), StatusCode::OK);
         gate.open();
         assert_eq!(pending("/v1/things").await.unwrap().status(), StatusCode::OK);
         gate.close("endangered", "what is done now could be lost");
-        let closed = problem(pending("/v1/things").await.unwrap()).await;
+        let closed = read_problem(pending("/v1/things").await.unwrap()).await;
         assert_eq!(
             (&closed["type"], &closed["status"]),
             (&"urn:usher:problem:endangered".into(), &503.into())
@@ -155,12 +155,12 @@ mod tests {
     #[tokio::test]
     async fn every_response_has_the_clients_request_id_or_a_generated_one() {
         let reply = |id: &'static str| async move {
-            let request = Request::get("/things/1").header(REQUEST_ID, id);
-            send(request.body(Body::empty()).unwrap()).await.headers()[REQUEST_ID].clone()
+            let request = Request::get("/things/1").header(REQUEST_ID_HEADER, id);
+            send(request.body(Body::empty()).unwrap()).await.headers()[REQUEST_ID_HEADER].clone()
         };
         assert_eq!(reply("a-1_B.2").await, "a-1_B.2");
         assert_ne!(reply("not a plain one").await, "not a plain one");
-        assert_eq!(get_at("/nowhere").await.headers()[REQUEST_ID].len(), 16);
+        assert_eq!(get_uri("/nowhere").await.headers()[REQUEST_ID_HEADER].len(), 16);
     }
 
     #[test]
@@ -170,8 +170,8 @@ mod tests {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         metrics::with_local_recorder(&recorder, || {
             runtime.block_on(async {
-                get_at("/things/secret-1").await;
-                get_at("/secret-2").await;
+                get_uri("/things/secret-1").await;
+                get_uri("/secret-2").await;
                 send(Request::builder().method("SECRET3").uri("/things/1").body(Body::empty()).unwrap())
                     .await;
             });
@@ -204,7 +204,7 @@ mod tests {
         let peer_handler = |ConnectInfo(Peer(address)): ConnectInfo<Peer>| async move { address.to_string() };
         let router = with_middleware(
             Router::new().route("/", get(peer_handler)),
-            TIMEOUT,
+            REQUEST_TIMEOUT,
             ApiGate::new(true),
             &Cors::default(),
         );
@@ -221,7 +221,7 @@ mod tests {
             .route("/health/live", get(|| async { "live" }));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        let router = with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default());
+        let router = with_middleware(router, REQUEST_TIMEOUT, ApiGate::new(true), &Cors::default());
         tokio::spawn(serve_with_limits(
             connection_limit,
             Readiness::default(),
@@ -264,7 +264,7 @@ mod tests {
         let (listener, readiness) =
             (tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap(), Readiness::default());
         let address = listener.local_addr().unwrap();
-        let router = with_middleware(router, TIMEOUT, ApiGate::new(true), &Cors::default());
+        let router = with_middleware(router, REQUEST_TIMEOUT, ApiGate::new(true), &Cors::default());
         tokio::spawn(serve_with_limits(
             ConnectionLimit::default(),
             readiness.clone(),
@@ -292,7 +292,7 @@ mod tests {
         };
         let router = with_middleware(
             Router::new().route("/", get(handler)),
-            TIMEOUT,
+            REQUEST_TIMEOUT,
             ApiGate::new(true),
             &Cors::default(),
         );

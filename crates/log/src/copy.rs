@@ -20,7 +20,7 @@ use crate::wire;
 use crate::{AppendError, AppendReport, Log, LogReader, Partition, ReadError, ReportSink};
 
 /// The number of record value bytes to buffer before writing them.
-const BATCH_BYTES: usize = 4 * 1024 * 1024;
+const WRITE_BATCH_BYTES: usize = 4 * 1024 * 1024;
 
 /// Why a copy failed or is incomplete.
 #[derive(Debug, thiserror::Error)]
@@ -130,8 +130,8 @@ pub struct LogSource {
 
 struct PartitionReader {
     partition: Partition,
-    next: Offset,
-    end: Offset,
+    next_offset: Offset,
+    end_offset: Offset,
     reader: Box<dyn LogReader>,
 }
 
@@ -140,8 +140,8 @@ impl LogSource {
     pub fn new(log: Arc<dyn Log>, from: impl IntoIterator<Item = (Partition, Offset)>) -> Self {
         let reading = |(partition, next): (Partition, Offset)| PartitionReader {
             partition,
-            next,
-            end: next,
+            next_offset: next,
+            end_offset: next,
             reader: log.read(partition, next),
         };
         let readers = from.into_iter().map(reading).collect();
@@ -156,14 +156,14 @@ impl Source for LogSource {
         // reader from ever finishing.
         if !self.is_in_round {
             for reading in &mut self.readers {
-                reading.end = self.log.end(reading.partition).await?;
+                reading.end_offset = self.log.end(reading.partition).await?;
             }
         }
-        let unread = self.readers.iter_mut().find(|reading| reading.next < reading.end);
+        let unread = self.readers.iter_mut().find(|reading| reading.next_offset < reading.end_offset);
         self.is_in_round = unread.is_some();
         let Some(reading) = unread else { return Ok(None) };
         let records = reading.reader.next().await?;
-        reading.next = records.last().map_or(reading.end, |last| last.offset + 1);
+        reading.next_offset = records.last().map_or(reading.end_offset, |last| last.offset + 1);
         Ok(Some(Appended { partition: reading.partition, records }))
     }
 
@@ -172,8 +172,9 @@ impl Source for LogSource {
     }
 
     fn so_far(&self) -> (u64, u64) {
-        let add =
-            |(read, all): (u64, u64), reading: &PartitionReader| (read + reading.next, all + reading.end);
+        let add = |(read, all): (u64, u64), reading: &PartitionReader| {
+            (read + reading.next_offset, all + reading.end_offset)
+        };
         self.readers.iter().fold((0, 0), add)
     }
 }
@@ -241,14 +242,14 @@ async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyErr
 #[derive(Debug)]
 struct PartitionProgress {
     /// The target's end offset at the last verification. `end` is the current one.
-    start: Offset,
-    end: Offset,
+    verified_end: Offset,
+    end_offset: Offset,
     /// Whether the target contains the record just before its end offset.
     has_previous_record: bool,
     /// Each source offset from which records shift down, with the size of the shift.
     target_offset: Vec<(Offset, u64)>,
     /// A running hash of the written records, for comparison with what is read back.
-    written: blake3::Hasher,
+    written_hash: blake3::Hasher,
 }
 
 impl PartitionProgress {
@@ -292,11 +293,11 @@ impl Copier {
             let end = if target_end == 0 { *since } else { target_end };
             let written = blake3::Hasher::new();
             partitions.push(PartitionProgress {
-                start: end,
-                end,
+                verified_end: end,
+                end_offset: end,
                 has_previous_record: target_end > 0,
                 target_offset: Vec::new(),
-                written,
+                written_hash: written,
             });
         }
         Ok(Self { target, partitions, openings: BTreeSet::new(), summary: Summary::default() })
@@ -305,13 +306,13 @@ impl Copier {
     /// The offset from which to read each source partition. It includes the last copied record, for
     /// comparison.
     pub fn source_offsets(&self) -> Vec<Offset> {
-        let from = |copied: &PartitionProgress| copied.end - u64::from(copied.has_previous_record);
+        let from = |copied: &PartitionProgress| copied.end_offset - u64::from(copied.has_previous_record);
         self.partitions.iter().map(from).collect()
     }
 
     /// Where each partition of the copy ends.
     pub fn ends(&self) -> Vec<Offset> {
-        self.partitions.iter().map(|copied| copied.end).collect()
+        self.partitions.iter().map(|copied| copied.end_offset).collect()
     }
 
     /// Maps a source offset to its offset in the copy.
@@ -351,7 +352,7 @@ impl Copier {
             }
             bytes += appended.records.iter().map(|stored| stored.record.value.len()).sum::<usize>();
             batch.push(appended);
-            if bytes >= BATCH_BYTES {
+            if bytes >= WRITE_BATCH_BYTES {
                 self.target.write(std::mem::take(&mut batch)).await?;
                 bytes = 0;
             }
@@ -368,25 +369,25 @@ impl Copier {
         let copied = self.partitions.get_mut(partition as usize).ok_or(CopyError::Partition(partition))?;
         let mut new = Vec::with_capacity(records.len());
         for mut stored in records {
-            let (offset, next) = (stored.offset, copied.end);
+            let (offset, next) = (stored.offset, copied.end_offset);
             let target_position = copied.target_offset(offset);
             if target_position < next {
-                if target_position + 1 == next && copied.has_previous_record && next == copied.start {
-                    relocate(&mut stored.record, offset - target_position);
+                if target_position + 1 == next && copied.has_previous_record && next == copied.verified_end {
+                    shift_takeover_nonce(&mut stored.record, offset - target_position);
                     verify_record_at(self.target.log(), partition, target_position, &stored.record).await?;
                 }
                 continue;
             }
             if target_position > next {
-                if !has_gaps || next == copied.start && !copied.has_previous_record {
+                if !has_gaps || next == copied.verified_end && !copied.has_previous_record {
                     return Err(CopyError::Missing { partition, from: next, to: target_position - 1 });
                 }
                 copied.target_offset.push((offset, offset - next));
             }
-            relocate(&mut stored.record, offset - next);
+            shift_takeover_nonce(&mut stored.record, offset - next);
             stored.offset = next;
-            copied.end = next + 1;
-            hash_record(&mut copied.written, &stored);
+            copied.end_offset = next + 1;
+            hash_record(&mut copied.written_hash, &stored);
             if let Some(opening) = &stored.record.key
                 && !self.openings.contains(opening)
             {
@@ -402,30 +403,32 @@ impl Copier {
     /// Reads back the records written since the last verification, and compares their hash.
     async fn verify_written(&mut self) -> Result<(), CopyError> {
         for (partition, copied) in (0..).zip(&mut self.partitions) {
-            if copied.start == copied.end {
+            if copied.verified_end == copied.end_offset {
                 continue;
             }
-            let (mut read, mut next) = (blake3::Hasher::new(), copied.start);
+            let (mut read, mut next) = (blake3::Hasher::new(), copied.verified_end);
             let mut reader = self.target.log().read(partition, next);
-            while next < copied.end {
-                for stored in reader.next().await?.iter().take_while(|stored| stored.offset < copied.end) {
+            while next < copied.end_offset {
+                for stored in
+                    reader.next().await?.iter().take_while(|stored| stored.offset < copied.end_offset)
+                {
                     hash_record(&mut read, stored);
                     next = stored.offset + 1;
                 }
             }
-            if read.finalize() != copied.written.finalize() {
-                return Err(CopyError::Another { partition, offset: copied.start });
+            if read.finalize() != copied.written_hash.finalize() {
+                return Err(CopyError::Another { partition, offset: copied.verified_end });
             }
             copied.has_previous_record = true;
-            copied.start = copied.end;
-            copied.written.reset();
+            copied.verified_end = copied.end_offset;
+            copied.written_hash.reset();
         }
         Ok(())
     }
 }
 
 /// Adjusts a takeover's nonce so that its tenure id is unchanged when the record shifts down `by` offsets.
-fn relocate(record: &mut Record, by: u64) {
+fn shift_takeover_nonce(record: &mut Record, by: u64) {
     if record.stamp().is_takeover() {
         record.headers.tenure = record.headers.tenure.wrapping_add(by);
     }

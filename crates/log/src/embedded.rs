@@ -128,7 +128,7 @@ impl EmbeddedLog {
 
     /// Removes the preallocated space after the last record.
     pub fn trim(&self) -> io::Result<()> {
-        self.file.trim(&self.write_cursor.lock())
+        self.file.trim_preallocated_space(&self.write_cursor.lock())
     }
 
     /// Durably writes the records and returns the first one's offset.
@@ -159,12 +159,12 @@ impl Log for EmbeddedLog {
     }
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
-        let (file, end) = (Arc::clone(&self.file), self.file.end(partition));
-        Box::new(EmbeddedReader { file, partition, next: from, position: 0, end })
+        let (file, end) = (Arc::clone(&self.file), self.file.watch_end_offset(partition));
+        Box::new(EmbeddedReader { file, partition, next_offset: from, file_position: 0, end_offset: end })
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
-        let end = self.file.end(partition).map(|end| *end.borrow());
+        let end = self.file.watch_end_offset(partition).map(|end| *end.borrow());
         end.ok_or_else(|| ReadError::Terminal(format!("there is no partition {partition}")))
     }
 }
@@ -172,27 +172,29 @@ impl Log for EmbeddedLog {
 struct EmbeddedReader {
     file: Arc<LogFile>,
     partition: Partition,
-    next: Offset,
+    next_offset: Offset,
     /// Where the last frame that was read ends in the file.
-    position: u64,
-    end: Option<watch::Receiver<Offset>>,
+    file_position: u64,
+    end_offset: Option<watch::Receiver<Offset>>,
 }
 
 impl EmbeddedReader {
     /// Reads from the next offset: from the memory cache if possible, otherwise up to the end of the run in
     /// the file.
     fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
-        if let Some(records) = self.file.recent(self.partition, self.next) {
+        if let Some(records) = self.file.recent_records(self.partition, self.next_offset) {
             return Ok(records);
         }
         let mut records = Vec::new();
-        let Some(run) = self.file.run_containing(self.partition, self.next) else { return Ok(records) };
-        let is_begun = (run.begin..run.end).contains(&self.position);
-        let begin = if is_begun { self.position } else { run.begin };
+        let Some(run) = self.file.run_containing(self.partition, self.next_offset) else {
+            return Ok(records);
+        };
+        let is_begun = (run.begin..run.end).contains(&self.file_position);
+        let begin = if is_begun { self.file_position } else { run.begin };
         let frames =
-            self.file.read(begin, run.end).map_err(|error| ReadError::Terminal(error.to_string()))?;
-        frame::read(&frames, self.next, &mut records)?;
-        self.position = run.end;
+            self.file.read_bytes(begin, run.end).map_err(|error| ReadError::Terminal(error.to_string()))?;
+        frame::read(&frames, self.next_offset, &mut records)?;
+        self.file_position = run.end;
         Ok(records)
     }
 }
@@ -200,16 +202,16 @@ impl EmbeddedReader {
 #[async_trait]
 impl LogReader for EmbeddedReader {
     async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
-        let Some(end) = &mut self.end else {
+        let Some(end) = &mut self.end_offset else {
             return Err(ReadError::Terminal(format!("there is no partition {}", self.partition)));
         };
-        let next = self.next;
+        let next = self.next_offset;
         if end.wait_for(|end| *end > next).await.is_err() {
             return Err(ReadError::Terminal("the log is closed".to_owned()));
         }
         let records = self.read_batch()?;
         if let Some(last) = records.last() {
-            self.next = last.offset + 1;
+            self.next_offset = last.offset + 1;
         }
         Ok(records)
     }

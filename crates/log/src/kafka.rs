@@ -126,8 +126,8 @@ impl KafkaConfig {
     }
 
     /// The settings of the consumer that only looks up metadata and offsets.
-    fn metadata_client(&self) -> ClientConfig {
-        let mut client = self.client();
+    fn metadata_client_config(&self) -> ClientConfig {
+        let mut client = self.base_client_config();
         client
             .set("allow.auto.create.topics", "false")
             // Use the readers' isolation level, or an end offset could precede a record that was already
@@ -140,7 +140,7 @@ impl KafkaConfig {
     }
 
     /// The settings shared by all of usher's Kafka clients.
-    fn client(&self) -> ClientConfig {
+    fn base_client_config(&self) -> ClientConfig {
         let mut client = ClientConfig::new();
         client
             .set("bootstrap.servers", &self.brokers)
@@ -166,12 +166,12 @@ pub struct KafkaConfigError(String);
 /// The Kafka log adapter. Producers and other clients are created on first use.
 pub struct KafkaLog {
     config: Arc<KafkaConfig>,
-    contact: BrokerHealth,
+    broker_health: BrokerHealth,
     /// Partition `p` always uses producer `p % producers.len()`, so its older records are sent before a new
     /// takeover.
     producers: Vec<Mutex<Option<PartitionProducer>>>,
     readers: Arc<Readers>,
-    metadata: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
+    metadata_client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     watermarks: Arc<Watermarks>,
 }
 
@@ -184,19 +184,23 @@ impl std::fmt::Debug for KafkaLog {
 impl KafkaLog {
     /// Creates a log that connects on first use. Use [`check_topic`] to validate the topic.
     pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
-        config.check(&producer::config(&config))?;
-        config.check(&reader::config(&config))?;
+        config.validate_settings(&producer::config(&config))?;
+        config.validate_settings(&reader::config(&config))?;
         let producers = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
         let contact = BrokerHealth::new(&config.security);
         let (config, metadata) = (Arc::new(config), Arc::default());
         let readers = Readers::new(Arc::clone(&config), contact.clone());
         let watermarks = Watermarks::new(Arc::clone(&config), contact.clone(), Arc::clone(&metadata));
-        Ok(Self { config, contact, producers, readers, metadata, watermarks })
+        Ok(Self { config, broker_health: contact, producers, readers, metadata_client: metadata, watermarks })
     }
 
     /// A client for checking the topic that shares this log's metadata connections.
     pub fn topic_client(&self) -> TopicClient {
-        TopicClient::sharing(&self.config, self.contact.clone(), Arc::clone(&self.metadata))
+        TopicClient::with_shared_consumer(
+            &self.config,
+            self.broker_health.clone(),
+            Arc::clone(&self.metadata_client),
+        )
     }
 
     /// Returns the producer in `slot`, first replacing it if it has failed or is outdated.
@@ -211,7 +215,7 @@ impl KafkaLog {
         }
         match slot {
             Some(producer) => Ok(producer),
-            None => Ok(slot.insert(PartitionProducer::start(&self.config, self.contact.clone())?)),
+            None => Ok(slot.insert(PartitionProducer::start(&self.config, self.broker_health.clone())?)),
         }
     }
 }
@@ -250,7 +254,7 @@ impl Log for KafkaLog {
             .fetch(partition)
             .await
             .map_err(|error| ReadError::Retryable(error.to_string()))?;
-        self.contact.mark_reachable();
+        self.broker_health.mark_reachable();
         check_not_truncated(partition, low)?;
         u64::try_from(high).map_err(|_| ReadError::Retryable("the end offset is unknown".to_owned()))
     }

@@ -13,26 +13,26 @@ pub fn partition_of(opening: &OpeningId, partitions: u32) -> Partition {
 /// MurmurHash2 by Austin Appleby (public domain), with Kafka's seed.
 fn murmur2(data: &[u8]) -> u32 {
     const SEED: u32 = 0x9747_b28c;
-    const M: u32 = 0x5bd1_e995;
+    const MULTIPLIER: u32 = 0x5bd1_e995;
     let mix = |k: u32| {
-        let k = k.wrapping_mul(M);
-        (k ^ (k >> 24)).wrapping_mul(M)
+        let k = k.wrapping_mul(MULTIPLIER);
+        (k ^ (k >> 24)).wrapping_mul(MULTIPLIER)
     };
     let mut h = SEED ^ u32::try_from(data.len()).unwrap_or(u32::MAX);
     let mut chunks = data.chunks_exact(4);
     for chunk in &mut chunks {
         let k = u32::from_le_bytes([chunk[0], chunk[1], chunk[2], chunk[3]]);
-        h = h.wrapping_mul(M) ^ mix(k);
+        h = h.wrapping_mul(MULTIPLIER) ^ mix(k);
     }
     let rest = chunks.remainder();
     for (i, byte) in rest.iter().enumerate().rev() {
         h ^= u32::from(*byte) << (8 * i);
     }
     if !rest.is_empty() {
-        h = h.wrapping_mul(M);
+        h = h.wrapping_mul(MULTIPLIER);
     }
     h ^= h >> 13;
-    h = h.wrapping_mul(M);
+    h = h.wrapping_mul(MULTIPLIER);
     h ^ (h >> 15)
 }
 

@@ -42,26 +42,26 @@ pub struct Headers {
 /// not parse it. Equality compares only the JSON.
 #[derive(Debug, Clone)]
 pub struct Value {
-    json: Bytes,
+    json_bytes: Bytes,
     event: Option<Arc<Event>>,
 }
 
 impl Value {
     /// Encodes `event` for appending, and caches it.
     pub fn from_event(event: Arc<Event>) -> Result<Self, serde_json::Error> {
-        Ok(Self { json: encode(&event)?, event: Some(event) })
+        Ok(Self { json_bytes: encode(&event)?, event: Some(event) })
     }
 
     /// A copy without the cached event, as another process would read it from the log.
     pub fn without_cached_event(&self) -> Self {
-        self.json.clone().into()
+        self.json_bytes.clone().into()
     }
 
     fn event(&self) -> Result<Arc<Event>, DecodeError> {
         if let Some(event) = &self.event {
             return Ok(Arc::clone(event));
         }
-        serde_json::from_slice(&self.json).map(Arc::new).map_err(|error| {
+        serde_json::from_slice(&self.json_bytes).map(Arc::new).map_err(|error| {
             // Parse a second time only after an error, to check for a newer version.
             self.newer_event_error().unwrap_or_else(|| error.into())
         })
@@ -69,7 +69,7 @@ impl Value {
 
     /// Returns an error that names the event if its type or version is unknown to this build.
     fn newer_event_error(&self) -> Option<DecodeError> {
-        let EventTag { kind, version } = serde_json::from_slice(&self.json).ok()?;
+        let EventTag { kind, version } = serde_json::from_slice(&self.json_bytes).ok()?;
         (!Event::is_known(&kind, version)).then_some(DecodeError::NewerEvent { kind, version })
     }
 }
@@ -85,7 +85,7 @@ struct EventTag {
 
 impl<T: Into<Bytes>> From<T> for Value {
     fn from(json: T) -> Self {
-        Self { json: json.into(), event: None }
+        Self { json_bytes: json.into(), event: None }
     }
 }
 
@@ -93,13 +93,13 @@ impl Deref for Value {
     type Target = [u8];
 
     fn deref(&self) -> &[u8] {
-        &self.json
+        &self.json_bytes
     }
 }
 
 impl PartialEq for Value {
     fn eq(&self, other: &Self) -> bool {
-        self.json == other.json
+        self.json_bytes == other.json_bytes
     }
 }
 

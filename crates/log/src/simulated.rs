@@ -78,33 +78,33 @@ impl FaultRates {
 }
 
 /// The in-flight records of one node and partition, in order.
-type InFlight = VecDeque<Record>;
+type InFlightRecords = VecDeque<Record>;
 
 #[derive(Debug, Default)]
-struct State {
+struct LogState {
     partitions: Vec<Vec<StoredRecord>>,
-    queues: HashMap<(Node, Partition), InFlight>,
+    in_flight_queues: HashMap<(Node, Partition), InFlightRecords>,
     /// Records that were reported or abandoned, but may still be stored.
-    delayed: Vec<(Partition, Record)>,
+    delayed_records: Vec<(Partition, Record)>,
     now: Timestamp,
 }
 
 /// The simulated log. Cheap to clone; all clones are one log.
 #[derive(Debug, Clone)]
 pub struct SimulatedLog {
-    state: Arc<Mutex<State>>,
-    ends: Arc<Vec<watch::Sender<Offset>>>,
+    state: Arc<Mutex<LogState>>,
+    end_offsets: Arc<Vec<watch::Sender<Offset>>>,
 }
 
 impl SimulatedLog {
     /// An empty log of `partitions` partitions.
     pub fn new(partitions: u32) -> Self {
-        let state = State { partitions: vec![Vec::new(); partitions as usize], ..State::default() };
+        let state = LogState { partitions: vec![Vec::new(); partitions as usize], ..LogState::default() };
         let ends = (0..partitions).map(|_| watch::Sender::new(0)).collect();
-        Self { state: Arc::new(Mutex::new(state)), ends: Arc::new(ends) }
+        Self { state: Arc::new(Mutex::new(state)), end_offsets: Arc::new(ends) }
     }
 
-    fn lock(&self) -> MutexGuard<'_, State> {
+    fn lock(&self) -> MutexGuard<'_, LogState> {
         self.state.lock()
     }
 
@@ -115,33 +115,37 @@ impl SimulatedLog {
 
     /// Queues `records` behind this node's earlier in-flight records.
     pub fn submit(&self, node: Node, partition: Partition, records: Vec<Record>) {
-        self.lock().queues.entry((node, partition)).or_default().extend(records);
+        self.lock().in_flight_queues.entry((node, partition)).or_default().extend(records);
     }
 
     /// The number of records in flight.
     pub fn in_flight(&self) -> usize {
         let state = self.lock();
-        state.queues.values().map(VecDeque::len).sum::<usize>() + state.delayed.len()
+        state.in_flight_queues.values().map(VecDeque::len).sum::<usize>() + state.delayed_records.len()
     }
 
     /// Decides the outcome of one in-flight record, or stores a delayed one. Returns the resulting report and
     /// its node, if any.
     pub fn step(&self, faults: &FaultRates, random: &mut StdRng) -> Option<(Node, AppendReport)> {
         let mut state = self.lock();
-        if !state.delayed.is_empty() && random.random_bool(0.2) {
-            let ghost = random.random_range(0..state.delayed.len());
-            let (partition, record) = state.delayed.swap_remove(ghost);
+        if !state.delayed_records.is_empty() && random.random_bool(0.2) {
+            let ghost = random.random_range(0..state.delayed_records.len());
+            let (partition, record) = state.delayed_records.swap_remove(ghost);
             self.store(&mut state, partition, record);
             return None;
         }
-        let mut queues: Vec<(Node, Partition)> =
-            state.queues.iter().filter(|(_, queue)| !queue.is_empty()).map(|(key, _)| *key).collect();
+        let mut queues: Vec<(Node, Partition)> = state
+            .in_flight_queues
+            .iter()
+            .filter(|(_, queue)| !queue.is_empty())
+            .map(|(key, _)| *key)
+            .collect();
         queues.sort_unstable();
         if queues.is_empty() {
             return None;
         }
         let (node, partition) = queues[random.random_range(0..queues.len())];
-        let queue = state.queues.get_mut(&(node, partition))?;
+        let queue = state.in_flight_queues.get_mut(&(node, partition))?;
         if queue.len() > 1 && random.random_bool(faults.overtaken) {
             queue.swap(0, 1);
         }
@@ -153,7 +157,7 @@ impl SimulatedLog {
 
     fn deliver_with_faults(
         &self,
-        state: &mut State,
+        state: &mut LogState,
         partition: Partition,
         record: Record,
         faults: &FaultRates,
@@ -165,7 +169,7 @@ impl SimulatedLog {
             return unknown("timed out");
         }
         if random.random_bool(faults.late) {
-            state.delayed.push((partition, record));
+            state.delayed_records.push((partition, record));
             return unknown("timed out, and still on its way");
         }
         if random.random_bool(faults.doubled) {
@@ -182,13 +186,13 @@ impl SimulatedLog {
         Ok(offset)
     }
 
-    fn store(&self, state: &mut State, partition: Partition, record: Record) -> Offset {
+    fn store(&self, state: &mut LogState, partition: Partition, record: Record) -> Offset {
         let appended_at = state.now;
         let stored = &mut state.partitions[partition as usize];
         let offset = stored.len() as Offset;
         let record = Record { value: record.value.without_cached_event(), ..record };
         stored.push(StoredRecord { offset, appended_at, record });
-        self.ends[partition as usize].send_replace(offset + 1);
+        self.end_offsets[partition as usize].send_replace(offset + 1);
         offset
     }
 
@@ -196,12 +200,12 @@ impl SimulatedLog {
     pub fn crash(&self, node: Node, random: &mut StdRng) {
         let mut state = self.lock();
         let mut queues: Vec<(Node, Partition)> =
-            state.queues.keys().copied().filter(|(of, _)| *of == node).collect();
+            state.in_flight_queues.keys().copied().filter(|(of, _)| *of == node).collect();
         queues.sort_unstable();
         for key in queues {
-            let Some(queue) = state.queues.remove(&key) else { continue };
+            let Some(queue) = state.in_flight_queues.remove(&key) else { continue };
             let prefix = random.random_range(0..=queue.len());
-            state.delayed.extend(queue.into_iter().take(prefix).map(|record| (key.1, record)));
+            state.delayed_records.extend(queue.into_iter().take(prefix).map(|record| (key.1, record)));
         }
     }
 
@@ -250,7 +254,7 @@ pub struct SimulatedNode {
 #[async_trait]
 impl Log for SimulatedNode {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
-        if partition as usize >= self.log.ends.len() {
+        if partition as usize >= self.log.end_offsets.len() {
             let error = AppendError::Terminal(format!("there is no partition {partition}"));
             let refused = |record: &Record| AppendReport {
                 partition,
@@ -263,7 +267,7 @@ impl Log for SimulatedNode {
         let mut state = self.log.lock();
         state.now = Timestamp::now();
         // Records that the simulator left in flight are stored first.
-        let earlier = state.queues.remove(&(self.node, partition)).unwrap_or_default();
+        let earlier = state.in_flight_queues.remove(&(self.node, partition)).unwrap_or_default();
         let mut stored = Vec::with_capacity(earlier.len() + records.len());
         for record in earlier.into_iter().chain(records) {
             let stamp = record.stamp();
@@ -275,12 +279,12 @@ impl Log for SimulatedNode {
     }
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
-        let end = self.log.ends.get(partition as usize).map(watch::Sender::subscribe);
-        Box::new(SimulatedReader { log: self.log.clone(), partition, next: from, end })
+        let end = self.log.end_offsets.get(partition as usize).map(watch::Sender::subscribe);
+        Box::new(SimulatedReader { log: self.log.clone(), partition, next_offset: from, end_offset: end })
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
-        if partition as usize >= self.log.ends.len() {
+        if partition as usize >= self.log.end_offsets.len() {
             return Err(ReadError::Terminal(format!("there is no partition {partition}")));
         }
         Ok(self.log.end_of(partition))
@@ -290,22 +294,22 @@ impl Log for SimulatedNode {
 struct SimulatedReader {
     log: SimulatedLog,
     partition: Partition,
-    next: Offset,
-    end: Option<watch::Receiver<Offset>>,
+    next_offset: Offset,
+    end_offset: Option<watch::Receiver<Offset>>,
 }
 
 #[async_trait]
 impl LogReader for SimulatedReader {
     async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
-        let Some(end) = &mut self.end else {
+        let Some(end) = &mut self.end_offset else {
             return Err(ReadError::Terminal(format!("there is no partition {}", self.partition)));
         };
-        let next = self.next;
+        let next = self.next_offset;
         if end.wait_for(|end| *end > next).await.is_err() {
             return Err(ReadError::Terminal("the log is gone".to_owned()));
         }
         let records = self.log.records(self.partition, next, 1_024);
-        self.next += records.len() as Offset;
+        self.next_offset += records.len() as Offset;
         Ok(records)
     }
 }

@@ -109,7 +109,7 @@ impl Tally {
             let (partition, count) = (appended.partition, appended.records.len());
             for (index, stored) in (1..).zip(&appended.records) {
                 let (tip, offset) = (self.tips.entry(partition).or_default(), stored.offset);
-                if offset + 1 == tip.end && tip.last.is_some_and(|last| last != fingerprint(stored)) {
+                if offset + 1 == tip.end && tip.last.is_some_and(|last| last != record_fingerprint(stored)) {
                     return Err(CopyError::Another { partition, offset });
                 }
                 if offset < tip.end {
@@ -119,7 +119,7 @@ impl Tally {
                     return Err(CopyError::Missing { partition, from: tip.end, to: offset - 1 });
                 }
                 tip.end += 1;
-                tip.last = (index == count).then(|| fingerprint(stored));
+                tip.last = (index == count).then(|| record_fingerprint(stored));
                 self.newest = self.newest.max(Some(stored.appended_at));
                 // Check void records too, because records from a different log appear as void.
                 let record = &stored.record;
@@ -132,14 +132,14 @@ impl Tally {
                     return Err(CopyError::Another { partition, offset });
                 }
                 if !is_void {
-                    self.count(stored);
+                    self.count_record(stored);
                 }
             }
         }
         Ok(())
     }
 
-    fn count(&mut self, StoredRecord { record, offset, .. }: &StoredRecord) {
+    fn count_record(&mut self, StoredRecord { record, offset, .. }: &StoredRecord) {
         let Some(opening) = &record.key else {
             match record.event().as_deref() {
                 Ok(Event::WriterClaimed(takeover)) => self.partitions = Some(takeover.partitions),
@@ -173,7 +173,7 @@ impl Tally {
 
 /// A record hash that is the same in every copy. A takeover is hashed with its tenure id, because shifting it
 /// changes its nonce.
-fn fingerprint(stored: &StoredRecord) -> Hash {
+fn record_fingerprint(stored: &StoredRecord) -> Hash {
     let (mut record, mut bytes) = (stored.record.clone(), Vec::new());
     if record.stamp().is_takeover() {
         record.headers.tenure = tenure_id(record.headers.tenure, stored.offset);

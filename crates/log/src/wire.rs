@@ -13,7 +13,7 @@ use crate::record::{DecodeError, Headers, Record};
 use crate::tenure::FencingToken;
 
 /// The version of the head that this build writes.
-const VERSION: u8 = 1;
+const HEADER_VERSION: u8 = 1;
 
 /// Appends the record's blob to `out`.
 pub fn write(record: &Record, out: &mut Vec<u8>) {
@@ -24,7 +24,7 @@ pub fn write(record: &Record, out: &mut Vec<u8>) {
 
 /// Appends a record's head to `out`.
 pub fn write_head(headers: &Headers, out: &mut Vec<u8>) {
-    out.push(VERSION);
+    out.push(HEADER_VERSION);
     out.extend_from_slice(&headers.tenure.to_be_bytes());
     out.extend_from_slice(&headers.n.to_be_bytes());
     out.extend_from_slice(&headers.seq.to_be_bytes());
@@ -57,24 +57,24 @@ pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, Decod
 /// Decodes and consumes a head from [`write_head()`] at the start of `blob`.
 pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     let stamp = read_stamp(blob)?;
-    let seq = u64::from_be_bytes(take(blob, "seq")?);
-    let command_id = CommandId(Uuid::from_bytes(take(blob, "command_id")?));
-    let digest = Hash(take(blob, "digest")?);
-    let chain = Hash(take(blob, "chain")?);
+    let seq = u64::from_be_bytes(take_array(blob, "seq")?);
+    let command_id = CommandId(Uuid::from_bytes(take_array(blob, "command_id")?));
+    let digest = Hash(take_array(blob, "digest")?);
+    let chain = Hash(take_array(blob, "chain")?);
     let actor = actor(take_length_prefixed(blob, "actor")?)?;
     Ok(Headers { tenure: stamp.tenure, n: stamp.n, seq, command_id, digest, actor, chain })
 }
 
 /// Decodes and consumes the version and fencing token at the start of a head.
 pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
-    match take(blob, "version")? {
-        [VERSION] => {}
+    match take_array(blob, "version")? {
+        [HEADER_VERSION] => {}
         // A first byte of 0x20 or more is text from another producer, not a newer version.
-        [newer @ ..b' '] if newer > VERSION => return Err(DecodeError::Newer(newer)),
+        [newer @ ..b' '] if newer > HEADER_VERSION => return Err(DecodeError::Newer(newer)),
         _ => return Err(DecodeError::Header("version")),
     }
-    let tenure = u64::from_be_bytes(take(blob, "tenure")?);
-    let n = u64::from_be_bytes(take(blob, "n")?);
+    let tenure = u64::from_be_bytes(take_array(blob, "tenure")?);
+    let n = u64::from_be_bytes(take_array(blob, "n")?);
     Ok(FencingToken { tenure, n })
 }
 
@@ -94,14 +94,14 @@ pub fn field<const N: usize>(bytes: &[u8], name: &'static str) -> Result<[u8; N]
     bytes.try_into().map_err(|_| DecodeError::Header(name))
 }
 
-fn take<const N: usize>(blob: &mut &[u8], name: &'static str) -> Result<[u8; N], DecodeError> {
+fn take_array<const N: usize>(blob: &mut &[u8], name: &'static str) -> Result<[u8; N], DecodeError> {
     let (head, rest) = blob.split_first_chunk::<N>().ok_or(DecodeError::Header(name))?;
     *blob = rest;
     Ok(*head)
 }
 
 fn take_length_prefixed<'a>(blob: &mut &'a [u8], name: &'static str) -> Result<&'a [u8], DecodeError> {
-    let len = usize::from(u16::from_be_bytes(take(blob, name)?));
+    let len = usize::from(u16::from_be_bytes(take_array(blob, name)?));
     let (head, rest) = blob.split_at_checked(len).ok_or(DecodeError::Header(name))?;
     *blob = rest;
     Ok(head)

@@ -66,7 +66,7 @@ use inventory::Inventory;
 use joining::Subjects;
 use sales::{PaymentReport, Settlements};
 use schedule::Lifecycle;
-use showings::Returns;
+use showings::ReturnedSeats;
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
@@ -121,7 +121,7 @@ pub struct Opening {
     admissions: Admissions,
     visits: Visits,
     inventory: Inventory,
-    returns: Returns,
+    returns: ReturnedSeats,
     holds: Holds,
     customers: Customers,
     bookings: Bookings,
@@ -166,7 +166,7 @@ impl Opening {
         if let Command::Confirm { hold, .. } | Command::StartPayment { hold, .. } = &request.command {
             self.holds.visible_to(&request.actor, *hold)?;
         }
-        if let Some(outcome) = self.commands.duplicate(request, &self.queue) {
+        if let Some(outcome) = self.commands.duplicate_outcome(request, &self.queue) {
             return match &request.command {
                 // A settled payment is a retry even if other fields of the report differ.
                 Command::Confirm { hold, payment_reference, .. }
@@ -207,7 +207,7 @@ impl Opening {
             Command::JoinAs { ticket, subject } => self.join(now, *ticket, &Joiner::person(*subject)),
             Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
             Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
-            Command::Remove { ticket, reason } => self.remove(now, *ticket, reason),
+            Command::Remove { ticket, reason } => self.remove_ticket(now, *ticket, reason),
             Command::RemoveSource { source, signed_in, reason } => {
                 self.remove_source(now, *source, *signed_in, reason)
             }
@@ -221,29 +221,34 @@ impl Opening {
             Command::AskBooking { booking } => {
                 self.check_booking_access(&request.actor, *booking).map(|()| Decision::Already)
             }
-            Command::AskCalled { reference } => self.bookings.find(reference).map(|_| Decision::Already),
+            Command::AskCalled { reference } => {
+                self.bookings.find_by_reference(reference).map(|_| Decision::Already)
+            }
             Command::AdmitByHand { admission, count } => self.admit_manually(now, *admission, *count),
             Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types } => self.hold(
                 now,
                 *hold,
                 *ticket,
                 showing,
-                &Selection { seats, wheelchair: *wheelchair, ticket_types },
+                &Selection { seats, has_wheelchair_user: *wheelchair, ticket_types },
             ),
             Command::HoldBest { hold, ticket, showing, best, ticket_types } => {
                 self.hold_best(now, *hold, *ticket, showing, best, ticket_types)
             }
-            Command::Swap { hold, ticket, seats, wheelchair, ticket_types } => {
-                self.swap(now, *hold, *ticket, &Selection { seats, wheelchair: *wheelchair, ticket_types })
-            }
+            Command::Swap { hold, ticket, seats, wheelchair, ticket_types } => self.swap_seats(
+                now,
+                *hold,
+                *ticket,
+                &Selection { seats, has_wheelchair_user: *wheelchair, ticket_types },
+            ),
             Command::Extend { hold, ticket, extension } => {
-                self.extend(now, &request.actor, *hold, *ticket, *extension)
+                self.extend_hold(now, &request.actor, *hold, *ticket, *extension)
             }
             Command::StartPayment { hold, payment, pay_by } => {
                 self.start_payment(now, &request.actor, *hold, *payment, *pay_by)
             }
             Command::EndPayment { hold, payment } => self.end_payment(now, *hold, *payment),
-            Command::Release { hold, ticket } => self.release(now, &request.actor, *hold, *ticket),
+            Command::Release { hold, ticket } => self.release_hold(now, &request.actor, *hold, *ticket),
             Command::Confirm { booking, hold, payment_reference, seats, paid } => {
                 let payment =
                     PaymentReport { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
@@ -252,11 +257,11 @@ impl Opening {
             Command::Cancel { booking, seat } => self.cancel(
                 now,
                 &request.actor,
-                &Cancellation { booking: *booking, seat: seat.as_ref(), block: None },
+                &Cancellation { booking: *booking, seat: seat.as_ref(), block_reason: None },
             ),
             Command::CancelAndBlock { booking, seat, reason } => {
                 let cancellation =
-                    Cancellation { booking: *booking, seat: seat.as_ref(), block: Some(reason) };
+                    Cancellation { booking: *booking, seat: seat.as_ref(), block_reason: Some(reason) };
                 self.cancel(now, &request.actor, &cancellation)
             }
             Command::Move { booking, seats, block } => {
@@ -282,28 +287,30 @@ impl Opening {
             Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
             Event::PlanAdded(event) => self.inventory.plan_added(&event.name, &event.plan),
             Event::ShowingAdded(event) => self.inventory.showing_added(&event.showing, &self.policy)?,
-            Event::ShowingChanged(event) => self.showing_changed(event)?,
-            Event::HallChanged(event) => self.hall_changed(event)?,
+            Event::ShowingChanged(event) => self.apply_showing_changed(event)?,
+            Event::HallChanged(event) => self.apply_hall_changed(event)?,
             Event::HouseSeatsReleased(event) => self.inventory.house_seats_released(event, &self.policy)?,
-            Event::PolicyChanged(event) => self.policy_changed(event),
-            Event::MessageChanged(event) => self.lifecycle.message_changed(event),
+            Event::PolicyChanged(event) => self.apply_policy_changed(event),
+            Event::MessageChanged(event) => self.lifecycle.apply_message_changed(event),
             Event::OpeningOpened(OpeningOpened { at }) | Event::OpeningResumed(OpeningResumed { at }) => {
-                self.admissions_started(OpeningState::Open, *at);
+                self.apply_admissions_started(OpeningState::Open, *at);
             }
-            Event::OpeningPaused(event) => self.lifecycle.state_changed(OpeningState::Paused, event.at),
-            Event::OpeningDrained(event) => self.admissions_started(OpeningState::Draining, event.at),
-            Event::OpeningClosed(event) => self.lifecycle.state_changed(OpeningState::Closed, event.at),
+            Event::OpeningPaused(event) => self.lifecycle.set_state(OpeningState::Paused, event.at),
+            Event::OpeningDrained(event) => self.apply_admissions_started(OpeningState::Draining, event.at),
+            Event::OpeningClosed(event) => self.lifecycle.set_state(OpeningState::Closed, event.at),
             Event::VisitorJoined(event) => {
                 self.queue.apply_joined(event);
                 if let Some(subject) = &event.subject {
-                    self.subjects.link(&event.ticket, subject, &self.queue);
+                    self.subjects.link_ticket(&event.ticket, subject, &self.queue);
                 }
             }
             Event::TicketMoved(event) => {
-                self.queue.moved(event)?;
-                self.subjects.link(&event.to, &event.subject, &self.queue);
+                self.queue.apply_ticket_moved(event)?;
+                self.subjects.link_ticket(&event.to, &event.subject, &self.queue);
             }
-            Event::VisitorLeft(event) => self.visit_ended(event.ticket, event.state, &event.released)?,
+            Event::VisitorLeft(event) => {
+                self.apply_visit_ended(event.ticket, event.state, &event.released)?
+            }
             Event::LobbyClosed(event) => self.lobby_closed(event),
             Event::DrawHeld(event) => self.draw_held(event, envelope.numbering.as_deref()),
             Event::VisitorsAdmitted(event) => self.apply_admitted(event)?,
@@ -315,32 +322,32 @@ impl Opening {
             Event::VisitorEntered(event) => self.apply_entered(event)?,
             Event::VisitsEnded(event) => {
                 for visit in &event.visits {
-                    self.visit_ended(visit.ticket, visit.state, &visit.released)?;
+                    self.apply_visit_ended(visit.ticket, visit.state, &visit.released)?;
                 }
             }
             Event::VisitorWaitlisted(event) => self.queue.apply_waitlisted(&event.ticket)?,
-            Event::TicketsRemoved(event) => self.tickets_removed(event)?,
-            Event::SourceRuled(event) => self.queue.source_ruled(event),
-            Event::SeatsBlocked(event) => self.seats_blocked(event)?,
+            Event::TicketsRemoved(event) => self.apply_tickets_removed(event)?,
+            Event::SourceRuled(event) => self.queue.apply_source_rule(event),
+            Event::SeatsBlocked(event) => self.apply_seats_blocked(event)?,
             Event::SeatsUnblocked(event) => {
                 self.inventory.set_blocked(&event.showing, &event.seats, false, &self.policy)?
             }
-            Event::SeatsHeld(event) => self.seats_held(event)?,
-            Event::HoldSwapped(event) => self.hold_swapped(event)?,
-            Event::HoldExtended(event) => self.hold_extended(event)?,
-            Event::PaymentStarted(event) => self.payment_started(event)?,
-            Event::PaymentEnded(event) => self.payment_ended(event)?,
-            Event::HoldReleased(event) => self.hold_ended(&event.released, HoldState::Released)?,
+            Event::SeatsHeld(event) => self.apply_seats_held(event)?,
+            Event::HoldSwapped(event) => self.apply_hold_swapped(event)?,
+            Event::HoldExtended(event) => self.apply_hold_extended(event)?,
+            Event::PaymentStarted(event) => self.apply_payment_started(event)?,
+            Event::PaymentEnded(event) => self.apply_payment_ended(event)?,
+            Event::HoldReleased(event) => self.apply_hold_ended(&event.released, HoldState::Released)?,
             Event::HoldsExpired(event) => {
                 for expired in &event.holds {
-                    self.hold_ended(&expired.released, HoldState::Expired)?;
+                    self.apply_hold_ended(&expired.released, HoldState::Expired)?;
                 }
             }
-            Event::BookingConfirmed(event) => self.booking_confirmed(event, envelope.by_visitor)?,
-            Event::BookingCancelled(event) => self.booking_cancelled(event)?,
-            Event::RefundDue(event) => self.refund_due(event),
-            Event::RefundPaid(event) => self.settlements.refund_paid(event)?,
-            Event::BookingMoved(event) => self.booking_moved(event)?,
+            Event::BookingConfirmed(event) => self.apply_booking_confirmed(event, envelope.by_visitor)?,
+            Event::BookingCancelled(event) => self.apply_booking_cancelled(event)?,
+            Event::RefundDue(event) => self.apply_refund_due(event),
+            Event::RefundPaid(event) => self.settlements.apply_refund_paid(event)?,
+            Event::BookingMoved(event) => self.apply_booking_moved(event)?,
             Event::CheckedIn(event) => self.bookings.apply_checked_in(event)?,
             Event::CheckInUndone(event) => self.bookings.check_in_undone(event)?,
             Event::CodeReplaced(event) => self.bookings.code_replaced(event)?,

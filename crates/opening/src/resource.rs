@@ -223,13 +223,13 @@ impl Opening {
     }
 
     fn find_resource(&self, command: &Command) -> Option<CommandResult> {
-        let booking_resource = |id| self.bookings.resource(id, &self.inventory, &self.holds);
+        let booking_resource = |id| self.bookings.command_result(id, &self.inventory, &self.holds);
         match command {
-            Command::AddPlan { name, .. } => self.inventory.plan_resource(name),
+            Command::AddPlan { name, .. } => self.inventory.plan_result(name),
             Command::AddShowing { showing: Showing { showing, .. } }
             | Command::ChangeShowing { showing, .. }
             | Command::BlockSeats { showing, .. }
-            | Command::UnblockSeats { showing, .. } => self.inventory.showing_resource(showing),
+            | Command::UnblockSeats { showing, .. } => self.inventory.showing_result(showing),
             Command::Join { ticket }
             | Command::JoinAs { ticket, .. }
             | Command::JoinWith { ticket, .. }
@@ -265,28 +265,30 @@ impl Opening {
                     chain: Hash::default(),
                 })
             }
-            Command::AdmitByHand { admission, .. } => Some(self.admissions.resource(*admission)),
+            Command::AdmitByHand { admission, .. } => Some(self.admissions.command_result(*admission)),
             Command::Hold { hold, .. }
             | Command::HoldBest { hold, .. }
             | Command::Swap { hold, .. }
             | Command::StartPayment { hold, .. }
             | Command::EndPayment { hold, .. }
-            | Command::Release { hold, .. } => self.hold_resource(*hold, None),
-            Command::Extend { hold, extension, .. } => self.hold_resource(*hold, Some(*extension)),
+            | Command::Release { hold, .. } => self.hold_result(*hold, None),
+            Command::Extend { hold, extension, .. } => self.hold_result(*hold, Some(*extension)),
             Command::Confirm { hold, payment_reference, .. } => {
-                self.settlements.resource(*hold, payment_reference, booking_resource)
+                self.settlements.payment_result(*hold, payment_reference, booking_resource)
             }
             Command::Cancel { booking, .. }
             | Command::CancelAndBlock { booking, .. }
             | Command::Move { booking, .. }
             | Command::ReplaceCode { booking }
             | Command::AskBooking { booking } => booking_resource(*booking),
-            Command::AskCalled { reference } => booking_resource(self.bookings.find(reference).ok()?),
-            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
-                self.bookings.guests_resource(*check_in, &self.inventory)
+            Command::AskCalled { reference } => {
+                booking_resource(self.bookings.find_by_reference(reference).ok()?)
             }
-            Command::PayBack { refund } => self.settlements.paid_refund_resource(*refund),
-            _ => Some(self.lifecycle.resource(&self.policy)),
+            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
+                self.bookings.check_in_result(*check_in, &self.inventory)
+            }
+            Command::PayBack { refund } => self.settlements.paid_refund_result(*refund),
+            _ => Some(self.lifecycle.command_result(&self.policy)),
         }
     }
 }

@@ -10,19 +10,19 @@ use super::{Command, Decision, HashJob, Opening, Refusal};
 
 /// The kinds of timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Timer {
+enum TimerKind {
     WithholdSeats,
     StartPhase,
     CloseLobby,
     HoldDraw,
-    Open,
-    Drain,
-    OpenSeats,
+    OpenAdmissions,
+    StartDraining,
+    PutSeatsOnSale,
     ExpireHolds,
     CancelBooking,
     ExpireAdmissions,
     EndVisits,
-    Close,
+    CloseOpening,
     AdmitNext,
 }
 
@@ -40,92 +40,92 @@ pub enum DueTimer {
 impl Opening {
     /// When the next timer is due, if any.
     pub fn next_due(&self, now: Timestamp) -> Option<Timestamp> {
-        self.timers(now).filter_map(|(_, at)| at).min()
+        self.timer_due_times(now).filter_map(|(_, at)| at).min()
     }
 
     /// The first timer that is due at `now`, if one is.
     pub fn due(&self, now: Timestamp) -> Option<DueTimer> {
-        let (timer, _) = self.timers(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
+        let (timer, _) = self.timer_due_times(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
         Some(match timer {
-            Timer::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
-            Timer::StartPhase => DueTimer::Decide(Command::StartPhase),
-            Timer::CloseLobby => DueTimer::Hash(HashJob::close_lobby(self.queue.cohort())),
-            Timer::HoldDraw => DueTimer::Hash(self.draw_job(None)?),
-            Timer::Open => DueTimer::Decide(Command::Open),
-            Timer::Drain => DueTimer::Decide(Command::DrainOnTime),
-            Timer::OpenSeats => DueTimer::Decide(Command::OpenSeats),
-            Timer::ExpireHolds => DueTimer::Decide(match self.next_payment_extension(now) {
+            TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
+            TimerKind::StartPhase => DueTimer::Decide(Command::StartPhase),
+            TimerKind::CloseLobby => DueTimer::Hash(HashJob::for_closing_lobby(self.queue.cohort())),
+            TimerKind::HoldDraw => DueTimer::Hash(self.draw_job(None)?),
+            TimerKind::OpenAdmissions => DueTimer::Decide(Command::Open),
+            TimerKind::StartDraining => DueTimer::Decide(Command::DrainOnTime),
+            TimerKind::PutSeatsOnSale => DueTimer::Decide(Command::OpenSeats),
+            TimerKind::ExpireHolds => DueTimer::Decide(match self.next_payment_extension(now) {
                 Some((hold, _)) => Command::ExtendForPayment { hold },
                 None => Command::ExpireHolds,
             }),
-            Timer::CancelBooking => {
+            TimerKind::CancelBooking => {
                 DueTimer::Decide(Command::CallOff { booking: self.bookings.next_to_cancel()? })
             }
-            Timer::ExpireAdmissions => DueTimer::Decide(Command::ExpireAdmissions),
-            Timer::EndVisits => DueTimer::Decide(Command::EndVisits),
-            Timer::Close => DueTimer::Decide(Command::CloseOnTime),
-            Timer::AdmitNext => DueTimer::Decide(Command::AdmitNext),
+            TimerKind::ExpireAdmissions => DueTimer::Decide(Command::ExpireAdmissions),
+            TimerKind::EndVisits => DueTimer::Decide(Command::EndVisits),
+            TimerKind::CloseOpening => DueTimer::Decide(Command::CloseOnTime),
+            TimerKind::AdmitNext => DueTimer::Decide(Command::AdmitNext),
         })
     }
 
     /// The due time of the timer that issues `command`, from which its id is derived. `None` if no deadline
     /// triggers the command.
     pub fn due_at(&self, command: &Command, now: Timestamp) -> Option<Timestamp> {
-        let sends = |timer: Timer| match command {
-            Command::CloseLobby { .. } => timer == Timer::CloseLobby,
-            Command::StartPhase => timer == Timer::StartPhase,
-            Command::HoldDraw(_) => timer == Timer::HoldDraw,
-            Command::Open => timer == Timer::Open,
-            Command::DrainOnTime => timer == Timer::Drain,
-            Command::OpenSeats => timer == Timer::OpenSeats,
-            Command::ExpireHolds | Command::ExtendForPayment { .. } => timer == Timer::ExpireHolds,
-            Command::CallOff { .. } => timer == Timer::CancelBooking,
-            Command::ExpireAdmissions => timer == Timer::ExpireAdmissions,
-            Command::EndVisits => timer == Timer::EndVisits,
-            Command::CloseOnTime => timer == Timer::Close,
-            Command::AdmitNext => timer == Timer::AdmitNext,
+        let sends = |timer: TimerKind| match command {
+            Command::CloseLobby { .. } => timer == TimerKind::CloseLobby,
+            Command::StartPhase => timer == TimerKind::StartPhase,
+            Command::HoldDraw(_) => timer == TimerKind::HoldDraw,
+            Command::Open => timer == TimerKind::OpenAdmissions,
+            Command::DrainOnTime => timer == TimerKind::StartDraining,
+            Command::OpenSeats => timer == TimerKind::PutSeatsOnSale,
+            Command::ExpireHolds | Command::ExtendForPayment { .. } => timer == TimerKind::ExpireHolds,
+            Command::CallOff { .. } => timer == TimerKind::CancelBooking,
+            Command::ExpireAdmissions => timer == TimerKind::ExpireAdmissions,
+            Command::EndVisits => timer == TimerKind::EndVisits,
+            Command::CloseOnTime => timer == TimerKind::CloseOpening,
+            Command::AdmitNext => timer == TimerKind::AdmitNext,
             _ => false,
         };
-        self.timers(now).find(|(timer, _)| sends(*timer)).and_then(|(_, at)| at)
+        self.timer_due_times(now).find(|(timer, _)| sends(*timer)).and_then(|(_, at)| at)
     }
 
     /// Each timer's due time, in priority order. Timers that free slots run before admissions, holds expire
     /// before their visits end, and closing precedes admitting.
-    fn timers(&self, now: Timestamp) -> impl Iterator<Item = (Timer, Option<Timestamp>)> {
+    fn timer_due_times(&self, now: Timestamp) -> impl Iterator<Item = (TimerKind, Option<Timestamp>)> {
         [
-            (Timer::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
-            (Timer::StartPhase, self.next_phase_at()),
-            (Timer::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
-            (Timer::HoldDraw, self.draw.due_at(&self.lifecycle)),
-            (Timer::Open, self.open_due()),
-            (Timer::Drain, self.lifecycle.drain_due()),
-            (Timer::OpenSeats, self.next_sale_start().map(|(time, _)| time)),
-            (Timer::ExpireHolds, self.holds.next_expiry()),
-            (Timer::CancelBooking, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
-            (Timer::ExpireAdmissions, self.queue.next_admission_expiry()),
-            (Timer::EndVisits, self.queue.next_visit_end()),
-            (Timer::Close, self.close_due()),
-            (Timer::AdmitNext, self.admission_due(now)),
+            (TimerKind::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
+            (TimerKind::StartPhase, self.next_phase_at()),
+            (TimerKind::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
+            (TimerKind::HoldDraw, self.draw.due_at(&self.lifecycle)),
+            (TimerKind::OpenAdmissions, self.open_due_at()),
+            (TimerKind::StartDraining, self.lifecycle.drain_due_at()),
+            (TimerKind::PutSeatsOnSale, self.next_sale_start().map(|(time, _)| time)),
+            (TimerKind::ExpireHolds, self.holds.next_expiry()),
+            (TimerKind::CancelBooking, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
+            (TimerKind::ExpireAdmissions, self.queue.next_admission_expiry()),
+            (TimerKind::EndVisits, self.queue.next_visit_end()),
+            (TimerKind::CloseOpening, self.close_due_at()),
+            (TimerKind::AdmitNext, self.next_admission_due_at(now)),
         ]
         .into_iter()
     }
 
-    fn open_due(&self) -> Option<Timestamp> {
+    fn open_due_at(&self) -> Option<Timestamp> {
         (self.state() == OpeningState::Drawing && self.draw.is_held()).then_some(self.lifecycle.opens_at())
     }
 
-    fn close_due(&self) -> Option<Timestamp> {
+    fn close_due_at(&self) -> Option<Timestamp> {
         let live = [TicketState::Waiting, TicketState::Away, TicketState::Admitted, TicketState::Inside];
         let is_empty =
             || self.holds.next_expiry().is_none() && live.iter().all(|state| self.queue.count(*state) == 0);
-        self.lifecycle.close_due(is_empty)
+        self.lifecycle.close_due_at(is_empty)
     }
 
     pub(super) fn decide_timer(&self, now: Timestamp, timer: &Command) -> Result<Decision, Refusal> {
         match timer {
             Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),
             Command::HoldDraw(drawn) => self.draw.hold(now, drawn, &self.lifecycle),
-            Command::Open if self.open_due().is_some() => {
+            Command::Open if self.open_due_at().is_some() => {
                 Ok(Decision::Accepted(OpeningOpened { at: now }.into()))
             }
             Command::WithholdSeats { random } => {
@@ -135,16 +135,16 @@ impl Opening {
             Command::AdmitNext => self.admit_next(now),
             Command::ExpireAdmissions => self.expire_admissions(now),
             Command::EndVisits => self.end_visits(now),
-            Command::OpenSeats => self.open_seats(now),
+            Command::OpenSeats => self.put_due_seats_on_sale(now),
             Command::ExpireHolds => self.expire_holds(now),
             Command::CallOff { booking } => self.cancel_with_showing(now, *booking),
             Command::ExtendForPayment { hold } => self.extend_for_payment(now, *hold),
             Command::GoAway { indexes } => self.mark_away(now, indexes),
             Command::Return { indexes } => self.mark_returned(now, indexes),
-            Command::DrainOnTime if self.lifecycle.drain_due().is_some_and(|at| at <= now) => {
+            Command::DrainOnTime if self.lifecycle.drain_due_at().is_some_and(|at| at <= now) => {
                 Ok(Decision::Accepted(OpeningDrained { at: now }.into()))
             }
-            Command::CloseOnTime if self.close_due().is_some_and(|at| at <= now) => {
+            Command::CloseOnTime if self.close_due_at().is_some_and(|at| at <= now) => {
                 Ok(Decision::Accepted(OpeningClosed { at: now }.into()))
             }
             Command::CountRefusals { since, by_reason, by_seat } => Ok(Decision::Accepted(

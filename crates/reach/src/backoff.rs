@@ -7,31 +7,31 @@ use std::time::Duration;
 /// The caller counts failures and supplies the randomness, so the writer stays deterministic.
 #[derive(Debug, Clone, Copy)]
 pub struct Backoff {
-    first: Duration,
-    max: Duration,
-    jitter: (f64, f64),
+    initial_delay: Duration,
+    max_delay: Duration,
+    jitter_range: (f64, f64),
 }
 
 impl Backoff {
     /// A backoff without jitter.
     pub const fn new(first: Duration, max: Duration) -> Self {
-        Self { first, max, jitter: (1.0, 1.0) }
+        Self { initial_delay: first, max_delay: max, jitter_range: (1.0, 1.0) }
     }
 
     /// Makes [`Self::jittered`] scale the capped delay by a factor from `low` to `high`.
     #[must_use]
     pub const fn with_jitter(self, low: f64, high: f64) -> Self {
-        Self { jitter: (low, high), ..self }
+        Self { jitter_range: (low, high), ..self }
     }
 
     /// The first delay, doubled `failures` times and capped.
     pub fn delay(&self, failures: u32) -> Duration {
-        self.first.saturating_mul(2_u32.saturating_pow(failures)).min(self.max)
+        self.initial_delay.saturating_mul(2_u32.saturating_pow(failures)).min(self.max_delay)
     }
 
     /// [`Self::delay`] with jitter. `random` must be from 0 to 1.
     pub fn jittered(&self, failures: u32, random: f64) -> Duration {
-        let (low, high) = self.jitter;
+        let (low, high) = self.jitter_range;
         self.delay(failures).mul_f64(low + (high - low) * random)
     }
 }

@@ -30,7 +30,7 @@ const MAX_CONCURRENT_CONNECTS: usize = 4;
 #[derive(Debug, Clone)]
 pub struct Database {
     pool: PgPool,
-    server: Rotating<PgConnectOptions>,
+    rotating_options: Rotating<PgConnectOptions>,
     /// The options that the pool currently uses for new connections.
     current_options: Arc<Mutex<Arc<PgConnectOptions>>>,
     connect_permits: Arc<Semaphore>,
@@ -50,14 +50,19 @@ impl Database {
         current_options: Arc<PgConnectOptions>,
     ) -> Self {
         let connect_permits = Arc::new(Semaphore::new(MAX_CONCURRENT_CONNECTS));
-        Self { pool, server, current_options: Arc::new(Mutex::new(current_options)), connect_permits }
+        Self {
+            pool,
+            rotating_options: server,
+            current_options: Arc::new(Mutex::new(current_options)),
+            connect_permits,
+        }
     }
 
     /// Applies the latest connection options to the pool if they have changed, and returns them.
     fn refresh_options(&self) -> Arc<PgConnectOptions> {
         let mut current_options = self.current_options.lock();
-        if self.server.is_stale(&current_options) {
-            *current_options = self.server.get();
+        if self.rotating_options.is_stale(&current_options) {
+            *current_options = self.rotating_options.get();
             self.pool.set_connect_options((**current_options).clone());
         }
         Arc::clone(&current_options)
@@ -69,7 +74,8 @@ impl Database {
             let current_options = self.refresh_options();
             match self.acquire_or_connect().await {
                 Err(error)
-                    if is_auth_error(&error) && self.server.wait_for_replacement(&current_options).await => {}
+                    if is_auth_error(&error)
+                        && self.rotating_options.wait_for_replacement(&current_options).await => {}
                 acquired => return acquired,
             }
         }

@@ -18,7 +18,7 @@ pub struct RotationTrigger(Option<Arc<RotationSignal>>);
 
 #[derive(Debug, Default)]
 struct RotationSignal {
-    requested: Notify,
+    refresh_requested: Notify,
     /// Whether the last requested refresh found no new secret.
     last_fetch_unchanged: AtomicBool,
 }
@@ -35,7 +35,7 @@ impl RotationListener {
 
     /// Waits until a refresh is requested.
     pub async fn wait_for_request(&self) {
-        self.0.requested.notified().await;
+        self.0.refresh_requested.notified().await;
     }
 
     /// Reports whether the requested refresh found a new secret. If not, later callers do not wait for one.
@@ -48,20 +48,20 @@ impl RotationTrigger {
     /// Requests an immediate refresh of the secrets. Returns whether waiting for the result may help.
     pub fn request_refresh(&self) -> bool {
         let Some(signal) = &self.0 else { return false };
-        signal.requested.notify_one();
+        signal.refresh_requested.notify_one();
         !signal.last_fetch_unchanged.load(Ordering::Relaxed)
     }
 }
 
 /// A value that can be replaced at runtime. All clones share it.
 pub struct Rotating<T> {
-    values: Arc<watch::Sender<Arc<T>>>,
+    value_sender: Arc<watch::Sender<Arc<T>>>,
     trigger: RotationTrigger,
 }
 
 impl<T> Clone for Rotating<T> {
     fn clone(&self) -> Self {
-        Self { values: Arc::clone(&self.values), trigger: self.trigger.clone() }
+        Self { value_sender: Arc::clone(&self.value_sender), trigger: self.trigger.clone() }
     }
 }
 
@@ -82,28 +82,28 @@ impl<T> From<T> for Rotating<T> {
 impl<T> Rotating<T> {
     /// Starts with `value`. `trigger` requests a refresh when a server rejects it.
     pub fn new(value: T, trigger: RotationTrigger) -> Self {
-        Self { values: Arc::new(watch::Sender::new(Arc::new(value))), trigger }
+        Self { value_sender: Arc::new(watch::Sender::new(Arc::new(value))), trigger }
     }
 
     /// Returns the current value. Each replacement is a new pointer, even if the values are equal.
     pub fn get(&self) -> Arc<T> {
-        Arc::clone(&self.values.borrow())
+        Arc::clone(&self.value_sender.borrow())
     }
 
     /// Whether `value` has been replaced.
     pub fn is_stale(&self, value: &Arc<T>) -> bool {
-        !Arc::ptr_eq(&self.values.borrow(), value)
+        !Arc::ptr_eq(&self.value_sender.borrow(), value)
     }
 
     /// Replaces the value for all clones.
     pub fn replace(&self, value: T) {
-        self.values.send_replace(Arc::new(value));
+        self.value_sender.send_replace(Arc::new(value));
     }
 
     /// Requests a refresh and waits for a replacement of the value that a server `refused`. Returns false if
     /// none arrives or none is expected.
     pub async fn wait_for_replacement(&self, refused: &Arc<T>) -> bool {
-        let mut values = self.values.subscribe();
+        let mut values = self.value_sender.subscribe();
         if self.is_stale(refused) {
             return true;
         }

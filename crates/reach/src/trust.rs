@@ -19,9 +19,9 @@ const PEM_LINE_CHARS: usize = 64;
 
 /// Returns all trusted authorities. The compiled-in ones make TLS work on a machine or container that has
 /// none. `SSL_CERT_FILE` and `SSL_CERT_DIR` replace the system's own, as in other programs.
-fn authorities() -> &'static [CertificateDer<'static>] {
-    static AUTHORITIES: OnceLock<Vec<CertificateDer<'static>>> = OnceLock::new();
-    AUTHORITIES.get_or_init(|| {
+fn trusted_authorities() -> &'static [CertificateDer<'static>] {
+    static TRUSTED_AUTHORITIES: OnceLock<Vec<CertificateDer<'static>>> = OnceLock::new();
+    TRUSTED_AUTHORITIES.get_or_init(|| {
         let system = rustls_native_certs::load_native_certs();
         for fault in system.errors {
             warn!(%fault, "failed to load some system CA certificates");
@@ -38,8 +38,8 @@ fn authorities() -> &'static [CertificateDer<'static>] {
 
 /// Returns the trusted authorities as PEM, for clients that accept no other form.
 pub fn authorities_in_pem() -> &'static str {
-    static PEM: OnceLock<String> = OnceLock::new();
-    PEM.get_or_init(|| authorities().iter().map(|one| to_pem(one)).collect())
+    static AUTHORITIES_PEM: OnceLock<String> = OnceLock::new();
+    AUTHORITIES_PEM.get_or_init(|| trusted_authorities().iter().map(|one| to_pem(one)).collect())
 }
 
 fn to_pem(certificate: &[u8]) -> String {
@@ -52,7 +52,7 @@ fn to_pem(certificate: &[u8]) -> String {
 /// Builds the TLS configuration for connections to other servers.
 pub fn tls_client_config() -> Result<ClientConfig, rustls::Error> {
     let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(authorities().iter().cloned());
+    roots.add_parsable_certificates(trusted_authorities().iter().cloned());
     let provider = rustls::crypto::aws_lc_rs::default_provider();
     let config =
         ClientConfig::builder_with_provider(provider.into()).with_safe_default_protocol_versions()?;
@@ -82,18 +82,18 @@ mod tests {
         let text = authorities_in_pem();
         assert!(text.lines().all(|line| line.len() <= PEM_LINE_CHARS));
         let read: Vec<_> = CertificateDer::pem_slice_iter(text.as_bytes()).collect::<Result<_, _>>().unwrap();
-        assert_eq!(read, authorities());
+        assert_eq!(read, trusted_authorities());
         assert!(read.len() > 100, "the public authorities are there on every machine");
     }
 
     #[test]
     fn a_certificate_is_read_from_inline_pem_or_a_pem_file() {
-        let certificate = to_pem(&authorities()[0]);
+        let certificate = to_pem(&trusted_authorities()[0]);
         assert_eq!(read_pem(&certificate).unwrap(), certificate);
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), &certificate).unwrap();
         assert_eq!(read_pem(file.path().to_str().unwrap()).unwrap(), certificate);
-        std::fs::write(file.path(), authorities()[0].as_ref()).unwrap();
+        std::fs::write(file.path(), trusted_authorities()[0].as_ref()).unwrap();
         assert!(read_pem(file.path().to_str().unwrap()).is_err(), "the binary form");
     }
 }

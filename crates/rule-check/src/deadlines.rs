@@ -10,56 +10,59 @@ use usher_events::time::Timestamp;
 #[derive(Debug, Default)]
 pub(super) struct Deadlines {
     /// Every hold so far, including those that ended.
-    pub(super) holds: HashMap<HoldId, Timestamp>,
-    admissions: HashMap<Ticket, Timestamp>,
-    withheld: HashMap<(ShowingId, SeatId), Timestamp>,
+    pub(super) hold_deadlines: HashMap<HoldId, Timestamp>,
+    admission_deadlines: HashMap<Ticket, Timestamp>,
+    withheld_until: HashMap<(ShowingId, SeatId), Timestamp>,
 }
 
 impl Deadlines {
     pub(super) fn check_command(&self, event: &Event) -> Result<(), String> {
         let deadline = match event {
-            Event::HoldReleased(event) => self.holds.get(&event.released.hold),
-            Event::HoldExtended(event) => self.holds.get(&event.hold),
-            Event::VisitorEntered(event) => self.admissions.get(&event.ticket),
+            Event::HoldReleased(event) => self.hold_deadlines.get(&event.released.hold),
+            Event::HoldExtended(event) => self.hold_deadlines.get(&event.hold),
+            Event::VisitorEntered(event) => self.admission_deadlines.get(&event.ticket),
             _ => None,
         };
-        let mut deadlines = deadline.into_iter().chain(self.withheld.values());
+        let mut deadlines = deadline.into_iter().chain(self.withheld_until.values());
         rule!(deadlines.all(|deadline| event.at() < *deadline), "{} came after a deadline", event.kind());
         Ok(())
     }
 
     pub(super) fn record(&mut self, event: &Event) {
         let mut forget = |showing: &ShowingId, seats: &[SeatId]| {
-            self.withheld.retain(|(of, seat), _| of != showing || !seats.contains(seat));
+            self.withheld_until.retain(|(of, seat), _| of != showing || !seats.contains(seat));
         };
         match event {
-            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold, event.expires_at)),
-            Event::HoldExtended(event) => drop(self.holds.insert(event.hold, event.expires_at)),
-            Event::PaymentStarted(event) => self.holds.extend(event.pay_by.map(|at| (event.hold, at))),
+            Event::SeatsHeld(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),
+            Event::HoldExtended(event) => drop(self.hold_deadlines.insert(event.hold, event.expires_at)),
+            Event::PaymentStarted(event) => {
+                self.hold_deadlines.extend(event.pay_by.map(|at| (event.hold, at)))
+            }
             Event::VisitorsAdmitted(event) => {
-                self.admissions.extend(event.admitted.iter().map(|it| (it.ticket, event.enter_by)));
+                self.admission_deadlines.extend(event.admitted.iter().map(|it| (it.ticket, event.enter_by)));
             }
             Event::TicketMoved(event) => {
-                let deadline = self.admissions.remove(&event.from);
-                self.admissions.extend(deadline.map(|at| (event.to, at)));
+                let deadline = self.admission_deadlines.remove(&event.from);
+                self.admission_deadlines.extend(deadline.map(|at| (event.to, at)));
             }
             Event::SeatsBlocked(event) => {
                 forget(&event.showing, &event.kept);
                 for seat in &event.seats {
-                    self.withheld.extend(event.until.map(|at| ((event.showing.clone(), seat.clone()), at)));
+                    self.withheld_until
+                        .extend(event.until.map(|at| ((event.showing.clone(), seat.clone()), at)));
                 }
             }
             Event::SeatsUnblocked(event) => forget(&event.showing, &event.seats),
             Event::HouseSeatsReleased(event) => forget(&event.showing.showing, &event.unblocked),
             Event::HallChanged(event) if event.fresh => {
-                self.withheld.retain(|(of, _), _| *of != event.showing.showing);
+                self.withheld_until.retain(|(of, _), _| *of != event.showing.showing);
             }
             _ => {}
         }
     }
 
-    pub(super) fn taken_over(&mut self, at: Timestamp) {
-        for deadline in self.holds.values_mut().chain(self.admissions.values_mut()) {
+    pub(super) fn extend_after_takeover(&mut self, at: Timestamp) {
+        for deadline in self.hold_deadlines.values_mut().chain(self.admission_deadlines.values_mut()) {
             *deadline = at.plus_s(TAKEOVER_GRACE_S).max(*deadline);
         }
     }

@@ -29,33 +29,44 @@ use crate::deadlines::Deadlines;
 use crate::places::Hall;
 
 /// The most members that one event lists.
-const MAX_MEMBERS: usize = 4_096;
+const MAX_ITEMS_PER_EVENT: usize = 4_096;
 
 /// The state of one opening, rebuilt from its events.
 #[derive(Debug)]
 pub struct HistoryChecker {
     audit: RuleChecker,
     opening: OpeningId,
-    last_at: Timestamp,
+    last_event_at: Timestamp,
     policy: Policy,
     is_closed: bool,
     halls: HashMap<PlanName, Hall>,
     showings: HashMap<ShowingId, Showing>,
     deadlines: Deadlines,
-    settled: HashMap<(HoldId, PaymentReference), bool>,
+    payment_outcomes: HashMap<(HoldId, PaymentReference), bool>,
 }
 
 impl HistoryChecker {
     pub fn new(opening: OpeningId) -> Self {
         let (audit, last_at, policy, is_closed, halls, showings, deadlines, settled) = Default::default();
-        Self { audit, opening, last_at, policy, is_closed, halls, showings, deadlines, settled }
+        Self {
+            audit,
+            opening,
+            last_event_at: last_at,
+            policy,
+            is_closed,
+            halls,
+            showings,
+            deadlines,
+            payment_outcomes: settled,
+        }
     }
 
     /// Checks and applies the next event. `wheelchair` is the request's flag, which no event records.
     pub fn apply(&mut self, event: &Event, actor: &str, wheelchair: bool) -> Result<(), String> {
         let fact = RecordedEvent { partition: 0, offset: 0, opening: &self.opening, actor, event };
         // These rules need the state before the event, but the audit's finding takes precedence.
-        let unaudited = self.check_unaudited(fact).and_then(|()| self.check_choice(event, wheelchair));
+        let unaudited =
+            self.check_rules_beyond_audit(fact).and_then(|()| self.check_seat_choice(event, wheelchair));
         self.audit.check_event(fact);
         if let Some(violation) = self.audit.violations().first() {
             return Err(format!("audit: {}", violation.broken));
@@ -67,24 +78,29 @@ impl HistoryChecker {
     /// A writer takes the partition over, which extends the running deadlines.
     pub fn taken_over(&mut self, at: Timestamp) {
         self.audit.record_takeover(0, at);
-        self.deadlines.taken_over(at);
+        self.deadlines.extend_after_takeover(at);
     }
 
     /// Whether a payment became a booking, once it is settled.
     pub fn settlement(&self, hold: HoldId, payment: &PaymentReference) -> Option<bool> {
-        self.settled.get(&(hold, payment.clone())).copied()
+        self.payment_outcomes.get(&(hold, payment.clone())).copied()
     }
 
     /// Whether anybody ever had this hold.
     pub fn knows_hold(&self, hold: HoldId) -> bool {
-        self.deadlines.holds.contains_key(&hold)
+        self.deadlines.hold_deadlines.contains_key(&hold)
     }
 
-    fn check_unaudited(&self, fact: RecordedEvent<'_>) -> Result<(), String> {
+    fn check_rules_beyond_audit(&self, fact: RecordedEvent<'_>) -> Result<(), String> {
         let (event, at) = (fact.event, fact.event.at());
         // The audit checks this with the hash chain, which these events lack.
-        rule!(at >= self.last_at, "time runs backwards");
-        rule!(members(event) <= MAX_MEMBERS, "{} lists {} members", event.kind(), members(event));
+        rule!(at >= self.last_event_at, "time runs backwards");
+        rule!(
+            listed_item_count(event) <= MAX_ITEMS_PER_EVENT,
+            "{} lists {} members",
+            event.kind(),
+            listed_item_count(event)
+        );
         // The audit objects to a late phase or withholding only once it affects a join or a seat.
         let is_phase_due = !self.is_closed && self.policy.phases.first().is_some_and(|it| it.starts_at <= at);
         rule!(!is_phase_due || fact.is_by_timer(), "{} came before a phase that was due", event.kind());
@@ -96,7 +112,7 @@ impl HistoryChecker {
         if fact.is_by_timer() { Ok(()) } else { self.deadlines.check_command(event) }
     }
 
-    fn check_choice(&self, event: &Event, wheelchair: bool) -> Result<(), String> {
+    fn check_seat_choice(&self, event: &Event, wheelchair: bool) -> Result<(), String> {
         let (ticket, showing, seats, freed) = match event {
             Event::SeatsHeld(event) => (event.ticket, &event.showing, &event.seats, &[][..]),
             Event::HoldSwapped(event) => (event.ticket, &event.showing, &event.seats, &event.freed[..]),
@@ -109,11 +125,11 @@ impl HistoryChecker {
         let free = |seat: &SeatId| {
             seats.contains(seat) || freed.contains(seat) || self.audit.is_free(&self.opening, showing, seat)
         };
-        self.halls[&shown.plan].may_be_held(seats, free, &self.policy, (shown, event.at(), wheelchair))
+        self.halls[&shown.plan].check_hold_allowed(seats, free, &self.policy, (shown, event.at(), wheelchair))
     }
 
     fn record(&mut self, event: &Event) {
-        self.last_at = event.at();
+        self.last_event_at = event.at();
         self.deadlines.record(event);
         let mut show =
             |showing: &Showing| drop(self.showings.insert(showing.showing.clone(), showing.clone()));
@@ -130,10 +146,10 @@ impl HistoryChecker {
             Event::ShowingChanged(event) => show(&event.showing),
             Event::HallChanged(event) => show(&event.showing),
             Event::BookingConfirmed(event) => {
-                self.settled.insert((event.hold, event.payment_reference.clone()), true);
+                self.payment_outcomes.insert((event.hold, event.payment_reference.clone()), true);
             }
             Event::RefundDue(event) => {
-                self.settled.insert((event.hold, event.payment_reference.clone()), false);
+                self.payment_outcomes.insert((event.hold, event.payment_reference.clone()), false);
             }
             _ => {}
         }
@@ -141,7 +157,7 @@ impl HistoryChecker {
 }
 
 /// How many things an event lists.
-fn members(event: &Event) -> usize {
+fn listed_item_count(event: &Event) -> usize {
     let of_hold = |released: &ReleasedHold| 1 + released.seats.len();
     let of_visit = |visit: &EndedVisit| 1 + visit.released.iter().map(of_hold).sum::<usize>();
     match event {

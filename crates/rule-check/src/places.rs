@@ -23,12 +23,12 @@ impl Hall {
         self.details.kinds.get(seat).copied()
     }
 
-    fn is_usual(&self, seat: &SeatId) -> bool {
+    fn is_ordinary_seat(&self, seat: &SeatId) -> bool {
         matches!(self.kind(seat), None | Some(SeatKind::RestrictedView))
     }
 
     /// A visitor holds `seats`, all of which were `free`.
-    pub(super) fn may_be_held(
+    pub(super) fn check_hold_allowed(
         &self,
         seats: &[SeatId],
         free: impl Fn(&SeatId) -> bool,
@@ -40,32 +40,35 @@ impl Hall {
         let kept = by.wheelchair_until_s.map(|until_s| left_ms > i64::from(until_s) * 1_000);
         let is_kept = kept == Some(true) && !wheelchair;
         rule!(!is_kept || !has(SeatKind::Wheelchair), "a wheelchair place is held by who needs none");
-        let usual = seats.iter().all(|seat| self.is_usual(seat));
-        let single = by.no_single_seat && usual && self.leaves_single(seats, &free);
-        rule!(!single || !self.some_leave_none(seats.len(), &free), "a single seat is left without need");
+        let usual = seats.iter().all(|seat| self.is_ordinary_seat(seat));
+        let single = by.no_single_seat && usual && self.leaves_single_seat(seats, &free);
+        rule!(
+            !single || !self.can_avoid_single_seat(seats.len(), &free),
+            "a single seat is left without need"
+        );
         Ok(())
     }
 
     /// Free seats for everybody, side by side.
-    fn runs(&self, free: &impl Fn(&SeatId) -> bool) -> Vec<&[SeatId]> {
-        let is_free = |seat: &SeatId| self.is_usual(seat) && free(seat);
+    fn free_seat_runs(&self, free: &impl Fn(&SeatId) -> bool) -> Vec<&[SeatId]> {
+        let is_free = |seat: &SeatId| self.is_ordinary_seat(seat) && free(seat);
         let runs = self.rows.iter().flat_map(|row| row.split(move |seat| !is_free(seat)));
         runs.filter(|run| !run.is_empty()).collect()
     }
 
-    fn leaves_single(&self, seats: &[SeatId], free: &impl Fn(&SeatId) -> bool) -> bool {
+    fn leaves_single_seat(&self, seats: &[SeatId], free: &impl Fn(&SeatId) -> bool) -> bool {
         let left = |run: &&[SeatId]| {
             let touched = run.iter().any(|seat| seats.contains(seat));
             touched && run.split(|seat| seats.contains(seat)).any(|rest| rest.len() == 1)
         };
-        self.runs(free).iter().any(left)
+        self.free_seat_runs(free).iter().any(left)
     }
 
-    fn some_leave_none(&self, count: usize, free: &impl Fn(&SeatId) -> bool) -> bool {
+    fn can_avoid_single_seat(&self, count: usize, free: &impl Fn(&SeatId) -> bool) -> bool {
         let fits = |run: &&[SeatId]| {
             (0..=run.len().saturating_sub(count))
                 .any(|before| run.len() >= count && before != 1 && run.len() - count - before != 1)
         };
-        self.runs(free).iter().any(fits)
+        self.free_seat_runs(free).iter().any(fits)
     }
 }

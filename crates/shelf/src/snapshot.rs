@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 use super::spill_file::SpillFile;
 use super::{SpillError, decode, encode};
 
-const OFFSET_BYTES: usize = size_of::<u64>();
+const INDEX_OFFSET_BYTES: usize = size_of::<u64>();
 
 /// Atomically replaces the snapshot at `path`. `fill` writes the values and returns the index. Only a reader
 /// with the same `version` can load it.
@@ -44,7 +44,7 @@ fn write_to<I: Serialize>(
     file.write_all_at(version.as_bytes(), 0)?;
     let shelf = SpillFile::from_file(file, version.len() as u64);
     let mut index = encode(&fill(&shelf)?)?;
-    let at = shelf.end();
+    let at = shelf.end_position();
     index.extend(at.to_le_bytes());
     index.extend(blake3::hash(&index).as_bytes());
     shelf.file().write_all_at(&index, at)?;
@@ -62,8 +62,8 @@ pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, Spill
     if start != expected.as_bytes() {
         return Err(SpillError::OtherVersion);
     }
-    let tail = (OFFSET_BYTES + blake3::OUT_LEN) as u64;
-    let mut at = [0; OFFSET_BYTES];
+    let tail = (INDEX_OFFSET_BYTES + blake3::OUT_LEN) as u64;
+    let mut at = [0; INDEX_OFFSET_BYTES];
     file.read_exact_at(&mut at, len.checked_sub(tail).ok_or(SpillError::Damaged)?).map_err(read_error)?;
     let at = u64::from_le_bytes(at);
     let index = len.checked_sub(at).filter(|index| *index >= tail).ok_or(SpillError::Damaged)?;
@@ -73,7 +73,7 @@ pub fn read<I: DeserializeOwned>(path: &Path, version: &str) -> Result<(I, Spill
     if blake3::hash(index) != *hash {
         return Err(SpillError::Damaged);
     }
-    Ok((decode(&index[..index.len() - OFFSET_BYTES])?, SpillFile::from_file(file, at)))
+    Ok((decode(&index[..index.len() - INDEX_OFFSET_BYTES])?, SpillFile::from_file(file, at)))
 }
 
 fn version_line(version: &str) -> String {

@@ -23,7 +23,7 @@ const WRITE_BUFFER_BYTES: usize = 64 * 1_024;
 pub struct SpillFile {
     file: Arc<File>,
     /// Locked while a value is written, because its length is known only afterwards.
-    end: Arc<Mutex<u64>>,
+    end_position: Arc<Mutex<u64>>,
     /// Whether the file is unnamed and temporary, so that a dropped value's space can be freed.
     temporary: bool,
 }
@@ -39,18 +39,18 @@ pub struct Extent {
 /// A handle to a value in a spill file. Cheap to clone. In a temporary file, dropping the last clone frees
 /// the value's space.
 #[derive(Debug, Clone)]
-pub struct SpillHandle(Arc<Stored>);
+pub struct SpillHandle(Arc<SpilledValue>);
 
 #[derive(Debug)]
-struct Stored {
+struct SpilledValue {
     file: Arc<File>,
     extent: Extent,
-    temporary: bool,
+    is_temporary: bool,
 }
 
-impl Drop for Stored {
+impl Drop for SpilledValue {
     fn drop(&mut self) {
-        if self.temporary {
+        if self.is_temporary {
             let (at, len) = (self.extent.at, self.extent.len.next_multiple_of(BLOCK_BYTES));
             // If the file system cannot punch holes, the space is freed when the process exits.
             let _ = fallocate(&self.file, FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE, at, len);
@@ -65,15 +65,15 @@ pub(super) fn truncate_hash(hash: &blake3::Hash) -> [u8; 16] {
 }
 
 /// Writes one value to the end of a file, and hashes it.
-struct Appender<'a> {
+struct ValueAppender<'a> {
     file: &'a File,
-    at: u64,
+    start_position: u64,
     hasher: blake3::Hasher,
 }
 
-impl Write for Appender<'_> {
+impl Write for ValueAppender<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.file.write_all_at(bytes, self.at + self.hasher.count())?;
+        self.file.write_all_at(bytes, self.start_position + self.hasher.count())?;
         self.hasher.update(bytes);
         Ok(bytes.len())
     }
@@ -91,7 +91,7 @@ impl SpillFile {
 
     /// Wraps `file`, appending new values at `end`.
     pub(super) fn from_file(file: File, end: u64) -> Self {
-        Self { file: Arc::new(file), end: Arc::new(Mutex::new(end)), temporary: false }
+        Self { file: Arc::new(file), end_position: Arc::new(Mutex::new(end)), temporary: false }
     }
 
     /// Encodes `value` and appends it to the file.
@@ -115,34 +115,38 @@ impl SpillFile {
 
     fn append(
         &self,
-        write: impl FnOnce(&mut BufWriter<Appender<'_>>) -> Result<(), SpillError>,
+        write: impl FnOnce(&mut BufWriter<ValueAppender<'_>>) -> Result<(), SpillError>,
     ) -> Result<SpillHandle, SpillError> {
         let mut end = self.lock_end();
         let mut file = BufWriter::with_capacity(
             WRITE_BUFFER_BYTES,
-            Appender { file: &self.file, at: *end, hasher: blake3::Hasher::new() },
+            ValueAppender { file: &self.file, start_position: *end, hasher: blake3::Hasher::new() },
         );
         write(&mut file)?;
         file.flush()?;
-        let Appender { at, hasher, .. } = file.get_ref();
+        let ValueAppender { start_position: at, hasher, .. } = file.get_ref();
         *end += hasher.count().next_multiple_of(BLOCK_BYTES);
         Ok(self.at(Extent { at: *at, len: hasher.count(), hash: truncate_hash(&hasher.finalize()) }))
     }
 
     fn lock_end(&self) -> MutexGuard<'_, u64> {
-        self.end.lock()
+        self.end_position.lock()
     }
 
     /// A handle to the value stored at `extent`.
     pub fn at(&self, extent: Extent) -> SpillHandle {
-        SpillHandle(Arc::new(Stored { file: Arc::clone(&self.file), extent, temporary: self.temporary }))
+        SpillHandle(Arc::new(SpilledValue {
+            file: Arc::clone(&self.file),
+            extent,
+            is_temporary: self.temporary,
+        }))
     }
 
     pub(super) fn file(&self) -> &File {
         &self.file
     }
 
-    pub(super) fn end(&self) -> u64 {
+    pub(super) fn end_position(&self) -> u64 {
         *self.lock_end()
     }
 }
@@ -162,7 +166,7 @@ impl SpillHandle {
     }
 
     pub(super) fn read(&self) -> Result<Vec<u8>, SpillError> {
-        let Stored { file, extent, .. } = &*self.0;
+        let SpilledValue { file, extent, .. } = &*self.0;
         // A corrupted extent may claim any length, so check it before allocating.
         if extent
             .at

@@ -13,11 +13,14 @@ use crate::Wait;
 /// Returns an unused port that no other test of this process gets. It is below the ports of `compose/stack` and
 /// the ephemeral range, so nothing takes it before it is used, or during a restart.
 pub fn free_port() -> u16 {
-    static TRIED: AtomicU32 = AtomicU32::new(0);
-    const PORTS: u32 = 5_000;
+    static TRIED_PORT_COUNT: AtomicU32 = AtomicU32::new(0);
+    const PORT_RANGE_SIZE: u32 = 5_000;
     let first = std::process::id() % 50 * 100;
-    let next = |_| u16::try_from(11_000 + (first + TRIED.fetch_add(1, Ordering::Relaxed)) % PORTS).unwrap();
-    (0..PORTS).map(next).find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
+    let next = |_| {
+        u16::try_from(11_000 + (first + TRIED_PORT_COUNT.fetch_add(1, Ordering::Relaxed)) % PORT_RANGE_SIZE)
+            .unwrap()
+    };
+    (0..PORT_RANGE_SIZE).map(next).find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
 }
 
 /// Sends a signal, such as `TERM`, to a process that the test has started.
@@ -52,7 +55,7 @@ pub struct Process {
     pub(crate) command: Command,
     port: u16,
     child: ChildGuard,
-    log: NamedTempFile,
+    output_file: NamedTempFile,
 }
 
 fn spawn_logged(command: &mut Command, log: &NamedTempFile) -> ChildGuard {
@@ -65,7 +68,7 @@ impl Process {
     /// Starts `command`, which the caller has configured to listen on `port`.
     pub fn spawn(mut command: Command, port: u16) -> Self {
         let log = NamedTempFile::new().unwrap();
-        Self { child: spawn_logged(&mut command, &log), command, port, log }
+        Self { child: spawn_logged(&mut command, &log), command, port, output_file: log }
     }
 
     pub fn id(&self) -> u32 {
@@ -90,8 +93,8 @@ impl Process {
     }
 
     /// Its standard output and error so far.
-    pub fn log(&self) -> String {
-        std::fs::read_to_string(self.log.path()).unwrap_or_default()
+    pub fn output_file(&self) -> String {
+        std::fs::read_to_string(self.output_file.path()).unwrap_or_default()
     }
 
     pub fn signal(&self, signal: &str) {
@@ -107,12 +110,12 @@ impl Process {
     /// Sends SIGTERM, and waits for exit code 0.
     pub async fn stop(&mut self) {
         self.signal("TERM");
-        assert_eq!(self.exited().await, Some(0), "{}", self.log());
+        assert_eq!(self.exited().await, Some(0), "{}", self.output_file());
     }
 
     /// Starts the process again on the same port, after it has exited.
     pub fn start_again(&mut self) {
-        self.child = spawn_logged(&mut self.command, &self.log);
+        self.child = spawn_logged(&mut self.command, &self.output_file);
     }
 
     pub fn kill_and_restart(&mut self) {
@@ -146,7 +149,7 @@ impl Drop for Process {
                 "--- the log of {command_line:?} on port {} (load {}):\n{}",
                 self.port,
                 load.trim(),
-                self.log()
+                self.output_file()
             );
             if let Ok(Some(status)) = self.child.0.try_wait() {
                 println!("--- it had already exited with {status}");

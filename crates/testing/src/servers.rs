@@ -9,7 +9,7 @@ use tempfile::TempDir;
 
 use crate::{Process, Wait, free_port, stack_env};
 
-const STARTUP: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(10);
+const STARTUP_WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(10);
 
 /// Creates an empty database on the server of `url`, and returns the new database's URL.
 pub async fn create_database(url: &str, name: &str) -> String {
@@ -51,7 +51,7 @@ impl RedisServer {
         command.arg(dir.path()).args(options);
         let process = Process::spawn(command, port);
         let server = Self { address: process.address(), _process: process, _dir: dir };
-        STARTUP.until_blocking("Redis to start", || server.connect());
+        STARTUP_WAIT.until_blocking("Redis to start", || server.connect());
         server
     }
 
@@ -94,7 +94,7 @@ impl PgBouncer {
         }
         command.arg(settings);
         let process = Process::spawn(command, listen_port);
-        STARTUP.until_blocking("PgBouncer to start", || process.is_listening());
+        STARTUP_WAIT.until_blocking("PgBouncer to start", || process.is_listening());
         Self { process, dir }
     }
 
@@ -103,7 +103,7 @@ impl PgBouncer {
         let settings = self.dir.path().join("pgbouncer.ini");
         std::fs::write(&settings, std::fs::read_to_string(&settings).unwrap().replace(from, to)).unwrap();
         self.process.kill_and_restart();
-        STARTUP.until_blocking("PgBouncer to restart", || self.process.is_listening());
+        STARTUP_WAIT.until_blocking("PgBouncer to restart", || self.process.is_listening());
     }
 
     /// The URL of `database` through PgBouncer.

@@ -45,10 +45,10 @@ pub struct ScriptedSale {
     pub log: Vec<StoredRecord>,
     pub opening: Opening,
     tenure: u64,
-    n: u64,
+    fencing_counter: u64,
     seq: u64,
-    chain: Hash,
-    ids: u128,
+    chain_head: Hash,
+    issued_id_count: u128,
 }
 
 impl ScriptedSale {
@@ -59,10 +59,10 @@ impl ScriptedSale {
             log: Vec::new(),
             opening: Opening::default(),
             tenure: 0,
-            n: 0,
+            fencing_counter: 0,
             seq: 0,
-            chain: Hash::default(),
-            ids: 0,
+            chain_head: Hash::default(),
+            issued_id_count: 0,
         };
         sale.take_over();
         let row: Vec<_> = (1..=6)
@@ -98,8 +98,8 @@ impl ScriptedSale {
 
     /// Returns a new id.
     pub fn id(&mut self) -> Uuid {
-        self.ids += 1;
-        Uuid::from_u128(self.ids)
+        self.issued_id_count += 1;
+        Uuid::from_u128(self.issued_id_count)
     }
 
     /// Appends a takeover by a writer of the current version.
@@ -115,7 +115,7 @@ impl ScriptedSale {
         let event = WriterClaimed { at: self.now, address, version, partitions: 1 };
         let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event.into()).unwrap();
         self.log.push(StoredRecord { offset, appended_at: self.now, record });
-        (self.tenure, self.n) = (tenure_id(nonce, offset), 0);
+        (self.tenure, self.fencing_counter) = (tenure_id(nonce, offset), 0);
         self.opening.apply_takeover(self.now);
     }
 
@@ -143,11 +143,11 @@ impl ScriptedSale {
     fn append(&mut self, request: &Request, event: Event) -> Arc<Event> {
         let (command_id, digest, event) = (request.id, request.digest, Arc::new(event));
         let value = encode(&event).unwrap();
-        (self.n, self.seq) = (self.n + 1, self.seq + 1);
-        let (tenure, n, seq, actor) = (self.tenure, self.n, self.seq, request.actor.header());
+        (self.fencing_counter, self.seq) = (self.fencing_counter + 1, self.seq + 1);
+        let (tenure, n, seq, actor) = (self.tenure, self.fencing_counter, self.seq, request.actor.header());
         let mut headers = Headers { tenure, n, seq, command_id, digest, actor, chain: Hash::default() };
-        headers.chain = chain(&self.chain, &opening(), &value, &headers);
-        self.chain = headers.chain;
+        headers.chain = chain(&self.chain_head, &opening(), &value, &headers);
+        self.chain_head = headers.chain;
         let record = Record { key: Some(opening()), value: value.into(), headers };
         self.log.push(StoredRecord { offset: self.log.len() as u64, appended_at: self.now, record });
         let by_visitor = matches!(request.actor, Actor::Visitor(_));

@@ -35,17 +35,17 @@ impl Stack {
 
     /// All servers, with this many brokers.
     pub fn up(brokers: u32) -> Self {
-        Self::start(&["up", "--brokers", &brokers.to_string()], "")
+        Self::start_with_arguments(&["up", "--brokers", &brokers.to_string()], "")
     }
 
     /// Starts only Postgres.
     pub fn postgres() -> Self {
-        Self::start(&["up", "--only", "postgres"], "")
+        Self::start_with_arguments(&["up", "--only", "postgres"], "")
     }
 
     /// Starts only Kafka, with three brokers.
     pub fn three_brokers() -> Self {
-        Self::start(&["up", "--only", "kafka", "--brokers", "3"], "")
+        Self::start_with_arguments(&["up", "--only", "kafka", "--brokers", "3"], "")
     }
 
     /// One broker with extra `settings`, which may fetch OAuth keys from `jwks_url`.
@@ -60,10 +60,13 @@ impl Stack {
     pub fn with_java_options(settings: &str, java_options: &str) -> Self {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), settings).unwrap();
-        Self::start(&["up", "--only", "kafka", "--kafka", file.path().to_str().unwrap()], java_options)
+        Self::start_with_arguments(
+            &["up", "--only", "kafka", "--kafka", file.path().to_str().unwrap()],
+            java_options,
+        )
     }
 
-    fn start(arguments: &[&str], java_options: &str) -> Self {
+    fn start_with_arguments(arguments: &[&str], java_options: &str) -> Self {
         let stack = Self { dir: tempfile::tempdir().unwrap(), java_options: java_options.to_owned() };
         stack.call(arguments);
         stack

@@ -20,12 +20,12 @@ pub struct TcpProxy {
 struct ProxyState {
     upstream: Mutex<String>,
     /// Stalls the existing connections.
-    stall: Mutex<CancellationToken>,
+    stall_signal: Mutex<CancellationToken>,
     /// A connection stalls when its client sends this text.
-    stall_on: Mutex<Option<&'static str>>,
-    stalled: AtomicUsize,
+    stall_trigger: Mutex<Option<&'static str>>,
+    stalled_count: AtomicUsize,
     /// Closes the stalled connections.
-    close: Mutex<CancellationToken>,
+    close_signal: Mutex<CancellationToken>,
 }
 
 impl TcpProxy {
@@ -37,10 +37,10 @@ impl TcpProxy {
         let address = listener.local_addr().unwrap().to_string();
         let shared = Arc::new(ProxyState {
             upstream: Mutex::new(server.to_owned()),
-            stall: Mutex::default(),
-            stall_on: Mutex::default(),
-            stalled: AtomicUsize::default(),
-            close: Mutex::default(),
+            stall_signal: Mutex::default(),
+            stall_trigger: Mutex::default(),
+            stalled_count: AtomicUsize::default(),
+            close_signal: Mutex::default(),
         });
         let state = Arc::clone(&shared);
         runtime.spawn(async move {
@@ -55,7 +55,7 @@ impl TcpProxy {
     /// Sends new connections to `server`, and stalls the existing ones.
     pub fn fail_over_to(&self, server: &str) {
         server.clone_into(&mut self.shared.upstream.lock().unwrap());
-        std::mem::take(&mut *self.shared.stall.lock().unwrap()).cancel();
+        std::mem::take(&mut *self.shared.stall_signal.lock().unwrap()).cancel();
     }
 
     /// Sends new connections to `server`, and keeps the existing ones.
@@ -65,17 +65,17 @@ impl TcpProxy {
 
     /// From now on, a connection stalls when its client sends `trigger`.
     pub fn stall_on(&self, trigger: Option<&'static str>) {
-        *self.shared.stall_on.lock().unwrap() = trigger;
+        *self.shared.stall_trigger.lock().unwrap() = trigger;
     }
 
     /// Closes the stalled connections, as a TCP timeout would.
     pub fn close_stalled(&self) {
-        std::mem::take(&mut *self.shared.close.lock().unwrap()).cancel();
+        std::mem::take(&mut *self.shared.close_signal.lock().unwrap()).cancel();
     }
 
     /// How many connections [`Self::stall_on`] has stalled.
     pub fn stalled(&self) -> usize {
-        self.shared.stalled.load(Ordering::Relaxed)
+        self.shared.stalled_count.load(Ordering::Relaxed)
     }
 }
 
@@ -86,17 +86,18 @@ impl Drop for TcpProxy {
 }
 
 async fn proxy_connection(client: TcpStream, shared: Arc<ProxyState>) {
-    let (to, stall) = (shared.upstream.lock().unwrap().clone(), shared.stall.lock().unwrap().child_token());
+    let (to, stall) =
+        (shared.upstream.lock().unwrap().clone(), shared.stall_signal.lock().unwrap().child_token());
     let Ok(server) = TcpStream::connect(to).await else { return };
     let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
     tokio::join!(
-        copy(from_client, to_server, &stall, &shared, true),
-        copy(from_server, to_client, &stall, &shared, false)
+        forward_bytes(from_client, to_server, &stall, &shared, true),
+        forward_bytes(from_server, to_client, &stall, &shared, false)
     );
 }
 
 /// Copies one direction of a connection until it closes or stalls.
-async fn copy(
+async fn forward_bytes(
     mut from: impl AsyncRead + Unpin,
     mut to: impl AsyncWrite + Unpin,
     stall: &CancellationToken,
@@ -108,17 +109,17 @@ async fn copy(
         let read = tokio::select! {
             biased;
             () = stall.cancelled() => {
-                let close = shared.close.lock().unwrap().clone();
+                let close = shared.close_signal.lock().unwrap().clone();
                 return close.cancelled().await;
             }
             read = from.read(&mut buffer) => read,
         };
         let Ok(count @ 1..) = read else { return };
         if is_client
-            && let Some(trigger) = *shared.stall_on.lock().unwrap()
+            && let Some(trigger) = *shared.stall_trigger.lock().unwrap()
             && buffer[..count].windows(trigger.len()).any(|sent| sent == trigger.as_bytes())
         {
-            shared.stalled.fetch_add(1, Ordering::Relaxed);
+            shared.stalled_count.fetch_add(1, Ordering::Relaxed);
             stall.cancel();
             continue;
         }

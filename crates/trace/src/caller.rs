@@ -30,6 +30,6 @@ impl Caller {
     }
 }
 
-pub(crate) fn current() -> Option<SpanContext> {
+pub(crate) fn current_caller_span() -> Option<SpanContext> {
     CURRENT.try_with(SpanContext::clone).ok()
 }

@@ -36,8 +36,11 @@ pub enum CollectorError {
 
 /// Builds the processor that exports finished spans in batches, on its own thread.
 pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProcessor, CollectorError> {
-    let client =
-        Client { fetcher: Fetcher::new()?, runtime: Handle::current(), is_failing: AtomicBool::new(false) };
+    let client = ExportClient {
+        fetcher: Fetcher::new()?,
+        runtime: Handle::current(),
+        is_failing: AtomicBool::new(false),
+    };
     let exporter = SpanExporter::builder()
         .with_http()
         .with_http_client(client)
@@ -56,7 +59,7 @@ pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProc
 
 /// Exports through usher's shared HTTP client, so that the same certificates are trusted.
 #[derive(Debug)]
-struct Client {
+struct ExportClient {
     fetcher: Fetcher,
     /// Needed because the exporter's thread is outside the tokio runtime.
     runtime: Handle,
@@ -64,7 +67,7 @@ struct Client {
 }
 
 #[async_trait]
-impl HttpClient for Client {
+impl HttpClient for ExportClient {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
         let fetcher = self.fetcher.clone();
         let request = request.map(Full::new);
@@ -83,7 +86,7 @@ impl HttpClient for Client {
     }
 }
 
-impl Client {
+impl ExportClient {
     /// Logs once when exports start failing, and once when they recover.
     fn log_state_change(&self, fault: Option<String>) {
         let was_failing = self.is_failing.swap(fault.is_some(), Ordering::Relaxed);

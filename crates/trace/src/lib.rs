@@ -37,7 +37,7 @@ static TRACER: OnceLock<Tracer> = OnceLock::new();
 #[derive(Debug)]
 struct Tracer {
     sample: Sample,
-    spans: BatchSpanProcessor,
+    span_processor: BatchSpanProcessor,
     scope: InstrumentationScope,
 }
 
@@ -47,7 +47,7 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
     let spans = collector::span_processor(endpoint, role)?;
     let tracer = Tracer {
         sample: Sample::with_ratio(ratio),
-        spans,
+        span_processor: spans,
         scope: InstrumentationScope::builder("usher").build(),
     };
     // A second call has no effect.
@@ -57,7 +57,9 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
 
 /// Flushes pending spans to the collector. Blocks briefly, and needs the runtime to be still running.
 pub fn stop() {
-    if let Some(Err(error)) = TRACER.get().map(|tracer| tracer.spans.shutdown_with_timeout(FLUSH_TIMEOUT)) {
+    if let Some(Err(error)) =
+        TRACER.get().map(|tracer| tracer.span_processor.shutdown_with_timeout(FLUSH_TIMEOUT))
+    {
         info!(%error, "failed to flush the last traces to the collector");
     }
 }
@@ -96,7 +98,7 @@ pub struct Step(Box<OpenSpan>);
 struct OpenSpan {
     command: CommandId,
     stage: Stage,
-    at: SystemTime,
+    started_at: SystemTime,
     caller: Option<SpanContext>,
 }
 
@@ -104,9 +106,14 @@ impl Step {
     /// Starts the request span for `command`, which also appears in its [`Caller`]'s trace. Only a `trusted`
     /// caller gets a span for an unsampled command, because visitors could otherwise flood the collector.
     pub fn request(command: CommandId, name: &'static str, trusted: bool) -> Option<Self> {
-        let caller = caller::current();
+        let caller = caller::current_caller_span();
         (is_traced(command) || trusted && caller.is_some()).then(|| {
-            Self(Box::new(OpenSpan { command, stage: Stage::Request(name), at: SystemTime::now(), caller }))
+            Self(Box::new(OpenSpan {
+                command,
+                stage: Stage::Request(name),
+                started_at: SystemTime::now(),
+                caller,
+            }))
         })
     }
 
@@ -117,7 +124,7 @@ impl Step {
 
     /// Starts a span with the earlier start time `at`, without checking the sample.
     pub fn begin_at(command: CommandId, stage: Stage, at: SystemTime) -> Self {
-        Self(Box::new(OpenSpan { command, stage, at, caller: None }))
+        Self(Box::new(OpenSpan { command, stage, started_at: at, caller: None }))
     }
 
     /// Ends and exports the span, and also logs it if it is a request. Set `failed` for usher's own errors,
@@ -125,7 +132,7 @@ impl Step {
     pub fn end(mut self, outcome: &'static str, failed: bool) {
         let Some(tracer) = TRACER.get() else { return };
         let (command, stage, caller) = (self.0.command, self.0.stage, self.0.caller.take());
-        let span = self.0.span(outcome, failed, tracer.scope.clone());
+        let span = self.0.into_span_data(outcome, failed, tracer.scope.clone());
         let is_sampled = tracer.sample.contains(command);
         if let Some(caller) = caller {
             let mut child = span.clone();
@@ -135,7 +142,7 @@ impl Step {
             (child.parent_span_id, child.parent_span_is_remote) = (caller.span_id(), true);
             child.attributes.push(KeyValue::new("usher.command_id", command.0.simple().to_string()));
             child.links.links.extend(is_sampled.then(|| Link::with_context(span.span_context.clone())));
-            tracer.spans.on_end(child);
+            tracer.span_processor.on_end(child);
         }
         if !is_sampled {
             return;
@@ -145,12 +152,12 @@ impl Step {
                 span.end_time.duration_since(span.start_time).unwrap_or_default().as_secs_f64() * 1e3;
             info!(trace_id = %command.0.simple(), command = name, outcome, took_ms, "traced a command");
         }
-        tracer.spans.on_end(span);
+        tracer.span_processor.on_end(span);
     }
 }
 
 impl OpenSpan {
-    fn span(self, outcome: &'static str, failed: bool, scope: InstrumentationScope) -> SpanData {
+    fn into_span_data(self, outcome: &'static str, failed: bool, scope: InstrumentationScope) -> SpanData {
         let request_span = request_span_id(self.command);
         let (name, span, parent, kind) = match self.stage {
             Stage::Request(name) => (name.into(), request_span, SpanId::INVALID, SpanKind::Server),
@@ -166,7 +173,7 @@ impl OpenSpan {
             parent_span_is_remote: parent != SpanId::INVALID,
             span_kind: kind,
             name,
-            start_time: self.at,
+            start_time: self.started_at,
             end_time: SystemTime::now(),
             attributes: vec![KeyValue::new("usher.outcome", outcome)],
             dropped_attributes_count: 0,

@@ -4,7 +4,7 @@ use usher_events::ids::CommandId;
 
 /// The number of id bits used for sampling. These are random both in a W3C trace id and in every UUID version
 /// that usher accepts.
-const RANDOM_BITS: u32 = 56;
+const SAMPLING_BIT_COUNT: u32 = 56;
 
 /// A deterministic fraction of all commands, identical in every process.
 #[derive(Debug, Clone, Copy)]
@@ -15,7 +15,7 @@ pub(crate) struct Sample {
 impl Sample {
     /// Samples about `ratio` of all commands, from 0 to 1.
     pub(crate) fn with_ratio(ratio: f64) -> Self {
-        let all = 1_u64 << RANDOM_BITS;
+        let all = 1_u64 << SAMPLING_BIT_COUNT;
         #[allow(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
@@ -27,7 +27,7 @@ impl Sample {
 
     /// Whether `command` is sampled. The nil id never is, because a trace id cannot be 0.
     pub(crate) fn contains(self, command: CommandId) -> bool {
-        let random = command.0.as_u64_pair().1 & ((1 << RANDOM_BITS) - 1);
+        let random = command.0.as_u64_pair().1 & ((1 << SAMPLING_BIT_COUNT) - 1);
         random >= self.threshold && !command.0.is_nil()
     }
 }
@@ -41,8 +41,8 @@ mod tests {
     #[test]
     fn as_many_are_traced_as_the_ratio_says() {
         // Evenly spaced ids make the expected count exact.
-        let ids =
-            (0..10_000_u64).map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << RANDOM_BITS) / 10_000))));
+        let ids = (0..10_000_u64)
+            .map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << SAMPLING_BIT_COUNT) / 10_000))));
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {
             let sample = Sample::with_ratio(ratio);
             let traced = ids.clone().filter(|id| sample.contains(*id)).count();

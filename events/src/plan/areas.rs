@@ -16,13 +16,13 @@ pub struct Area {
     /// The area's position, relative to its zone.
     pub position: Point,
     /// The rotation around the area's position, in degrees.
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "deserialize_null_as_default")]
     pub rotation: f64,
     /// The fill, as a CSS colour.
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "deserialize_null_as_default")]
     pub color: String,
     /// The border, as a CSS colour.
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "deserialize_null_as_default")]
     pub border_color: String,
     /// A rectangle that extends right and down from the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -71,7 +71,7 @@ pub struct AreaText {
     /// The text's centre, relative to the area's position.
     pub position: Point,
     /// A CSS colour.
-    #[serde(deserialize_with = "or_default")]
+    #[serde(deserialize_with = "deserialize_null_as_default")]
     pub color: String,
     /// The font size, if specified.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -119,7 +119,7 @@ impl Area {
 }
 
 /// Deserializes null as the default value.
-fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
+fn deserialize_null_as_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     Option::deserialize(deserializer).map(Option::unwrap_or_default)
@@ -127,12 +127,12 @@ fn or_default<'de, D: Deserializer<'de>, T: Default + Deserialize<'de>>(
 
 #[derive(Deserialize)]
 #[serde(untagged)]
-enum Lenient<T> {
+enum MaybeValid<T> {
     Known(T),
     Other(IgnoredAny),
 }
 
-impl<T> Lenient<T> {
+impl<T> MaybeValid<T> {
     fn into_option(self) -> Option<T> {
         match self {
             Self::Known(value) => Some(value),
@@ -145,8 +145,9 @@ impl<T> Lenient<T> {
 pub(super) fn deserialize_valid_areas<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Vec<Area>, D::Error> {
-    let areas = Lenient::<Vec<Lenient<Area>>>::deserialize(deserializer)?.into_option().unwrap_or_default();
-    Ok(areas.into_iter().filter_map(Lenient::into_option).filter(Area::has_valid_text).collect())
+    let areas =
+        MaybeValid::<Vec<MaybeValid<Area>>>::deserialize(deserializer)?.into_option().unwrap_or_default();
+    Ok(areas.into_iter().filter_map(MaybeValid::into_option).filter(Area::has_valid_text).collect())
 }
 
 /// Deserializes a string, or `None` if the value is blank or invalid.
@@ -154,7 +155,7 @@ pub(super) fn deserialize_optional_text<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<String>, D::Error> {
     let is_valid = |text: &String| !text.trim().is_empty() && text::validation_error(text).is_none();
-    Ok(Lenient::<String>::deserialize(deserializer)?.into_option().filter(is_valid))
+    Ok(MaybeValid::<String>::deserialize(deserializer)?.into_option().filter(is_valid))
 }
 
 #[cfg(test)]

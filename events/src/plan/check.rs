@@ -85,7 +85,7 @@ impl Plan {
     pub fn errors(&self) -> impl Iterator<Item = PlanError> {
         let mut seats = HashSet::new();
         let mut categories = HashSet::new();
-        let over_limit = self.limit_error();
+        let over_limit = self.seat_count_or_size_error();
         let category_errors: Vec<_> = self.category_errors(&mut categories).collect();
         // Skip the per-seat checks if the plan is empty or too large.
         let (text_errors, seat_errors): (Vec<_>, Vec<_>) = match over_limit {
@@ -102,7 +102,7 @@ impl Plan {
             .chain(detail_errors)
     }
 
-    fn limit_error(&self) -> Option<PlanError> {
+    fn seat_count_or_size_error(&self) -> Option<PlanError> {
         match self.seating.seats().count() {
             0 => Some(PlanError::new("zones", "the plan has no seat")),
             count if count > MAX_SEATS => {
@@ -195,11 +195,11 @@ impl io::Write for ByteCounter {
 mod tests {
     use super::*;
 
-    fn plan(json: serde_json::Value) -> Plan {
+    fn plan_from_json(json: serde_json::Value) -> Plan {
         Plan { seating: serde_json::from_value(json).unwrap(), details: SeatDetails::default() }
     }
 
-    fn hall(seats: serde_json::Value) -> serde_json::Value {
+    fn seating_json(seats: serde_json::Value) -> serde_json::Value {
         serde_json::json!({
             "name": "Hall 1", "made_by": "an editor",
             "categories": [{"name": "Prime", "color": "#a00"}],
@@ -211,7 +211,8 @@ mod tests {
 
     #[test]
     fn opens_at_rejects_unknown_and_blocked_seats() {
-        let mut plan = plan(hall(serde_json::json!([{"seat_guid": "G7", "category": "Prime"}])));
+        let mut plan =
+            plan_from_json(seating_json(serde_json::json!([{"seat_guid": "G7", "category": "Prime"}])));
         plan.details = serde_json::from_value(serde_json::json!({
             "opens_at": {"G7": "2026-03-01T11:00:00Z", "G9": "2026-03-01T11:00:00Z"},
             "blocked": {"G7": "a pillar"}
@@ -229,13 +230,13 @@ mod tests {
     fn a_plan_with_unknown_extra_fields_loads() {
         let seats =
             serde_json::json!([{"seat_guid": "G7", "seat_number": "7", "category": "Prime", "radius": 3}]);
-        assert_eq!(plan(hall(seats)).check(), Ok(()));
+        assert_eq!(plan_from_json(seating_json(seats)).check(), Ok(()));
     }
 
     #[test]
     fn a_duplicate_seat_is_reported_with_its_path() {
         let seats = serde_json::json!([{"seat_guid": "G7"}, {"seat_guid": "G7"}]);
-        let error = plan(hall(seats)).check().unwrap_err();
+        let error = plan_from_json(seating_json(seats)).check().unwrap_err();
         assert_eq!(error.path, "zones[0].rows[0].seats[1].seat_guid");
         assert_eq!(error.problem, "duplicate seat `G7`");
     }
@@ -243,11 +244,11 @@ mod tests {
     #[test]
     fn an_oversized_plan_is_rejected_with_its_size_and_limit() {
         let seats = |count| (0..count).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
-        assert_eq!(plan(hall(seats(MAX_SEATS))).check(), Ok(()));
-        let error = plan(hall(seats(MAX_SEATS + 1))).check().unwrap_err();
+        assert_eq!(plan_from_json(seating_json(seats(MAX_SEATS))).check(), Ok(()));
+        let error = plan_from_json(seating_json(seats(MAX_SEATS + 1))).check().unwrap_err();
         assert_eq!(error.to_string(), "zones: the plan has 100001 seats, but the limit is 100000");
         // The byte limit grows by a fixed amount per seat.
-        let mut wordy = plan(hall(seats(2)));
+        let mut wordy = plan_from_json(seating_json(seats(2)));
         wordy.seating.name = "x".repeat(BASE_PLAN_BYTES + MAX_BYTES_PER_SEAT);
         assert_eq!(wordy.check(), Ok(()));
         wordy.seating.name = "x".repeat(BASE_PLAN_BYTES + 2 * MAX_BYTES_PER_SEAT);
@@ -258,8 +259,9 @@ mod tests {
 
     #[test]
     fn an_unknown_category_and_an_empty_hall_are_refused() {
-        let unknown = plan(hall(serde_json::json!([{"seat_guid": "G7", "category": "Gold"}])));
+        let unknown =
+            plan_from_json(seating_json(serde_json::json!([{"seat_guid": "G7", "category": "Gold"}])));
         assert_eq!(unknown.check().unwrap_err().path, "zones[0].rows[0].seats[0].category");
-        assert_eq!(plan(hall(serde_json::json!([]))).check().unwrap_err().path, "zones");
+        assert_eq!(plan_from_json(seating_json(serde_json::json!([]))).check().unwrap_err().path, "zones");
     }
 }

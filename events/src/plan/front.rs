@@ -63,7 +63,7 @@ const STAGE_WORDS: &[&str] = &[
 
 /// A stage counts as being on one side if its distance from the seats' centre exceeds this fraction of their
 /// half-extent.
-const SIDE_THRESHOLD: f64 = 0.5;
+const MIN_SIDE_OFFSET_RATIO: f64 = 0.5;
 
 impl Plan {
     /// The centre of the stage, screen or court, if the plan draws one.
@@ -76,18 +76,20 @@ impl Plan {
             Some((text, Point { x: from.x + x, y: from.y + y }))
         });
         // Prefer an exact label such as "Stage" to one such as "To the stage".
-        let named: Vec<_> = labelled.filter(|(text, _)| words(text).any(|word| is_stage(&word))).collect();
-        let exactly = named.iter().find(|(text, _)| is_stage(&text.split_whitespace().collect::<String>()));
+        let named: Vec<_> =
+            labelled.filter(|(text, _)| split_words(text).any(|word| is_stage_word(&word))).collect();
+        let exactly =
+            named.iter().find(|(text, _)| is_stage_word(&text.split_whitespace().collect::<String>()));
         exactly.or(named.first()).map(|(_, at)| *at)
     }
 
     /// The hall's front, from the plan's details or else from the drawn stage. `None` means that the first
     /// row is in front.
     pub fn front(&self) -> Option<Front> {
-        self.details.front.or_else(|| self.stage().map(|stage| self.side_of(stage)))
+        self.details.front.or_else(|| self.stage().map(|stage| self.side_of_stage(stage)))
     }
 
-    fn side_of(&self, stage: Point) -> Front {
+    fn side_of_stage(&self, stage: Point) -> Front {
         let places = self.seating.zones.iter().flat_map(|zone| {
             zone.rows.iter().flat_map(move |row| {
                 let (x, y) = (zone.position.x + row.position.x, zone.position.y + row.position.y);
@@ -102,7 +104,7 @@ impl Plan {
             (at - (min + max) / 2.0) / ((max - min) / 2.0).max(f64::MIN_POSITIVE)
         };
         let (x, y) = (relative_offset(stage.x, |at| at.x), relative_offset(stage.y, |at| at.y));
-        match (x.abs() > y.abs(), x.abs().max(y.abs()) > SIDE_THRESHOLD) {
+        match (x.abs() > y.abs(), x.abs().max(y.abs()) > MIN_SIDE_OFFSET_RATIO) {
             (_, false) => Front::Middle,
             (true, _) if x < 0.0 => Front::Left,
             (true, _) => Front::Right,
@@ -112,12 +114,12 @@ impl Plan {
     }
 }
 
-fn is_stage(text: &str) -> bool {
+fn is_stage_word(text: &str) -> bool {
     STAGE_WORDS.contains(&text)
 }
 
 /// Splits a text into words. Letter-spaced text such as `S T A G E` is one word.
-fn words(text: &str) -> impl Iterator<Item = String> {
+fn split_words(text: &str) -> impl Iterator<Item = String> {
     let words: Vec<&str> =
         text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
     let spaced_out = words.len() > 1 && words.iter().all(|word| word.chars().count() == 1);
@@ -133,7 +135,7 @@ mod tests {
     use super::*;
 
     /// A plan with four seats in two rows, and text labels at the given positions.
-    fn hall(texts: &[(&str, f64, f64)]) -> Plan {
+    fn plan_with_labels(texts: &[(&str, f64, f64)]) -> Plan {
         let seat = |name: &str, x| json!({"seat_guid": name, "position": {"x": x, "y": 0}});
         let areas = texts.iter().map(
             |(text, x, y)| json!({"shape": "text", "position": {"x": x, "y": y}, "text": {"text": text}}),
@@ -155,20 +157,24 @@ mod tests {
             ("S T A G E", 170.0, 60.0, Front::Right),
             ("Court", 55.0, 45.0, Front::Middle),
         ] {
-            assert_eq!(hall(&[(text, x, y)]).front(), Some(front), "{text}");
+            assert_eq!(plan_with_labels(&[(text, x, y)]).front(), Some(front), "{text}");
         }
     }
 
     #[test]
     fn an_exact_stage_label_wins_over_one_that_mentions_the_stage() {
-        let plan = hall(&[("To the stage", 50.0, 160.0), ("Backstage", 160.0, 50.0), ("Stage", 50.0, -40.0)]);
+        let plan = plan_with_labels(&[
+            ("To the stage", 50.0, 160.0),
+            ("Backstage", 160.0, 50.0),
+            ("Stage", 50.0, -40.0),
+        ]);
         assert_eq!(plan.front(), Some(Front::Top));
-        assert_eq!(hall(&[("Backstage", 50.0, 160.0), ("Bar", 0.0, 0.0)]).front(), None);
+        assert_eq!(plan_with_labels(&[("Backstage", 50.0, 160.0), ("Bar", 0.0, 0.0)]).front(), None);
     }
 
     #[test]
     fn plan_details_set_the_front_if_no_stage_is_drawn() {
-        let mut plan = hall(&[]);
+        let mut plan = plan_with_labels(&[]);
         assert_eq!(plan.front(), None);
         plan.details.front = Some(Front::Bottom);
         assert_eq!(plan.front(), Some(Front::Bottom));

@@ -89,20 +89,20 @@ struct SeatName {
 
 /// Stores each distinct string once and assigns it an index.
 #[derive(Default)]
-struct Interner<'a>(HashMap<&'a str, u32>, Vec<String>);
+struct StringInterner<'a>(HashMap<&'a str, u32>, Vec<String>);
 
-impl<'a> Interner<'a> {
+impl<'a> StringInterner<'a> {
     fn intern(&mut self, text: &'a str) -> u32 {
         let Self(known, texts) = self;
         *known.entry(text).or_insert_with(|| {
             texts.push(text.to_owned());
-            at(texts.len() - 1)
+            index_to_u32(texts.len() - 1)
         })
     }
 }
 
 /// Converts an index to `u32`. Plans are far too small to overflow it.
-fn at(index: usize) -> u32 {
+fn index_to_u32(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
 }
 
@@ -126,18 +126,18 @@ impl Names {
     /// Collects the labels of a plan's seats.
     pub fn from_plan(plan: &Plan) -> Self {
         let (details, mut numbers, mut categories) =
-            (&plan.details, Interner::default(), Interner::default());
+            (&plan.details, StringInterner::default(), StringInterner::default());
         let (mut rows, mut seats, mut prices) = (Vec::new(), Vec::new(), BTreeMap::new());
         for (zone, row) in
             plan.seating.zones.iter().flat_map(|zone| zone.rows.iter().map(move |row| (zone, row)))
         {
             for seat in &row.seats {
                 if let Some(price) = details.seat_prices.get(&seat.seat_guid) {
-                    prices.insert(at(seats.len()), price.clone());
+                    prices.insert(index_to_u32(seats.len()), price.clone());
                 }
                 let (number, category) =
                     (numbers.intern(&seat.seat_number), categories.intern(&seat.category));
-                seats.push(SeatName { row: at(rows.len()), number, category });
+                seats.push(SeatName { row: index_to_u32(rows.len()), number, category });
             }
             rows.push(RowName::new(zone, row));
         }
@@ -163,7 +163,7 @@ impl Names {
             seat_label: fill_template(row.seat_label.as_ref(), number),
             category: category.clone(),
             ticket_type: None,
-            price: self.prices.get(&at(nth)).or(price.as_ref()).cloned(),
+            price: self.prices.get(&index_to_u32(nth)).or(price.as_ref()).cloned(),
         })
     }
 }

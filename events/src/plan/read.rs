@@ -22,13 +22,13 @@ impl Plan {
             faults.into_iter().map(|fault| if is_wrapped { fault.within_seating() } else { fault }).collect()
         };
         let mut faults = within(seating_errors(seating));
-        let details =
-            details.map_or(Ok(SeatDetails::default()), |details| deserialize_at(details, "details"));
+        let details = details
+            .map_or(Ok(SeatDetails::default()), |details| deserialize_with_error_path(details, "details"));
         let details = details.map_err(|fault| faults.push(fault)).unwrap_or_default();
         if !faults.is_empty() {
             return Err(faults);
         }
-        let seating = deserialize_at::<Seating>(seating, "").map_err(|fault| vec![fault])?;
+        let seating = deserialize_with_error_path::<Seating>(seating, "").map_err(|fault| vec![fault])?;
         let plan = Self::new(seating, details);
         let faults: Vec<PlanError> = plan.errors().collect();
         if faults.is_empty() { Ok(plan) } else { Err(within(faults)) }
@@ -50,16 +50,16 @@ impl PlanError {
 fn seating_errors(seating: &Value) -> Vec<PlanError> {
     let mut faults = Vec::new();
     let mut note = |fault: Option<PlanError>| faults.extend(fault);
-    note(shallow_error::<Seating>(seating, "", &["zones", "categories"]));
+    note(error_ignoring_list_items::<Seating>(seating, "", &["zones", "categories"]));
     for (path, category) in items_with_paths(seating, "", "categories") {
-        note(deserialize_at::<Category>(category, &path).err());
+        note(deserialize_with_error_path::<Category>(category, &path).err());
     }
     for (path, zone) in items_with_paths(seating, "", "zones") {
-        note(shallow_error::<Zone>(zone, &path, &["rows"]));
+        note(error_ignoring_list_items::<Zone>(zone, &path, &["rows"]));
         for (path, row) in items_with_paths(zone, &path, "rows") {
-            note(shallow_error::<Row>(row, &path, &["seats"]));
+            note(error_ignoring_list_items::<Row>(row, &path, &["seats"]));
             for (path, seat) in items_with_paths(row, &path, "seats") {
-                note(deserialize_at::<Seat>(seat, &path).err());
+                note(deserialize_with_error_path::<Seat>(seat, &path).err());
             }
         }
     }
@@ -79,17 +79,21 @@ fn items_with_paths<'a>(
 
 /// Parses `value` with its `lists` emptied, and returns the error if any. The lists' items are parsed
 /// separately.
-fn shallow_error<T: DeserializeOwned>(value: &Value, path: &str, lists: &[&str]) -> Option<PlanError> {
-    let Value::Object(fields) = value else { return deserialize_at::<T>(value, path).err() };
+fn error_ignoring_list_items<T: DeserializeOwned>(
+    value: &Value,
+    path: &str,
+    lists: &[&str],
+) -> Option<PlanError> {
+    let Value::Object(fields) = value else { return deserialize_with_error_path::<T>(value, path).err() };
     let empty = |(field, value): (&String, &Value)| {
         let apart = lists.contains(&field.as_str()) && value.is_array();
         (field.clone(), if apart { Value::Array(Vec::new()) } else { value.clone() })
     };
     let shell: Map<String, Value> = fields.iter().map(empty).collect();
-    deserialize_at::<T>(&Value::Object(shell), path).err()
+    deserialize_with_error_path::<T>(&Value::Object(shell), path).err()
 }
 
-fn deserialize_at<T: DeserializeOwned>(value: &Value, path: &str) -> Result<T, PlanError> {
+fn deserialize_with_error_path<T: DeserializeOwned>(value: &Value, path: &str) -> Result<T, PlanError> {
     serde_path_to_error::deserialize(value).map_err(|error| {
         let within = error.path().to_string();
         let problem = error.into_inner().to_string();
@@ -114,11 +118,11 @@ mod tests {
         faults.iter().map(ToString::to_string).collect()
     }
 
-    fn seat(guid: &str) -> Value {
+    fn seat_json(guid: &str) -> Value {
         serde_json::json!({"seat_guid": guid, "seat_number": "1", "category": "Prime"})
     }
 
-    fn hall(seats: &[Value]) -> Value {
+    fn seating_json(seats: &[Value]) -> Value {
         serde_json::json!({
             "name": "Hall 1", "categories": [{"name": "Prime", "color": "#a00"}],
             "zones": [{"name": "Floor", "rows": [{"row_number": "A", "seats": seats}]}],
@@ -127,7 +131,8 @@ mod tests {
 
     #[test]
     fn every_malformed_part_of_a_plan_is_reported_with_its_path() {
-        let mut broken = hall(&[seat("A1"), serde_json::json!({"seat_number": 2}), seat("")]);
+        let mut broken =
+            seating_json(&[seat_json("A1"), serde_json::json!({"seat_number": 2}), seat_json("")]);
         broken["zones"][0]["position"] = serde_json::json!({"x": "left", "y": 0});
         broken["categories"][0]["name"] = Value::Null;
         let named = read_errors(&broken);
@@ -145,7 +150,7 @@ mod tests {
 
     #[test]
     fn all_inconsistencies_in_a_plan_are_reported_together() {
-        let mut plan = serde_json::json!({"seating": hall(&[seat("A1"), seat("A1")])});
+        let mut plan = serde_json::json!({"seating": seating_json(&[seat_json("A1"), seat_json("A1")])});
         plan["seating"]["zones"][0]["rows"][0]["seats"][0]["category"] = "Gold".into();
         plan["details"] = serde_json::json!({
             "kinds": {"Z9": "companion"},
@@ -179,9 +184,9 @@ mod tests {
 
     #[test]
     fn a_plan_parses_with_or_without_details() {
-        let alone = Plan::read(&hall(&[seat("A1")]).to_string()).unwrap();
+        let alone = Plan::read(&seating_json(&[seat_json("A1")]).to_string()).unwrap();
         let is_wrapped = serde_json::json!({
-            "seating": hall(&[seat("A1")]), "details": {"blocked": {"A1": "pillar"}},
+            "seating": seating_json(&[seat_json("A1")]), "details": {"blocked": {"A1": "pillar"}},
         });
         let is_wrapped = Plan::read(&is_wrapped.to_string()).unwrap();
         assert_eq!(alone.seating, is_wrapped.seating);

@@ -16,11 +16,11 @@ use crate::store::{Batch, PositionedEvent};
 /// times are merged.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct StageTimes {
-    pub(super) joined: Option<Timestamp>,
-    pub(super) admitted: Option<Timestamp>,
-    pub(super) entered: Option<Timestamp>,
-    pub(super) held: Option<Timestamp>,
-    pub(super) booked: Option<Timestamp>,
+    pub(super) joined_at: Option<Timestamp>,
+    pub(super) admitted_at: Option<Timestamp>,
+    pub(super) entered_at: Option<Timestamp>,
+    pub(super) held_at: Option<Timestamp>,
+    pub(super) booked_at: Option<Timestamp>,
 }
 
 fn keep_earliest(earliest: &mut Option<Timestamp>, at: Option<Timestamp>) {
@@ -32,11 +32,11 @@ fn keep_earliest(earliest: &mut Option<Timestamp>, at: Option<Timestamp>) {
 
 impl StageTimes {
     fn merge(&mut self, other: Self) {
-        keep_earliest(&mut self.joined, other.joined);
-        keep_earliest(&mut self.admitted, other.admitted);
-        keep_earliest(&mut self.entered, other.entered);
-        keep_earliest(&mut self.held, other.held);
-        keep_earliest(&mut self.booked, other.booked);
+        keep_earliest(&mut self.joined_at, other.joined_at);
+        keep_earliest(&mut self.admitted_at, other.admitted_at);
+        keep_earliest(&mut self.entered_at, other.entered_at);
+        keep_earliest(&mut self.held_at, other.held_at);
+        keep_earliest(&mut self.booked_at, other.booked_at);
     }
 }
 
@@ -60,11 +60,11 @@ pub(super) struct HoldStart {
 /// The changes to one hold within a batch.
 #[derive(Debug, Clone, Default)]
 pub(super) struct HoldChanges {
-    pub(super) begun: Option<HoldStart>,
-    pub(super) seats: Option<usize>,
-    pub(super) swaps: i32,
-    pub(super) extensions: i32,
-    pub(super) ended: Option<(HoldOutcome, Timestamp)>,
+    pub(super) start: Option<HoldStart>,
+    pub(super) seat_count: Option<usize>,
+    pub(super) swap_count: i32,
+    pub(super) extension_count: i32,
+    pub(super) outcome: Option<(HoldOutcome, Timestamp)>,
 }
 
 /// The numbers of a showing's seats that one event booked, cancelled or blocked.
@@ -74,9 +74,9 @@ pub(super) struct SaleRow {
     pub(super) offset: u64,
     pub(super) showing: ShowingId,
     pub(super) at: Timestamp,
-    pub(super) booked: i32,
-    pub(super) cancelled: i32,
-    pub(super) blocked: i32,
+    pub(super) booked_seats: i32,
+    pub(super) cancelled_seats: i32,
+    pub(super) blocked_seats: i32,
 }
 
 /// The number of refusals in one period, for one reason or one seat.
@@ -86,31 +86,31 @@ pub(super) struct RefusalCount<T> {
     pub(super) offset: u64,
     pub(super) since: Timestamp,
     pub(super) until: Timestamp,
-    pub(super) subject: T,
+    pub(super) reason_or_seat: T,
     pub(super) count: u64,
 }
 
 /// An operator's change to an opening's setup. These are rare, and applied one at a time in order.
 #[derive(Debug, Clone)]
 pub(super) enum SetupChange {
-    Opening { title: String, opens_at: Timestamp },
-    Plan { name: PlanName, seats: Vec<String>, on_sale: Vec<String> },
-    Showing { showing: Showing, offset: u64, at: Timestamp },
-    Changed { showing: Showing },
-    Hall { changed: HallChanged, offset: u64 },
+    OpeningSet { title: String, opens_at: Timestamp },
+    PlanAdded { name: PlanName, seats: Vec<String>, on_sale: Vec<String> },
+    ShowingAdded { showing: Showing, offset: u64, at: Timestamp },
+    ShowingChanged { showing: Showing },
+    HallChanged { changed: HallChanged, offset: u64 },
 }
 
 /// All analytics changes derived from one batch.
 #[derive(Debug, Default)]
 pub(super) struct AnalyticsChanges {
-    pub(super) setups: Vec<(OpeningId, SetupChange)>,
+    pub(super) setup_changes: Vec<(OpeningId, SetupChange)>,
     pub(super) visitors: HashMap<(OpeningId, Ticket), StageTimes>,
     /// Maps each queue ticket that was transferred to the ticket that finally holds its place.
-    pub(super) moved: HashMap<(OpeningId, Ticket), Ticket>,
+    pub(super) transferred_tickets: HashMap<(OpeningId, Ticket), Ticket>,
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldChanges>,
     pub(super) sales: Vec<SaleRow>,
-    pub(super) reasons: Vec<RefusalCount<String>>,
-    pub(super) conflicts: Vec<RefusalCount<(ShowingId, String)>>,
+    pub(super) refusals_by_reason: Vec<RefusalCount<String>>,
+    pub(super) refusals_by_seat: Vec<RefusalCount<(ShowingId, String)>>,
 }
 
 /// Converts a seat count for a 32-bit column. No plan is large enough to saturate it.
@@ -137,13 +137,13 @@ impl AnalyticsChanges {
             Event::PlanAdded(event) => self.add_plan(opening, &event.name, &event.plan),
             Event::ShowingAdded(event) => self.add_showing(located, &event.showing),
             Event::ShowingChanged(event) => {
-                let showing = SetupChange::Changed { showing: event.showing.clone() };
-                self.setups.push((opening.clone(), showing));
+                let showing = SetupChange::ShowingChanged { showing: event.showing.clone() };
+                self.setup_changes.push((opening.clone(), showing));
             }
             Event::HallChanged(event) => {
-                self.setups.push((
+                self.setup_changes.push((
                     opening.clone(),
-                    SetupChange::Hall { changed: event.clone(), offset: located.offset },
+                    SetupChange::HallChanged { changed: event.clone(), offset: located.offset },
                 ));
             }
             Event::RefusalsCounted(event) => self.add_refusals(located, event),
@@ -151,13 +151,13 @@ impl AnalyticsChanges {
                 self.record_stage_times(
                     opening,
                     event.ticket,
-                    StageTimes { joined: at, ..StageTimes::default() },
+                    StageTimes { joined_at: at, ..StageTimes::default() },
                 );
             }
             Event::TicketMoved(event) => self.move_ticket(opening, event.from, event.to),
             Event::VisitorsAdmitted(event) => {
                 for admitted in &event.admitted {
-                    let reached = StageTimes { admitted: at, ..StageTimes::default() };
+                    let reached = StageTimes { admitted_at: at, ..StageTimes::default() };
                     self.record_stage_times(opening, admitted.ticket, reached);
                 }
             }
@@ -165,7 +165,7 @@ impl AnalyticsChanges {
                 self.record_stage_times(
                     opening,
                     event.ticket,
-                    StageTimes { entered: at, ..StageTimes::default() },
+                    StageTimes { entered_at: at, ..StageTimes::default() },
                 );
             }
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
@@ -179,12 +179,12 @@ impl AnalyticsChanges {
             Some((ticket, FunnelStage::Held)) => self.record_stage_times(
                 opening,
                 ticket,
-                StageTimes { held: Some(at), ..StageTimes::default() },
+                StageTimes { held_at: Some(at), ..StageTimes::default() },
             ),
             Some((ticket, _)) => self.record_stage_times(
                 opening,
                 ticket,
-                StageTimes { booked: Some(at), ..StageTimes::default() },
+                StageTimes { booked_at: Some(at), ..StageTimes::default() },
             ),
             None => {}
         }
@@ -196,28 +196,38 @@ impl AnalyticsChanges {
             // A cancellation that blocks has two entries, and the table has one row per event and showing.
             match self.sales.last_mut() {
                 Some(sale) if (&sale.opening, sale.offset, &sale.showing) == (&opening, offset, &showing) => {
-                    sale.blocked += blocked;
+                    sale.blocked_seats += blocked;
                 }
-                _ => self.sales.push(SaleRow { opening, offset, showing, at, booked, cancelled, blocked }),
+                _ => self.sales.push(SaleRow {
+                    opening,
+                    offset,
+                    showing,
+                    at,
+                    booked_seats: booked,
+                    cancelled_seats: cancelled,
+                    blocked_seats: blocked,
+                }),
             }
         }
         let Some(hold) = entry.hold else { return };
         let hold = self.holds.entry((opening.clone(), hold)).or_default();
         match entry.cause {
             Cause::Held => {
-                hold.begun = entry.ticket.zip(entry.showing.cloned()).map(|(ticket, showing)| HoldStart {
+                hold.start = entry.ticket.zip(entry.showing.cloned()).map(|(ticket, showing)| HoldStart {
                     ticket,
                     showing,
                     at,
                 });
-                hold.seats = Some(entry.seats.len());
+                hold.seat_count = Some(entry.seats.len());
             }
-            Cause::Swapped => (hold.swaps, hold.seats) = (hold.swaps + 1, Some(entry.seats.len())),
-            Cause::Extended => hold.extensions += 1,
-            Cause::Released => hold.ended = Some((HoldOutcome::Released, at)),
-            Cause::Expired => hold.ended = Some((HoldOutcome::Expired, at)),
+            Cause::Swapped => {
+                (hold.swap_count, hold.seat_count) = (hold.swap_count + 1, Some(entry.seats.len()))
+            }
+            Cause::Extended => hold.extension_count += 1,
+            Cause::Released => hold.outcome = Some((HoldOutcome::Released, at)),
+            Cause::Expired => hold.outcome = Some((HoldOutcome::Expired, at)),
             Cause::Booked { late } => {
-                hold.ended = Some((if late { HoldOutcome::BookedLate } else { HoldOutcome::Booked }, at))
+                hold.outcome = Some((if late { HoldOutcome::BookedLate } else { HoldOutcome::Booked }, at))
             }
             _ => {}
         }
@@ -227,8 +237,8 @@ impl AnalyticsChanges {
         if let Some(times) = self.visitors.remove(&(opening.clone(), from)) {
             self.record_stage_times(opening, to, times);
         }
-        self.moved.values_mut().filter(|last| **last == from).for_each(|last| *last = to);
-        self.moved.insert((opening.clone(), from), to);
+        self.transferred_tickets.values_mut().filter(|last| **last == from).for_each(|last| *last = to);
+        self.transferred_tickets.insert((opening.clone(), from), to);
     }
 
     pub(super) fn record_stage_times(&mut self, opening: &OpeningId, ticket: Ticket, reached: StageTimes) {
@@ -239,32 +249,34 @@ impl AnalyticsChanges {
     }
 
     fn set_opening(&mut self, opening: &OpeningId, title: &str, opens_at: Timestamp) {
-        self.setups.push((opening.clone(), SetupChange::Opening { title: title.to_owned(), opens_at }));
+        self.setup_changes
+            .push((opening.clone(), SetupChange::OpeningSet { title: title.to_owned(), opens_at }));
     }
 
     fn add_plan(&mut self, opening: &OpeningId, name: &PlanName, plan: &Plan) {
         let (all, blocked) =
             (|| plan.seating.seats().map(|seat| &seat.seat_guid), plan.details.initially_blocked());
         let on_sale = all().filter(|seat| !blocked.contains(seat)).map(ToString::to_string).collect();
-        let plan = SetupChange::Plan {
+        let plan = SetupChange::PlanAdded {
             name: name.clone(),
             seats: all().map(ToString::to_string).collect(),
             on_sale,
         };
-        self.setups.push((opening.clone(), plan));
+        self.setup_changes.push((opening.clone(), plan));
     }
 
     fn add_showing(&mut self, located: &PositionedEvent, showing: &Showing) {
         let (offset, at) = (located.offset, located.event.at());
-        let showing = SetupChange::Showing { showing: showing.clone(), offset, at };
-        self.setups.push((located.opening.clone(), showing));
+        let showing = SetupChange::ShowingAdded { showing: showing.clone(), offset, at };
+        self.setup_changes.push((located.opening.clone(), showing));
     }
 
     fn add_refusals(&mut self, located: &PositionedEvent, event: &RefusalsCounted) {
         let refused = (located.opening.clone(), located.offset, event.since, event.at);
         let reasons = event.by_reason.iter();
-        self.reasons.extend(reasons.map(|(reason, count)| refusal_count(&refused, reason.clone(), *count)));
-        self.conflicts.extend(event.by_seat.iter().map(|seat| {
+        self.refusals_by_reason
+            .extend(reasons.map(|(reason, count)| refusal_count(&refused, reason.clone(), *count)));
+        self.refusals_by_seat.extend(event.by_seat.iter().map(|seat| {
             refusal_count(&refused, (seat.showing.clone(), seat.seat.as_str().to_owned()), seat.count)
         }));
     }
@@ -275,5 +287,12 @@ fn refusal_count<T>(
     subject: T,
     count: u64,
 ) -> RefusalCount<T> {
-    RefusalCount { opening: opening.clone(), offset: *offset, since: *since, until: *until, subject, count }
+    RefusalCount {
+        opening: opening.clone(),
+        offset: *offset,
+        since: *since,
+        until: *until,
+        reason_or_seat: subject,
+        count,
+    }
 }

@@ -15,7 +15,7 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
-use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
+use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
 pub use crate::ANALYST;
 pub use analyst::{AnalystError, AnalystWriteAccess, grant_analyst_access};
@@ -41,7 +41,7 @@ impl PostgresAnalytics {
 
 #[async_trait]
 impl Tables for PostgresAnalytics {
-    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
     const IS_DEFERRABLE: bool = true;
 
     fn checkpoints(&self) -> &Checkpoints {
@@ -53,7 +53,8 @@ impl Tables for PostgresAnalytics {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
-        Ok(rows::write(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Upsert).await?)
+        Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Upsert)
+            .await?)
     }
 
     async fn write_optimistically(
@@ -61,6 +62,7 @@ impl Tables for PostgresAnalytics {
         connection: &mut PgConnection,
         batch: &Batch,
     ) -> Result<(), TableWriteError> {
-        Ok(rows::write(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Insert).await?)
+        Ok(rows::write_changes(connection, batch, AnalyticsChanges::from_batch(batch), JoinWriteMode::Insert)
+            .await?)
     }
 }

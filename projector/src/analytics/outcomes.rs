@@ -19,9 +19,9 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::store::{Batch, PositionedEvent};
-use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
+use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
-const TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
+const OUTCOME_TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
 
 /// The outcome tables of the `analytics` schema. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -98,10 +98,10 @@ struct OutcomeRows<'a> {
     refunds: Vec<OutcomeRow<'a>>,
     check_ins: Vec<OutcomeRow<'a>>,
     plan_assignments: Vec<OutcomeRow<'a>>,
-    withheld: Vec<OutcomeRow<'a>>,
-    paid: Vec<OutcomeRow<'a>>,
-    undone: Vec<OutcomeRow<'a>>,
-    moves: Vec<OutcomeRow<'a>>,
+    withheld_seats: Vec<OutcomeRow<'a>>,
+    paid_refunds: Vec<OutcomeRow<'a>>,
+    undone_check_ins: Vec<OutcomeRow<'a>>,
+    booking_moves: Vec<OutcomeRow<'a>>,
 }
 
 impl<'a> OutcomeRows<'a> {
@@ -119,7 +119,7 @@ impl<'a> OutcomeRows<'a> {
         if let Event::SeatsBlocked(event) = &*located.event {
             let withheld = event.seats.iter().filter(|_| event.until.is_some()).map(|seat| (seat, true));
             for (seat, withheld) in withheld.chain(event.kept.iter().map(|seat| (seat, false))) {
-                self.withheld
+                self.withheld_seats
                     .push(row(json!({"showing": event.showing, "seat": seat, "withheld": withheld})));
             }
         }
@@ -149,7 +149,7 @@ impl<'a> OutcomeRows<'a> {
         Some(match entry.cause {
             Cause::Cancelled => (&mut self.refunds, refund(Value::Null)?),
             Cause::Unbooked(reason) => (&mut self.refunds, refund(json!(reason))?),
-            Cause::Refunded => (&mut self.paid, refund(Value::Null)?),
+            Cause::Refunded => (&mut self.paid_refunds, refund(Value::Null)?),
             Cause::CheckedIn(scan) => {
                 let door =
                     Sha256::digest(scan.door).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>();
@@ -160,33 +160,33 @@ impl<'a> OutcomeRows<'a> {
                 (&mut self.check_ins, own)
             }
             Cause::CheckInUndone(scan) => {
-                (&mut self.undone, json!({"booking": booking, "check_in": scan.check_in}))
+                (&mut self.undone_check_ins, json!({"booking": booking, "check_in": scan.check_in}))
             }
             Cause::MovedTo => {
-                (&mut self.moves, json!({"booking": booking, "vacated": vacated, "taken": seats}))
+                (&mut self.booking_moves, json!({"booking": booking, "vacated": vacated, "taken": seats}))
             }
             _ => return None,
         })
     }
 }
 
-const SET_STATUSES: &str = "
+const SET_STATUSES_SQL: &str = "
     INSERT INTO analytics.statuses SELECT * FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
     ON CONFLICT (opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
 
-const PAY_REFUNDS: &str = "
+const MARK_REFUNDS_PAID_SQL: &str = "
     UPDATE analytics.refunds SET paid_at = paid.at
     FROM jsonb_populate_recordset(NULL::analytics.refunds, $1) paid
     WHERE (refunds.opening, refunds.booking, refunds.seats_left) = (paid.opening, paid.booking, paid.seats_left)";
 
-const UNDO_CHECK_INS: &str = "
+const UNDO_CHECK_INS_SQL: &str = "
     UPDATE analytics.check_ins known SET undone_at = undone.at
     FROM jsonb_populate_recordset(NULL::analytics.check_ins, $1) undone
     WHERE (known.opening, known.booking, known.check_in) = (undone.opening, undone.booking, undone.check_in)
           AND known.at_offset < undone.at_offset AND known.undone_at IS NULL";
 
 /// Transfers check-ins to the new seats when a booking is moved.
-const MOVE_CHECK_INS: &str = "
+const MOVE_CHECK_INS_SQL: &str = "
     UPDATE analytics.check_ins known
     SET seats = ARRAY(SELECT coalesce(moved.taken[array_position(moved.vacated, seat)], seat)
                       FROM unnest(known.seats) seat)
@@ -202,7 +202,7 @@ fn insert_sql(table: &str) -> String {
 
 #[async_trait]
 impl Tables for PostgresOutcomes {
-    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] = &["VisitorJoined"];
 
     fn checkpoints(&self) -> &Checkpoints {
@@ -217,7 +217,7 @@ impl Tables for PostgresOutcomes {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
             // The log is being replayed from the start, so delete the partition's existing rows.
-            for table in TABLES {
+            for table in OUTCOME_TABLES {
                 let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
                 sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
             }
@@ -226,21 +226,21 @@ impl Tables for PostgresOutcomes {
         batch.events.iter().for_each(|located| rows.add(partition, located));
         // Insert first, because the batch may also update the rows that it adds.
         for (statement, rows) in [
-            (SET_STATUSES.to_owned(), rows.status_changes.into_values().collect()),
+            (SET_STATUSES_SQL.to_owned(), rows.status_changes.into_values().collect()),
             (insert_sql("refunds"), rows.refunds),
             (insert_sql("check_ins"), rows.check_ins),
             (insert_sql("halls"), rows.plan_assignments),
-            (insert_sql("withheld"), rows.withheld),
-            (PAY_REFUNDS.to_owned(), rows.paid),
-            (UNDO_CHECK_INS.to_owned(), rows.undone),
+            (insert_sql("withheld"), rows.withheld_seats),
+            (MARK_REFUNDS_PAID_SQL.to_owned(), rows.paid_refunds),
+            (UNDO_CHECK_INS_SQL.to_owned(), rows.undone_check_ins),
         ] {
             if !rows.is_empty() {
                 sqlx::query(AssertSqlSafe(statement)).bind(Json(rows)).execute(&mut *connection).await?;
             }
         }
         // Apply moves one at a time, because a booking may move twice in a batch.
-        for moved in rows.moves {
-            sqlx::query(MOVE_CHECK_INS).bind(Json(moved)).execute(&mut *connection).await?;
+        for moved in rows.booking_moves {
+            sqlx::query(MOVE_CHECK_INS_SQL).bind(Json(moved)).execute(&mut *connection).await?;
         }
         let mark = "INSERT INTO analytics.outcome_marks (partition, position) VALUES ($1, $2)
                     ON CONFLICT (partition) DO UPDATE SET position = excluded.position";

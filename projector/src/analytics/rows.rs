@@ -12,7 +12,7 @@ use crate::checkpoints::to_bigint;
 use crate::store::Batch;
 
 /// The analytics tables that are cleared when a partition is replayed.
-const TABLES: [&str; 9] =
+const ANALYTICS_TABLES: [&str; 9] =
     ["openings", "plans", "showings", "visitors", "holds", "sales", "refusals", "conflicts", "watermarks"];
 
 type WriteResult = Result<(), sqlx::Error>;
@@ -26,7 +26,7 @@ pub(super) enum JoinWriteMode {
 }
 
 /// SQL conflict clause that retains the earliest time at which a visitor reached each stage.
-const MERGE_VISITOR: &str = "
+const MERGE_VISITOR_SQL: &str = "
     ON CONFLICT (opening, ticket) DO UPDATE
     SET joined_at = LEAST(known.joined_at, excluded.joined_at),
         admitted_at = LEAST(known.admitted_at, excluded.admitted_at),
@@ -34,7 +34,7 @@ const MERGE_VISITOR: &str = "
         held_at = LEAST(known.held_at, excluded.held_at),
         booked_at = LEAST(known.booked_at, excluded.booked_at)";
 
-pub(super) async fn write(
+pub(super) async fn write_changes(
     connection: &mut PgConnection,
     batch: &Batch,
     mut changes: AnalyticsChanges,
@@ -43,7 +43,7 @@ pub(super) async fn write(
     let partition = batch.partition;
     if batch.follows.position == 0 {
         // The log is being replayed from the start, so delete existing rows to avoid counting events twice.
-        for table in TABLES {
+        for table in ANALYTICS_TABLES {
             let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
             let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition_column(partition));
             delete.execute(&mut *connection).await?;
@@ -51,8 +51,9 @@ pub(super) async fn write(
     }
     // Write sales first, because a hall change computes its row from the earlier sales rows.
     insert_sales(connection, partition, &changes).await?;
-    let is_showing = |(_, setup): &(OpeningId, SetupChange)| matches!(setup, SetupChange::Showing { .. });
-    for setups in changes.setups.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
+    let is_showing =
+        |(_, setup): &(OpeningId, SetupChange)| matches!(setup, SetupChange::ShowingAdded { .. });
+    for setups in changes.setup_changes.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
         match setups {
             [one] if !is_showing(one) => apply_setup_change(connection, partition, &one.0, &one.1).await?,
             showings => add_showings(connection, partition, showings).await?,
@@ -62,13 +63,13 @@ pub(super) async fn write(
     let (new, others): (Vec<_>, Vec<_>) = changes
         .visitors
         .iter()
-        .partition(|(_, reached)| joins == JoinWriteMode::Insert && reached.joined.is_some());
+        .partition(|(_, reached)| joins == JoinWriteMode::Insert && reached.joined_at.is_some());
     insert_visitors(connection, partition, &new, "").await?;
-    insert_visitors(connection, partition, &others, MERGE_VISITOR).await?;
+    insert_visitors(connection, partition, &others, MERGE_VISITOR_SQL).await?;
     insert_holds(connection, partition, &changes).await?;
     update_holds(connection, &changes).await?;
-    insert_refusals(connection, partition, &changes.reasons).await?;
-    insert_conflicts(connection, partition, &changes).await?;
+    insert_refusals(connection, partition, &changes.refusals_by_reason).await?;
+    insert_seat_conflicts(connection, partition, &changes).await?;
     update_watermark(connection, batch).await
 }
 
@@ -83,7 +84,7 @@ async fn add_showings(
     setups: &[(OpeningId, SetupChange)],
 ) -> WriteResult {
     let rows = setups.iter().filter_map(|(opening, setup)| {
-        let SetupChange::Showing { showing, offset, at } = setup else { return None };
+        let SetupChange::ShowingAdded { showing, offset, at } = setup else { return None };
         Some(json!({
             "opening": opening, "showing": showing.showing, "title": showing.title, "plan": showing.plan,
             "starts_at": showing.starts_at.0, "at_offset": to_bigint(*offset), "at": at.0,
@@ -118,7 +119,7 @@ async fn apply_setup_change(
     setup: &SetupChange,
 ) -> WriteResult {
     let query = match setup {
-        SetupChange::Opening { title, opens_at } => sqlx::query(
+        SetupChange::OpeningSet { title, opens_at } => sqlx::query(
             "INSERT INTO analytics.openings (opening, partition, title, opens_at) VALUES ($1, $2, $3, $4)
              ON CONFLICT (opening) DO UPDATE SET title = excluded.title, opens_at = excluded.opens_at",
         )
@@ -126,7 +127,7 @@ async fn apply_setup_change(
         .bind(partition_column(partition))
         .bind(title)
         .bind(opens_at.0),
-        SetupChange::Plan { name, seats, on_sale } => sqlx::query(
+        SetupChange::PlanAdded { name, seats, on_sale } => sqlx::query(
             "INSERT INTO analytics.plans (opening, partition, plan, seats, blocked, seat_ids, on_sale)
              VALUES ($1, $2, $3, cardinality($4), cardinality($4) - cardinality($5), $4, $5)
              ON CONFLICT DO NOTHING",
@@ -137,10 +138,10 @@ async fn apply_setup_change(
         .bind(seats)
         .bind(on_sale),
         // Written by `add_showings`.
-        SetupChange::Showing { .. } => return Ok(()),
+        SetupChange::ShowingAdded { .. } => return Ok(()),
         // A showing retains its original seat count. Seats that a new hall adds or removes count as unblocked
         // or blocked, so that figures for earlier minutes do not change.
-        SetupChange::Hall { changed, offset } => sqlx::query(
+        SetupChange::HallChanged { changed, offset } => sqlx::query(
             "WITH moved AS (
                  UPDATE analytics.showings SET title = $4, starts_at = $5, plan = $6 WHERE opening = $1 AND showing = $3
              )
@@ -166,7 +167,7 @@ async fn apply_setup_change(
         .bind(to_bigint(*offset))
         .bind(changed.at.0)
         .bind(changed.fresh),
-        SetupChange::Changed { showing } => sqlx::query(
+        SetupChange::ShowingChanged { showing } => sqlx::query(
             "UPDATE analytics.showings SET title = $4, starts_at = $5
              WHERE opening = $1 AND partition = $2 AND showing = $3",
         )
@@ -182,11 +183,14 @@ async fn apply_setup_change(
 /// Deletes the rows of transferred queue tickets, and merges their stage times into the new tickets' pending
 /// changes.
 async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut AnalyticsChanges) -> WriteResult {
-    if changes.moved.is_empty() {
+    if changes.transferred_tickets.is_empty() {
         return Ok(());
     }
-    let moved: Vec<_> =
-        changes.moved.iter().map(|((opening, from), to)| (opening.clone(), *from, *to)).collect();
+    let moved: Vec<_> = changes
+        .transferred_tickets
+        .iter()
+        .map(|((opening, from), to)| (opening.clone(), *from, *to))
+        .collect();
     let openings: Vec<&str> = moved.iter().map(|(opening, ..)| opening.as_str()).collect();
     let tickets: Vec<Vec<u8>> = moved.iter().map(|(_, from, _)| from.0.to_vec()).collect();
     let query = sqlx::query(
@@ -199,11 +203,11 @@ async fn transfer_stage_times(connection: &mut PgConnection, changes: &mut Analy
     for row in deleted {
         let time = |column| row.try_get(column).map(|at: Option<i64>| at.map(Timestamp));
         let reached = StageTimes {
-            joined: time("joined_at")?,
-            admitted: time("admitted_at")?,
-            entered: time("entered_at")?,
-            held: time("held_at")?,
-            booked: time("booked_at")?,
+            joined_at: time("joined_at")?,
+            admitted_at: time("admitted_at")?,
+            entered_at: time("entered_at")?,
+            held_at: time("held_at")?,
+            booked_at: time("booked_at")?,
         };
         // `WITH ORDINALITY` counts from 1.
         let nth = usize::try_from(row.try_get::<i64, _>("nth")? - 1).unwrap_or(usize::MAX);
@@ -228,7 +232,8 @@ async fn insert_visitors(
     for ((opening, ticket), reached) in visitors {
         openings.push(opening.as_str());
         tickets.push(ticket.0.to_vec());
-        let steps = [reached.joined, reached.admitted, reached.entered, reached.held, reached.booked];
+        let steps =
+            [reached.joined_at, reached.admitted_at, reached.entered_at, reached.held_at, reached.booked_at];
         for (column, step) in times.iter_mut().zip(steps) {
             column.push(step.map(|at| at.0));
         }
@@ -255,7 +260,7 @@ async fn insert_holds(
     let (mut openings, mut holds, mut tickets) = (Vec::new(), Vec::new(), Vec::new());
     let (mut showings, mut times) = (Vec::new(), Vec::new());
     for ((opening, hold), marks) in &changes.holds {
-        if let Some(begun) = &marks.begun {
+        if let Some(begun) = &marks.start {
             openings.push(opening.as_str());
             holds.push(hold.0);
             tickets.push(begun.ticket.0.to_vec());
@@ -287,11 +292,11 @@ async fn update_holds(connection: &mut PgConnection, changes: &AnalyticsChanges)
     for ((opening, hold), marks) in &changes.holds {
         openings.push(opening.as_str());
         holds.push(hold.0);
-        seats.push(marks.seats.map(saturating_i32));
-        swaps.push(marks.swaps);
-        extensions.push(marks.extensions);
-        outcomes.push(marks.ended.map(|(outcome, _)| outcome as i16));
-        ends.push(marks.ended.map(|(_, at)| at.0));
+        seats.push(marks.seat_count.map(saturating_i32));
+        swaps.push(marks.swap_count);
+        extensions.push(marks.extension_count);
+        outcomes.push(marks.outcome.map(|(outcome, _)| outcome as i16));
+        ends.push(marks.outcome.map(|(_, at)| at.0));
     }
     let query = sqlx::query(
         "UPDATE analytics.holds AS known
@@ -319,9 +324,9 @@ async fn insert_sales(
     let offsets: Vec<i64> = changes.sales.iter().map(|sale| to_bigint(sale.offset)).collect();
     let showings: Vec<&str> = changes.sales.iter().map(|sale| sale.showing.as_str()).collect();
     let times: Vec<i64> = changes.sales.iter().map(|sale| sale.at.0).collect();
-    let booked: Vec<i32> = changes.sales.iter().map(|sale| sale.booked).collect();
-    let cancelled: Vec<i32> = changes.sales.iter().map(|sale| sale.cancelled).collect();
-    let blocked: Vec<i32> = changes.sales.iter().map(|sale| sale.blocked).collect();
+    let booked: Vec<i32> = changes.sales.iter().map(|sale| sale.booked_seats).collect();
+    let cancelled: Vec<i32> = changes.sales.iter().map(|sale| sale.cancelled_seats).collect();
+    let blocked: Vec<i32> = changes.sales.iter().map(|sale| sale.blocked_seats).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
          SELECT opening, $8, at_offset, showing, at, booked, cancelled, blocked
@@ -338,18 +343,18 @@ async fn insert_sales(
 struct RefusalColumns<'a> {
     openings: Vec<&'a str>,
     offsets: Vec<i64>,
-    since: Vec<i64>,
-    until: Vec<i64>,
-    refusal_columns: Vec<i64>,
+    period_starts: Vec<i64>,
+    period_ends: Vec<i64>,
+    counts: Vec<i64>,
 }
 
 fn refusal_columns<T>(refused: &[RefusalCount<T>]) -> RefusalColumns<'_> {
     RefusalColumns {
         openings: refused.iter().map(|refused| refused.opening.as_str()).collect(),
         offsets: refused.iter().map(|refused| to_bigint(refused.offset)).collect(),
-        since: refused.iter().map(|refused| refused.since.0).collect(),
-        until: refused.iter().map(|refused| refused.until.0).collect(),
-        refusal_columns: refused.iter().map(|refused| to_bigint(refused.count)).collect(),
+        period_starts: refused.iter().map(|refused| refused.since.0).collect(),
+        period_ends: refused.iter().map(|refused| refused.until.0).collect(),
+        counts: refused.iter().map(|refused| to_bigint(refused.count)).collect(),
     }
 }
 
@@ -362,7 +367,7 @@ async fn insert_refusals(
         return Ok(());
     }
     let columns = refusal_columns(refused);
-    let reason_codes: Vec<&str> = refused.iter().map(|refused| refused.subject.as_str()).collect();
+    let reason_codes: Vec<&str> = refused.iter().map(|refused| refused.reason_or_seat.as_str()).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.refusals (opening, partition, at_offset, since, until, reason, count)
          SELECT opening, $7, at_offset, since, until, reason, count
@@ -370,22 +375,24 @@ async fn insert_refusals(
              AS new (opening, at_offset, since, until, reason, count)
          ON CONFLICT DO NOTHING",
     );
-    let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.since[..]);
-    let query = query.bind(&columns.until[..]).bind(&reason_codes[..]).bind(&columns.refusal_columns[..]);
+    let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.period_starts[..]);
+    let query = query.bind(&columns.period_ends[..]).bind(&reason_codes[..]).bind(&columns.counts[..]);
     query.bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
-async fn insert_conflicts(
+async fn insert_seat_conflicts(
     connection: &mut PgConnection,
     partition: Partition,
     changes: &AnalyticsChanges,
 ) -> WriteResult {
-    if changes.conflicts.is_empty() {
+    if changes.refusals_by_seat.is_empty() {
         return Ok(());
     }
-    let columns = refusal_columns(&changes.conflicts);
-    let showings: Vec<&str> = changes.conflicts.iter().map(|refused| refused.subject.0.as_str()).collect();
-    let seats: Vec<&str> = changes.conflicts.iter().map(|refused| refused.subject.1.as_str()).collect();
+    let columns = refusal_columns(&changes.refusals_by_seat);
+    let showings: Vec<&str> =
+        changes.refusals_by_seat.iter().map(|refused| refused.reason_or_seat.0.as_str()).collect();
+    let seats: Vec<&str> =
+        changes.refusals_by_seat.iter().map(|refused| refused.reason_or_seat.1.as_str()).collect();
     let query = sqlx::query(
         "INSERT INTO analytics.conflicts
              (opening, partition, at_offset, since, until, showing, seat, count)
@@ -394,14 +401,9 @@ async fn insert_conflicts(
              AS new (opening, at_offset, since, until, showing, seat, count)
          ON CONFLICT DO NOTHING",
     );
-    let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.since[..]);
-    let query = query.bind(&columns.until[..]).bind(&showings[..]).bind(&seats[..]);
-    query
-        .bind(&columns.refusal_columns[..])
-        .bind(partition_column(partition))
-        .execute(connection)
-        .await
-        .map(drop)
+    let query = query.bind(&columns.openings[..]).bind(&columns.offsets[..]).bind(&columns.period_starts[..]);
+    let query = query.bind(&columns.period_ends[..]).bind(&showings[..]).bind(&seats[..]);
+    query.bind(&columns.counts[..]).bind(partition_column(partition)).execute(connection).await.map(drop)
 }
 
 async fn update_watermark(connection: &mut PgConnection, batch: &Batch) -> WriteResult {

@@ -17,11 +17,11 @@ use uuid::Uuid;
 use crate::checkpoints::{Checkpoints, store_error, to_bigint};
 use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
-use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_INTERVAL, TableWriteError, Tables};
+use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
 /// Each value is a bind parameter, and Postgres allows 65,535 per statement.
 const MAX_ROWS_PER_INSERT: usize = 4_000;
-const TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
+const SEAT_EVENT_TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
 
 /// The seat event tables of the `analytics` schema. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -48,7 +48,7 @@ struct SeatEvent {
     seats: Value,
     fares: Option<Value>,
     reason: Option<String>,
-    times: i64,
+    occurrence_count: i64,
 }
 
 impl SeatEvent {
@@ -84,7 +84,7 @@ impl SeatEvent {
             seats: json!(entry.seats),
             fares: (!fares.is_empty()).then(|| json!(fares)),
             reason,
-            times: 1,
+            occurrence_count: 1,
         })
     }
 }
@@ -95,7 +95,7 @@ fn seat_events(event: &Event) -> Vec<SeatEvent> {
             kind: "refused",
             showing: refused.showing.to_string(),
             seats: json!([refused.seat]),
-            times: to_bigint(refused.count),
+            occurrence_count: to_bigint(refused.count),
             ..SeatEvent::default()
         });
         return refused.collect();
@@ -147,7 +147,7 @@ fn added_plans(event: &Event) -> Vec<(&str, &Plan)> {
 }
 
 /// Returns the rows of each event in `batch`, with the event and the row's index within it.
-fn positioned_rows<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&PositionedEvent, i32, T)> {
+fn rows_with_events<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&PositionedEvent, i32, T)> {
     let of = |located: &'_ PositionedEvent| (0..).zip(rows(&located.event)).collect::<Vec<(i32, T)>>();
     let ranked = batch.events.iter().map(|located| (located, of(located)));
     ranked.flat_map(|(located, rows)| rows.into_iter().map(move |(nth, row)| (located, nth, row))).collect()
@@ -155,7 +155,7 @@ fn positioned_rows<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&Positi
 
 #[async_trait]
 impl Tables for PostgresSeatEvents {
-    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
     const IGNORED_EVENTS: &'static [&'static str] = FREQUENT_QUEUE_EVENTS;
 
     fn checkpoints(&self) -> &Checkpoints {
@@ -170,13 +170,13 @@ impl Tables for PostgresSeatEvents {
         let partition = batch.partition.cast_signed();
         if batch.follows.position == 0 {
             // The log is being replayed from the start, so delete existing rows to avoid duplicates.
-            for table in TABLES {
+            for table in SEAT_EVENT_TABLES {
                 let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
                 let delete = sqlx::query(sqlx::AssertSqlSafe(delete)).bind(partition);
                 delete.execute(&mut *connection).await?;
             }
         }
-        for chunk in positioned_rows(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
+        for chunk in rows_with_events(batch, seat_events).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, \
                  ticket, showing, seats, reason, times, fares) ",
@@ -188,12 +188,12 @@ impl Tables for PostgresSeatEvents {
                 row.push_bind(event.ticket.map(|ticket| ticket.0.to_vec())).push_bind(&event.showing);
                 row.push_bind(&event.seats)
                     .push_bind(&event.reason)
-                    .push_bind(event.times)
+                    .push_bind(event.occurrence_count)
                     .push_bind(&event.fares);
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
-        for chunk in positioned_rows(batch, opening_changes).chunks(MAX_ROWS_PER_INSERT) {
+        for chunk in rows_with_events(batch, opening_changes).chunks(MAX_ROWS_PER_INSERT) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.changes (opening, partition, at_offset, nth, at, what, body) ",
             );

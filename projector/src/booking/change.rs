@@ -58,7 +58,7 @@ pub struct HoldEdit {
     pub(super) state: Option<HoldState>,
     pub(super) seats: Option<(Vec<SeatId>, Fares)>,
     pub(super) expires_at: Option<Deadline>,
-    pub(super) slow: Option<bool>,
+    pub(super) awaits_slow_payment: Option<bool>,
     /// The latest takeover at the time the hold ended. Later takeovers do not extend its deadline.
     pub(super) takeover_at_end: Option<Takeover>,
 }
@@ -70,14 +70,14 @@ impl HoldEdit {
             state: later.state.or(self.state),
             seats: later.seats.or(self.seats.take()),
             expires_at: later.expires_at.or(self.expires_at),
-            slow: later.slow.or(self.slow),
+            awaits_slow_payment: later.awaits_slow_payment.or(self.awaits_slow_payment),
             takeover_at_end: later.takeover_at_end.or(self.takeover_at_end),
         };
     }
 
     pub(super) fn apply(self, hold: &mut HoldView) {
         hold.state = self.state.unwrap_or(hold.state);
-        hold.slow = self.slow.unwrap_or(hold.slow);
+        hold.slow = self.awaits_slow_payment.unwrap_or(hold.slow);
         hold.expires_at = self.expires_at.unwrap_or(hold.expires_at);
         hold.expires_at.at = hold.expires_at.effective_at(self.takeover_at_end);
         if let Some(seats) = self.seats {
@@ -177,7 +177,7 @@ impl Change {
             Cause::PaymentStarted | Cause::PaymentEnded => expires_at.and_then(|_| {
                 hold(HoldEdit {
                     expires_at,
-                    slow: Some(entry.cause == Cause::PaymentStarted),
+                    awaits_slow_payment: Some(entry.cause == Cause::PaymentStarted),
                     ..HoldEdit::default()
                 })
             }),

@@ -47,7 +47,7 @@ impl Hall {
 
     /// Returns the seat states of a showing that moves to this hall and carries over the states in
     /// `retained`.
-    pub(super) fn states_with(&self, retained: &[SeatView]) -> Vec<SeatState> {
+    pub(super) fn states_carrying_over(&self, retained: &[SeatView]) -> Vec<SeatState> {
         let mut states: Vec<_> = self.seats.iter().map(|(_, first)| *first).collect();
         for seat in retained {
             if let Some(at) = self.index_of(&seat.seat) {

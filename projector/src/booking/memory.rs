@@ -77,12 +77,12 @@ impl PartitionState<Bookings> {
         if !changes.is_empty() {
             let opening = self.view_mut_or_default(&located.opening).ok_or(StoreError::Refused)?;
             opening
-                .check(&changes)
+                .validate_changes(&changes)
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, houses, &mut bumped));
         }
-        self.update_current(&located.opening, &located.event);
+        self.update_unclosed_openings(&located.opening, &located.event);
         Ok(())
     }
 }
@@ -98,7 +98,7 @@ impl Store for MemoryBookings {
     }
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.resume(partition).await?;
+        self.store.load_snapshot(partition).await?;
         self.checkpoint(partition).await
     }
 
@@ -107,7 +107,7 @@ impl Store for MemoryBookings {
         loop {
             self.store.prepare_event(batch, at).await?;
             let apply = |state: &mut PartitionState<Bookings>, located: &PositionedEvent| {
-                state.apply(located, &self.store.shared)
+                state.apply(located, &self.store.shared_data)
             };
             at = self.store.apply_until_blocked(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {
@@ -174,11 +174,11 @@ impl BookingReader for MemoryBookings {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<SeatMap>>, ViewError> {
         let read = |bookings: &Bookings| {
-            let (seats, hall) = bookings.showing(showing)?;
+            let (seats, hall) = bookings.seats_and_hall(showing)?;
             Some(SeatMap {
                 plan: bookings.brief.plan_of(showing)?,
                 version: seats.version,
-                seats: seats.all(hall),
+                seats: seats.all_seats(hall),
             })
         };
         self.store.read_opening(opening, partition, |bookings| bookings.and_then(read)).await
@@ -192,7 +192,7 @@ impl BookingReader for MemoryBookings {
         since: u64,
     ) -> Result<AsOf<Option<SeatChanges>>, ViewError> {
         let read = |bookings: &Bookings| {
-            let (seats, hall) = bookings.showing(showing)?;
+            let (seats, hall) = bookings.seats_and_hall(showing)?;
             let plan = bookings.brief.plan_of(showing)?;
             let changes =
                 || SeatChanges { plan, version: seats.version, seats: seats.changed_since(hall, since) };
@@ -307,7 +307,9 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
-        self.store.read_opening(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
+        self.store
+            .read_opening(opening, partition, |all| all.map(Bookings::guest_counts).unwrap_or_default())
+            .await
     }
 
     async fn booked_fares(
@@ -334,7 +336,7 @@ impl BookingReader for MemoryBookings {
         showing: &ShowingId,
         seat: &SeatId,
     ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
-        let read = |bookings: &Bookings| Some(bookings.showing(showing)?.0.history_of(seat));
+        let read = |bookings: &Bookings| Some(bookings.seats_and_hall(showing)?.0.history_of(seat));
         self.store
             .read_opening(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default())
             .await

@@ -19,7 +19,7 @@ const MAX_CACHED_SEATS: usize = 1_000_000;
 #[derive(Debug)]
 pub struct NamedHall {
     names: Names,
-    index: HashMap<SeatId, usize>,
+    index_by_seat: HashMap<SeatId, usize>,
     /// How many seats each category has.
     pub categories: BTreeMap<String, u64>,
     /// The plan's seat details, such as seat kinds and initially blocked seats.
@@ -32,17 +32,17 @@ impl NamedHall {
         let index = seats.map(|(nth, seat)| (seat.seat_guid.clone(), nth)).collect();
         let mut categories = BTreeMap::new();
         plan.seating.seats().for_each(|seat| *categories.entry(seat.category.clone()).or_default() += 1);
-        Self { names: Names::from_plan(&plan), index, categories, details: plan.details }
+        Self { names: Names::from_plan(&plan), index_by_seat: index, categories, details: plan.details }
     }
 
     /// Returns all seat ids, in arbitrary order.
     pub fn seats(&self) -> impl Iterator<Item = &SeatId> {
-        self.index.keys()
+        self.index_by_seat.keys()
     }
 
     /// Returns a seat's label, if the hall has that seat.
     pub fn label(&self, seat: &SeatId) -> Option<SeatLabel> {
-        self.names.label(*self.index.get(seat)?, seat.clone())
+        self.names.label(*self.index_by_seat.get(seat)?, seat.clone())
     }
 
     /// Returns the labels of `seats` in the given order, omitting unknown seats.
@@ -65,20 +65,20 @@ impl NamedHall {
 #[derive(Debug, Default)]
 struct NamedHallCache {
     halls: HashMap<(OpeningId, PlanName), Arc<NamedHall>>,
-    seats: usize,
+    seat_count: usize,
 }
 
 /// Looks up seat labels in the booking views, and caches them per plan.
 pub struct SeatNames {
     bookings: Arc<dyn BookingReader>,
-    partitions: u32,
+    partition_count: u32,
     cache: Mutex<NamedHallCache>,
 }
 
 impl SeatNames {
     /// Reads from `bookings`, the views of a log with `partitions` partitions.
     pub fn new(bookings: Arc<dyn BookingReader>, partitions: u32) -> Self {
-        Self { bookings, partitions, cache: Mutex::default() }
+        Self { bookings, partition_count: partitions, cache: Mutex::default() }
     }
 
     /// Drops the cached halls, because in a restored log a plan's name may refer to a different hall.
@@ -106,7 +106,7 @@ impl SeatNames {
         opening: &OpeningId,
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
-        self.bookings.hold(opening, partition_of(opening, self.partitions), hold).await
+        self.bookings.hold(opening, partition_of(opening, self.partition_count), hold).await
     }
 
     /// Returns a showing's current hall; `None` if the views do not have the showing yet.
@@ -115,7 +115,8 @@ impl SeatNames {
         opening: &OpeningId,
         showing: &ShowingId,
     ) -> Result<AsOf<Option<Arc<NamedHall>>>, ViewError> {
-        let plan = self.bookings.plan_of(opening, partition_of(opening, self.partitions), showing).await?;
+        let plan =
+            self.bookings.plan_of(opening, partition_of(opening, self.partition_count), showing).await?;
         let hall = match &plan.value {
             Some(plan) => Some(self.hall(opening, plan).await?),
             None => None,
@@ -134,14 +135,15 @@ impl SeatNames {
         if let Some(hall) = cache.halls.get(&key) {
             return Ok(Arc::clone(hall));
         }
-        let body = self.bookings.plan(opening, partition_of(opening, self.partitions), plan).await?.value;
+        let body =
+            self.bookings.plan(opening, partition_of(opening, self.partition_count), plan).await?.value;
         let missing_plan =
             || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
         let hall = Arc::new(NamedHall::from_plan(body.ok_or_else(missing_plan)?));
-        if cache.seats + hall.index.len() > MAX_CACHED_SEATS {
+        if cache.seat_count + hall.index_by_seat.len() > MAX_CACHED_SEATS {
             *cache = NamedHallCache::default();
         }
-        cache.seats += hall.index.len();
+        cache.seat_count += hall.index_by_seat.len();
         cache.halls.insert(key, Arc::clone(&hall));
         Ok(hall)
     }

@@ -33,7 +33,7 @@ pub(super) struct SeatHistoryRow {
     /// The event's offset, and the change's index within the event.
     pub(super) position: (Offset, i32),
     pub(super) seats: Vec<SeatId>,
-    pub(super) step: SeatHistoryEntry,
+    pub(super) entry: SeatHistoryEntry,
 }
 
 /// The rows that a batch writes. Only the final state of each row is retained.
@@ -102,7 +102,7 @@ impl BookingRows {
                 }
                 let increment = rows.version_increments;
                 rows.seats.extend(seats.iter().map(|seat| (seat.clone(), (step.state, increment))));
-                self.seat_history.push(SeatHistoryRow { opening, showing, position: at, seats, step });
+                self.seat_history.push(SeatHistoryRow { opening, showing, position: at, seats, entry: step });
             }
             Change::Hold(hold) => drop(self.holds.insert((opening, hold.hold), hold)),
             Change::HoldEdit(hold, edit) => match self.holds.get_mut(&(opening.clone(), hold)) {

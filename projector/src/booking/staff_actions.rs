@@ -102,10 +102,10 @@ fn describe_event(event: &Event) -> String {
 }
 
 fn describe_ledger_entry(entry: &Entry<'_>) -> String {
-    fn text(value: Option<impl ToString>) -> String {
+    fn display_or_empty(value: Option<impl ToString>) -> String {
         value.map(|value| value.to_string()).unwrap_or_default()
     }
-    let (showing, seats) = (text(entry.showing), format_seat_list(entry.seats));
+    let (showing, seats) = (display_or_empty(entry.showing), format_seat_list(entry.seats));
     match entry.cause {
         // This entry follows a cancellation's text, hence the leading comma.
         Cause::Blocked(reason) => format!(", {showing}: {seats} ({reason})"),
@@ -113,8 +113,8 @@ fn describe_ledger_entry(entry: &Entry<'_>) -> String {
         Cause::MovedFrom { blocked: None } => format!("{showing}: {seats} → "),
         Cause::MovedFrom { blocked: Some(reason) } => format!("{showing}: {seats} ({reason}) → "),
         Cause::MovedTo => seats,
-        Cause::Cancelled | Cause::CodeReplaced | Cause::CheckInUndone(_) => text(entry.booking),
-        Cause::Refunded => text(entry.payment),
+        Cause::Cancelled | Cause::CodeReplaced | Cause::CheckInUndone(_) => display_or_empty(entry.booking),
+        Cause::Refunded => display_or_empty(entry.payment),
         _ => String::new(),
     }
 }

@@ -6,11 +6,12 @@ use include_dir::{Dir, File, include_dir};
 use sqlx::SqlSafeStr;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 
-static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../migrations");
+static MIGRATION_FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../migrations");
 
 /// The schema migrations that `usher migrate` applies.
-pub static MIGRATIONS: LazyLock<Migrator> =
-    LazyLock::new(|| Migrator::with_migrations(FILES.files().filter_map(parse_migration).collect()));
+pub static MIGRATIONS: LazyLock<Migrator> = LazyLock::new(|| {
+    Migrator::with_migrations(MIGRATION_FILES.files().filter_map(parse_migration).collect())
+});
 
 /// Reads a file named `VERSION_DESCRIPTION.sql`.
 fn parse_migration(file: &'static File<'static>) -> Option<Migration> {
@@ -29,7 +30,7 @@ mod tests {
     fn embedded_migrations_match_those_that_sqlx_reads_from_disk() {
         let key = |it: &Migration| (it.version, it.description.to_string(), it.checksum.to_vec(), it.no_tx);
         let files = resolve_blocking(concat!(env!("CARGO_MANIFEST_DIR"), "/../migrations").as_ref()).unwrap();
-        assert_eq!(files.len(), FILES.files().count());
+        assert_eq!(files.len(), MIGRATION_FILES.files().count());
         assert!(MIGRATIONS.iter().map(key).eq(files.iter().map(|(migration, _)| key(migration))));
     }
 }

@@ -190,7 +190,7 @@ impl Rebuild for Checkpoints {
         let mut held = CancellableConnection::acquire(&self.pool).await.map_err(store_error)?;
         let clearing = async {
             let step = Batch { partition, follows: stale, to: Checkpoint::default(), events: Vec::new() };
-            let mut transaction = self.begin(&mut held.connection, &step).await?;
+            let mut transaction = self.begin_batch(&mut held.connection, &step).await?;
             self.delete_rows(&mut transaction, partition, partitions).await.map_err(store_error)?;
             if stale.position > 0 {
                 self.delete_halt(&mut transaction, partition).await.map_err(store_error)?;

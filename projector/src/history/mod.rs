@@ -91,7 +91,7 @@ impl HistoryDetails {
     }
 
     /// Merges in the details of a ledger entry.
-    fn add(&mut self, entry: &Entry<'_>) {
+    fn merge_entry(&mut self, entry: &Entry<'_>) {
         let seats = if entry.cause == Cause::MovedTo { entry.remaining } else { entry.seats };
         if let Some(showing) = entry.showing.filter(|_| !seats.is_empty() && !entry.is_first_half()) {
             self.seats.push(Seats { showing: showing.clone(), seats: seats.to_vec() });
@@ -111,7 +111,7 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
     let mut ledger_details = BTreeMap::<Ticket, HistoryDetails>::new();
     for entry in ledger::entries(event, None) {
         if let Some(ticket) = entry.ticket {
-            ledger_details.entry(ticket).or_default().add(&entry);
+            ledger_details.entry(ticket).or_default().merge_entry(&entry);
         }
     }
     let mut end_details = |ticket: &Ticket, state| HistoryDetails {

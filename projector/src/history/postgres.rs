@@ -18,7 +18,7 @@ use super::{
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, PositionedEvent, ViewError};
-use crate::tables::{REPORTING_INTERVAL, TableWriteError, Tables};
+use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 use crate::view_queries::{
     decode_json, decode_page, decode_rows, decode_ticket, fetch_rows, paged, with_checkpoint,
 };
@@ -141,11 +141,11 @@ struct HistoryColumns<'a> {
     times: Vec<i64>,
     event_types: Vec<&'a str>,
     details: Vec<String>,
-    for_all: Vec<bool>,
+    concerns_all_visitors: Vec<bool>,
 }
 
 impl<'a> HistoryColumns<'a> {
-    fn add(
+    fn add_row(
         &mut self,
         located: &'a PositionedEvent,
         ticket: &Ticket,
@@ -158,14 +158,14 @@ impl<'a> HistoryColumns<'a> {
         self.offsets.push(to_bigint(located.offset));
         self.times.push(event.at().0);
         self.event_types.push(event.kind());
-        self.for_all.push(event.concerns_all());
+        self.concerns_all_visitors.push(event.concerns_all());
         Ok(())
     }
 }
 
 #[async_trait]
 impl Tables for PostgresHistory {
-    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+    const STEP_INTERVAL: Duration = REPORTING_BATCH_INTERVAL;
     const IS_DEFERRABLE: bool = true;
 
     fn checkpoints(&self) -> &Checkpoints {
@@ -197,10 +197,10 @@ async fn insert_history(
     let (mut rows, mut first_error) = (HistoryColumns::default(), None);
     for located in &batch.events {
         for_each_ticket_detail(&located.event, |ticket, details| {
-            first_error = rows.add(located, ticket, &details).err().or(first_error.take());
+            first_error = rows.add_row(located, ticket, &details).err().or(first_error.take());
         });
         if located.event.concerns_all() {
-            rows.add(located, &ALL_VISITORS_TICKET, &HistoryDetails::default())?;
+            rows.add_row(located, &ALL_VISITORS_TICKET, &HistoryDetails::default())?;
         }
     }
     if let Some(first_error) = first_error {
@@ -216,7 +216,7 @@ async fn insert_history(
         )));
         let insert = insert.bind(&rows.openings[..]).bind(&rows.tickets[..]).bind(&rows.offsets[..]);
         let insert = insert.bind(&rows.times[..]).bind(&rows.event_types[..]).bind(&rows.details[..]);
-        insert.bind(&rows.for_all[..]).execute(connection).await?;
+        insert.bind(&rows.concerns_all_visitors[..]).execute(connection).await?;
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The index of a map with up to this many pairs has one shard.
 const MAX_UNSHARDED_LEN: usize = 1_024;
 /// Number of index shards in a large map, so that copying or growing one takes only microseconds.
-const INDEX_SHARDS: usize = 256;
+const INDEX_SHARD_COUNT: usize = 256;
 const PAIRS_PER_CHUNK: usize = 256;
 
 /// A chunked copy-on-write map. The pairs are in a dense list, because a hash table is up to half empty, and
@@ -23,14 +23,14 @@ pub(crate) struct CowMap<K, V> {
     /// The key-value pairs. Every chunk but the last is full.
     chunks: Vec<Arc<Vec<(K, V)>>>,
     /// The hash index, which stores each pair's position in the chunks.
-    shards: Vec<Arc<HashTable<u32>>>,
+    index_shards: Vec<Arc<HashTable<u32>>>,
     /// Randomly seeded, because keys come from untrusted clients.
     hasher: DefaultHashBuilder,
 }
 
 impl<K, V> Default for CowMap<K, V> {
     fn default() -> Self {
-        Self { chunks: Vec::new(), shards: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
+        Self { chunks: Vec::new(), index_shards: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
     }
 }
 
@@ -65,21 +65,22 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
         let mut map = Self::default();
         if capacity > MAX_UNSHARDED_LEN {
             // Add headroom, because keys are not spread evenly over the shards.
-            let each = capacity / INDEX_SHARDS + capacity / INDEX_SHARDS / 8;
-            map.shards = (0..INDEX_SHARDS).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
+            let each = capacity / INDEX_SHARD_COUNT + capacity / INDEX_SHARD_COUNT / 8;
+            map.index_shards =
+                (0..INDEX_SHARD_COUNT).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
         }
         map
     }
 
     /// The key's shard and hash.
-    fn locate(&self, key: &K) -> (usize, u64) {
+    fn shard_and_hash(&self, key: &K) -> (usize, u64) {
         let hash = self.hasher.hash_one(key);
-        (if self.shards.len() == 1 { 0 } else { (hash >> 32) as usize % INDEX_SHARDS }, hash)
+        (if self.index_shards.len() == 1 { 0 } else { (hash >> 32) as usize % INDEX_SHARD_COUNT }, hash)
     }
 
     fn position(&self, key: &K) -> Option<u32> {
-        let (shard, hash) = self.locate(key);
-        self.shards[shard].find(hash, |position| pair_at(&self.chunks, *position).0 == *key).copied()
+        let (shard, hash) = self.shard_and_hash(key);
+        self.index_shards[shard].find(hash, |position| pair_at(&self.chunks, *position).0 == *key).copied()
     }
 
     fn pair_mut(&mut self, position: u32) -> &mut (K, V) {
@@ -88,14 +89,15 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     }
 
     fn add_to_index(&mut self, position: u32) {
-        let (shard, hash) = self.locate(&pair_at(&self.chunks, position).0);
+        let (shard, hash) = self.shard_and_hash(&pair_at(&self.chunks, position).0);
         let rehash = |position: &u32| self.hasher.hash_one(&pair_at(&self.chunks, *position).0);
-        Arc::make_mut(&mut self.shards[shard]).insert_unique(hash, position, rehash);
+        Arc::make_mut(&mut self.index_shards[shard]).insert_unique(hash, position, rehash);
     }
 
     fn remove_from_index(&mut self, position: u32) {
-        let (shard, hash) = self.locate(&pair_at(&self.chunks, position).0);
-        if let Ok(entry) = Arc::make_mut(&mut self.shards[shard]).find_entry(hash, |other| *other == position)
+        let (shard, hash) = self.shard_and_hash(&pair_at(&self.chunks, position).0);
+        if let Ok(entry) =
+            Arc::make_mut(&mut self.index_shards[shard]).find_entry(hash, |other| *other == position)
         {
             entry.remove();
         }
@@ -119,8 +121,8 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
             return;
         }
         let len = self.len();
-        if len == MAX_UNSHARDED_LEN && self.shards.len() == 1 {
-            self.shards = Self::with_capacity(MAX_UNSHARDED_LEN + 1).shards;
+        if len == MAX_UNSHARDED_LEN && self.index_shards.len() == 1 {
+            self.index_shards = Self::with_capacity(MAX_UNSHARDED_LEN + 1).index_shards;
             (0..MAX_UNSHARDED_LEN as u32).for_each(|position| self.add_to_index(position));
         }
         if len.is_multiple_of(PAIRS_PER_CHUNK) {
@@ -159,8 +161,8 @@ where
     V: Clone + Deserialize<'de>,
 {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Pairs<K, V>(PhantomData<(K, V)>);
-        impl<'de, K, V> Visitor<'de> for Pairs<K, V>
+        struct PairsVisitor<K, V>(PhantomData<(K, V)>);
+        impl<'de, K, V> Visitor<'de> for PairsVisitor<K, V>
         where
             K: Clone + Eq + Hash + Deserialize<'de>,
             V: Clone + Deserialize<'de>,
@@ -177,7 +179,7 @@ where
                 Ok(map)
             }
         }
-        deserializer.deserialize_seq(Pairs(PhantomData))
+        deserializer.deserialize_seq(PairsVisitor(PhantomData))
     }
 }
 
@@ -189,7 +191,7 @@ mod tests {
 
     use super::*;
 
-    fn sorted(map: &CowMap<u16, u8>) -> BTreeMap<u16, u8> {
+    fn to_btree_map(map: &CowMap<u16, u8>) -> BTreeMap<u16, u8> {
         map.iter().map(|(key, value)| (*key, *value)).collect()
     }
 
@@ -204,7 +206,7 @@ mod tests {
                 map.remove(&key);
                 assert_eq!((map.get(&key), map.len()), (None, usize::from(left)));
             }
-            assert_eq!(sorted(&map), BTreeMap::new());
+            assert_eq!(to_btree_map(&map), BTreeMap::new());
         }
     }
 
@@ -240,8 +242,8 @@ mod tests {
                 }
             }
             prop_assert_eq!(map.len(), expected.len());
-            prop_assert_eq!(sorted(&map), expected);
-            prop_assert_eq!(sorted(&copy), as_it_was);
+            prop_assert_eq!(to_btree_map(&map), expected);
+            prop_assert_eq!(to_btree_map(&copy), as_it_was);
         }
     }
 }

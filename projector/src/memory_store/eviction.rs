@@ -25,7 +25,8 @@ impl<P: OpeningView> MemoryStore<P> {
         for state in self.partitions.iter() {
             let found: Vec<_> = {
                 let state = state.read();
-                let closed = state.openings.iter().filter(|(opening, _)| !state.current.contains(*opening));
+                let closed =
+                    state.openings.iter().filter(|(opening, _)| !state.unclosed_openings.contains(*opening));
                 closed
                     .filter_map(|(opening, stored)| Some((opening.clone(), stored.eviction_candidate()?)))
                     .collect()
@@ -33,7 +34,7 @@ impl<P: OpeningView> MemoryStore<P> {
             for (opening, (view, handle)) in found {
                 let handle = match handle {
                     Some(handle) => handle,
-                    None => view.spill(spill_file, &self.shared)?,
+                    None => view.spill(spill_file, &self.shared_data)?,
                 };
                 let mut state = state.write();
                 if let Some(stored) = state.openings.get_mut(&opening) {

@@ -31,7 +31,7 @@ pub(crate) use self::snapshot::{SnapshotStore, SnapshotTrigger};
 use self::stored::OpeningSlot;
 pub use crate::deprecated::memory_store::*;
 use crate::halt_state::HaltState;
-use crate::queue::is_current_after;
+use crate::queue::is_unclosed_after;
 use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
 
 /// Differs from the module path because operators' log filters match on it.
@@ -42,9 +42,9 @@ pub(crate) trait OpeningView:
     Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static
 {
     /// The view's name in error messages, e.g. `queue view`.
-    const VIEW: &'static str;
+    const DISPLAY_NAME: &'static str;
     /// The projection's name, e.g. `queue`.
-    const NAME: &'static str;
+    const PROJECTION_NAME: &'static str;
     /// The data that stays in memory when the opening is evicted.
     type Summary: Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static;
     /// Data shared between openings, which is serialised separately from them.
@@ -83,7 +83,7 @@ pub(crate) struct PartitionState<P: OpeningView> {
     pub(crate) halt_state: HaltState,
     openings: HashMap<OpeningId, OpeningSlot<P>>,
     /// The openings that have been scheduled and not yet closed.
-    current: BTreeSet<OpeningId>,
+    unclosed_openings: BTreeSet<OpeningId>,
     /// During a rebuild, the position that the view must reach before it serves reads again.
     rebuild_until: Offset,
     last_snapshot: LastSnapshot,
@@ -95,7 +95,7 @@ impl<P: OpeningView> Default for PartitionState<P> {
             checkpoint: Checkpoint::default(),
             halt_state: HaltState::default(),
             openings: HashMap::new(),
-            current: BTreeSet::new(),
+            unclosed_openings: BTreeSet::new(),
             rebuild_until: 0,
             last_snapshot: LastSnapshot::default(),
         }
@@ -108,7 +108,7 @@ impl<P: OpeningView> PartitionState<P> {
         self.openings.get_mut(opening)?.view_mut()
     }
 
-    pub(crate) fn add(&mut self, opening: OpeningId, view: P) {
+    pub(crate) fn add_opening(&mut self, opening: OpeningId, view: P) {
         self.openings.insert(opening, OpeningSlot::new(view));
     }
 
@@ -118,7 +118,7 @@ impl<P: OpeningView> PartitionState<P> {
         P: Default,
     {
         if !self.openings.contains_key(opening) {
-            self.add(opening.clone(), P::default());
+            self.add_opening(opening.clone(), P::default());
         }
         self.view_mut(opening)
     }
@@ -129,10 +129,10 @@ impl<P: OpeningView> PartitionState<P> {
     }
 
     /// Updates the set of scheduled, unclosed openings after `event`.
-    pub(crate) fn update_current(&mut self, opening: &OpeningId, event: &Event) {
-        match is_current_after(event) {
-            Some(true) => drop(self.current.insert(opening.clone())),
-            Some(false) => drop(self.current.remove(opening)),
+    pub(crate) fn update_unclosed_openings(&mut self, opening: &OpeningId, event: &Event) {
+        match is_unclosed_after(event) {
+            Some(true) => drop(self.unclosed_openings.insert(opening.clone())),
+            Some(false) => drop(self.unclosed_openings.remove(opening)),
             None => {}
         }
     }
@@ -146,7 +146,7 @@ impl<P: OpeningView> PartitionState<P> {
 #[derive(Debug)]
 pub(crate) struct MemoryStore<P: OpeningView> {
     partitions: Arc<Vec<RwLock<PartitionState<P>>>>,
-    pub(crate) shared: Arc<P::Shared>,
+    pub(crate) shared_data: Arc<P::Shared>,
     /// Ensures that only one opening is reloaded at a time, however many are requested.
     reload_lock: Arc<tokio::sync::Mutex<()>>,
     snapshots: Option<SnapshotStore>,
@@ -156,7 +156,7 @@ impl<P: OpeningView> Clone for MemoryStore<P> {
     fn clone(&self) -> Self {
         Self {
             partitions: Arc::clone(&self.partitions),
-            shared: Arc::clone(&self.shared),
+            shared_data: Arc::clone(&self.shared_data),
             reload_lock: Arc::clone(&self.reload_lock),
             snapshots: self.snapshots.clone(),
         }
@@ -164,7 +164,7 @@ impl<P: OpeningView> Clone for MemoryStore<P> {
 }
 
 fn view_error<P: OpeningView>(reason: impl ToString) -> ViewError {
-    ViewError { view: P::VIEW, reason: reason.to_string() }
+    ViewError { view: P::DISPLAY_NAME, reason: reason.to_string() }
 }
 
 impl<P: OpeningView> MemoryStore<P> {
@@ -173,13 +173,13 @@ impl<P: OpeningView> MemoryStore<P> {
         let partitions = (0..partitions).map(|_| RwLock::default()).collect();
         Self {
             partitions: Arc::new(partitions),
-            shared: Arc::default(),
+            shared_data: Arc::default(),
             reload_lock: Arc::default(),
             snapshots,
         }
     }
 
-    fn state(&self, partition: Partition) -> Result<&RwLock<PartitionState<P>>, ViewError> {
+    fn partition_state(&self, partition: Partition) -> Result<&RwLock<PartitionState<P>>, ViewError> {
         let missing = || view_error::<P>(format!("there is no partition {partition}"));
         self.partitions.get(partition as usize).ok_or_else(missing)
     }
@@ -189,7 +189,7 @@ impl<P: OpeningView> MemoryStore<P> {
         partition: Partition,
         read: impl FnOnce(&PartitionState<P>) -> T,
     ) -> Result<T, ViewError> {
-        Ok(read(&self.state(partition)?.read()))
+        Ok(read(&self.partition_state(partition)?.read()))
     }
 
     pub(crate) fn write<T>(
@@ -197,7 +197,7 @@ impl<P: OpeningView> MemoryStore<P> {
         partition: Partition,
         write: impl FnOnce(&mut PartitionState<P>) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
-        let state = self.state(partition).map_err(|error| StoreError::Unavailable(error.reason))?;
+        let state = self.partition_state(partition).map_err(|error| StoreError::Unavailable(error.reason))?;
         write(&mut state.write())
     }
 
@@ -207,10 +207,10 @@ impl<P: OpeningView> MemoryStore<P> {
     }
 
     /// Returns the openings of `partition` that have not closed, ordered by id.
-    pub(crate) fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
+    pub(crate) fn unclosed_openings(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         self.read(partition, |state| {
             state.require_complete()?;
-            Ok(state.as_of(state.current.iter().cloned().collect()))
+            Ok(state.as_of(state.unclosed_openings.iter().cloned().collect()))
         })?
     }
 
@@ -268,7 +268,7 @@ impl<P: OpeningView> MemoryStore<P> {
     ) -> Result<AsOf<T>, ViewError> {
         loop {
             self.ensure_resident(opening, partition).await?;
-            let state = self.state(partition)?.read();
+            let state = self.partition_state(partition)?.read();
             state.require_complete()?;
             let stored = state.openings.get(opening);
             let view = stored.and_then(OpeningSlot::view_and_mark_used);
@@ -302,14 +302,14 @@ impl<P: OpeningView> MemoryStore<P> {
         let handle =
             self.read(partition, |state| state.openings.get(opening).and_then(OpeningSlot::evicted_handle))?;
         let Some(handle) = handle else { return Ok(()) };
-        let view = match P::reload(&handle, &self.shared) {
+        let view = match P::reload(&handle, &self.shared_data) {
             Ok(view) => view,
             Err(fault) => {
                 self.reset_partition(partition, &fault)?;
                 return Err(view_error::<P>(fault));
             }
         };
-        let mut state = self.state(partition)?.write();
+        let mut state = self.partition_state(partition)?.write();
         if let Some(stored) = state.openings.get_mut(opening) {
             stored.restore(view, &handle);
         }
@@ -319,10 +319,10 @@ impl<P: OpeningView> MemoryStore<P> {
     /// Empties a partition whose spilled data cannot be read, so that its projection replays the log.
     fn reset_partition(&self, partition: Partition, fault: &SpillError) -> Result<(), ViewError> {
         warn!(
-            target: LOG_TARGET, view = P::VIEW, partition, %fault,
+            target: LOG_TARGET, view = P::DISPLAY_NAME, partition, %fault,
             "failed to reload an evicted opening; replaying the log"
         );
-        let mut state = self.state(partition)?.write();
+        let mut state = self.partition_state(partition)?.write();
         let rebuild_until = state.checkpoint.position.max(state.rebuild_until);
         *state = PartitionState { rebuild_until, ..PartitionState::default() };
         Ok(())

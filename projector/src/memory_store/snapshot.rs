@@ -29,7 +29,7 @@ pub const VERSION: u32 = 6;
 /// A periodic snapshot needs at least this many new records. Startup replays fewer in a fraction of a second.
 const MIN_NEW_RECORDS: u64 = 100_000;
 /// Replaying one log record takes about as long as writing this many snapshot bytes.
-const BYTES_PER_RECORD: u64 = 10_000;
+const SNAPSHOT_BYTES_PER_REPLAYED_RECORD: u64 = 10_000;
 
 /// The directory of the in-memory views' snapshots, and the log that they derive from.
 #[derive(Clone)]
@@ -48,7 +48,7 @@ impl std::fmt::Debug for SnapshotStore {
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct LastSnapshot {
     position: Offset,
-    bytes: u64,
+    size_bytes: u64,
 }
 
 /// Why a snapshot is being taken.
@@ -65,7 +65,7 @@ impl LastSnapshot {
     fn is_outdated(self, position: Offset, trigger: SnapshotTrigger) -> bool {
         let new = position.saturating_sub(self.position);
         let enough = if trigger == SnapshotTrigger::Periodic { MIN_NEW_RECORDS } else { 1 };
-        new >= enough && new.saturating_mul(BYTES_PER_RECORD) >= self.bytes
+        new >= enough && new.saturating_mul(SNAPSHOT_BYTES_PER_REPLAYED_RECORD) >= self.size_bytes
     }
 }
 
@@ -92,7 +92,7 @@ struct SnapshotEntry<B> {
 /// A point-in-time copy of a partition, from which a snapshot is written.
 struct CapturedPartition<P: OpeningView> {
     checkpoint: Checkpoint,
-    stops: HaltState,
+    halt_state: HaltState,
     openings: Vec<(OpeningId, bool, CapturedOpening<P>)>,
 }
 
@@ -110,10 +110,10 @@ impl<P: OpeningView> CapturedPartition<P> {
                 (_, Some(handle)) => CapturedOpening::Spilled(stored.summary().clone(), handle.clone()),
                 (None, None) => return None,
             };
-            Some((opening.clone(), state.current.contains(opening), captured_opening))
+            Some((opening.clone(), state.unclosed_openings.contains(opening), captured_opening))
         };
         let openings = state.openings.iter().filter_map(captured_opening).collect();
-        Self { checkpoint: state.checkpoint, stops: state.halt_state.clone(), openings }
+        Self { checkpoint: state.checkpoint, halt_state: state.halt_state.clone(), openings }
     }
 
     fn write(
@@ -132,17 +132,17 @@ impl<P: OpeningView> CapturedPartition<P> {
             std::thread::yield_now();
         }
         let common = P::write_shared(openings.iter().map(|written| &written.brief), common, spill_file)?;
-        Ok(SnapshotIndex { checkpoint: self.checkpoint, last, stops: self.stops, openings, common })
+        Ok(SnapshotIndex { checkpoint: self.checkpoint, last, stops: self.halt_state, openings, common })
     }
 }
 
 impl SnapshotStore {
-    fn file<P: OpeningView>(&self, partition: Partition) -> PathBuf {
-        self.directory.join(format!("{}-{partition}.snapshot", P::NAME))
+    fn snapshot_path<P: OpeningView>(&self, partition: Partition) -> PathBuf {
+        self.directory.join(format!("{}-{partition}.snapshot", P::PROJECTION_NAME))
     }
 
     /// Returns the fencing token of the record before `position`; `None` if the log has no such record.
-    async fn token_before(
+    async fn fencing_token_before(
         &self,
         partition: Partition,
         position: Offset,
@@ -157,7 +157,7 @@ impl SnapshotStore {
 }
 
 /// Deletes temporary files left by a process that was killed while writing `snapshot`.
-fn remove_unfinished(snapshot: &Path) -> std::io::Result<()> {
+fn remove_unfinished_snapshots(snapshot: &Path) -> std::io::Result<()> {
     let Some(directory) = snapshot.parent() else { return Ok(()) };
     for entry in std::fs::read_dir(directory)? {
         let path = entry?.path();
@@ -168,12 +168,12 @@ fn remove_unfinished(snapshot: &Path) -> std::io::Result<()> {
     Ok(())
 }
 
-fn unavailable(error: impl ToString) -> StoreError {
+fn unavailable_error(error: impl ToString) -> StoreError {
     StoreError::Unavailable(error.to_string())
 }
 
-fn version<P: OpeningView>() -> String {
-    format!("{} {VERSION}", P::NAME)
+fn snapshot_version_tag<P: OpeningView>() -> String {
+    format!("{} {VERSION}", P::PROJECTION_NAME)
 }
 
 impl<P: OpeningView> MemoryStore<P> {
@@ -189,17 +189,22 @@ impl<P: OpeningView> MemoryStore<P> {
             };
             let Some(captured) = captured else { continue };
             // If the log cannot be read now, a later pass takes the snapshot.
-            let Ok(Some(last)) = snapshots.token_before(partition, captured.checkpoint.position).await else {
+            let Ok(Some(last)) =
+                snapshots.fencing_token_before(partition, captured.checkpoint.position).await
+            else {
                 continue;
             };
-            let (file, common, position) =
-                (snapshots.file::<P>(partition), Arc::clone(&self.shared), captured.checkpoint.position);
+            let (file, common, position) = (
+                snapshots.snapshot_path::<P>(partition),
+                Arc::clone(&self.shared_data),
+                captured.checkpoint.position,
+            );
             let writing = tokio::task::spawn_blocking(move || {
                 run_exclusively(|| {
                     if let Some(directory) = file.parent() {
                         std::fs::create_dir_all(directory)?;
                     }
-                    snapshot::write(&file, &version::<P>(), |spill_file| {
+                    snapshot::write(&file, &snapshot_version_tag::<P>(), |spill_file| {
                         captured.write(last, &common, spill_file)
                     })?;
                     Ok::<_, SpillError>(std::fs::metadata(&file)?.len())
@@ -213,26 +218,26 @@ impl<P: OpeningView> MemoryStore<P> {
                 }
                 Err(fault) => return Err(fault),
             };
-            state.write().last_snapshot = LastSnapshot { position, bytes };
+            state.write().last_snapshot = LastSnapshot { position, size_bytes: bytes };
         }
         Ok(())
     }
 
     /// Loads an empty partition from its snapshot, if the snapshot belongs to this log.
-    pub(crate) async fn resume(&self, partition: Partition) -> Result<(), StoreError> {
+    pub(crate) async fn load_snapshot(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         // A partition that is being rebuilt had unreadable data, so it must not load the snapshot again.
         if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {
             return Ok(());
         }
-        let file = snapshots.file::<P>(partition);
+        let file = snapshots.snapshot_path::<P>(partition);
         let path = file.clone();
         let read = move || -> Result<(SnapshotIndex<P::Summary>, SpillFile, u64), SpillError> {
-            remove_unfinished(&path)?;
-            let (index, spill_file) = snapshot::read(&path, &version::<P>())?;
+            remove_unfinished_snapshots(&path)?;
+            let (index, spill_file) = snapshot::read(&path, &snapshot_version_tag::<P>())?;
             Ok((index, spill_file, std::fs::metadata(&path)?.len()))
         };
-        let read = tokio::task::spawn_blocking(read).await.map_err(unavailable)?;
+        let read = tokio::task::spawn_blocking(read).await.map_err(unavailable_error)?;
         let (index, spill_file, bytes) = match read {
             Ok(read) => read,
             Err(SpillError::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
@@ -244,13 +249,13 @@ impl<P: OpeningView> MemoryStore<P> {
                 return Ok(());
             }
         };
-        let before = snapshots.token_before(partition, index.checkpoint.position).await;
-        if before.map_err(unavailable)? != Some(index.last) {
+        let before = snapshots.fencing_token_before(partition, index.checkpoint.position).await;
+        if before.map_err(unavailable_error)? != Some(index.last) {
             warn!(target: LOG_TARGET, file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
-        P::register_shared(&self.shared, index.common, &spill_file);
-        let taken = LastSnapshot { position: index.checkpoint.position, bytes };
+        P::register_shared(&self.shared_data, index.common, &spill_file);
+        let taken = LastSnapshot { position: index.checkpoint.position, size_bytes: bytes };
         let mut state = PartitionState {
             checkpoint: index.checkpoint,
             halt_state: index.stops,
@@ -259,13 +264,13 @@ impl<P: OpeningView> MemoryStore<P> {
         };
         for SnapshotEntry { opening, is_current, brief, at } in index.openings {
             if is_current {
-                state.current.insert(opening.clone());
+                state.unclosed_openings.insert(opening.clone());
             }
             state
                 .openings
                 .insert(opening, OpeningSlot::Evicted { summary: brief, spilled: spill_file.at(at) });
         }
-        let current = state.current.clone();
+        let current = state.unclosed_openings.clone();
         self.write(partition, |begun| {
             *begun = state;
             Ok(())

@@ -8,10 +8,10 @@ use usher_shelf::SpillHandle;
 use super::OpeningView;
 
 /// Number of eviction passes that an opening survives after it was last used.
-const GRACE_PASSES: u32 = 1;
+const EVICTION_GRACE_PASSES: u32 = 1;
 /// Number of eviction passes that an opening survives after a reload, so that requests cannot force constant
 /// reloading. At one pass a minute, this is an hour.
-const GRACE_PASSES_AFTER_RELOAD: u32 = 60;
+const EVICTION_GRACE_PASSES_AFTER_RELOAD: u32 = 60;
 
 /// An opening's view: resident in memory, or evicted with only its summary.
 #[derive(Debug)]
@@ -21,7 +21,7 @@ pub(super) enum OpeningSlot<P: OpeningView> {
         /// The location of a copy on disk, if the view has not changed since it was reloaded.
         spilled: Option<SpillHandle>,
         /// Number of eviction passes that the view will still survive.
-        passes_left: AtomicU32,
+        eviction_passes_left: AtomicU32,
     },
     Evicted {
         summary: P::Summary,
@@ -31,7 +31,11 @@ pub(super) enum OpeningSlot<P: OpeningView> {
 
 impl<P: OpeningView> OpeningSlot<P> {
     pub(super) fn new(part: P) -> Self {
-        Self::Resident { view: Arc::new(part), spilled: None, passes_left: AtomicU32::new(GRACE_PASSES) }
+        Self::Resident {
+            view: Arc::new(part),
+            spilled: None,
+            eviction_passes_left: AtomicU32::new(EVICTION_GRACE_PASSES),
+        }
     }
 
     pub(super) fn view(&self) -> Option<&Arc<P>> {
@@ -50,16 +54,18 @@ impl<P: OpeningView> OpeningSlot<P> {
 
     /// Returns the resident view and postpones its eviction.
     pub(super) fn view_and_mark_used(&self) -> Option<&Arc<P>> {
-        if let Self::Resident { passes_left, .. } = self {
-            passes_left.fetch_max(GRACE_PASSES, Ordering::Relaxed);
+        if let Self::Resident { eviction_passes_left: passes_left, .. } = self {
+            passes_left.fetch_max(EVICTION_GRACE_PASSES, Ordering::Relaxed);
         }
         self.view()
     }
 
     pub(super) fn view_mut(&mut self) -> Option<&mut P> {
-        let Self::Resident { view: part, spilled: shelved, passes_left } = self else { return None };
+        let Self::Resident { view: part, spilled: shelved, eviction_passes_left: passes_left } = self else {
+            return None;
+        };
         *shelved = None;
-        *passes_left.get_mut() = GRACE_PASSES.max(*passes_left.get_mut());
+        *passes_left.get_mut() = EVICTION_GRACE_PASSES.max(*passes_left.get_mut());
         Some(Arc::make_mut(part))
     }
 
@@ -86,7 +92,7 @@ impl<P: OpeningView> OpeningSlot<P> {
             *self = Self::Resident {
                 view: part,
                 spilled: shelved,
-                passes_left: AtomicU32::new(GRACE_PASSES_AFTER_RELOAD),
+                eviction_passes_left: AtomicU32::new(EVICTION_GRACE_PASSES_AFTER_RELOAD),
             };
         }
     }
@@ -94,7 +100,9 @@ impl<P: OpeningView> OpeningSlot<P> {
     /// Counts one eviction pass. If the view is due for eviction, returns it with the location of any
     /// existing copy on disk.
     pub(super) fn eviction_candidate(&self) -> Option<(Arc<P>, Option<SpillHandle>)> {
-        let Self::Resident { view: part, spilled: shelved, passes_left } = self else { return None };
+        let Self::Resident { view: part, spilled: shelved, eviction_passes_left: passes_left } = self else {
+            return None;
+        };
         let less = |passes_left: u32| passes_left.checked_sub(1);
         let needed = passes_left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, less).is_ok();
         (!needed).then(|| (Arc::clone(part), shelved.clone()))
@@ -103,7 +111,7 @@ impl<P: OpeningView> OpeningSlot<P> {
     /// Replaces the view with its copy on disk, unless it has changed or been used since `written_view` was
     /// written.
     pub(super) fn evict(&mut self, written_view: &Arc<P>, handle: SpillHandle) {
-        let Self::Resident { view: part, passes_left, .. } = self else { return };
+        let Self::Resident { view: part, eviction_passes_left: passes_left, .. } = self else { return };
         if Arc::ptr_eq(part, written_view) && *passes_left.get_mut() == 0 {
             *self = Self::Evicted { summary: written_view.summary().clone(), spilled: handle };
         }

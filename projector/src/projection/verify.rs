@@ -35,7 +35,7 @@ impl Projection {
     }
 
     async fn verify_view(&self, view: &dyn Rebuild) -> Result<Option<Offset>, Interruption> {
-        let Self { partition, partitions, .. } = *self;
+        let Self { partition, partition_count: partitions, .. } = *self;
         let stored = self.store.checkpoint(partition).await?;
         let furthest = view.furthest(partition, partitions).await?;
         let is_foreign = !checkpoint_matches_log(&*self.log, partition, furthest).await?;
@@ -65,7 +65,7 @@ impl Projection {
         self.tracker.clear_errors();
         let to = find_divergence(&*self.log, self.partition, stale, |read| self.tracker.set_position(read))
             .await?;
-        Ok(outbox.rewind(self.partition, self.partitions, stale, to).await?)
+        Ok(outbox.rewind(self.partition, self.partition_count, stale, to).await?)
     }
 
     /// Distinguishes void (fenced-off) records from a log that was replaced under a running reader, which

@@ -131,7 +131,7 @@ impl QueueChange {
         let counted = |tickets, patch| small(tickets, Some(patch));
         let state = |state| status(StatusPatch::State(state));
         match &*located.event {
-            Event::OpeningScheduled(event) => status(scheduled_patch(event)),
+            Event::OpeningScheduled(event) => status(initial_status_patch(event)),
             Event::OpeningRescheduled(event) => status(StatusPatch::Rescheduled {
                 title: event.title.clone(),
                 titles: event.titles.clone(),
@@ -234,26 +234,26 @@ impl QueueChange {
 
 /// Why a step does not fit the view.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum StepError {
+pub(super) enum QueueChangeError {
     #[error("the opening was scheduled before")]
     AlreadyScheduled,
     #[error("the opening was never scheduled")]
     NotScheduled,
     #[error("no cohort")]
-    NoCohort,
+    CohortNotPrepared,
     #[error("a draw before the lobby closed")]
-    EarlyDraw,
+    DrawBeforeLobbyClosed,
     #[error("there is no ticket {0}")]
     UnknownTicket(Ticket),
     #[error("the cohort has {found} tickets, not {expected}")]
-    CohortSize { found: usize, expected: u32 },
+    CohortSizeMismatch { found: usize, expected: u32 },
 }
 
 impl OpeningStatus {
     /// Applies a patch, or returns why it is invalid.
-    pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), StepError> {
+    pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), QueueChangeError> {
         match patch {
-            StatusPatch::Scheduled(_) => return Err(StepError::AlreadyScheduled),
+            StatusPatch::Scheduled(_) => return Err(QueueChangeError::AlreadyScheduled),
             StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => {
                 (self.title, self.titles, self.poster) = (title, titles, poster);
                 (self.opens_at, self.drains_at, self.closes_at) = (opens_at, drains_at, closes_at);
@@ -286,7 +286,7 @@ fn with_deadline(ticket: Ticket, state: TicketState, deadline: Deadline) -> Tick
     TicketChange { deadline: Some(deadline), ..ticket_change(ticket, state) }
 }
 
-fn scheduled_patch(event: &OpeningScheduled) -> StatusPatch {
+fn initial_status_patch(event: &OpeningScheduled) -> StatusPatch {
     StatusPatch::Scheduled(Box::new(OpeningStatus {
         title: event.title.clone(),
         titles: event.titles.clone(),

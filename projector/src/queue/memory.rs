@@ -17,7 +17,7 @@ use usher_log::{Log, Partition};
 use usher_shelf::{SpillError, SpillFile};
 
 use self::queue::{PreparedDraw, Queue};
-use super::change::StepError;
+use super::change::QueueChangeError;
 use super::{HallChanges, OpeningStatus, QueueChange, QueueReader, StatusPatch, TicketView};
 use crate::history::{FunnelStage, MAX_HISTORY_ENTRIES, OpeningFunnel};
 use crate::memory_store::{MemoryStore, PartitionState, SnapshotStore, SnapshotTrigger};
@@ -27,7 +27,7 @@ use crate::store::{
 };
 
 /// Number of drawn tickets that are numbered before the write lock is released for readers.
-const NUMBERS_PER_LOCK: usize = 1_024;
+const DRAWN_NUMBERS_PER_WRITE_LOCK: usize = 1_024;
 
 /// Queue views in memory. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -81,22 +81,24 @@ impl MemoryQueues {
 
 impl PartitionState<Queue> {
     fn apply(&mut self, located: &PositionedEvent, prepared: PreparedDraw) -> Result<(), StoreError> {
-        let poison =
-            |error: StepError| StoreError::Poison { offset: located.offset, reason: error.to_string() };
+        let poison = |error: QueueChangeError| StoreError::Poison {
+            offset: located.offset,
+            reason: error.to_string(),
+        };
         let after = located.checkpoint_after();
         if let Some(step) = QueueChange::from_event(located) {
             match (self.view_mut(&located.opening), step) {
                 (None, QueueChange::Small { status: Some(StatusPatch::Scheduled(status)), halls, .. }) => {
-                    self.add(located.opening.clone(), Queue::new(*status, halls, after.position));
+                    self.add_opening(located.opening.clone(), Queue::new(*status, halls, after.position));
                 }
-                (None, _) => return Err(poison(StepError::NotScheduled)),
+                (None, _) => return Err(poison(QueueChangeError::NotScheduled)),
                 (Some(queue), step) => queue.apply(step, prepared, after.position).map_err(poison)?,
             }
         }
         if let Some(queue) = self.view_mut(&located.opening) {
             queue.record_history(located);
         }
-        self.update_current(&located.opening, &located.event);
+        self.update_unclosed_openings(&located.opening, &located.event);
         self.checkpoint = after;
         Ok(())
     }
@@ -148,7 +150,7 @@ impl MemoryQueues {
 
     /// Computes the result of a lobby close or draw without blocking readers, since a million tickets take a
     /// second. Nothing else writes to the partition meanwhile.
-    async fn prepare(
+    async fn prepare_draw(
         &self,
         partition: Partition,
         located: &PositionedEvent,
@@ -167,7 +169,7 @@ impl MemoryQueues {
             None => views
                 .store
                 .resident_view(&opening, partition)
-                .map(|queue| PreparedDraw::Cohort(queue.lobby())),
+                .map(|queue| PreparedDraw::Cohort(queue.lobby_tickets())),
             Some((seed, beacon)) => {
                 let draw =
                     views.store.resident_view(&opening, partition)?.draw_input(&seed, beacon.as_ref())?;
@@ -190,7 +192,9 @@ impl MemoryQueues {
         order: &[Ticket],
     ) -> Option<Vec<u32>> {
         let mut absent = Vec::new();
-        for (first, chunk) in (1u32..).step_by(NUMBERS_PER_LOCK).zip(order.chunks(NUMBERS_PER_LOCK)) {
+        for (first, chunk) in
+            (1u32..).step_by(DRAWN_NUMBERS_PER_WRITE_LOCK).zip(order.chunks(DRAWN_NUMBERS_PER_WRITE_LOCK))
+        {
             let assigned = self.store.write(partition, |state| {
                 Ok(state.view_mut(opening).map(|queue| queue.assign_drawn_numbers(first, chunk, &mut absent)))
             });
@@ -201,7 +205,7 @@ impl MemoryQueues {
     }
 }
 
-fn is_large_event(located: &PositionedEvent) -> bool {
+fn is_lobby_close_or_draw(located: &PositionedEvent) -> bool {
     matches!(*located.event, Event::LobbyClosed(_) | Event::DrawHeld(_))
 }
 
@@ -216,7 +220,7 @@ impl Store for MemoryQueues {
     }
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.store.resume(partition).await?;
+        self.store.load_snapshot(partition).await?;
         self.checkpoint(partition).await
     }
 
@@ -225,10 +229,10 @@ impl Store for MemoryQueues {
         loop {
             self.store.prepare_event(batch, at).await?;
             let mut prepared = match batch.events.get(at) {
-                Some(located) => self.prepare(batch.partition, located).await?,
+                Some(located) => self.prepare_draw(batch.partition, located).await?,
                 None => PreparedDraw::NotNeeded,
             };
-            at = self.store.apply_until_blocked(batch, at, is_large_event, |state, located| {
+            at = self.store.apply_until_blocked(batch, at, is_lobby_close_or_draw, |state, located| {
                 state.apply(located, std::mem::replace(&mut prepared, PreparedDraw::NotNeeded))
             })?;
             if at >= batch.events.len() {
@@ -269,7 +273,7 @@ impl QueueReader for MemoryQueues {
     }
 
     async fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.store.current(partition)
+        self.store.unclosed_openings(partition)
     }
 
     async fn hall_changes(
@@ -297,7 +301,9 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         ticket: &Ticket,
     ) -> Result<AsOf<Option<TicketView>>, ViewError> {
-        self.store.read_opening(opening, partition, |queue| queue.and_then(|queue| queue.view(ticket))).await
+        self.store
+            .read_opening(opening, partition, |queue| queue.and_then(|queue| queue.ticket_view(ticket)))
+            .await
     }
 
     async fn nth_waiting(

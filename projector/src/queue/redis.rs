@@ -60,19 +60,19 @@ const MAX_CONCURRENT_OPENINGS: usize = 32;
 /// The Lua scripts. Each is sent to Redis once and then invoked by its hash.
 #[derive(Debug)]
 struct Scripts {
-    step: Script,
-    join: Script,
-    absent: Script,
-    list: Script,
-    checkpoint: Script,
-    operator_action: Script,
-    tickets: Script,
-    nth: Script,
-    status: Script,
-    halls: Script,
-    current: Script,
+    apply_changes: Script,
+    apply_joins: Script,
+    mark_numbers_absent: Script,
+    write_list_chunk: Script,
+    set_checkpoint: Script,
+    resume_halted: Script,
+    read_tickets: Script,
+    read_nth_waiting: Script,
+    read_status: Script,
+    read_hall_changes: Script,
+    set_unclosed_openings: Script,
     rebuild: Script,
-    archive: Script,
+    evict_archived: Script,
 }
 
 /// The Redis keys of one opening.
@@ -81,38 +81,47 @@ struct OpeningKeys {
     status: String,
     tickets: String,
     /// The queue numbers whose visitors are not waiting. Tracking these makes a join free.
-    absent: String,
+    absent_numbers: String,
     /// Tickets that joined without a number, by lobby index; used until the draw.
     lobby: String,
     /// The states of lobby tickets that have changed, by lobby index; used until the draw.
     lobby_states: String,
     /// The drawn numbers of lobby tickets, by lobby index.
-    numbers: String,
+    drawn_numbers: String,
     moved_from: String,
     moved_to: String,
-    inflow: String,
-    outflow: String,
+    join_counts: String,
+    admission_counts: String,
     /// Maps each showing to the position after its last seat change, and the empty string to the position
     /// after the last change of the showing list.
-    halls: String,
-    cohort: String,
-    order: String,
+    hall_changes: String,
+    draw_cohort: String,
+    drawn_order: String,
 }
 
 impl OpeningKeys {
     /// The keys that grow with the number of visitors.
-    fn per_visitor(&self) -> [&str; 9] {
+    fn per_visitor_keys(&self) -> [&str; 9] {
         let Self {
-            tickets, absent, lobby, lobby_states, numbers, moved_from, moved_to, cohort, order, ..
+            tickets,
+            absent_numbers: absent,
+            lobby,
+            lobby_states,
+            drawn_numbers: numbers,
+            moved_from,
+            moved_to,
+            draw_cohort: cohort,
+            drawn_order: order,
+            ..
         } = self;
         [tickets, absent, lobby, lobby_states, numbers, moved_from, moved_to, cohort, order]
     }
 
     /// Returns all keys, starting with the status key.
-    fn all(&self) -> Vec<&str> {
-        [&*self.status, &self.inflow, &self.outflow, &self.halls]
+    fn all_keys(&self) -> Vec<&str> {
+        [&*self.status, &self.join_counts, &self.admission_counts, &self.hall_changes]
             .into_iter()
-            .chain(self.per_visitor())
+            .chain(self.per_visitor_keys())
             .collect()
     }
 }
@@ -124,7 +133,7 @@ pub struct RedisQueues {
     prefix: Arc<str>,
     scripts: Arc<Scripts>,
     /// Each opening's position, as last seen by this process.
-    positions: Arc<Mutex<HashMap<Partition, HashMap<OpeningId, Offset>>>>,
+    cached_positions: Arc<Mutex<HashMap<Partition, HashMap<OpeningId, Offset>>>>,
     ticket_reads: Arc<TicketReadBatcher>,
     archive: Option<Archive>,
 }
@@ -173,7 +182,7 @@ pub fn client_with(url: &str, login: &RedisCredentials<'_>) -> Result<Client, Re
     Client::build_with_tls(info, TlsCertificates { client_tls, root_cert })
 }
 
-fn with_layout(prefix: &str) -> String {
+fn versioned_prefix(prefix: &str) -> String {
     format!("{prefix}:{LAYOUT_VERSION}")
 }
 
@@ -195,34 +204,43 @@ impl RedisQueues {
     pub fn new(client: impl Into<Rotating<Client>>, prefix: &str) -> Result<Self, RedisError> {
         let connection = Connection::new(client.into())?;
         let scripts = Scripts {
-            step: Script::new(concat!(
+            apply_changes: Script::new(concat!(
                 include_str!("redis/flow.lua"),
                 include_str!("redis/lobby.lua"),
                 include_str!("redis/parts.lua"),
                 include_str!("redis/step.lua")
             )),
-            join: Script::new(concat!(
+            apply_joins: Script::new(concat!(
                 include_str!("redis/flow.lua"),
                 include_str!("redis/lobby.lua"),
                 include_str!("redis/join.lua")
             )),
-            absent: Script::new(concat!(include_str!("redis/parts.lua"), include_str!("redis/absent.lua"))),
-            list: Script::new(include_str!("redis/list.lua")),
-            checkpoint: Script::new(include_str!("redis/place.lua")),
-            operator_action: Script::new(include_str!("redis/act.lua")),
-            tickets: Script::new(concat!(include_str!("redis/lobby.lua"), include_str!("redis/tickets.lua"))),
-            nth: Script::new(include_str!("redis/nth.lua")),
-            status: Script::new(include_str!("redis/status.lua")),
-            halls: Script::new(include_str!("redis/halls.lua")),
-            current: Script::new(concat!(include_str!("redis/parts.lua"), include_str!("redis/current.lua"))),
+            mark_numbers_absent: Script::new(concat!(
+                include_str!("redis/parts.lua"),
+                include_str!("redis/absent.lua")
+            )),
+            write_list_chunk: Script::new(include_str!("redis/list.lua")),
+            set_checkpoint: Script::new(include_str!("redis/place.lua")),
+            resume_halted: Script::new(include_str!("redis/act.lua")),
+            read_tickets: Script::new(concat!(
+                include_str!("redis/lobby.lua"),
+                include_str!("redis/tickets.lua")
+            )),
+            read_nth_waiting: Script::new(include_str!("redis/nth.lua")),
+            read_status: Script::new(include_str!("redis/status.lua")),
+            read_hall_changes: Script::new(include_str!("redis/halls.lua")),
+            set_unclosed_openings: Script::new(concat!(
+                include_str!("redis/parts.lua"),
+                include_str!("redis/current.lua")
+            )),
             rebuild: Script::new(include_str!("redis/rebuild.lua")),
-            archive: Script::new(include_str!("redis/archive.lua")),
+            evict_archived: Script::new(include_str!("redis/archive.lua")),
         };
         Ok(Self {
             connection,
-            prefix: with_layout(prefix).into(),
+            prefix: versioned_prefix(prefix).into(),
             scripts: Arc::new(scripts),
-            positions: Arc::default(),
+            cached_positions: Arc::default(),
             ticket_reads: Arc::default(),
             archive: None,
         })
@@ -258,33 +276,33 @@ impl RedisQueues {
         OpeningKeys {
             status: key("status"),
             tickets: key("tickets"),
-            absent: key("absent"),
+            absent_numbers: key("absent"),
             lobby: key("lobby"),
             lobby_states: key("lobby-states"),
-            numbers: key("numbers"),
+            drawn_numbers: key("numbers"),
             moved_from: key("moved-from"),
             moved_to: key("moved-to"),
-            inflow: key("inflow"),
-            outflow: key("outflow"),
-            halls: key("halls"),
-            cohort: key("cohort"),
-            order: key("order"),
+            join_counts: key("inflow"),
+            admission_counts: key("outflow"),
+            hall_changes: key("halls"),
+            draw_cohort: key("cohort"),
+            drawn_order: key("order"),
         }
     }
 
     fn cached_position(&self, partition: Partition, opening: &OpeningId) -> Offset {
-        let positions = self.positions.lock();
+        let positions = self.cached_positions.lock();
         positions.get(&partition).and_then(|cached| cached.get(opening)).copied().unwrap_or(0)
     }
 
     fn cache_positions(&self, partition: Partition, positions: Vec<(OpeningId, Offset)>) {
-        let mut cached = self.positions.lock();
+        let mut cached = self.cached_positions.lock();
         cached.entry(partition).or_default().extend(positions);
     }
 
     /// Discards the cached positions of a partition's openings, which may be stale.
     fn clear_cached_positions(&self, partition: Partition) {
-        self.positions.lock().remove(&partition);
+        self.cached_positions.lock().remove(&partition);
     }
 
     /// Applies one opening's events from its current position, and returns its new position.

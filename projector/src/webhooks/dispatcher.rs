@@ -84,21 +84,21 @@ pub struct Dispatcher {
     /// Whether the last attempt failed, so that an outage is logged only once.
     is_failing: AtomicBool,
     /// Whether the receiver has responded with 410 Gone.
-    is_gone: AtomicBool,
+    is_receiver_gone: AtomicBool,
 }
 
 /// Why a delivery attempt failed, and the minimum delay before a retry.
 struct DeliveryError {
     failure: DeliveryFailure,
-    not_before: Duration,
+    min_retry_delay: Duration,
     /// Whether the receiver responded with 410 Gone.
-    gone: bool,
+    is_receiver_gone: bool,
 }
 
 impl DeliveryError {
     fn transient(fault: impl std::fmt::Display) -> Self {
         let failure = DeliveryFailure { fault: fault.to_string(), refused: false };
-        Self { failure, not_before: Duration::ZERO, gone: false }
+        Self { failure, min_retry_delay: Duration::ZERO, is_receiver_gone: false }
     }
 
     /// Classifies a response whose status is not a success.
@@ -107,7 +107,7 @@ impl DeliveryError {
         let is_transient = matches!(status, S::REQUEST_TIMEOUT | S::TOO_EARLY | S::TOO_MANY_REQUESTS);
         let refused = status.is_client_error() && !is_transient;
         let failure = DeliveryFailure { fault: format!("answered {status}"), refused };
-        Self { failure, not_before, gone: status == S::GONE }
+        Self { failure, min_retry_delay: not_before, is_receiver_gone: status == S::GONE }
     }
 }
 
@@ -131,7 +131,7 @@ impl Dispatcher {
             enricher: None,
             client: client.clone(),
             is_failing: AtomicBool::new(false),
-            is_gone: AtomicBool::new(false),
+            is_receiver_gone: AtomicBool::new(false),
         };
         Ok((0..receivers.len()).map(dispatcher).collect())
     }
@@ -146,7 +146,7 @@ impl Dispatcher {
         &self.receivers[self.receiver_index]
     }
 
-    fn lease(&self) -> Duration {
+    fn lease_duration(&self) -> Duration {
         self.policy.timeout + LEASE_MARGIN
     }
 
@@ -156,14 +156,16 @@ impl Dispatcher {
         let mut deliveries = JoinSet::new();
         let mut is_outbox_down = false;
         while !stop.is_cancelled() {
-            if dispatcher.policy.stop_when_gone && dispatcher.is_gone.load(Ordering::Relaxed) {
+            if dispatcher.policy.stop_when_gone && dispatcher.is_receiver_gone.load(Ordering::Relaxed) {
                 // Pending messages stay in the outbox for a reconfigured receiver.
                 stop.cancelled().await;
                 break;
             }
             let capacity = dispatcher.policy.lines - deliveries.len();
             let name = &dispatcher.receiver().name;
-            let taken = with_outbox_timeout(dispatcher.outbox.take(name, capacity, dispatcher.lease())).await;
+            let taken =
+                with_outbox_timeout(dispatcher.outbox.take(name, capacity, dispatcher.lease_duration()))
+                    .await;
             if let Err(error) = &taken
                 && !is_outbox_down
             {
@@ -221,11 +223,11 @@ impl Dispatcher {
             let Err(fault) = sent else {
                 self.record_success();
                 self.increment_counter("usher_webhooks_delivered_total");
-                with_outbox_timeout(self.outbox.delivered(queue, &message, self.lease())).await?;
+                with_outbox_timeout(self.outbox.delivered(queue, &message, self.lease_duration())).await?;
                 continue;
             };
             self.increment_counter("usher_webhooks_failed_total");
-            if fault.gone {
+            if fault.is_receiver_gone {
                 self.record_gone(queue);
                 if self.policy.stop_when_gone {
                     let delay = self.retry_delay(&message, &fault);
@@ -238,7 +240,8 @@ impl Dispatcher {
                 let delay = self.retry_delay(&message, &fault);
                 return with_outbox_timeout(self.outbox.failed(queue, &message, &fault.failure, delay)).await;
             }
-            with_outbox_timeout(self.outbox.bury(queue, &message, &fault.failure, self.lease())).await?;
+            with_outbox_timeout(self.outbox.bury(queue, &message, &fault.failure, self.lease_duration()))
+                .await?;
             self.increment_counter("usher_webhooks_dead_total");
             let (receiver, id, fault) = (&queue.receiver, &message.id, &fault.failure.fault);
             error!(
@@ -284,7 +287,7 @@ impl Dispatcher {
     fn retry_delay(&self, message: &Message, fault: &DeliveryError) -> Duration {
         let (first, max) = self.policy.back_off;
         let backoff = Backoff::new(first, max).with_jitter(0.75, 1.25);
-        backoff.jittered(message.attempts, rand::random()).max(fault.not_before)
+        backoff.jittered(message.attempts, rand::random()).max(fault.min_retry_delay)
     }
 
     fn increment_counter(&self, metric: &'static str) {
@@ -292,7 +295,7 @@ impl Dispatcher {
     }
 
     fn record_success(&self) {
-        if self.is_gone.swap(false, Ordering::Relaxed) {
+        if self.is_receiver_gone.swap(false, Ordering::Relaxed) {
             metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(0.0);
         }
         if self.is_failing.swap(false, Ordering::Relaxed) {
@@ -303,7 +306,7 @@ impl Dispatcher {
     /// Logs and reports that the receiver responded with 410 Gone.
     fn record_gone(&self, queue: &DeliveryQueue) {
         metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(1.0);
-        if !self.is_gone.swap(true, Ordering::Relaxed) {
+        if !self.is_receiver_gone.swap(true, Ordering::Relaxed) {
             let what_to_do = match self.policy.stop_when_gone {
                 true => "delivery is suspended until usher restarts: remove the receiver, or change its url",
                 false => "rejected webhooks are dead-lettered: remove the receiver, or change its url",

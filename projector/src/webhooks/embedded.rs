@@ -22,7 +22,7 @@ use uuid::Uuid;
 
 use self::lease::QueueLease;
 use super::PROJECTION_NAME;
-use super::message::{AddressedMessage, Message, MessageOrder, address_messages};
+use super::message::{AddressedMessage, Message, MessageOrder, messages_for_receivers};
 use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
 use super::receiver::Receiver;
 use crate::halt_state::HaltState;
@@ -30,11 +30,11 @@ use crate::repair::Repair;
 use crate::store::{Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Skip, Store, StoreError};
 
 /// Maps a partition to its checkpoint, as JSON.
-const CHECKPOINTS: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
+const CHECKPOINTS_TABLE: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
 /// Maps a receiver to its registration time, in milliseconds since the epoch.
-const RECEIVERS: TableDefinition<'_, &str, i64> = TableDefinition::new("receivers");
+const RECEIVERS_TABLE: TableDefinition<'_, &str, i64> = TableDefinition::new("receivers");
 /// Maps (receiver, opening, offset, part) to the message, as JSON.
-const MESSAGES: TableDefinition<'_, (&str, &str, u64, u32), &[u8]> = TableDefinition::new("messages");
+const MESSAGES_TABLE: TableDefinition<'_, (&str, &str, u64, u32), &[u8]> = TableDefinition::new("messages");
 /// How often a checkpoint is persisted while its batches produce no messages.
 const IDLE_CHECKPOINT_INTERVAL: Duration = Duration::from_secs(1);
 /// Size of redb's page cache.
@@ -50,7 +50,7 @@ struct StoredMessage {
 /// A partition's latest checkpoint, and when one was last persisted.
 #[derive(Debug, Clone, Copy)]
 struct CachedCheckpoint {
-    to: Checkpoint,
+    latest: Checkpoint,
     persisted_at: Instant,
 }
 
@@ -105,8 +105,8 @@ fn database_builder() -> Builder {
     builder
 }
 
-const MIN_ORDER: MessageOrder = MessageOrder { offset: 0, part: 0 };
-const MAX_ORDER: MessageOrder = MessageOrder { offset: u64::MAX, part: u32::MAX };
+const MIN_MESSAGE_ORDER: MessageOrder = MessageOrder { offset: 0, part: 0 };
+const MAX_MESSAGE_ORDER: MessageOrder = MessageOrder { offset: u64::MAX, part: u32::MAX };
 
 impl EmbeddedOutbox {
     /// Opens or creates the outbox in `file`, for the given receivers.
@@ -118,9 +118,9 @@ impl EmbeddedOutbox {
         let mut state = OutboxState::default();
         let transaction = database.begin_write().map_err(outbox_error)?;
         {
-            transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
-            transaction.open_table(RECEIVERS).map_err(outbox_error)?;
-            let messages = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
+            transaction.open_table(RECEIVERS_TABLE).map_err(outbox_error)?;
+            let messages = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
             for entry in messages.iter().map_err(outbox_error)? {
                 let (key, stored_message) = entry.map_err(outbox_error)?;
                 let (receiver, opening, _, _) = key.value();
@@ -128,19 +128,19 @@ impl EmbeddedOutbox {
                     OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
                 let queue = state.queues.entry((receiver.to_owned(), opening)).or_default();
                 let dead = from_json::<StoredMessage>(stored_message.value())?.dead;
-                *(if dead { &mut queue.dead } else { &mut queue.waiting }) += 1;
+                *(if dead { &mut queue.dead_letter_count } else { &mut queue.pending_count }) += 1;
             }
         }
         transaction.commit().map_err(outbox_error)?;
         Ok(Self { database: Arc::new(database), receivers, state: Arc::new(Mutex::new(state)) })
     }
 
-    fn state(&self) -> MutexGuard<'_, OutboxState> {
+    fn lock_state(&self) -> MutexGuard<'_, OutboxState> {
         self.state.lock()
     }
 
     /// Runs disk I/O on a blocking thread.
-    async fn blocking<T: Send + 'static>(
+    async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Self) -> Result<T, OutboxError> + Send + 'static,
     ) -> Result<T, OutboxError> {
@@ -150,11 +150,11 @@ impl EmbeddedOutbox {
     }
 
     fn read_checkpoint(&self, partition: Partition) -> Result<Checkpoint, OutboxError> {
-        if let Some(read) = self.state().checkpoints.get(&partition) {
-            return Ok(read.to);
+        if let Some(read) = self.lock_state().checkpoints.get(&partition) {
+            return Ok(read.latest);
         }
         let transaction = self.database.begin_read().map_err(outbox_error)?;
-        let checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+        let checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
         let checkpoint = checkpoints.get(partition).map_err(outbox_error)?;
         checkpoint.map_or(Ok(Checkpoint::default()), |checkpoint| from_json(checkpoint.value()))
     }
@@ -171,18 +171,18 @@ impl EmbeddedOutbox {
             return Err(OutboxError::Lost);
         }
         if new_messages.is_empty()
-            && let Some(read) = self.state().checkpoints.get_mut(&partition)
+            && let Some(read) = self.lock_state().checkpoints.get_mut(&partition)
             && read.persisted_at.elapsed() < IDLE_CHECKPOINT_INTERVAL
         {
             // Skip the disk write. After a crash these records are read again, and they produce no messages.
-            read.to = to;
+            read.latest = to;
             return Ok(());
         }
         let transaction = self.database.begin_write().map_err(outbox_error)?;
         {
-            let mut checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+            let mut checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
             checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(outbox_error)?;
-            let mut messages = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            let mut messages = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
             for AddressedMessage { receiver, opening, message } in &new_messages {
                 let stored_message = to_json(&StoredMessage { message: message.clone(), dead: false })?;
                 messages
@@ -191,10 +191,10 @@ impl EmbeddedOutbox {
             }
         }
         transaction.commit().map_err(outbox_error)?;
-        let mut state = self.state();
-        state.checkpoints.insert(partition, CachedCheckpoint { to, persisted_at: Instant::now() });
+        let mut state = self.lock_state();
+        state.checkpoints.insert(partition, CachedCheckpoint { latest: to, persisted_at: Instant::now() });
         for AddressedMessage { receiver, opening, .. } in new_messages {
-            state.queues.entry((receiver, opening)).or_default().waiting += 1;
+            state.queues.entry((receiver, opening)).or_default().pending_count += 1;
         }
         Ok(())
     }
@@ -207,19 +207,19 @@ impl EmbeddedOutbox {
         then: impl FnOnce(&mut QueueLease) + Send + 'static,
     ) -> Result<(), OutboxError> {
         let queue = queue.clone();
-        self.blocking(move |outbox| {
+        self.run_blocking(move |outbox| {
             let key = (queue.receiver.clone(), queue.opening.clone());
             let leased = |state: &OutboxState| {
-                state.queues.get(&key).and_then(|entry| entry.lease) == Some(queue.lease)
+                state.queues.get(&key).and_then(|entry| entry.lease_token) == Some(queue.lease)
             };
             // Check the lease inside the transaction, because a rewind ends leases.
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
-            if !leased(&outbox.state()) {
+            if !leased(&outbox.lock_state()) {
                 return Err(OutboxError::Lost);
             }
             change(&transaction)?;
             transaction.commit().map_err(outbox_error)?;
-            if let Some(entry) = outbox.state().queues.get_mut(&key) {
+            if let Some(entry) = outbox.lock_state().queues.get_mut(&key) {
                 then(entry);
             }
             Ok(())
@@ -228,7 +228,7 @@ impl EmbeddedOutbox {
     }
 
     /// Returns at most `limit` of a queue's dead letters or pending messages, in order.
-    fn messages(
+    fn read_messages(
         &self,
         receiver: &str,
         opening: &OpeningId,
@@ -236,9 +236,12 @@ impl EmbeddedOutbox {
         limit: usize,
     ) -> Result<Vec<Message>, OutboxError> {
         let transaction = self.database.begin_read().map_err(outbox_error)?;
-        let table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+        let table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
         let range = table
-            .range(message_key(receiver, opening, MIN_ORDER)..=message_key(receiver, opening, MAX_ORDER))
+            .range(
+                message_key(receiver, opening, MIN_MESSAGE_ORDER)
+                    ..=message_key(receiver, opening, MAX_MESSAGE_ORDER),
+            )
             .map_err(outbox_error)?;
         let mut found = Vec::new();
         for entry in range {
@@ -255,10 +258,12 @@ impl EmbeddedOutbox {
 
     fn queue_status(&self, receiver: &str, opening: &OpeningId) -> Result<DeliveryQueueStatus, OutboxError> {
         let key = (receiver.to_owned(), opening.clone());
-        let counts = self.state().queues.get(&key).map(|leased| (leased.waiting, leased.dead));
+        let counts =
+            self.lock_state().queues.get(&key).map(|leased| (leased.pending_count, leased.dead_letter_count));
         let (waiting, dead_count) = counts.unwrap_or_default();
-        let next = self.messages(receiver, opening, false, 1)?.pop();
-        let dead = self.messages(receiver, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS)?;
+        let next = self.read_messages(receiver, opening, false, 1)?.pop();
+        let dead =
+            self.read_messages(receiver, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS)?;
         Ok(DeliveryQueueStatus { receiver: receiver.to_owned(), waiting, next, dead, dead_count })
     }
 }
@@ -275,7 +280,7 @@ fn record_failure(
     message.refusals += u32::from(failure.refused);
     message.fault = Some(failure.fault.clone());
     move |transaction| {
-        let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+        let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
         let order = message.order;
         let stored_message = to_json(&StoredMessage { message, dead })?;
         table
@@ -292,7 +297,7 @@ impl Store for EmbeddedOutbox {
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.blocking(move |outbox| outbox.read_checkpoint(partition)).await.map_err(store_error)
+        self.run_blocking(move |outbox| outbox.read_checkpoint(partition)).await.map_err(store_error)
     }
 
     fn repair(&self) -> Repair<'_> {
@@ -301,25 +306,25 @@ impl Store for EmbeddedOutbox {
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         let new_messages = {
-            let state = self.state();
+            let state = self.lock_state();
             let is_registered = |receiver: &str, located: &PositionedEvent| {
                 state.registered_since.get(receiver).is_some_and(|since| located.event.at() >= *since)
             };
-            address_messages(&self.receivers, &batch.events, is_registered)
+            messages_for_receivers(&self.receivers, &batch.events, is_registered)
         };
         let (partition, follows, to) = (batch.partition, batch.follows, batch.to);
-        self.blocking(move |outbox| outbox.commit_batch(partition, follows, to, new_messages))
+        self.run_blocking(move |outbox| outbox.commit_batch(partition, follows, to, new_messages))
             .await
             .map_err(store_error)
     }
 
     async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
-        self.state().halts.entry(partition).or_default().stop = Some(stop.clone());
+        self.lock_state().halts.entry(partition).or_default().stop = Some(stop.clone());
         Ok(())
     }
 
     async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
-        Ok(self.state().halts.get(&partition).and_then(|stops| stops.stop.clone()))
+        Ok(self.lock_state().halts.get(&partition).and_then(|stops| stops.stop.clone()))
     }
 
     async fn go_on(
@@ -329,15 +334,15 @@ impl Store for EmbeddedOutbox {
         act: &OperatorAction,
     ) -> Result<(), StoreError> {
         let mut checkpoint = self.checkpoint(partition).await?;
-        self.state().halts.entry(partition).or_default().resume(&mut checkpoint, skip, act)?;
+        self.lock_state().halts.entry(partition).or_default().resume(&mut checkpoint, skip, act)?;
         let Some(Skip { follows, to }) = skip.copied() else { return Ok(()) };
-        self.blocking(move |outbox| outbox.commit_batch(partition, follows, to, Vec::new()))
+        self.run_blocking(move |outbox| outbox.commit_batch(partition, follows, to, Vec::new()))
             .await
             .map_err(store_error)
     }
 
     async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
-        Ok(self.state().halts.get(&partition).map(HaltState::acts).unwrap_or_default())
+        Ok(self.lock_state().halts.get(&partition).map(HaltState::acts).unwrap_or_default())
     }
 }
 
@@ -345,11 +350,11 @@ impl Store for EmbeddedOutbox {
 impl Outbox for EmbeddedOutbox {
     async fn know(&self, receivers: &[String]) -> Result<(), OutboxError> {
         let receivers = receivers.to_vec();
-        self.blocking(move |outbox| {
+        self.run_blocking(move |outbox| {
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             let mut known = HashMap::new();
             {
-                let mut table = transaction.open_table(RECEIVERS).map_err(outbox_error)?;
+                let mut table = transaction.open_table(RECEIVERS_TABLE).map_err(outbox_error)?;
                 for receiver in receivers {
                     let since =
                         table.get(receiver.as_str()).map_err(outbox_error)?.map(|since| since.value());
@@ -359,7 +364,7 @@ impl Outbox for EmbeddedOutbox {
                 }
             }
             transaction.commit().map_err(outbox_error)?;
-            outbox.state().registered_since = known;
+            outbox.lock_state().registered_since = known;
             Ok(())
         })
         .await
@@ -371,14 +376,14 @@ impl Outbox for EmbeddedOutbox {
         limit: usize,
         lease: Duration,
     ) -> Result<Vec<DeliveryQueue>, OutboxError> {
-        let (now, mut state) = (Instant::now(), self.state());
+        let (now, mut state) = (Instant::now(), self.lock_state());
         let queues = state.queues.iter_mut();
         let queues = queues.filter(|((owner, _), leased)| owner == receiver && leased.is_due(now));
         let mut queues: Vec<_> = queues.collect();
         queues.sort_by_key(|(_, leased)| leased.due_at);
         let taken = queues.into_iter().take(limit).map(|((_, opening), leased)| {
             let token = Uuid::new_v4();
-            leased.lease = Some(token);
+            leased.lease_token = Some(token);
             leased.leased_until = now + lease;
             DeliveryQueue { receiver: receiver.to_owned(), opening: opening.clone(), lease: token }
         });
@@ -387,7 +392,8 @@ impl Outbox for EmbeddedOutbox {
 
     async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError> {
         let queue = queue.clone();
-        self.blocking(move |outbox| outbox.messages(&queue.receiver, &queue.opening, false, limit)).await
+        self.run_blocking(move |outbox| outbox.read_messages(&queue.receiver, &queue.opening, false, limit))
+            .await
     }
 
     async fn delivered(
@@ -398,11 +404,11 @@ impl Outbox for EmbeddedOutbox {
     ) -> Result<(), OutboxError> {
         let (named, order) = (queue.clone(), message.order);
         let forget = move |transaction: &WriteTransaction| {
-            let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
             table.remove(message_key(&named.receiver, &named.opening, order)).map_err(outbox_error)?;
             Ok(())
         };
-        self.update_leased_queue(queue, forget, move |leased| leased.advance(lease)).await
+        self.update_leased_queue(queue, forget, move |leased| leased.finish_message(lease)).await
     }
 
     async fn failed(
@@ -413,7 +419,7 @@ impl Outbox for EmbeddedOutbox {
         retry_delay: Duration,
     ) -> Result<(), OutboxError> {
         let give_back = move |leased: &mut QueueLease| {
-            leased.lease = None;
+            leased.lease_token = None;
             leased.due_at = Instant::now() + retry_delay;
         };
         self.update_leased_queue(queue, record_failure(queue, message, failure, false), give_back).await
@@ -427,24 +433,25 @@ impl Outbox for EmbeddedOutbox {
         lease: Duration,
     ) -> Result<(), OutboxError> {
         let bury_one = move |leased: &mut QueueLease| {
-            leased.advance(lease);
-            leased.dead += 1;
+            leased.finish_message(lease);
+            leased.dead_letter_count += 1;
         };
         self.update_leased_queue(queue, record_failure(queue, message, failure, true), bury_one).await
     }
 
     async fn give_back(&self, queue: &DeliveryQueue) -> Result<(), OutboxError> {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         let leased = state.queues.get_mut(&(queue.receiver.clone(), queue.opening.clone()));
-        let leased = leased.filter(|leased| leased.lease == Some(queue.lease)).ok_or(OutboxError::Lost)?;
-        leased.lease = None;
+        let leased =
+            leased.filter(|leased| leased.lease_token == Some(queue.lease)).ok_or(OutboxError::Lost)?;
+        leased.lease_token = None;
         leased.due_at = Instant::now();
         Ok(())
     }
 
     async fn lines(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, OutboxError> {
         let opening = opening.clone();
-        self.blocking(move |outbox| {
+        self.run_blocking(move |outbox| {
             outbox.receivers.iter().map(|receiver| outbox.queue_status(&receiver.name, &opening)).collect()
         })
         .await
@@ -452,11 +459,11 @@ impl Outbox for EmbeddedOutbox {
 
     async fn redrive(&self, receiver: &str, opening: &OpeningId) -> Result<u64, OutboxError> {
         let (receiver, opening) = (receiver.to_owned(), opening.clone());
-        self.blocking(move |outbox| {
-            let dead = outbox.messages(&receiver, &opening, true, usize::MAX)?;
+        self.run_blocking(move |outbox| {
+            let dead = outbox.read_messages(&receiver, &opening, true, usize::MAX)?;
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             {
-                let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+                let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
                 for message in &dead {
                     let again =
                         Message { since: Timestamp::now(), attempts: 0, refusals: 0, ..message.clone() };
@@ -467,10 +474,10 @@ impl Outbox for EmbeddedOutbox {
                 }
             }
             transaction.commit().map_err(outbox_error)?;
-            let mut state = outbox.state();
+            let mut state = outbox.lock_state();
             let leased = state.queues.entry((receiver, opening)).or_default();
-            leased.waiting += dead.len() as u64;
-            leased.dead = leased.dead.saturating_sub(dead.len() as u64);
+            leased.pending_count += dead.len() as u64;
+            leased.dead_letter_count = leased.dead_letter_count.saturating_sub(dead.len() as u64);
             leased.due_at = leased.due_at.min(Instant::now());
             Ok(dead.len() as u64)
         })

@@ -29,7 +29,7 @@ const MAX_LAG_WAIT: Duration = Duration::from_secs(5);
 /// Completes messages from the booking view.
 #[derive(Clone)]
 pub(super) struct MessageEnricher {
-    names: Arc<SeatNames>,
+    seat_names: Arc<SeatNames>,
     /// When the process started. After a restart the views need time to catch up, however old a message is.
     started_at: Timestamp,
 }
@@ -37,13 +37,13 @@ pub(super) struct MessageEnricher {
 /// The hall that a message's seats are in, and its hold if the message lacks the details.
 type SeatContext = Option<(Arc<NamedHall>, Option<HoldView>)>;
 
-fn field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
+fn parse_field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
     T::deserialize(data.get(name)?).ok()
 }
 
 impl MessageEnricher {
     pub(super) fn new(names: &Arc<SeatNames>) -> Self {
-        Self { names: Arc::clone(names), started_at: Timestamp::now() }
+        Self { seat_names: Arc::clone(names), started_at: Timestamp::now() }
     }
 
     /// Returns the message's body with `places` and `amount`, or `None` if the caller should retry because
@@ -64,7 +64,7 @@ impl MessageEnricher {
         );
         let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
         let Some(mut body) = body else { return Some(message.body.clone()) };
-        let found = self.context(opening, message.kind, &body["data"]).await.ok();
+        let found = self.load_seat_context(opening, message.kind, &body["data"]).await.ok();
         // A view that has not reached the message's event may still have the showing's previous hall.
         let is_caught_up = found.as_ref().is_some_and(|found| found.position > message.order.offset);
         let context = found.and_then(|found| found.value);
@@ -78,7 +78,7 @@ impl MessageEnricher {
             return None;
         }
         let data = &mut body["data"];
-        let fares = field(data, FARES_FIELD).unwrap_or_default();
+        let fares = parse_field(data, FARES_FIELD).unwrap_or_default();
         data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
         // Omit a refund's amount if the view is lagging, because it could be wrong.
         if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
@@ -87,7 +87,7 @@ impl MessageEnricher {
         Some(body.to_string())
     }
 
-    async fn context(
+    async fn load_seat_context(
         &self,
         opening: &OpeningId,
         kind: WebhookKind,
@@ -95,19 +95,19 @@ impl MessageEnricher {
     ) -> Result<AsOf<SeatContext>, ViewError> {
         let needs_hold =
             matches!(kind, WebhookKind::RefundDue | WebhookKind::HoldReleased | WebhookKind::HoldExpired);
-        let found = match field(data, "hold").filter(|_| needs_hold) {
-            Some(hold) => Some(self.names.hold(opening, hold).await?),
+        let found = match parse_field(data, "hold").filter(|_| needs_hold) {
+            Some(hold) => Some(self.seat_names.hold(opening, hold).await?),
             None => None,
         };
         let hold = found.as_ref().and_then(|found| found.value.clone());
-        let showing = hold.as_ref().map(|hold| hold.showing.clone()).or_else(|| field(data, "showing"));
+        let showing = hold.as_ref().map(|hold| hold.showing.clone()).or_else(|| parse_field(data, "showing"));
         let Some(showing) = showing else {
             let position = found.map_or(0, |found| found.position);
             return Ok(AsOf { position, takeover: None, value: None });
         };
-        let mut hall = self.names.hall_of(opening, &showing).await?;
+        let mut hall = self.seat_names.hall_of(opening, &showing).await?;
         if let Some(plan) = hold.as_ref().and_then(|hold| hold.former_plan.as_ref()) {
-            hall.value = Some(self.names.hall(opening, plan).await?);
+            hall.value = Some(self.seat_names.hall(opening, plan).await?);
         }
         hall.position = found.map_or(hall.position, |found| found.position.min(hall.position));
         Ok(hall.map(|hall| hall.map(|hall| (hall, hold))))
@@ -124,14 +124,14 @@ fn add_places_and_amount(
     match hold {
         Some(hold) if kind == WebhookKind::RefundDue => {
             let (listed, seats): (Vec<SeatId>, _);
-            listed = field(data, "seats").unwrap_or_default();
-            (seats, fares) = ledger::refunded(field(data, "reason"), &listed, &fares, &hold.seats);
+            listed = parse_field(data, "seats").unwrap_or_default();
+            (seats, fares) = ledger::refunded(parse_field(data, "reason"), &listed, &fares, &hold.seats);
             (data["showing"], data["seats"]) = (json!(hold.showing), json!(seats));
         }
         Some(hold) => fares = hold.fares,
         None => {}
     }
-    let listed = |name| field::<Vec<SeatId>>(data, name).unwrap_or_default();
+    let listed = |name| parse_field::<Vec<SeatId>>(data, name).unwrap_or_default();
     let places = fares.priced(hall.labels(&SEAT_FIELDS.into_iter().flat_map(listed).collect::<Vec<_>>()));
     let amount = match kind {
         WebhookKind::BookingConfirmed | WebhookKind::RefundDue => Some(hall.total(&listed("seats"), &fares)),

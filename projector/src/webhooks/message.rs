@@ -55,7 +55,7 @@ pub(crate) struct AddressedMessage {
 
 /// Returns the messages that `events` produce for `receivers`, in order. `was_registered` tests whether a
 /// receiver existed when an event happened.
-pub(crate) fn address_messages(
+pub(crate) fn messages_for_receivers(
     receivers: &[Receiver],
     events: &[PositionedEvent],
     was_registered: impl Fn(&str, &PositionedEvent) -> bool,

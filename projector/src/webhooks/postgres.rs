@@ -19,7 +19,7 @@ use usher_reach::database::Database;
 use uuid::Uuid;
 
 use super::PROJECTION_NAME;
-use super::message::{Message, MessageOrder, address_messages};
+use super::message::{Message, MessageOrder, messages_for_receivers};
 use super::outbox::{DeliveryFailure, DeliveryQueue, DeliveryQueueStatus, Outbox, OutboxError};
 use super::receiver::Receiver;
 use crate::checkpoints::{Checkpoints, from_bigint, to_bigint};
@@ -145,7 +145,7 @@ impl PostgresOutbox {
         transaction.commit().await.map_err(outbox_error)
     }
 
-    async fn messages(
+    async fn read_messages(
         &self,
         receiver: &str,
         opening: &OpeningId,
@@ -187,7 +187,7 @@ impl Tables for PostgresOutbox {
         let (mut receivers, mut openings, mut offsets) = (Vec::new(), Vec::new(), Vec::new());
         let (mut parts, mut ids, mut kinds) = (Vec::new(), Vec::new(), Vec::new());
         let (mut bodies, mut times) = (Vec::new(), Vec::new());
-        for addressed_message in address_messages(&self.receivers, &batch.events, was_registered) {
+        for addressed_message in messages_for_receivers(&self.receivers, &batch.events, was_registered) {
             receivers.push(addressed_message.receiver);
             openings.push(addressed_message.opening.as_str().to_owned());
             offsets.push(to_bigint(addressed_message.message.order.offset));
@@ -274,7 +274,7 @@ impl Outbox for PostgresOutbox {
     }
 
     async fn next(&self, queue: &DeliveryQueue, limit: usize) -> Result<Vec<Message>, OutboxError> {
-        self.messages(&queue.receiver, &queue.opening, false, limit).await
+        self.read_messages(&queue.receiver, &queue.opening, false, limit).await
     }
 
     async fn delivered(
@@ -351,9 +351,9 @@ impl Outbox for PostgresOutbox {
         let mut lines = Vec::with_capacity(names.len());
         for name in &names {
             let (waiting, dead_count) = counts.get(name).copied().unwrap_or_default();
-            let next = self.messages(name, opening, false, 1).await?.pop();
+            let next = self.read_messages(name, opening, false, 1).await?.pop();
             let dead =
-                self.messages(name, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS).await?;
+                self.read_messages(name, opening, true, DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS).await?;
             lines.push(DeliveryQueueStatus { receiver: name.clone(), waiting, next, dead, dead_count });
         }
         Ok(lines)

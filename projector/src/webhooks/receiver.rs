@@ -87,7 +87,7 @@ pub fn generate_secret() -> SecretString {
     SecretString::from(format!("{SECRET_PREFIX}{}", STANDARD.encode(bytes)))
 }
 
-fn signer(secret: &SecretString) -> Option<Webhook> {
+fn signer_from_secret(secret: &SecretString) -> Option<Webhook> {
     let bytes = STANDARD.decode(secret.expose_secret().strip_prefix(SECRET_PREFIX)?).ok()?;
     if SECRET_BYTES.contains(&bytes.len()) { Webhook::from_bytes(bytes).ok() } else { None }
 }
@@ -115,7 +115,7 @@ impl Receiver {
         let Some(url) = url.parse().ok().filter(is_secure_url) else {
             return Err(ReceiverConfigError::Url(name));
         };
-        let signers: Option<Vec<_>> = secrets.iter().map(signer).collect();
+        let signers: Option<Vec<_>> = secrets.iter().map(signer_from_secret).collect();
         match signers {
             Some(signers) if (1..=MAX_SECRETS).contains(&signers.len()) => {
                 Ok(Self { name, url, prefixes, kinds: types, signers: RwLock::new(signers) })
@@ -164,7 +164,7 @@ mod tests {
 
     const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-    fn config() -> ReceiverConfig {
+    fn valid_config() -> ReceiverConfig {
         ReceiverConfig {
             name: "shop".into(),
             url: "https://shop.example/hooks".into(),
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn signature_matches_the_standard_webhooks_test_vector() {
-        let receiver = Receiver::new(config()).unwrap();
+        let receiver = Receiver::new(valid_config()).unwrap();
         let signature = receiver.sign(&test_vector_message(), Timestamp(1_614_265_330_999)).unwrap();
         assert_eq!(signature, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
     }
@@ -199,7 +199,8 @@ mod tests {
     fn both_secrets_sign_during_a_rotation() {
         let other = format!("whsec_{}", "A".repeat(32));
         let receiver =
-            Receiver::new(ReceiverConfig { secrets: vec![other.into(), SECRET.into()], ..config() }).unwrap();
+            Receiver::new(ReceiverConfig { secrets: vec![other.into(), SECRET.into()], ..valid_config() })
+                .unwrap();
         let signatures = receiver.sign(&test_vector_message(), Timestamp(1_614_265_330_000)).unwrap();
         let (new, old) = signatures.split_once(' ').unwrap();
         assert_eq!(old, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
@@ -208,7 +209,7 @@ mod tests {
 
     #[test]
     fn plain_http_is_accepted_only_for_loopback_urls() {
-        let with = |url: &str| Receiver::new(ReceiverConfig { url: url.into(), ..config() });
+        let with = |url: &str| Receiver::new(ReceiverConfig { url: url.into(), ..valid_config() });
         for url in ["https://shop.example/hooks", "http://127.0.0.1:9000/", "http://[::1]:9000/x"] {
             assert!(with(url).is_ok(), "{url}");
         }
@@ -223,7 +224,7 @@ mod tests {
     fn invalid_or_duplicate_names_and_malformed_secrets_are_rejected() {
         let with = |secrets: &[&str]| {
             let secrets = secrets.iter().map(|secret| SecretString::from(*secret)).collect();
-            Receiver::new(ReceiverConfig { secrets, ..config() }).map(drop)
+            Receiver::new(ReceiverConfig { secrets, ..valid_config() }).map(drop)
         };
         let wrong = Err(ReceiverConfigError::Secrets("shop".into()));
         for secrets in
@@ -232,9 +233,10 @@ mod tests {
             assert_eq!(with(secrets), wrong, "{secrets:?}");
         }
         assert_eq!(with(&[generate_secret().expose_secret()]), Ok(()));
-        let unnamed = Receiver::from_configs(vec![ReceiverConfig { name: "a shop".into(), ..config() }]);
+        let unnamed =
+            Receiver::from_configs(vec![ReceiverConfig { name: "a shop".into(), ..valid_config() }]);
         assert_eq!(unnamed.unwrap_err(), ReceiverConfigError::Name("a shop".into()));
-        let twice = Receiver::from_configs(vec![config(), config()]);
+        let twice = Receiver::from_configs(vec![valid_config(), valid_config()]);
         assert_eq!(twice.unwrap_err(), ReceiverConfigError::Twice("shop".into()));
     }
 
@@ -243,20 +245,20 @@ mod tests {
         let receiver = Receiver::new(ReceiverConfig {
             prefixes: vec!["film-".into()],
             types: vec![WebhookKind::RefundDue],
-            ..config()
+            ..valid_config()
         });
         let receiver = receiver.unwrap();
         let opening = |id: &str| OpeningId::new(id).unwrap();
         assert!(receiver.is_subscribed(&opening("film-a"), WebhookKind::RefundDue));
         assert!(!receiver.is_subscribed(&opening("film-a"), WebhookKind::SeatsHeld));
         assert!(!receiver.is_subscribed(&opening("concert"), WebhookKind::RefundDue));
-        let all = Receiver::new(config()).unwrap();
+        let all = Receiver::new(valid_config()).unwrap();
         assert!(all.is_subscribed(&opening("concert"), WebhookKind::SeatsHeld));
     }
 
     #[test]
     fn debug_output_does_not_contain_secrets() {
-        let shown = format!("{:?} {:?}", config(), Receiver::new(config()).unwrap());
+        let shown = format!("{:?} {:?}", valid_config(), Receiver::new(valid_config()).unwrap());
         assert!(!shown.contains("MfKQ"), "{shown}");
     }
 }

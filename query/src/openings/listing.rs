@@ -60,12 +60,12 @@ pub(crate) struct OpeningsDocument<'a> {
 /// A serialised list of openings, and the log positions that it reflects.
 #[derive(Debug)]
 pub(crate) struct PreparedList {
-    pub(crate) ready: PreparedResponse,
+    pub(crate) response: PreparedResponse,
     as_of: AsOf,
 }
 
 impl PreparedList {
-    fn covers(&self, (partition, position): (Partition, Offset)) -> bool {
+    fn has_reached(&self, (partition, position): (Partition, Offset)) -> bool {
         self.as_of.covers(partition, position)
     }
 }
@@ -81,15 +81,15 @@ pub(crate) struct OpeningIds {
 /// Caches recently requested lists of openings, and the ids that they are built from.
 #[derive(Debug, Default)]
 pub(crate) struct OpeningListCache {
-    recent: Mutex<Vec<(ListQuery, Arc<CacheSlot<PreparedList>>)>>,
-    all: CacheSlot<OpeningIds>,
-    current: CacheSlot<OpeningIds>,
+    recent_lists: Mutex<Vec<(ListQuery, Arc<CacheSlot<PreparedList>>)>>,
+    all_ids: CacheSlot<OpeningIds>,
+    unclosed_ids: CacheSlot<OpeningIds>,
 }
 
 impl OpeningListCache {
     /// Returns the cache slot for a query, evicting the least recently used one if necessary.
-    fn slot(&self, query: &ListQuery) -> Arc<CacheSlot<PreparedList>> {
-        let mut cached = self.recent.lock();
+    fn entry_for_query(&self, query: &ListQuery) -> Arc<CacheSlot<PreparedList>> {
+        let mut cached = self.recent_lists.lock();
         let existing = cached.iter().position(|(existing, _)| existing == query).map(|at| cached.remove(at));
         let newest = existing.unwrap_or_else(|| (query.clone(), Arc::default()));
         let slot = Arc::clone(&newest.1);
@@ -121,7 +121,7 @@ impl QueryState {
             let openings = self.queues.openings().await.map_err(view_unavailable)?;
             Ok((OpeningIds { openings, positions: BTreeMap::new() }, 0))
         };
-        self.lists.all.get(freshness, read).await
+        self.opening_lists.all_ids.get(freshness, read).await
     }
 
     /// Returns the ids of the openings that have not closed.
@@ -136,7 +136,7 @@ impl QueryState {
             openings.sort_unstable();
             Ok((OpeningIds { openings, positions }, 0))
         };
-        self.lists.current.get(freshness, read).await
+        self.opening_lists.unclosed_ids.get(freshness, read).await
     }
 
     /// Returns the opening ids that match the `closed` filter, and the known positions of their partitions.
@@ -194,14 +194,14 @@ impl QueryState {
             if status.is_rehearsal() && !query.rehearsals {
                 continue;
             }
-            let Some(body) = &status.prepared(query.compact)?.body else { continue };
+            let Some(body) = &status.prepared_response(query.compact)?.body else { continue };
             openings.push(serde_json::from_slice(body).map_err(Problem::internal)?);
             contents.push(status.content_hash);
         }
         let as_of = AsOf::several(positions.into_iter().collect());
         let document = OpeningsDocument { openings, next: next.as_ref().map(Option::as_ref), as_of };
         let ready = PreparedResponse::with_weak_etag(&document, &(&contents, &next, query.compact))?;
-        Ok(PreparedList { ready, as_of: document.as_of })
+        Ok(PreparedList { response: ready, as_of: document.as_of })
     }
 
     /// Returns the list for a query, from a cache shared by all callers.
@@ -210,7 +210,7 @@ impl QueryState {
         for partition in 0..self.config.partitions {
             self.wait_for_status(partition, 0).await?;
         }
-        let slot = self.lists.slot(&query);
+        let slot = self.opening_lists.entry_for_query(&query);
         let read = |freshness| {
             let (query, after) = (&query, &after);
             move |_| async move { Ok::<_, Problem>((self.build_list(query, after, freshness).await?, 0)) }
@@ -218,13 +218,15 @@ impl QueryState {
         let listed = slot.get(LIST_FRESHNESS, read(LIST_FRESHNESS)).await?;
         let is_valid = |(partition, _): &(Partition, Offset)| *partition < self.config.partitions;
         let requested_positions = || after.positions().iter().copied().filter(is_valid);
-        if requested_positions().all(|position| listed.value.covers(position)) {
+        if requested_positions().all(|position| listed.value.has_reached(position)) {
             return Ok(listed);
         }
         for (partition, position) in requested_positions() {
             self.wait_for_status(partition, position).await?;
         }
-        [&self.lists.all, &self.lists.current].into_iter().for_each(CacheSlot::invalidate);
+        [&self.opening_lists.all_ids, &self.opening_lists.unclosed_ids]
+            .into_iter()
+            .for_each(CacheSlot::invalidate);
         slot.invalidate();
         let newest = Freshness::latest(0);
         slot.get(newest, read(newest)).await

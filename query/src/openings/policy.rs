@@ -19,7 +19,7 @@ use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(policy))
+    OpenApiRouter::new().routes(routes!(get_policy))
 }
 
 /// A policy that also serialises fields with default values. `Policy` documents the fields.
@@ -135,7 +135,7 @@ impl From<&Policy> for FullPolicy {
 
 /// Get the current policy.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/policy", tag = "console",
+    get, path = "/v1/openings/{opening}/policy", operation_id = "policy", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
@@ -144,14 +144,14 @@ impl From<&Policy> for FullPolicy {
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn policy(
+async fn get_policy(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
     let status = queue_status
         .value

@@ -45,7 +45,7 @@ const MAX_SOLD_OUT_SPEEDUP: f64 = 3.0;
 /// Estimates are capped at a week.
 const MAX_ETA_MS: f64 = 604_800_000.0;
 #[allow(clippy::cast_precision_loss, reason = "ten thousand")]
-const BUCKET_S: f64 = BUCKET_MS as f64 / 1_000.0;
+const BUCKET_SECONDS: f64 = BUCKET_MS as f64 / 1_000.0;
 
 /// An estimate with bounds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
@@ -79,7 +79,7 @@ pub(crate) struct AdmissionRate {
     closes_at: Timestamp,
     /// The maximum admissions per bucket that the policy allows.
     max_per_bucket: f64,
-    simulate_admissions: RateSource,
+    rate_source: RateSource,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -93,8 +93,8 @@ enum RateSource {
 /// Admission statistics over complete buckets.
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct MeasuredRate {
-    buckets: u32,
-    admitted: u32,
+    bucket_count: u32,
+    admitted_count: u32,
     /// Mean admissions per bucket.
     mean: f64,
     /// Variance of the admissions per bucket.
@@ -112,8 +112,8 @@ impl AdmissionRate {
         let per_minute = status.policy.admissions_per_minute.map_or(f64::INFINITY, f64::from);
         Some(Self {
             closes_at: status.closes_at,
-            max_per_bucket: per_minute * BUCKET_S / 60.0,
-            simulate_admissions: flow,
+            max_per_bucket: per_minute * BUCKET_SECONDS / 60.0,
+            rate_source: flow,
         })
     }
 
@@ -121,7 +121,7 @@ impl AdmissionRate {
     /// `visitors_until_sold_out` is set if admissions continue after the seats sell out.
     pub(crate) fn eta(&self, ahead: u32, visitors_until_sold_out: Option<f64>, now: Timestamp) -> Eta {
         let n = f64::from(ahead) + 1.0;
-        let (expected, early, late) = match &self.simulate_admissions {
+        let (expected, early, late) = match &self.rate_source {
             RateSource::MeasuredRate(measured) => {
                 let (expected, early, late) = measured.wait_seconds(n);
                 let beyond = visitors_until_sold_out.map_or(0.0, |visitors| (1.0 - visitors / n).max(0.0));
@@ -143,41 +143,41 @@ impl AdmissionRate {
     }
 
     /// Returns the basis of the estimates: `measured` or `policy`.
-    pub(crate) fn basis(&self) -> &'static str {
-        match self.simulate_admissions {
+    pub(crate) fn estimate_basis(&self) -> &'static str {
+        match self.rate_source {
             RateSource::MeasuredRate(_) => "measured",
             RateSource::Policy(_) => "policy",
         }
     }
 
     /// Returns the length of the measurement in seconds.
-    pub(crate) fn measured_s(&self) -> u32 {
+    pub(crate) fn measured_seconds(&self) -> u32 {
         let bucket_s = u32::try_from(BUCKET_MS / 1_000).unwrap_or_default();
-        self.measured().map_or(0, |measured| measured.buckets * bucket_s)
+        self.measured_rate().map_or(0, |measured| measured.bucket_count * bucket_s)
     }
 
     /// Returns the number of admissions during the measurement.
-    pub(crate) fn admitted(&self) -> u32 {
-        self.measured().map_or(0, |measured| measured.admitted)
+    pub(crate) fn admitted_count(&self) -> u32 {
+        self.measured_rate().map_or(0, |measured| measured.admitted_count)
     }
 
     /// Returns the long-run admission rate and its bounds.
     pub(crate) fn rate_bounds(&self) -> RateBounds {
-        match &self.simulate_admissions {
+        match &self.rate_source {
             RateSource::Policy(speed) => *speed,
-            RateSource::MeasuredRate(MeasuredRate { buckets, mean, variance, .. }) => {
+            RateSource::MeasuredRate(MeasuredRate { bucket_count: buckets, mean, variance, .. }) => {
                 let spread = Z_SCORE * (variance / f64::from(*buckets)).sqrt();
                 RateBounds {
-                    expected: mean / BUCKET_S,
-                    slowest: (mean - spread).max(0.0) / BUCKET_S,
-                    fastest: Some((mean + spread) / BUCKET_S),
+                    expected: mean / BUCKET_SECONDS,
+                    slowest: (mean - spread).max(0.0) / BUCKET_SECONDS,
+                    fastest: Some((mean + spread) / BUCKET_SECONDS),
                 }
             }
         }
     }
 
-    fn measured(&self) -> Option<&MeasuredRate> {
-        match &self.simulate_admissions {
+    fn measured_rate(&self) -> Option<&MeasuredRate> {
+        match &self.rate_source {
             RateSource::MeasuredRate(measured) => Some(measured),
             RateSource::Policy(_) => None,
         }
@@ -204,7 +204,7 @@ impl MeasuredRate {
         let observed =
             VARIANCE_BLOCK_SIZES.iter().filter_map(|size| variance(&counts, *size)).fold(0.0, f64::max);
         let variance = if counts.len() < MIN_BUCKETS_FOR_VARIANCE { observed.max(mean) } else { observed };
-        Some(Self { buckets, admitted, mean, variance })
+        Some(Self { bucket_count: buckets, admitted_count: admitted, mean, variance })
     }
 
     /// Returns the expected, earliest and latest seconds until the `n`th admission.
@@ -212,12 +212,12 @@ impl MeasuredRate {
         let Self { mean, variance, .. } = *self;
         // The roots of a x^2 - b x + n^2 = 0.
         let wide = Z_SCORE * Z_SCORE * variance;
-        let a = mean * mean - wide / f64::from(self.buckets);
+        let a = mean * mean - wide / f64::from(self.bucket_count);
         let b = 2.0 * n * mean + wide;
         let root = (b * b - 4.0 * a * n * n).max(0.0).sqrt();
         let early = 2.0 * n * n / (b + root);
         let late = if a > 0.0 { (b + root) / (2.0 * a) } else { f64::INFINITY };
-        (n / mean * BUCKET_S, early * BUCKET_S, late * BUCKET_S)
+        (n / mean * BUCKET_SECONDS, early * BUCKET_SECONDS, late * BUCKET_SECONDS)
     }
 }
 
@@ -264,7 +264,7 @@ mod tests {
 
     const HOUR_MS: i64 = 3_600_000;
     /// The time of the simulated request, in the middle of a bucket.
-    const NOW: i64 = HOUR_MS + 3_700;
+    const REQUEST_TIME_MS: i64 = HOUR_MS + 3_700;
 
     /// A deterministic pseudo-random generator.
     struct SeededRng(u64);
@@ -284,8 +284,8 @@ mod tests {
             closes_at: Timestamp(100 * HOUR_MS),
             ..OpeningStatus::default()
         };
-        let window = NOW - BUCKET_MS * BUCKETS as i64;
-        for at in admissions.iter().filter(|at| (window..NOW).contains(*at)) {
+        let window = REQUEST_TIME_MS - BUCKET_MS * BUCKETS as i64;
+        for at in admissions.iter().filter(|at| (window..REQUEST_TIME_MS).contains(*at)) {
             *status.outflow.entry(at.div_euclid(BUCKET_MS) * BUCKET_MS).or_default() += 1;
         }
         status
@@ -293,10 +293,10 @@ mod tests {
 
     /// Returns the estimate for a visitor with 399 ahead, and their actual admission time.
     fn estimate_and_actual(admissions: &[i64]) -> (Eta, Timestamp) {
-        let eta = AdmissionRate::from_status(&status_with_admissions(admissions), Timestamp(NOW))
+        let eta = AdmissionRate::from_status(&status_with_admissions(admissions), Timestamp(REQUEST_TIME_MS))
             .unwrap()
-            .eta(399, None, Timestamp(NOW));
-        let turn = admissions.iter().filter(|at| **at >= NOW).nth(399).unwrap();
+            .eta(399, None, Timestamp(REQUEST_TIME_MS));
+        let turn = admissions.iter().filter(|at| **at >= REQUEST_TIME_MS).nth(399).unwrap();
         (eta, Timestamp(*turn))
     }
 
@@ -359,7 +359,7 @@ mod tests {
     #[test]
     fn estimate_ignores_the_initial_burst_and_the_incomplete_bucket() {
         // 200 admissions at once when the opening opens, then one every two seconds.
-        let opened = NOW - 95_000;
+        let opened = REQUEST_TIME_MS - 95_000;
         let admissions: Vec<i64> =
             (0..200).map(|_| opened).chain((0..2_000).map(|i| opened + 2_000 * i)).collect();
         let (eta, turn) = estimate_and_actual(&admissions);
@@ -368,22 +368,28 @@ mod tests {
 
     #[test]
     fn paused_time_does_not_lower_the_measured_rate() {
-        let resumed = NOW - 45_000;
+        let resumed = REQUEST_TIME_MS - 45_000;
         let admissions: Vec<i64> = simulate_admissions(|| 250.0)
             .into_iter()
             .filter(|at| !(resumed - 150_000..resumed).contains(at))
             .collect();
         let mut status = status_with_admissions(&admissions);
         let estimate = |status: &OpeningStatus| {
-            let eta =
-                AdmissionRate::from_status(status, Timestamp(NOW)).unwrap().eta(399, None, Timestamp(NOW));
-            eta.expected.ms_since(Timestamp(NOW))
+            let eta = AdmissionRate::from_status(status, Timestamp(REQUEST_TIME_MS)).unwrap().eta(
+                399,
+                None,
+                Timestamp(REQUEST_TIME_MS),
+            );
+            eta.expected.ms_since(Timestamp(REQUEST_TIME_MS))
         };
         status.admits_since = Timestamp(resumed);
         assert!((99_000..101_000).contains(&estimate(&status)), "{}", estimate(&status));
         // Right after resuming nothing is measured, so the estimate comes from the policy.
-        status.admits_since = Timestamp(NOW);
-        assert_eq!(AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap().basis(), "policy");
+        status.admits_since = Timestamp(REQUEST_TIME_MS);
+        assert_eq!(
+            AdmissionRate::from_status(&status, Timestamp(REQUEST_TIME_MS)).unwrap().estimate_basis(),
+            "policy"
+        );
     }
 
     #[test]
@@ -398,9 +404,12 @@ mod tests {
         let admitted: u32 = status.outflow.range(back..).map(|(_, count)| count).sum();
         let mut estimate_s = |joined| {
             status.inflow.insert(back, joined);
-            let eta =
-                AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap().eta(51, None, Timestamp(NOW));
-            [eta.expected, eta.late].map(|at| at.ms_since(Timestamp(NOW)) / 1_000)
+            let eta = AdmissionRate::from_status(&status, Timestamp(REQUEST_TIME_MS)).unwrap().eta(
+                51,
+                None,
+                Timestamp(REQUEST_TIME_MS),
+            );
+            [eta.expected, eta.late].map(|at| at.ms_since(Timestamp(REQUEST_TIME_MS)) / 1_000)
         };
         assert_eq!(estimate_s(admitted + 52), [13, 17]);
         assert!(estimate_s(10)[0] > 60, "the others were waiting all that time");
@@ -409,12 +418,12 @@ mod tests {
     #[test]
     fn high_variance_makes_the_closing_time_the_late_bound() {
         let mut status = status_with_admissions(&[]);
-        status.closes_at = Timestamp(NOW + 1_000_000);
+        status.closes_at = Timestamp(REQUEST_TIME_MS + 1_000_000);
         for (start, count) in [(250_000, 1), (200_000, 1), (30_000, 400)] {
             status.outflow.insert(HOUR_MS - start, count);
         }
-        let pace = AdmissionRate::from_status(&status, Timestamp(NOW)).unwrap();
-        let eta = pace.eta(399, None, Timestamp(NOW));
+        let pace = AdmissionRate::from_status(&status, Timestamp(REQUEST_TIME_MS)).unwrap();
+        let eta = pace.eta(399, None, Timestamp(REQUEST_TIME_MS));
         assert_eq!(eta.late, status.closes_at);
         assert!(eta.early < eta.expected && pace.rate_bounds().slowest < pace.rate_bounds().expected);
     }
@@ -430,7 +439,7 @@ mod tests {
             pace.eta(9, None, Timestamp(0)),
             Eta { expected: at_rate, early: at_rate, late: at_turnover }
         );
-        assert_eq!((pace.basis(), pace.measured_s()), ("policy", 0));
+        assert_eq!((pace.estimate_basis(), pace.measured_seconds()), ("policy", 0));
         status.policy.admissions_per_minute = None;
         let eta = AdmissionRate::from_status(&status, Timestamp(0)).unwrap().eta(9, None, Timestamp(0));
         assert_eq!(eta, Eta { expected: at_turnover, early: Timestamp(0), late: at_turnover });
@@ -440,12 +449,12 @@ mod tests {
     fn wait_after_selling_out_is_shorter_unless_the_rate_limit_applies() {
         let mut status = status_with_admissions(&simulate_admissions(|| 250.0));
         let estimate = |status: &OpeningStatus, visitors_until_sold_out| {
-            let eta = AdmissionRate::from_status(status, Timestamp(NOW)).unwrap().eta(
+            let eta = AdmissionRate::from_status(status, Timestamp(REQUEST_TIME_MS)).unwrap().eta(
                 399,
                 Some(visitors_until_sold_out),
-                Timestamp(NOW),
+                Timestamp(REQUEST_TIME_MS),
             );
-            [eta.early, eta.expected, eta.late].map(|at| at.ms_since(Timestamp(NOW)) / 1_000)
+            [eta.early, eta.expected, eta.late].map(|at| at.ms_since(Timestamp(REQUEST_TIME_MS)) / 1_000)
         };
         assert_eq!(estimate(&status, 400.0), [100, 100, 100]);
         assert_eq!(estimate(&status, 100.0), [50, 75, 100]);

@@ -39,7 +39,7 @@ const MAX_TRANSFERS_FOLLOWED: usize = 1_000;
 const TICKETS_PER_CHUNK: usize = 2_048;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(draw)).routes(routes!(cohort)).routes(routes!(proof))
+    OpenApiRouter::new().routes(routes!(get_draw)).routes(routes!(cohort)).routes(routes!(get_proof))
 }
 
 /// The draw's published data. Hashes are lower-case hexadecimal, and null until available.
@@ -103,11 +103,11 @@ impl<'a> BeaconDocument<'a> {
 }
 
 /// Returns the draw's Merkle roots; `None` while the lobby is open.
-fn roots(view: &DrawView) -> Option<DrawRoots> {
+fn draw_roots(view: &DrawView) -> Option<DrawRoots> {
     view.cohort_root.map(|root| (root, view.order_root))
 }
 
-fn render(view: &DrawView, as_of: AsOf) -> Result<PreparedResponse, Problem> {
+fn render_draw(view: &DrawView, as_of: AsOf) -> Result<PreparedResponse, Problem> {
     let document = DrawDocument {
         seed_commitment: &view.seed_commitment,
         draw_key_id: &view.draw_key_id,
@@ -126,7 +126,7 @@ fn render(view: &DrawView, as_of: AsOf) -> Result<PreparedResponse, Problem> {
 
 /// Get the draw's published data.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/draw", tag = "draw",
+    get, path = "/v1/openings/{opening}/draw", operation_id = "draw", tag = "draw",
     params(
         ("opening" = String, Path),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -137,17 +137,17 @@ fn render(view: &DrawView, as_of: AsOf) -> Result<PreparedResponse, Problem> {
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn draw(
+async fn get_draw(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let read = |_| async {
         let queue_status = state.queue_status(&opening, partition, Freshness::latest(at_least)).await?;
         let as_of = AsOf::one(partition, queue_status.position);
-        let ready = queue_status.value.status.as_ref().map(|status| render(&status.draw, as_of));
+        let ready = queue_status.value.status.as_ref().map(|status| render_draw(&status.draw, as_of));
         Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(PreparedResponse::missing()))?, queue_status.position))
     };
     let cached =
@@ -180,9 +180,9 @@ async fn cohort(
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
-    let roots = queue_status.value.status.as_ref().and_then(|status| roots(&status.draw));
+    let roots = queue_status.value.status.as_ref().and_then(|status| draw_roots(&status.draw));
     let Some(roots @ (root, _)) = roots else {
         return Err(state.not_found_as_of("cohort", partition, queue_status.position));
     };
@@ -254,7 +254,7 @@ impl From<InclusionProof> for InclusionDocument {
 
 /// Get proofs of a ticket's inclusion in the cohort and of its drawn position.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/tickets/{ticket}/proof", tag = "draw",
+    get, path = "/v1/openings/{opening}/tickets/{ticket}/proof", operation_id = "proof", tag = "draw",
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -264,19 +264,19 @@ impl From<InclusionProof> for InclusionDocument {
         (status = 404, description = "Problem `not-found`: the ticket is not in the cohort at `as_of`")
     )
 )]
-async fn proof(
+async fn get_proof(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     Query(after): Query<AfterParam>,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
     let not_found = || state.not_found_as_of("ticket in the cohort", partition, queue_status.position);
-    let roots = queue_status.value.status.as_ref().and_then(|status| roots(&status.draw));
+    let roots = queue_status.value.status.as_ref().and_then(|status| draw_roots(&status.draw));
     let cohort = state.cohort(&opening, roots.ok_or_else(not_found)?).await?;
     let cohort_ticket =
         state.find_cohort_ticket(&opening, partition, ticket, &cohort).await?.ok_or_else(not_found)?;
-    let (in_cohort, order) = cohort.prove(&cohort_ticket).ok_or_else(not_found)?;
+    let (in_cohort, order) = cohort.inclusion_proofs(&cohort_ticket).ok_or_else(not_found)?;
     private_json(&ProofDocument {
         ticket: cohort_ticket,
         count: cohort.len(),

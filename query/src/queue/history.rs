@@ -28,7 +28,7 @@ use crate::views::cache::Freshness;
 const MAX_LINKED_TICKETS: usize = 8;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(history))
+    OpenApiRouter::new().routes(routes!(get_history))
 }
 
 /// Some seats of a showing.
@@ -115,7 +115,7 @@ struct HistoryDocument<'a> {
 /// waiting, and the history shows why a visitor has not been admitted yet. `usher audit why` gives the same
 /// information directly from the log.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/tickets/{ticket}/history", tag = "queue",
+    get, path = "/v1/openings/{opening}/tickets/{ticket}/history", operation_id = "history", tag = "queue",
     security(("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
@@ -128,14 +128,14 @@ struct HistoryDocument<'a> {
         (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]
-async fn history(
+async fn get_history(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_ticket_read(&opening, &ticket)?;
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    state.api_keys.caller(&headers)?.authorize_ticket_read(&opening, &ticket)?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(view_unavailable)?;
     let Some(view) = found.value else {
         return Err(state.not_found_as_of("ticket", partition, found.position));

@@ -22,7 +22,7 @@ use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(ticket))
+    OpenApiRouter::new().routes(routes!(get_ticket))
 }
 
 /// A queue ticket's state and position.
@@ -90,7 +90,7 @@ fn poll_interval_ms(view: &TicketView) -> u32 {
 /// The position is exact: the number of present visitors ahead, plus one. It can increase when an away visitor
 /// ahead returns.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
+    get, path = "/v1/openings/{opening}/tickets/{ticket}", operation_id = "ticket", tag = "queue",
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -100,12 +100,12 @@ fn poll_interval_ms(view: &TicketView) -> u32 {
         (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]
-async fn ticket(
+async fn get_ticket(
     State(state): State<QueryState>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     Query(after): Query<AfterParam>,
 ) -> Result<Response, Problem> {
-    let (partition, _) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let found = state.queues.ticket(&opening, partition, &ticket).await.map_err(view_unavailable)?;
     let Some(view) = found.value else {
         return Err(state.not_found_as_of("ticket", partition, found.position));
@@ -116,8 +116,11 @@ async fn ticket(
             // Use only an already cached status, so that a position never waits for the booking view.
             let cached = state.statuses.peek(&opening, &());
             let status = cached.as_ref().and_then(|cached| cached.value.as_ref());
-            let rate =
-                queue_status.value.pace.as_ref().filter(|_| status.is_none_or(CachedStatus::is_admitting));
+            let rate = queue_status
+                .value
+                .admission_rate
+                .as_ref()
+                .filter(|_| status.is_none_or(CachedStatus::is_admitting));
             let visitors_until_sold_out = status.and_then(CachedStatus::visitors_until_sold_out);
             let eta = rate.map(|rate| rate.eta(ahead, visitors_until_sold_out, Timestamp::now()));
             (eta, status.and_then(|status| status.seat_probability(ahead)))

@@ -25,7 +25,7 @@ use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(hold)).routes(routes!(booking))
+    OpenApiRouter::new().routes(routes!(get_hold)).routes(routes!(get_booking))
 }
 
 /// A hold's current state.
@@ -71,23 +71,28 @@ struct HoldDocument {
         (status = 404, description = "Problem `not-found`: no such hold is visible to the caller at `as_of`")
     )
 )]
-async fn hold(
+async fn get_hold(
     State(state): State<QueryState>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let caller = state.keys.caller(&headers)?;
-    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let caller = state.api_keys.caller(&headers)?;
+    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = state.bookings.hold(&opening, partition, hold).await.map_err(view_unavailable)?;
     let readable = found.value.filter(|view| caller.can_read(&opening, &view.ticket));
     let Some(view) = readable else { return Err(state.not_found_as_of("hold", partition, found.position)) };
     let places = match &view.former_plan {
         Some(plan) => {
-            Some(state.names.hall(&opening, plan).await.map_err(view_unavailable)?.labels(&view.seats))
+            Some(state.seat_names.hall(&opening, plan).await.map_err(view_unavailable)?.labels(&view.seats))
         }
         None => {
-            state.names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value
+            state
+                .seat_names
+                .labels(&opening, &view.showing, &view.seats)
+                .await
+                .map_err(view_unavailable)?
+                .value
         }
     };
     private_json(&HoldDocument {
@@ -174,7 +179,7 @@ impl<'de> Deserialize<'de> for BookingKey {
 ///
 /// Callers other than its visitor, the merchant and the operator get 404.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
+    get, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "booking", tag = "seats",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("booking" = String, Path, description = "Booking UUID, or reference as typed \
@@ -186,14 +191,14 @@ impl<'de> Deserialize<'de> for BookingKey {
         (status = 404, description = "Problem `not-found`: no such booking is visible to the caller at `as_of`")
     )
 )]
-async fn booking(
+async fn get_booking(
     State(state): State<QueryState>,
     Path((opening, key)): Path<(OpeningId, BookingKey)>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let caller = state.keys.caller(&headers)?;
-    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    let caller = state.api_keys.caller(&headers)?;
+    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = match &key {
         BookingKey::Id(booking) => state.bookings.booking(&opening, partition, *booking).await,
         BookingKey::Reference(reference) => {
@@ -208,7 +213,7 @@ async fn booking(
         return Err(state.not_found_as_of("booking", partition, found.position));
     };
     let places =
-        state.names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value;
+        state.seat_names.labels(&opening, &view.showing, &view.seats).await.map_err(view_unavailable)?.value;
     private_json(&BookingDocument {
         booking: view.booking,
         state: view.state,

@@ -14,7 +14,7 @@ const MAX_SHOWINGS: usize = 100;
 pub(crate) struct ShowingFilter(Option<BTreeSet<ShowingId>>);
 
 impl ShowingFilter {
-    pub(crate) fn is_all(&self) -> bool {
+    pub(crate) fn includes_all(&self) -> bool {
         self.0.is_none()
     }
 
@@ -25,19 +25,19 @@ impl ShowingFilter {
 
 /// Why `only` is invalid.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum OnlyError {
+pub(crate) enum ShowingFilterError {
     #[error("expected at most {MAX_SHOWINGS} showing ids; omit `only` to get all")]
-    TooMany,
+    TooManyShowings,
     #[error(transparent)]
-    Id(#[from] InvalidId),
+    InvalidShowingId(#[from] InvalidId),
 }
 
 impl TryFrom<String> for ShowingFilter {
-    type Error = OnlyError;
+    type Error = ShowingFilterError;
 
-    fn try_from(ids: String) -> Result<Self, OnlyError> {
+    fn try_from(ids: String) -> Result<Self, ShowingFilterError> {
         if ids.split(',').count() > MAX_SHOWINGS {
-            return Err(OnlyError::TooMany);
+            return Err(ShowingFilterError::TooManyShowings);
         }
         let ids = ids.split(',').map(ShowingId::new);
         Ok(Self(Some(ids.collect::<Result<_, _>>()?)))

@@ -22,7 +22,10 @@ use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(console_key)).routes(routes!(staff_actions)).routes(routes!(view_lag))
+    OpenApiRouter::new()
+        .routes(routes!(get_calling_key))
+        .routes(routes!(staff_actions))
+        .routes(routes!(view_lag))
 }
 
 /// Query parameters of a route that accepts none.
@@ -53,12 +56,12 @@ struct ConsoleDocument {
         (status = 403, description = "Problem `forbidden`")
     )
 )]
-async fn console_key(
+async fn get_calling_key(
     State(state): State<QueryState>,
     Query(NoParams {}): Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let caller = state.keys.caller(&headers)?;
+    let caller = state.api_keys.caller(&headers)?;
     let key = caller.staff()?.config();
     let (name, prefixes) = (key.name.clone(), key.prefixes.clone());
     private_json(&ConsoleDocument { name, role: key.kind, may: key.rights().collect(), prefixes })
@@ -108,8 +111,8 @@ async fn staff_actions(
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, _) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = state.bookings.operated(&opening, partition).await.map_err(view_unavailable)?;
     let acts = found.value.into_iter().map(|action| StaffActionDocument {
         at: action.at,
@@ -169,7 +172,7 @@ async fn view_lag(
     Query(NoParams {}): Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let partition = state.partition_of(&opening);
     let progress = state.progress.progress(partition).await.map_err(view_unavailable)?;
     let deferred = state.progress.deferred(partition).await.map_err(view_unavailable)?;

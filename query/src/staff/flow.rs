@@ -28,7 +28,7 @@ use crate::views::cache::Freshness;
 const SAMPLE_WAIT_S: f64 = 60.0;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(flow))
+    OpenApiRouter::new().routes(routes!(get_flow_statistics))
 }
 
 /// Counts for one time bucket.
@@ -89,7 +89,7 @@ struct FlowDocument {
 /// Returns totals since the opening was scheduled, joins and admissions in the last few minutes, and a sample
 /// visitor for measuring the accuracy of wait estimates.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/flow", tag = "console",
+    get, path = "/v1/openings/{opening}/flow", operation_id = "flow", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
@@ -98,19 +98,19 @@ struct FlowDocument {
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn flow(
+async fn get_flow_statistics(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Queue).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Queue).await?;
     let queue_status = state.queue_status(&opening, partition, Freshness::at_least(at_least)).await?;
     let Some(status) = &queue_status.value.status else {
         return Err(state.not_found_as_of("opening", partition, queue_status.position));
     };
-    let watched = match &queue_status.value.pace {
+    let watched = match &queue_status.value.admission_rate {
         Some(rate) => state.sample_visitor(&opening, partition, status, rate).await?,
         None => None,
     };
@@ -121,13 +121,13 @@ async fn flow(
         entered: totals.entered,
         missed: totals.missed,
         bucket_s: u32::try_from(BUCKET_MS / 1_000).unwrap_or_default(),
-        buckets: buckets(status, Timestamp::now()),
+        buckets: recent_buckets(status, Timestamp::now()),
         watched,
         as_of: AsOf::one(partition, queue_status.position),
     })
 }
 
-fn buckets(status: &OpeningStatus, now: Timestamp) -> Vec<BucketDocument> {
+fn recent_buckets(status: &OpeningStatus, now: Timestamp) -> Vec<BucketDocument> {
     let last = now.0.div_euclid(BUCKET_MS) * BUCKET_MS;
     let starts = (0..BUCKETS as i64).rev().map(|back| last - back * BUCKET_MS);
     let bucket = |start| BucketDocument {

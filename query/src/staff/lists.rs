@@ -47,23 +47,23 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     type Id: DeserializeOwned + Copy + Send + Sync + 'static;
     type Row: Send + 'static;
     /// The name of the list's export file, without an extension.
-    const NAME: &'static str;
-    const VIEWS: RequiredViews = RequiredViews::Booking;
+    const FILE_STEM: &'static str;
+    const REQUIRED_VIEWS: RequiredViews = RequiredViews::Booking;
     const COLUMNS: &'static [Column<Self::Row>];
 
-    fn read(
+    fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
         paging: Paging<Self::Id>,
     ) -> impl Future<Output = PageResult<Self::Row>> + Send;
 
-    fn id(row: &Self::Row) -> Self::Id;
+    fn row_id(row: &Self::Row) -> Self::Id;
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-enum Format {
+enum ResponseFormat {
     Json,
     Csv,
     Xlsx,
@@ -79,7 +79,7 @@ struct ListParams {
     cursor: Option<String>,
     /// `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv`
     #[param(value_type = Option<String>)]
-    format: Option<Format>,
+    format: Option<ResponseFormat>,
     /// Decimal separator for amounts in CSV: `point` or `comma`
     #[param(value_type = Option<String>)]
     decimal: Option<DecimalSeparator>,
@@ -88,7 +88,7 @@ struct ListParams {
     after: Option<AsOf>,
 }
 
-const LIST_PARAMS: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
+const COMMON_PARAM_NAMES: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
 
 /// A list request: the list's filters and the common parameters.
 struct ListRequest<L: StaffList>(L, ListParams);
@@ -100,7 +100,8 @@ impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
 
     async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
         let Query(params) = Query::from_request_parts(parts, state).await?;
-        let is_filter = |pair: &&str| pair.split('=').next().is_none_or(|name| !LIST_PARAMS.contains(&name));
+        let is_filter =
+            |pair: &&str| pair.split('=').next().is_none_or(|name| !COMMON_PARAM_NAMES.contains(&name));
         let filters: Vec<_> = parts.uri.query().unwrap_or_default().split('&').filter(is_filter).collect();
         let rest = Request::get(format!("/?{}", filters.join("&"))).body(()).map_err(Problem::internal)?;
         let Query(list) = Query::from_request_parts(&mut rest.into_parts().0, state).await?;
@@ -120,19 +121,21 @@ impl<L: StaffList> ListRequest<L> {
         if !(1..=MAX_PAGE_SIZE).contains(&limit) {
             return Err(Problem::invalid(
                 "limit",
-                format!("a page has from 1 to {MAX_PAGE_SIZE} {}", L::NAME),
+                format!("a page has from 1 to {MAX_PAGE_SIZE} {}", L::FILE_STEM),
             ));
         }
         let behind = cursor.map(|cursor| serde_json::from_value(cursor.into())).transpose();
         let behind = behind.map_err(|error| {
             Problem::malformed(format!("query parameters: {error}")).with("field", "cursor")
         })?;
-        let is_file = matches!(format, Some(Format::Csv | Format::Xlsx));
+        let is_file = matches!(format, Some(ResponseFormat::Csv | ResponseFormat::Xlsx));
         let paging = Paging { behind, limit: if is_file { EXPORT_PAGE_SIZE } else { limit } };
-        let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, L::VIEWS).await?;
-        let found =
-            state.poll_until_position(partition, at_least, || list.read(&state, &opening, paging)).await?;
-        if format == Some(Format::Xlsx) {
+        let (partition, at_least) =
+            AfterParam::new(after).wait_for_views(&state, &opening, L::REQUIRED_VIEWS).await?;
+        let found = state
+            .poll_until_position(partition, at_least, || list.read_page(&state, &opening, paging))
+            .await?;
+        if format == Some(ResponseFormat::Xlsx) {
             #[cfg(feature = "xlsx")]
             return workbook::xlsx_response(list, state, opening, found.value).await;
             #[cfg(not(feature = "xlsx"))]
@@ -161,11 +164,11 @@ pub(crate) async fn first_row<L: StaffList>(
     state: &QueryState,
     opening: &OpeningId,
 ) -> Result<Option<L::Row>, Problem> {
-    Ok(list.read(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
+    Ok(list.read_page(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
 }
 
 fn next_cursor<L: StaffList>(page: &Page<L::Row>, limit: usize) -> Option<L::Id> {
-    page.rows.last().filter(|_| page.rows.len() == limit).map(L::id)
+    page.rows.last().filter(|_| page.rows.len() == limit).map(L::row_id)
 }
 
 /// Streams all rows as CSV, page by page. An error aborts the response, so that a partial file is not
@@ -188,10 +191,10 @@ fn csv_response<L: StaffList>(
         if behind.is_none() {
             return Ok::<_, ViewError>(None);
         }
-        let page = list.read(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE }).await?.value;
+        let page = list.read_page(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE }).await?.value;
         Ok(Some((encode_page(&page), (list, state, opening, next_cursor::<L>(&page, EXPORT_PAGE_SIZE)))))
     });
-    let disposition = format!("attachment; filename=\"{}.csv\"", L::NAME);
+    let disposition = format!("attachment; filename=\"{}.csv\"", L::FILE_STEM);
     let headers = [
         (header::CONTENT_TYPE, "text/csv; charset=utf-16le"),
         (header::CONTENT_DISPOSITION, &disposition),

@@ -25,7 +25,7 @@ use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(report))
+    OpenApiRouter::new().routes(routes!(get_report))
 }
 
 /// Number of queue places that reached each stage, as in `funnel_v1`.
@@ -98,7 +98,7 @@ struct OpeningReport<'a> {
 
 /// Get an opening's report: funnel, sell-through, revenue by category, no-shows and refusals.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/report", tag = "seats",
+    get, path = "/v1/openings/{opening}/report", operation_id = "report", tag = "seats",
     security(("operator" = [])),
     params(
         ("opening" = String, Path),
@@ -111,14 +111,15 @@ struct OpeningReport<'a> {
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
-async fn report(
+async fn get_report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
     Query(ShowingFilterQuery { only, after }): Query<ShowingFilterQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Both).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) =
+        AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
     let funnel_report = state
         .poll_until_position(partition, at_least, || state.histories.course(&opening, partition))

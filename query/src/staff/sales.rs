@@ -100,8 +100,9 @@ async fn sales(
     Query(ShowingFilterQuery { only, after }): Query<ShowingFilterQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, at_least) = AfterParam::new(after).wait(&state, &opening, RequiredViews::Both).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) =
+        AfterParam::new(after).wait_for_views(&state, &opening, RequiredViews::Both).await?;
     private_json(&state.sales(&opening, partition, at_least).await?.value.filtered(&only))
 }
 
@@ -153,8 +154,9 @@ impl QueryState {
                 Some(categories) => categories.to_vec(),
                 None => self.count_by_category(opening, partition, &showing_info, guests).await?,
             };
-            let figures = categories.iter().fold(Figures::default(), |sum, one| sum.plus(&one.figures));
-            let total = SalesTotal { figures, door: DoorFigures::default().plus(guests) };
+            let figures =
+                categories.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.figures));
+            let total = SalesTotal { figures, door: DoorFigures::default().add_guest_counts(guests) };
             showings.push(ShowingSales {
                 showing: showing_info.showing,
                 cancelled: showing_info.cancelled,
@@ -163,8 +165,8 @@ impl QueryState {
             });
         }
         let total = SalesTotal {
-            figures: showings.iter().fold(Figures::default(), |sum, one| sum.plus(&one.total.figures)),
-            door: guests.values().fold(DoorFigures::default(), DoorFigures::plus),
+            figures: showings.iter().fold(Figures::default(), |sum, one| sum.add_figures(&one.total.figures)),
+            door: guests.values().fold(DoorFigures::default(), DoorFigures::add_guest_counts),
         };
         Ok((Sales { total, showings, as_of: AsOf::one(partition, listed.position) }, listed.position))
     }
@@ -184,7 +186,7 @@ impl QueryState {
             .map_err(view_unavailable)?;
         let changes =
             found.value.ok_or_else(|| self.not_found_as_of("showing", partition, found.position))?;
-        let hall = self.names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
+        let hall = self.seat_names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
         // In-memory views never yield, so let visitors' requests run between showings.
         tokio::task::yield_now().await;
         let fares = match changes.seats.iter().any(|seat| seat.state == SeatState::Booked) {

@@ -25,7 +25,7 @@ use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new().routes(routes!(seat))
+    OpenApiRouter::new().routes(routes!(get_staff_seat))
 }
 
 /// An event in a seat's history.
@@ -90,7 +90,7 @@ struct StaffSeatDocument {
 
 /// Get a seat with its hold or booking and its history, for staff.
 #[utoipa::path(
-    get, path = "/v1/openings/{opening}/showings/{showing}/seats/{seat}", tag = "seats",
+    get, path = "/v1/openings/{opening}/showings/{showing}/seats/{seat}", operation_id = "seat", tag = "seats",
     security(("operator" = [])),
     params(
         ("opening" = String, Path), ("showing" = String, Path), ("seat" = String, Path),
@@ -102,18 +102,18 @@ struct StaffSeatDocument {
         (status = 404, description = "Problem `not-found`: no such showing or seat at `as_of`")
     )
 )]
-async fn seat(
+async fn get_staff_seat(
     State(state): State<QueryState>,
     Path((opening, showing, seat)): Path<(OpeningId, ShowingId, SeatId)>,
     Query(after): Query<AfterParam>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, RequiredViews::Booking).await?;
+    state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let cached = state.seats(&opening, partition, &showing, Freshness::latest(at_least)).await?;
     let not_found = |what| state.not_found_as_of(what, partition, cached.position);
     let map = &cached.value.as_ref().ok_or_else(|| not_found("showing"))?.map;
-    let hall = state.names.hall(&opening, &map.plan).await.map_err(view_unavailable)?;
+    let hall = state.seat_names.hall(&opening, &map.plan).await.map_err(view_unavailable)?;
     let seat_state = map.seats.iter().find(|view| view.seat == seat).map(|view| view.state);
     let (seat_state, place) = seat_state.zip(hall.label(&seat)).ok_or_else(|| not_found("seat"))?;
 

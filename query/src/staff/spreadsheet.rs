@@ -40,7 +40,7 @@ pub(crate) fn format_amount(money: &Money, decimal: DecimalSeparator) -> String 
 }
 
 /// Formats a value as its JSON text without quotes; null is an empty cell.
-pub(crate) fn cell(value: &impl Serialize) -> String {
+pub(crate) fn format_cell(value: &impl Serialize) -> String {
     match serde_json::to_value(value).unwrap_or_default() {
         Value::Null => String::new(),
         Value::String(text) => text,
@@ -48,8 +48,8 @@ pub(crate) fn cell(value: &impl Serialize) -> String {
     }
 }
 
-pub(crate) fn time_cell(at: Option<Timestamp>) -> String {
-    cell(&at.map(Timestamp::to_rfc3339))
+pub(crate) fn format_time_cell(at: Option<Timestamp>) -> String {
+    format_cell(&at.map(Timestamp::to_rfc3339))
 }
 
 #[cfg(test)]

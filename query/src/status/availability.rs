@@ -29,14 +29,14 @@ pub(crate) struct Availability {
     /// The seats left in each showing, in the order of `showings`.
     seats_left: Vec<u64>,
     as_of: AsOf,
-    unfiltered: OnceLock<PreparedResponse>,
+    unfiltered_response: OnceLock<PreparedResponse>,
     /// The counts that required reading a seat map, to exclude house seats.
     counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
 }
 
 #[derive(Debug, Clone, Copy)]
 struct SeatsLeft {
-    left: u64,
+    count: u64,
     position: Offset,
 }
 
@@ -47,13 +47,17 @@ impl Availability {
         headers: &HeaderMap,
     ) -> Result<Option<Response>, Problem> {
         let ready = || {
-            let left =
-                self.showings.all.iter().map(|showing| &showing.showing).zip(self.seats_left.iter().copied());
+            let left = self
+                .showings
+                .showings
+                .iter()
+                .map(|showing| &showing.showing)
+                .zip(self.seats_left.iter().copied());
             let left = left.filter(|(showing, _)| only.includes(showing)).collect();
             ShowingsDocument::prepare(&self.showings, only, Some(&left), self.as_of.clone())
         };
-        Ok(if only.is_all() {
-            get_or_try_init(&self.unfiltered, ready)?.to_response(headers)
+        Ok(if only.includes_all() {
+            get_or_try_init(&self.unfiltered_response, ready)?.to_response(headers)
         } else {
             ready()?.to_response(headers)
         })
@@ -90,9 +94,9 @@ impl QueryState {
         let hall_changes = self.hall_change_log(opening, partition, Freshness::at_least(position)).await?;
         let showings = Arc::clone(&halls.showings.value);
         let (mut left, mut counted) = (Vec::new(), BTreeMap::new());
-        for showing in &showings.all {
+        for showing in &showings.showings {
             let id = &showing.showing;
-            let free = if showing.cancelled { 0 } else { halls.free_in(id) };
+            let free = if showing.cancelled { 0 } else { halls.free_seats_in_showing(id) };
             let previous_count =
                 previous.and_then(|previous| previous.counts_without_house_seats.get(id)).copied();
             let count = match previous_count.filter(|previous_count| {
@@ -102,7 +106,7 @@ impl QueryState {
                 Some(previous_count) => Some(previous_count),
                 None => self.count_without_house_seats(opening, partition, showing, position).await?,
             };
-            left.push(count.map_or(free, |count| count.left));
+            left.push(count.map_or(free, |count| count.count));
             counted.extend(count.map(|count| (id.clone(), count)));
         }
         let as_of = AsOf::one(partition, position);
@@ -111,7 +115,7 @@ impl QueryState {
                 showings,
                 seats_left: left,
                 as_of,
-                unfiltered: OnceLock::new(),
+                unfiltered_response: OnceLock::new(),
                 counts_without_house_seats: counted,
             },
             position,
@@ -127,7 +131,8 @@ impl QueryState {
         showing: &Showing,
         position: Offset,
     ) -> Result<Option<SeatsLeft>, Problem> {
-        let reserved = self.breaker.guard(self.reserved_seats(opening, partition, &showing.plan)).await?;
+        let reserved =
+            self.booking_view_breaker.guard(self.reserved_seats(opening, partition, &showing.plan)).await?;
         let is_house =
             |seat: &SeatId| reserved.get(seat) == Some(&SeatKind::House) && !showing.released.contains(seat);
         if !reserved.keys().any(is_house) {
@@ -138,6 +143,6 @@ impl QueryState {
         let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
         let left = seats.filter(|seat| seat.state == SeatState::Free && !is_house(&seat.seat)).count() as u64;
         // Use the older position, because the seat map may be newer than `showing.released`.
-        Ok(Some(SeatsLeft { left, position: seat_map.position.min(position) }))
+        Ok(Some(SeatsLeft { count: left, position: seat_map.position.min(position) }))
     }
 }

@@ -13,25 +13,29 @@ type CountsByState = [u64; 4];
 
 #[derive(Debug, Clone)]
 pub(crate) struct OpeningSeatCounts {
-    index: Arc<HashMap<ShowingId, usize>>,
-    showings: Vec<CountsByState>,
+    index_by_showing: Arc<HashMap<ShowingId, usize>>,
+    counts_by_showing: Vec<CountsByState>,
     total: CountsByState,
 }
 
 impl OpeningSeatCounts {
     pub(crate) fn new(all: &BTreeMap<ShowingId, SeatCounts>) -> Self {
         let index = Arc::new(all.keys().cloned().zip(0..).collect());
-        Self { index, showings: vec![CountsByState::default(); all.len()], total: CountsByState::default() }
-            .updated_with(all)
+        Self {
+            index_by_showing: index,
+            counts_by_showing: vec![CountsByState::default(); all.len()],
+            total: CountsByState::default(),
+        }
+        .updated_with(all)
     }
 
     /// Returns the counts with those of the `changed` showings replaced.
     pub(crate) fn updated_with(mut self, changed: &BTreeMap<ShowingId, SeatCounts>) -> Self {
         for (showing, counts) in changed {
-            let Some(at) = self.index.get(showing) else { continue };
+            let Some(at) = self.index_by_showing.get(showing) else { continue };
             for state in SeatState::ALL {
                 let now = counts.get(&state).copied().unwrap_or(0);
-                let before = std::mem::replace(&mut self.showings[*at][state as usize], now);
+                let before = std::mem::replace(&mut self.counts_by_showing[*at][state as usize], now);
                 self.total[state as usize] = self.total[state as usize] - before + now;
             }
         }
@@ -44,7 +48,9 @@ impl OpeningSeatCounts {
     }
 
     /// Returns the number of free seats in a showing.
-    pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
-        self.index.get(showing).map_or(0, |at| self.showings[*at][SeatState::Free as usize])
+    pub(crate) fn free_seats_in_showing(&self, showing: &ShowingId) -> u64 {
+        self.index_by_showing
+            .get(showing)
+            .map_or(0, |at| self.counts_by_showing[*at][SeatState::Free as usize])
     }
 }

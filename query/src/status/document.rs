@@ -31,9 +31,9 @@ pub(super) struct SeatCountsDocument {
 impl SeatCountsDocument {
     pub(super) fn from_halls(halls: &HallSummary) -> Self {
         Self {
-            free: halls.free(),
-            held: halls.count(SeatState::Held),
-            booked: halls.count(SeatState::Booked),
+            free: halls.free_seat_count(),
+            held: halls.seats_in_state(SeatState::Held),
+            booked: halls.seats_in_state(SeatState::Booked),
         }
     }
 }
@@ -230,7 +230,7 @@ pub(crate) struct StatusDocument<'a> {
 
 impl<'a> StatusDocument<'a> {
     /// Adds the time and the log position, which the `ETag` does not cover.
-    pub(super) fn at(self, server_time: Timestamp, as_of: AsOf) -> Self {
+    pub(super) fn with_time_and_position(self, server_time: Timestamp, as_of: AsOf) -> Self {
         Self { server_time, as_of, ..self }
     }
 
@@ -260,7 +260,7 @@ pub(super) fn status_document<'a>(
     inventory: &'a Inventory,
     seats: SeatCountsDocument,
 ) -> StatusDocument<'a> {
-    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.sold_out);
+    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.is_sold_out);
     let count = |state| status.count(state);
     let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
     StatusDocument {
@@ -304,7 +304,7 @@ pub(super) fn status_document<'a>(
             capacity: status.policy.capacity,
             admitted_in_last_5_min: status.outflow.values().sum(),
         },
-        estimate: pace.filter(|_| is_admitting(status, sold_out)).map(estimate),
+        estimate: pace.filter(|_| is_admitting(status, sold_out)).map(wait_estimate_from_rate),
         message: status.message.as_deref(),
         showings: ShowingsField::Omitted([]),
         showings_version: Some(halls.map_or("unknown", |halls| &halls.showings.value.version)),
@@ -316,13 +316,13 @@ pub(super) fn status_document<'a>(
     }
 }
 
-fn estimate(pace: &AdmissionRate) -> Estimate {
+fn wait_estimate_from_rate(pace: &AdmissionRate) -> Estimate {
     let speed = pace.rate_bounds();
     let rounded = |per_s: f64| (per_s * 600.0).round() / 10.0;
     Estimate {
-        basis: pace.basis(),
-        measured_s: pace.measured_s(),
-        admitted: pace.admitted(),
+        basis: pace.estimate_basis(),
+        measured_s: pace.measured_seconds(),
+        admitted: pace.admitted_count(),
         per_minute: rounded(speed.expected),
         slowest_per_minute: rounded(speed.slowest),
         fastest_per_minute: speed.fastest.map(rounded),

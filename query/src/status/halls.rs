@@ -88,8 +88,8 @@ pub(crate) struct ShowingDocument {
 /// An opening's showings, with their serialised form.
 #[derive(Debug)]
 pub(crate) struct ShowingList {
-    pub(crate) all: Vec<Showing>,
-    pub(crate) list: Box<RawValue>,
+    pub(crate) showings: Vec<Showing>,
+    pub(crate) json: Box<RawValue>,
     /// A hash of the serialised list, so it is the same on every instance.
     pub(crate) version: String,
 }
@@ -122,11 +122,11 @@ impl ShowingList {
         let list = Self::serialise(showings.iter())?;
         let mut version = Hash(Sha256::digest(list.get()).into()).to_string();
         version.truncate(16);
-        Ok(Self { all: showings, list, version })
+        Ok(Self { showings, json: list, version })
     }
 
     pub(crate) fn are_all_cancelled(&self) -> bool {
-        !self.all.is_empty() && self.all.iter().all(|showing| showing.cancelled)
+        !self.showings.is_empty() && self.showings.iter().all(|showing| showing.cancelled)
     }
 }
 
@@ -144,7 +144,7 @@ impl<T: Clone> Versioned<T> {
     }
 
     /// Returns the value as valid at `position`, if it was read recently and has not changed since.
-    fn if_unchanged(
+    fn reuse_if_unchanged(
         &self,
         is_unchanged_since: impl FnOnce(Offset) -> bool,
         position: Offset,
@@ -162,7 +162,7 @@ impl<T: Clone> Versioned<T> {
         previous: Option<&Self>,
     ) -> Self {
         let found = Self { value: found.value, position: found.position, read_at: Instant::now() };
-        let found = found.if_unchanged(is_unchanged_since, position).unwrap_or(found);
+        let found = found.reuse_if_unchanged(is_unchanged_since, position).unwrap_or(found);
         previous.filter(|previous| previous.position > found.position).cloned().unwrap_or(found)
     }
 }
@@ -181,19 +181,20 @@ impl HallSummary {
     }
 
     /// Returns the number of seats in `state`, over all showings.
-    pub(crate) fn count(&self, state: SeatState) -> u64 {
+    pub(crate) fn seats_in_state(&self, state: SeatState) -> u64 {
         self.counts.value.total(state)
     }
 
     /// Returns the number of free seats in showings that are not cancelled.
-    pub(crate) fn free(&self) -> u64 {
-        let cancelled = self.showings.value.all.iter().filter(|showing| showing.cancelled);
-        self.count(SeatState::Free) - cancelled.map(|showing| self.free_in(&showing.showing)).sum::<u64>()
+    pub(crate) fn free_seat_count(&self) -> u64 {
+        let cancelled = self.showings.value.showings.iter().filter(|showing| showing.cancelled);
+        self.seats_in_state(SeatState::Free)
+            - cancelled.map(|showing| self.free_seats_in_showing(&showing.showing)).sum::<u64>()
     }
 
     /// Returns the number of free seats in a showing.
-    pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
-        self.counts.value.free_in(showing)
+    pub(crate) fn free_seats_in_showing(&self, showing: &ShowingId) -> u64 {
+        self.counts.value.free_seats_in_showing(showing)
     }
 }
 
@@ -206,7 +207,7 @@ pub(crate) struct HallChangeLog {
     list_changed_at: Offset,
     /// Shared with later copies. A holder of an older copy may see a change early, which only causes an extra
     /// read.
-    seats: Arc<RwLock<SeatChangePositions>>,
+    seat_changes: Arc<RwLock<SeatChangePositions>>,
     /// The position after the latest change of any seat.
     seats_changed_at: Offset,
 }
@@ -215,15 +216,15 @@ pub(crate) struct HallChangeLog {
 #[derive(Debug, Default)]
 struct SeatChangePositions {
     by_showing: HashMap<ShowingId, Offset>,
-    in_order: BTreeSet<(Offset, ShowingId)>,
+    by_position: BTreeSet<(Offset, ShowingId)>,
 }
 
 impl SeatChangePositions {
     fn record(&mut self, showing: ShowingId, at: Offset) {
         if let Some(before) = self.by_showing.insert(showing.clone(), at) {
-            self.in_order.remove(&(before, showing.clone()));
+            self.by_position.remove(&(before, showing.clone()));
         }
-        self.in_order.insert((at, showing));
+        self.by_position.insert((at, showing));
     }
 }
 
@@ -231,15 +232,15 @@ impl HallChangeLog {
     /// Returns a copy that also includes the changes in `since`.
     fn merged_with(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
-        let mut changes = self.seats.write();
+        let mut changes = self.seat_changes.write();
         since.seats.into_iter().for_each(|(showing, at)| changes.record(showing, at));
-        let seats = Arc::clone(&self.seats);
+        let seats = Arc::clone(&self.seat_changes);
         // A view that is being rebuilt reports earlier positions than before, so take the maximum.
         let from = self.list_changed_at.max(since.listed.unwrap_or(0));
         Self {
             is_tracked: since.listed.is_some(),
             list_changed_at: from,
-            seats,
+            seat_changes: seats,
             seats_changed_at: self.seats_changed_at.max(newest),
         }
     }
@@ -257,13 +258,13 @@ impl HallChangeLog {
     /// Whether the seats of `showing` are unchanged since `position`.
     pub(crate) fn are_seats_unchanged_since(&self, showing: &ShowingId, position: Offset) -> bool {
         self.is_list_unchanged_since(position)
-            && self.seats.read().by_showing.get(showing).is_none_or(|at| *at <= position)
+            && self.seat_changes.read().by_showing.get(showing).is_none_or(|at| *at <= position)
     }
 
     /// The showings whose seats changed after `position`.
-    fn changed_since(&self, position: Offset) -> Vec<ShowingId> {
-        let seats = self.seats.read();
-        let newer = seats.in_order.iter().rev().take_while(|(at, _)| *at > position);
+    fn showings_changed_since(&self, position: Offset) -> Vec<ShowingId> {
+        let seats = self.seat_changes.read();
+        let newer = seats.by_position.iter().rev().take_while(|(at, _)| *at > position);
         newer.map(|(_, showing)| showing.clone()).collect()
     }
 }
@@ -307,17 +308,18 @@ impl QueryState {
 
         let previous_showings = previous.map(|previous| &previous.showings);
         let is_list_unchanged = |at| change_log.is_list_unchanged_since(at);
-        let showings =
-            match previous_showings.and_then(|previous| previous.if_unchanged(is_list_unchanged, position)) {
-                Some(showings) => showings,
-                None => {
-                    count_booking_view_read("showings");
-                    let found = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
-                    let AsOf { position: at, takeover, value } = found;
-                    let found = AsOf { position: at, takeover, value: Arc::new(ShowingList::new(value)?) };
-                    Versioned::newest_of(found, is_list_unchanged, position, previous_showings)
-                }
-            };
+        let showings = match previous_showings
+            .and_then(|previous| previous.reuse_if_unchanged(is_list_unchanged, position))
+        {
+            Some(showings) => showings,
+            None => {
+                count_booking_view_read("showings");
+                let found = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
+                let AsOf { position: at, takeover, value } = found;
+                let found = AsOf { position: at, takeover, value: Arc::new(ShowingList::new(value)?) };
+                Versioned::newest_of(found, is_list_unchanged, position, previous_showings)
+            }
+        };
         Ok(HallSummary { counts, showings })
     }
 
@@ -333,7 +335,7 @@ impl QueryState {
         let (position, change_log) = (change_log.position, &change_log.value);
         let are_counts_unchanged = |at| change_log.are_counts_unchanged_since(at);
         if let Some(counts) =
-            previous.and_then(|previous| previous.if_unchanged(are_counts_unchanged, position))
+            previous.and_then(|previous| previous.reuse_if_unchanged(are_counts_unchanged, position))
         {
             return Ok(counts);
         }
@@ -345,7 +347,7 @@ impl QueryState {
             let found = found.map(|all| Arc::new(OpeningSeatCounts::new(&all)));
             return Ok(Versioned::newest_of(found, are_counts_unchanged, position, previous));
         };
-        let changed = change_log.changed_since(base.position);
+        let changed = change_log.showings_changed_since(base.position);
         let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(view_unavailable)?;
         let mut found =
             found.map(|changed| Arc::new(OpeningSeatCounts::clone(&base.value).updated_with(&changed)));
@@ -362,7 +364,7 @@ impl QueryState {
 mod tests {
     use super::*;
 
-    fn changes(listed: Option<Offset>, seats: &[(&str, Offset)]) -> HallChanges {
+    fn hall_changes(listed: Option<Offset>, seats: &[(&str, Offset)]) -> HallChanges {
         let seats = seats.iter().map(|(name, at)| (ShowingId::new(name).unwrap(), *at)).collect();
         HallChanges { listed, seats }
     }
@@ -379,27 +381,30 @@ mod tests {
 
     #[test]
     fn only_data_read_before_a_relevant_change_is_stale() {
-        let change_log = HallChangeLog::default().merged_with(changes(Some(3), &[("evening", 5)]));
+        let change_log = HallChangeLog::default().merged_with(hall_changes(Some(3), &[("evening", 5)]));
         assert_eq!(unchanged_since(&change_log, 2), [false, false, false]);
         assert_eq!(unchanged_since(&change_log, 4), [false, false, true]);
         assert_eq!(unchanged_since(&change_log, 5), [true, true, true]);
-        let later = change_log.merged_with(changes(Some(3), &[("matinee", 9)]));
+        let later = change_log.merged_with(hall_changes(Some(3), &[("matinee", 9)]));
         assert_eq!(unchanged_since(&later, 8), [true, false, true]);
-        assert_eq!(unchanged_since(&later.merged_with(changes(Some(3), &[])), 8), [true, false, true]);
-        assert_eq!(unchanged_since(&later.merged_with(changes(Some(12), &[])), 11), [false, false, false]);
+        assert_eq!(unchanged_since(&later.merged_with(hall_changes(Some(3), &[])), 8), [true, false, true]);
+        assert_eq!(
+            unchanged_since(&later.merged_with(hall_changes(Some(12), &[])), 11),
+            [false, false, false]
+        );
     }
 
     #[test]
     fn everything_is_stale_while_hall_changes_are_not_tracked() {
         assert_eq!(
-            unchanged_since(&HallChangeLog::default().merged_with(changes(None, &[])), Offset::MAX),
+            unchanged_since(&HallChangeLog::default().merged_with(hall_changes(None, &[])), Offset::MAX),
             [false, false, false]
         );
-        let tracked = HallChangeLog::default().merged_with(changes(Some(7), &[]));
+        let tracked = HallChangeLog::default().merged_with(hall_changes(Some(7), &[]));
         // A view that is being rebuilt first tracks nothing, and then reports an earlier position.
-        let lost = tracked.merged_with(changes(None, &[]));
+        let lost = tracked.merged_with(hall_changes(None, &[]));
         assert_eq!(unchanged_since(&lost, Offset::MAX), [false, false, false]);
-        let again = lost.merged_with(changes(Some(2), &[]));
+        let again = lost.merged_with(hall_changes(Some(2), &[]));
         assert_eq!(
             (unchanged_since(&again, 6), unchanged_since(&again, 7)),
             ([false, false, false], [true, true, true])

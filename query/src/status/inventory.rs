@@ -17,16 +17,16 @@ use crate::views::after::RequiredViews;
 pub(super) struct Inventory {
     /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
-    pub(super) sold_out: bool,
-    only_reserved: OnlyReservedCache,
+    pub(super) is_sold_out: bool,
+    only_reserved_cache: OnlyReservedCache,
     /// The queue view's position at the last failed read. The booking view lags after an outage, so it counts
     /// as stale until it reaches this position.
-    stale_until: Option<Offset>,
+    stale_until_position: Option<Offset>,
 }
 
 impl Inventory {
     pub(super) fn is_stale(&self) -> bool {
-        self.stale_until.is_some()
+        self.stale_until_position.is_some()
     }
 
     /// Returns the `as_of` position of a status whose queue view is at `queue`. Stale seats do not hold it
@@ -49,18 +49,24 @@ impl QueryState {
         let read = async {
             self.require_filled(partition, RequiredViews::Booking).await?;
             let halls = self.hall_summary(opening, partition, queue, previous.halls.as_ref()).await?;
-            Ok((self.is_sold_out(opening, partition, policy, &halls, &previous.only_reserved).await?, halls))
+            Ok((
+                self.is_sold_out(opening, partition, policy, &halls, &previous.only_reserved_cache).await?,
+                halls,
+            ))
         };
-        match self.breaker.guard(read).await {
+        match self.booking_view_breaker.guard(read).await {
             Ok((_, halls))
-                if previous.stale_until.is_some_and(|until| halls.position() < until.min(queue)) =>
+                if previous.stale_until_position.is_some_and(|until| halls.position() < until.min(queue)) =>
             {
                 previous
             }
-            Ok((sold_out, halls)) => {
-                Inventory { halls: Some(halls), sold_out, stale_until: None, ..previous }
-            }
-            Err(_) => Inventory { stale_until: Some(queue), ..previous },
+            Ok((sold_out, halls)) => Inventory {
+                halls: Some(halls),
+                is_sold_out: sold_out,
+                stale_until_position: None,
+                ..previous
+            },
+            Err(_) => Inventory { stale_until_position: Some(queue), ..previous },
         }
     }
 
@@ -72,18 +78,18 @@ impl QueryState {
         position: Offset,
     ) -> Result<(), Problem> {
         // Fail during a rebuild, because seats from another log are wrong rather than merely stale.
-        self.rebuilds.check(partition, RequiredViews::Booking.projections())?;
+        self.rebuild_tracker.ensure_not_rebuilding(partition, RequiredViews::Booking.projections())?;
         self.require_filled(partition, RequiredViews::Queue).await?;
         if position == 0 {
             return Ok(());
         }
         let both = async {
             self.require_filled(partition, RequiredViews::Booking).await?;
-            self.wait_for(partition, position, RequiredViews::Both).await
+            self.wait_for_position(partition, position, RequiredViews::Both).await
         };
-        match self.breaker.guard(both).await {
-            Err(_) if self.breaker.is_open() => {
-                self.wait_for(partition, position, RequiredViews::Queue).await
+        match self.booking_view_breaker.guard(both).await {
+            Err(_) if self.booking_view_breaker.is_open() => {
+                self.wait_for_position(partition, position, RequiredViews::Queue).await
             }
             result => result,
         }

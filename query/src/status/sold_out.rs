@@ -45,7 +45,7 @@ pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, Reserv
 /// The inputs, besides the seat map, that decide whether a showing's free seats are all reserved.
 #[derive(Debug, PartialEq, Eq)]
 struct ReservationInputs {
-    free: u64,
+    free_seat_count: u64,
     reserved_kinds: [bool; 2],
 }
 
@@ -65,19 +65,19 @@ impl QueryState {
         halls: &HallSummary,
         only_reserved: &OnlyReservedCache,
     ) -> Result<bool, Problem> {
-        let (showings, now) = (&halls.showings.value.all, Timestamp::now());
+        let (showings, now) = (&halls.showings.value.showings, Timestamp::now());
         let is_on_sale =
             |showing: &&Showing| !showing.cancelled && now < policy.sold_until(showing.starts_at);
         let position = halls.position();
         let change_log = self.hall_change_log(opening, partition, Freshness::at_least(0)).await?;
         for showing in showings.iter().filter(is_on_sale) {
-            let free = halls.free_in(&showing.showing);
+            let free = halls.free_seats_in_showing(&showing.showing);
             if free == 0 {
                 continue;
             }
             let kinds = [SeatKind::Wheelchair, SeatKind::Companion];
             let inputs = ReservationInputs {
-                free,
+                free_seat_count: free,
                 reserved_kinds: kinds.map(|kind| is_reserved(kind, policy, showing, now)),
             };
             let still_holds = |(at, previous_inputs): &(Offset, ReservationInputs)| {
@@ -124,6 +124,8 @@ impl QueryState {
                 found.position,
             ))
         };
-        Ok(Arc::clone(&self.reserved.get(opening, plan.clone(), Freshness::at_least(0), read).await?.value))
+        Ok(Arc::clone(
+            &self.reserved_seats.get(opening, plan.clone(), Freshness::at_least(0), read).await?.value,
+        ))
     }
 }

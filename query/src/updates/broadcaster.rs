@@ -14,7 +14,7 @@ use usher_log::Partition;
 
 use super::hub::Topic;
 use super::stream::{EventStream, InitialState, SeatBaseline, StatusUpdate};
-use crate::seats::{CachedSeatMap, changes_since, no_changes};
+use crate::seats::{CachedSeatMap, changes_since, no_changes_response};
 use crate::state::{QueryServices, QueryState, not_found_as_of};
 use crate::views::after::RequiredViews;
 use crate::views::cache::Freshness;
@@ -33,7 +33,7 @@ struct ThrottledCheck {
 }
 
 impl ThrottledCheck {
-    fn after(wait: Duration) -> Self {
+    fn with_delay(wait: Duration) -> Self {
         Self { is_pending: false, not_before: Instant::now() + wait }
     }
 
@@ -53,7 +53,7 @@ pub(super) struct Broadcaster {
     pub(super) opening: OpeningId,
     pub(super) partition: Partition,
     /// Notified when the opening may have changed.
-    pub(super) changed: Arc<Notify>,
+    pub(super) change_signal: Arc<Notify>,
 }
 
 impl QueryState {
@@ -67,7 +67,7 @@ impl QueryState {
         let cached = self.status(opening, partition, Freshness::latest(0)).await?;
         let not_found = || not_found_as_of("opening", partition, cached.position);
         let status = cached.value.as_ref().ok_or_else(not_found)?;
-        let document = status.prepared(topic.compact)?.body.clone().ok_or_else(not_found)?;
+        let document = status.prepared_response(topic.compact)?.body.clone().ok_or_else(not_found)?;
         let update = StatusUpdate { position: cached.position, content_hash: status.content_hash, document };
         let seats = match &topic.showing {
             Some(showing) => Some(self.seat_baseline(opening, partition, showing).await?),
@@ -85,7 +85,7 @@ impl QueryState {
         let cached = self.seats(opening, partition, showing, Freshness::latest(0)).await?;
         let not_found = || not_found_as_of("showing", partition, cached.position);
         let CachedSeatMap { map, .. } = cached.value.as_ref().ok_or_else(not_found)?;
-        let document = no_changes(showing, map.version, AsOf::one(partition, cached.position))?.body;
+        let document = no_changes_response(showing, map.version, AsOf::one(partition, cached.position))?.body;
         let document = document.ok_or_else(not_found)?;
         Ok(SeatBaseline { version: map.version, position: cached.position, document })
     }
@@ -94,55 +94,62 @@ impl QueryState {
 impl Broadcaster {
     /// Publishes changes until the opening has no subscribers left.
     pub(super) async fn run(self, services: Weak<QueryServices>) {
-        let initial = services
-            .upgrade()
-            .map(|services| (services.updates.stop.clone(), services.rebuilds.epoch(self.partition)));
+        let initial = services.upgrade().map(|services| {
+            (services.update_streams.stop.clone(), services.rebuild_tracker.cache_epoch(self.partition))
+        });
         let Some((stop, mut epoch)) = initial else { return };
         let (mut status, mut seats) =
-            (ThrottledCheck::after(MIN_STATUS_INTERVAL), ThrottledCheck::after(MIN_READ_INTERVAL));
+            (ThrottledCheck::with_delay(MIN_STATUS_INTERVAL), ThrottledCheck::with_delay(MIN_READ_INTERVAL));
         let mut poll_at = Instant::now() + POLL_INTERVAL;
         loop {
             let wake_at = status.wake_time(poll_at).min(seats.wake_time(poll_at)).min(poll_at);
             let notified = tokio::select! {
-                () = self.changed.notified() => true,
+                () = self.change_signal.notified() => true,
                 () = tokio::time::sleep_until(wake_at) => false,
                 () = stop.cancelled() => false,
             };
             let Some(state) = services.upgrade().map(QueryState) else { return };
             if stop.is_cancelled() {
-                return state.updates.close_streams(&self.opening);
+                return state.update_streams.close_streams(&self.opening);
             }
             if notified || Instant::now() >= poll_at {
                 (status.is_pending, seats.is_pending) = (true, true);
                 poll_at = Instant::now() + POLL_INTERVAL;
             }
-            if !self.follow_rebuild(&state, &mut epoch).await {
+            if !self.reset_streams_if_rebuilt(&state, &mut epoch).await {
                 (status.is_pending, seats.is_pending) = (false, false);
             }
             if seats.is_due() {
                 self.publish_seats(&state).await;
-                seats = ThrottledCheck::after(MIN_READ_INTERVAL);
+                seats = ThrottledCheck::with_delay(MIN_READ_INTERVAL);
             }
             if status.is_due() {
                 let published = self.publish_status(&state).await;
-                status =
-                    ThrottledCheck::after(if published { MIN_STATUS_INTERVAL } else { MIN_READ_INTERVAL });
+                status = ThrottledCheck::with_delay(if published {
+                    MIN_STATUS_INTERVAL
+                } else {
+                    MIN_READ_INTERVAL
+                });
             }
-            if !state.updates.heartbeat_and_prune(&self.opening) {
+            if !state.update_streams.heartbeat_and_prune(&self.opening) {
                 return;
             }
         }
     }
 
     /// Resets the streams after a rebuild. Returns whether the views may be read.
-    async fn follow_rebuild(&self, state: &QueryState, epoch: &mut u64) -> bool {
-        if state.rebuilds.check(self.partition, RequiredViews::Both.projections()).is_err() {
+    async fn reset_streams_if_rebuilt(&self, state: &QueryState, epoch: &mut u64) -> bool {
+        if state
+            .rebuild_tracker
+            .ensure_not_rebuilding(self.partition, RequiredViews::Both.projections())
+            .is_err()
+        {
             return false;
         }
-        let current = state.rebuilds.epoch(self.partition);
+        let current = state.rebuild_tracker.cache_epoch(self.partition);
         if current != *epoch && state.require_filled(self.partition, RequiredViews::Both).await.is_ok() {
             *epoch = current;
-            for (topic, stream) in state.updates.streams(&self.opening) {
+            for (topic, stream) in state.update_streams.streams(&self.opening) {
                 self.reset_stream(state, &topic, &stream).await;
             }
         }
@@ -156,11 +163,12 @@ impl Broadcaster {
         let Ok(cached) = cached else { return false };
         let Some(status) = &cached.value else { return false };
         let mut published = false;
-        for (topic, stream) in state.updates.streams(&self.opening) {
+        for (topic, stream) in state.update_streams.streams(&self.opening) {
             if cached.position < stream.latest_id().position {
                 published |= self.reset_stream(state, &topic, &stream).await;
             } else if !stream.has_status(status.content_hash)
-                && let Ok(Some(document)) = status.prepared(topic.compact).map(|ready| ready.body.clone())
+                && let Ok(Some(document)) =
+                    status.prepared_response(topic.compact).map(|ready| ready.body.clone())
             {
                 stream.publish_status(StatusUpdate {
                     position: cached.position,
@@ -175,7 +183,7 @@ impl Broadcaster {
 
     /// Publishes seat changes for the subscribed showings, reading only those with a recorded change.
     async fn publish_seats(&self, state: &QueryState) {
-        let streams = state.updates.streams(&self.opening);
+        let streams = state.update_streams.streams(&self.opening);
         let watched =
             streams.iter().filter_map(|(topic, stream)| Some((topic, topic.showing.as_ref()?, stream)));
         let watched: Vec<_> = watched.collect();
@@ -216,7 +224,7 @@ impl Broadcaster {
             Ordering::Equal => stream.mark_seats_checked(cached.position),
             Ordering::Greater => {
                 let changes = changes_since(showing, map, version, as_of())?.body;
-                let document = no_changes(showing, map.version, as_of())?.body;
+                let document = no_changes_response(showing, map.version, as_of())?.body;
                 if let (Some(changes), Some(document)) = (changes, document) {
                     let baseline = SeatBaseline { version: map.version, position: cached.position, document };
                     stream.publish_seats(&changes, baseline);

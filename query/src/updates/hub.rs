@@ -21,17 +21,17 @@ pub(super) struct Topic {
 /// The streams of one opening, which share one broadcaster task.
 #[derive(Debug, Default)]
 struct OpeningStreams {
-    changed: Arc<Notify>,
+    change_signal: Arc<Notify>,
     streams: HashMap<Topic, Arc<EventStream>>,
 }
 
 /// The registry of all event streams of this instance.
 #[derive(Debug)]
 pub(crate) struct StreamHub {
-    watched: Mutex<HashMap<OpeningId, OpeningStreams>>,
+    streams_by_opening: Mutex<HashMap<OpeningId, OpeningStreams>>,
     /// Ensures that only one stream is created at a time.
     pub(super) creation_lock: tokio::sync::Mutex<()>,
-    permits: Arc<Semaphore>,
+    connection_permits: Arc<Semaphore>,
     /// Cancelled at shutdown to end all streams.
     pub(super) stop: CancellationToken,
 }
@@ -50,12 +50,17 @@ impl StreamHub {
     /// Creates a hub for at most `connections` connections, whose streams end when `stop` is cancelled.
     pub(crate) fn new(connections: usize, stop: CancellationToken) -> Self {
         let permits = Arc::new(Semaphore::new(connections));
-        Self { watched: Mutex::default(), creation_lock: tokio::sync::Mutex::default(), permits, stop }
+        Self {
+            streams_by_opening: Mutex::default(),
+            creation_lock: tokio::sync::Mutex::default(),
+            connection_permits: permits,
+            stop,
+        }
     }
 
     /// Acquires a permit for one more connection, or returns 503.
-    pub(super) fn permit(&self) -> Result<ConnectionPermit, Problem> {
-        let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
+    pub(super) fn try_acquire_permit(&self) -> Result<ConnectionPermit, Problem> {
+        let permit = Arc::clone(&self.connection_permits).try_acquire_owned().map_err(|_| {
             Problem::unavailable("too-many-listeners", "too many subscribers; poll instead")
                 .retry_after(std::time::Duration::from_secs(10))
         })?;
@@ -65,8 +70,8 @@ impl StreamHub {
 
     /// Wakes the broadcaster of `opening`, if it has one.
     pub(crate) fn notify_changed(&self, opening: &OpeningId) {
-        if let Some(watched) = self.watched.lock().get(opening) {
-            watched.changed.notify_one();
+        if let Some(watched) = self.streams_by_opening.lock().get(opening) {
+            watched.change_signal.notify_one();
         }
     }
 
@@ -77,27 +82,27 @@ impl StreamHub {
         topic: &Topic,
         last_event: LastEvent,
     ) -> Option<Subscription> {
-        Some(self.watched.lock().get(opening)?.streams.get(topic)?.subscribe(last_event))
+        Some(self.streams_by_opening.lock().get(opening)?.streams.get(topic)?.subscribe(last_event))
     }
 
     /// Adds a stream. For an opening's first stream, returns the change signal with which the caller must
     /// start a broadcaster.
-    pub(super) fn add(
+    pub(super) fn add_stream(
         &self,
         opening: &OpeningId,
         topic: Topic,
         stream: Arc<EventStream>,
     ) -> Option<Arc<Notify>> {
-        let mut all = self.watched.lock();
+        let mut all = self.streams_by_opening.lock();
         let is_new = !all.contains_key(opening);
         let watched = all.entry(opening.clone()).or_default();
         watched.streams.insert(topic, stream);
-        is_new.then(|| Arc::clone(&watched.changed))
+        is_new.then(|| Arc::clone(&watched.change_signal))
     }
 
     /// Returns the streams of `opening`.
     pub(super) fn streams(&self, opening: &OpeningId) -> Vec<(Topic, Arc<EventStream>)> {
-        let watched = self.watched.lock();
+        let watched = self.streams_by_opening.lock();
         let streams = watched.get(opening).into_iter().flat_map(|watched| &watched.streams);
         streams.map(|(topic, stream)| (topic.clone(), Arc::clone(stream))).collect()
     }
@@ -105,7 +110,7 @@ impl StreamHub {
     /// Sends keep-alives on idle streams of `opening`, and removes streams without recent subscribers.
     /// Returns whether any remain; later subscribers create new ones.
     pub(super) fn heartbeat_and_prune(&self, opening: &OpeningId) -> bool {
-        let mut all = self.watched.lock();
+        let mut all = self.streams_by_opening.lock();
         let Some(watched) = all.get_mut(opening) else { return false };
         watched.streams.values().for_each(|stream| stream.send_keepalive_if_idle());
         watched.streams.retain(|_, stream| stream.has_recent_subscribers());
@@ -118,6 +123,6 @@ impl StreamHub {
 
     /// Ends all streams of `opening`.
     pub(super) fn close_streams(&self, opening: &OpeningId) {
-        self.watched.lock().remove(opening);
+        self.streams_by_opening.lock().remove(opening);
     }
 }

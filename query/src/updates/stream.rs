@@ -64,14 +64,14 @@ pub(super) enum LastEvent {
 /// The frames that a new subscriber is sent first, and the receiver for later ones.
 #[derive(Debug)]
 pub(super) struct Subscription {
-    pub(super) initial_labels: Vec<Bytes>,
+    pub(super) initial_frames: Vec<Bytes>,
     pub(super) events: broadcast::Receiver<Bytes>,
 }
 
 /// The event stream of one topic, shared by all its subscribers.
 #[derive(Debug)]
 pub(super) struct EventStream {
-    recent: Mutex<ReplayBuffer>,
+    replay_buffer: Mutex<ReplayBuffer>,
     events: broadcast::Sender<Bytes>,
 }
 
@@ -80,7 +80,7 @@ pub(super) struct EventStream {
 struct RetainedEvent {
     id: EventId,
     /// For a seat event, the version that it follows; `None` for a status.
-    since: Option<u64>,
+    base_seat_version: Option<u64>,
     frame: Bytes,
 }
 
@@ -88,13 +88,13 @@ struct RetainedEvent {
 struct ReplayBuffer {
     latest_id: EventId,
     events: VecDeque<RetainedEvent>,
-    bytes: usize,
+    retained_bytes: usize,
     /// The frame that gives a new subscriber the current seat map version.
     baseline_frame: Option<Bytes>,
     /// The content hash of the latest status.
     status_hash: u64,
     /// The position up to which the seats were checked for changes, and when.
-    seats_checked: (Offset, Instant),
+    last_seat_check: (Offset, Instant),
     sent_at: Instant,
     subscribed_at: Instant,
 }
@@ -102,36 +102,36 @@ struct ReplayBuffer {
 impl EventStream {
     pub(super) fn new(first: InitialState) -> Self {
         Self {
-            recent: Mutex::new(ReplayBuffer::new(first)),
+            replay_buffer: Mutex::new(ReplayBuffer::new(first)),
             events: broadcast::Sender::new(MAX_SUBSCRIBER_LAG),
         }
     }
 
     /// Returns the id of the latest event.
     pub(super) fn latest_id(&self) -> EventId {
-        self.recent.lock().latest_id
+        self.replay_buffer.lock().latest_id
     }
 
     /// Whether the latest status has this content hash.
     pub(super) fn has_status(&self, content: u64) -> bool {
-        self.recent.lock().status_hash == content
+        self.replay_buffer.lock().status_hash == content
     }
 
     /// Whether the seats need no new read, because they were checked recently and have not changed since.
     pub(super) fn are_seats_current(&self, is_unchanged_since: impl FnOnce(Offset) -> bool) -> bool {
-        let (position, checked_at) = self.recent.lock().seats_checked;
+        let (position, checked_at) = self.replay_buffer.lock().last_seat_check;
         checked_at.elapsed() < FORCED_REFRESH_INTERVAL && is_unchanged_since(position)
     }
 
     /// Records that the seats are still at the same version as of `position`.
     pub(super) fn mark_seats_checked(&self, position: Offset) {
-        self.recent.lock().seats_checked = (position, Instant::now());
+        self.replay_buffer.lock().last_seat_check = (position, Instant::now());
     }
 
     /// Sends a keep-alive if the stream has been idle. It is an event rather than a comment, so that it also
     /// wakes a hidden page, whose timers browsers throttle.
     pub(super) fn send_keepalive_if_idle(&self) {
-        let mut recent = self.recent.lock();
+        let mut recent = self.replay_buffer.lock();
         if recent.sent_at.elapsed() >= KEEPALIVE_INTERVAL {
             recent.sent_at = Instant::now();
             drop(self.events.send(Bytes::from_static(b"event: beat\ndata: {}\n\n")));
@@ -140,7 +140,7 @@ impl EventStream {
 
     /// Whether the stream has subscribers, or had one recently.
     pub(super) fn has_recent_subscribers(&self) -> bool {
-        let mut recent = self.recent.lock();
+        let mut recent = self.replay_buffer.lock();
         if self.events.receiver_count() > 0 {
             recent.subscribed_at = Instant::now();
         }
@@ -150,45 +150,52 @@ impl EventStream {
     /// Subscribes after `last_event`. No event is missed or duplicated between the initial frames and the
     /// live ones.
     pub(super) fn subscribe(&self, last_event: LastEvent) -> Subscription {
-        let recent = self.recent.lock();
+        let recent = self.replay_buffer.lock();
         let first = match last_event {
             LastEvent::Absent => recent.initial_frames(),
-            LastEvent::Id(id) => recent.frames_after(id).unwrap_or_else(|| recent.reset_frames()),
-            LastEvent::Invalid => recent.reset_frames(),
+            LastEvent::Id(id) => recent.frames_after(id).unwrap_or_else(|| recent.frames_for_reset()),
+            LastEvent::Invalid => recent.frames_for_reset(),
         };
-        Subscription { initial_labels: first, events: self.events.subscribe() }
+        Subscription { initial_frames: first, events: self.events.subscribe() }
     }
 
     /// Sends a status to all subscribers.
     pub(super) fn publish_status(&self, status: StatusUpdate) {
-        let mut recent = self.recent.lock();
+        let mut recent = self.replay_buffer.lock();
         recent.latest_id.position = status.position;
         recent.status_hash = status.content_hash;
         let id = recent.latest_id;
         // Later subscribers need only the latest status.
-        recent.remove_where(|retained| retained.since.is_none());
+        recent.remove_where(|retained| retained.base_seat_version.is_none());
         self.publish(
             &mut recent,
-            RetainedEvent { id, since: None, frame: encode_event(id, "status", &status.document) },
+            RetainedEvent {
+                id,
+                base_seat_version: None,
+                frame: encode_event(id, "status", &status.document),
+            },
         );
     }
 
     /// Sends the seat changes that lead from the previous version to `baseline`.
     pub(super) fn publish_seats(&self, changes: &[u8], baseline: SeatBaseline) {
-        let mut recent = self.recent.lock();
+        let mut recent = self.replay_buffer.lock();
         let since = recent.latest_id.version.replace(baseline.version);
         let id = recent.latest_id;
-        recent.seats_checked = (baseline.position, Instant::now());
+        recent.last_seat_check = (baseline.position, Instant::now());
         recent.baseline_frame = Some(encode_event(id, "seats", &baseline.document));
-        self.publish(&mut recent, RetainedEvent { id, since, frame: encode_event(id, "seats", changes) });
+        self.publish(
+            &mut recent,
+            RetainedEvent { id, base_seat_version: since, frame: encode_event(id, "seats", changes) },
+        );
     }
 
     /// Restarts the stream with a `reset` event, because the views went backwards and earlier events may be
     /// wrong.
     pub(super) fn restart(&self, first: InitialState) {
-        let mut recent = self.recent.lock();
+        let mut recent = self.replay_buffer.lock();
         *recent = ReplayBuffer { subscribed_at: recent.subscribed_at, ..ReplayBuffer::new(first) };
-        recent.reset_frames().into_iter().for_each(|frame| drop(self.events.send(frame)));
+        recent.frames_for_reset().into_iter().for_each(|frame| drop(self.events.send(frame)));
     }
 
     /// Sends an event and retains it. Having no subscribers is not an error.
@@ -206,49 +213,53 @@ impl ReplayBuffer {
         let mut recent = Self {
             latest_id: at,
             events: VecDeque::new(),
-            bytes: 0,
+            retained_bytes: 0,
             baseline_frame: seats.as_ref().map(|seats| encode_event(at, "seats", &seats.document)),
             status_hash: status.content_hash,
-            seats_checked: (seats.map_or(0, |seats| seats.position), now),
+            last_seat_check: (seats.map_or(0, |seats| seats.position), now),
             sent_at: now,
             subscribed_at: now,
         };
         recent.push(RetainedEvent {
             id: at,
-            since: None,
+            base_seat_version: None,
             frame: encode_event(at, "status", &status.document),
         });
         recent
     }
 
     fn push(&mut self, retained: RetainedEvent) {
-        self.bytes += retained.frame.len();
+        self.retained_bytes += retained.frame.len();
         self.events.push_back(retained);
         while self.events.len() > MAX_RETAINED_EVENTS
-            || (self.bytes > MAX_RETAINED_BYTES && self.events.len() > 1)
+            || (self.retained_bytes > MAX_RETAINED_BYTES && self.events.len() > 1)
         {
             // Never drop the status, which every new subscriber needs.
-            let Some(oldest) = self.events.iter().position(|retained| retained.since.is_some()) else {
+            let Some(oldest) = self.events.iter().position(|retained| retained.base_seat_version.is_some())
+            else {
                 return;
             };
-            self.bytes -= self.events.remove(oldest).map_or(0, |retained| retained.frame.len());
+            self.retained_bytes -= self.events.remove(oldest).map_or(0, |retained| retained.frame.len());
         }
     }
 
     fn remove_where(&mut self, predicate: impl Fn(&RetainedEvent) -> bool) {
         self.events.retain(|retained| !predicate(retained));
-        self.bytes = self.events.iter().map(|retained| retained.frame.len()).sum();
+        self.retained_bytes = self.events.iter().map(|retained| retained.frame.len()).sum();
     }
 
     /// Returns the frames for a new client: the latest status and the seat map version.
     fn initial_frames(&self) -> Vec<Bytes> {
-        let status =
-            self.events.iter().filter(|retained| retained.since.is_none()).map(|retained| &retained.frame);
+        let status = self
+            .events
+            .iter()
+            .filter(|retained| retained.base_seat_version.is_none())
+            .map(|retained| &retained.frame);
         status.chain(&self.baseline_frame).cloned().collect()
     }
 
     /// Returns the frames for a client that cannot resume: `reset`, followed by those for a new client.
-    fn reset_frames(&self) -> Vec<Bytes> {
+    fn frames_for_reset(&self) -> Vec<Bytes> {
         let reset = encode_event(self.latest_id, "reset", b"{}");
         std::iter::once(reset).chain(self.initial_frames()).collect()
     }
@@ -260,12 +271,12 @@ impl ReplayBuffer {
         }
         if let Some(now) = self.latest_id.version {
             let version = id.version.filter(|version| *version <= now)?;
-            let oldest = self.events.iter().find_map(|retained| retained.since);
+            let oldest = self.events.iter().find_map(|retained| retained.base_seat_version);
             if version < now && oldest.is_none_or(|since| since > version) {
                 return None;
             }
         }
-        let is_new = |retained: &&RetainedEvent| match retained.since {
+        let is_new = |retained: &&RetainedEvent| match retained.base_seat_version {
             None => retained.id.position > id.position,
             Some(_) => retained.id.version > id.version,
         };
@@ -277,7 +288,7 @@ impl ReplayBuffer {
 mod tests {
     use super::*;
 
-    fn id(position: u64, version: u64) -> EventId {
+    fn event_id(position: u64, version: u64) -> EventId {
         EventId { position, version: Some(version) }
     }
 
@@ -291,43 +302,43 @@ mod tests {
     }
 
     fn initial_labels(stream: &EventStream, last_event: LastEvent) -> Vec<String> {
-        frame_labels(&stream.subscribe(last_event).initial_labels)
+        frame_labels(&stream.subscribe(last_event).initial_frames)
     }
 
-    const EMPTY: Bytes = Bytes::from_static(b"{}");
+    const EMPTY_DOCUMENT: Bytes = Bytes::from_static(b"{}");
 
     fn status(position: Offset) -> StatusUpdate {
-        StatusUpdate { position, content_hash: position, document: EMPTY }
+        StatusUpdate { position, content_hash: position, document: EMPTY_DOCUMENT }
     }
 
     fn seats(version: u64) -> SeatBaseline {
-        SeatBaseline { version, position: 0, document: EMPTY }
+        SeatBaseline { version, position: 0, document: EMPTY_DOCUMENT }
     }
 
-    fn stream() -> EventStream {
+    fn sample_stream() -> EventStream {
         let stream = EventStream::new(InitialState { status: status(10), seats: Some(seats(3)) });
-        stream.publish_seats(&EMPTY, seats(5));
+        stream.publish_seats(&EMPTY_DOCUMENT, seats(5));
         stream.publish_status(status(12));
-        stream.publish_seats(&EMPTY, seats(6));
+        stream.publish_seats(&EMPTY_DOCUMENT, seats(6));
         stream
     }
 
     #[test]
     fn new_subscriber_gets_the_latest_status_and_seat_version() {
-        assert_eq!(initial_labels(&stream(), LastEvent::Absent), ["status 12-5", "seats 12-6"]);
+        assert_eq!(initial_labels(&sample_stream(), LastEvent::Absent), ["status 12-5", "seats 12-6"]);
     }
 
     #[test]
     fn resuming_subscriber_gets_exactly_the_missed_events() {
-        let stream = stream();
+        let stream = sample_stream();
         for (last_event, missed) in [
-            (id(10, 3), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
+            (event_id(10, 3), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
             // A version between two events gets the event that spans it, which is safe because events carry
             // absolute seat states.
-            (id(10, 4), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
-            (id(10, 5), vec!["status 12-5", "seats 12-6"]),
-            (id(12, 5), vec!["seats 12-6"]),
-            (id(12, 6), vec![]),
+            (event_id(10, 4), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
+            (event_id(10, 5), vec!["status 12-5", "seats 12-6"]),
+            (event_id(12, 5), vec!["seats 12-6"]),
+            (event_id(12, 6), vec![]),
         ] {
             assert_eq!(initial_labels(&stream, LastEvent::Id(last_event)), missed, "{last_event}");
         }
@@ -335,29 +346,31 @@ mod tests {
 
     #[test]
     fn subscriber_with_an_expired_or_unknown_id_is_reset() {
-        let stream = stream();
+        let stream = sample_stream();
         let reset = ["reset 12-6", "status 12-5", "seats 12-6"];
-        for last_event in [id(10, 2), id(13, 6), id(12, 7), EventId { position: 12, version: None }] {
+        for last_event in
+            [event_id(10, 2), event_id(13, 6), event_id(12, 7), EventId { position: 12, version: None }]
+        {
             assert_eq!(initial_labels(&stream, LastEvent::Id(last_event)), reset, "{last_event}");
         }
         assert_eq!(initial_labels(&stream, LastEvent::Invalid), reset);
         for version in 7..7 + MAX_RETAINED_EVENTS as u64 {
-            stream.publish_seats(&EMPTY, seats(version));
+            stream.publish_seats(&EMPTY_DOCUMENT, seats(version));
         }
-        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 6)))[0], "reset 12-262");
-        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 7))).len(), MAX_RETAINED_EVENTS - 1);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(event_id(12, 6)))[0], "reset 12-262");
+        assert_eq!(initial_labels(&stream, LastEvent::Id(event_id(12, 7))).len(), MAX_RETAINED_EVENTS - 1);
     }
 
     #[test]
     fn replay_buffer_is_bounded_in_bytes() {
-        let stream = stream();
+        let stream = sample_stream();
         let large = vec![b' '; MAX_RETAINED_BYTES / 4];
         for version in 7..20 {
             stream.publish_seats(&large, seats(version));
         }
-        assert!(stream.recent.lock().bytes <= MAX_RETAINED_BYTES);
+        assert!(stream.replay_buffer.lock().retained_bytes <= MAX_RETAINED_BYTES);
         assert_eq!(initial_labels(&stream, LastEvent::Absent), ["status 12-5", "seats 12-19"]);
-        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 17))), ["seats 12-18", "seats 12-19"]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(event_id(12, 17))), ["seats 12-18", "seats 12-19"]);
     }
 
     #[test]
@@ -366,17 +379,17 @@ mod tests {
         let stream = EventStream::new(InitialState { status: status(10), seats: None });
         stream.publish_status(status(12));
         assert_eq!(initial_labels(&stream, LastEvent::Id(at(3))), ["status 12"]);
-        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 7))), [""; 0]);
+        assert_eq!(initial_labels(&stream, LastEvent::Id(event_id(12, 7))), [""; 0]);
         assert_eq!(initial_labels(&stream, LastEvent::Id(at(13))), ["reset 12", "status 12"]);
     }
 
     #[test]
     fn restarting_a_stream_resets_its_subscribers() {
-        let stream = stream();
-        let mut listening = stream.subscribe(LastEvent::Id(id(12, 6)));
+        let stream = sample_stream();
+        let mut listening = stream.subscribe(LastEvent::Id(event_id(12, 6)));
         stream.restart(InitialState { status: status(4), seats: Some(seats(1)) });
         let frames: Vec<Bytes> = std::iter::from_fn(|| listening.events.try_recv().ok()).collect();
         assert_eq!(frame_labels(&frames), ["reset 4-1", "status 4-1", "seats 4-1"]);
-        assert_eq!(initial_labels(&stream, LastEvent::Id(id(12, 6)))[0], "reset 4-1");
+        assert_eq!(initial_labels(&stream, LastEvent::Id(event_id(12, 6)))[0], "reset 4-1");
     }
 }

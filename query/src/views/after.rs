@@ -63,7 +63,7 @@ impl AfterParam {
 
     /// Waits until the views reach the requested position. Returns the opening's partition and the minimum
     /// position for the response.
-    pub(crate) async fn wait(
+    pub(crate) async fn wait_for_views(
         &self,
         state: &QueryState,
         opening: &OpeningId,
@@ -74,21 +74,21 @@ impl AfterParam {
         let position = self.position(partition);
         if position > 0 {
             // Boxed, because most requests do not wait.
-            Box::pin(state.wait_for(partition, position, views)).await?;
+            Box::pin(state.wait_for_position(partition, position, views)).await?;
         }
         Ok((partition, position))
     }
 }
 
 /// Returns the 503 problem for a view that has not reached the requested position.
-pub(crate) fn view_behind(partition: Partition, position: Offset) -> Problem {
+pub(crate) fn view_behind_error(partition: Partition, position: Offset) -> Problem {
     Problem::unavailable("view-behind", "the view has not reached that position yet")
         .with("after", AsOf::one(partition, position))
 }
 
 impl QueryState {
     /// Waits until the views of `partition` have applied everything before `position`.
-    pub(crate) async fn wait_for(
+    pub(crate) async fn wait_for_position(
         &self,
         partition: Partition,
         position: Offset,
@@ -102,8 +102,9 @@ impl QueryState {
         if self.has_reached(partition, position, views, Instant::now()).await? {
             return Ok(());
         }
-        let _permit =
-            Arc::clone(&self.waiters).try_acquire_owned().map_err(|_| view_behind(partition, position))?;
+        let _permit = Arc::clone(&self.waiter_permits)
+            .try_acquire_owned()
+            .map_err(|_| view_behind_error(partition, position))?;
         let deadline = Instant::now() + self.config.after_timeout;
         loop {
             let poll_at = deadline.min(Instant::now() + POLL_INTERVAL);
@@ -116,7 +117,7 @@ impl QueryState {
                 return Ok(());
             }
             if Instant::now() >= deadline {
-                return Err(view_behind(partition, position));
+                return Err(view_behind_error(partition, position));
             }
         }
     }
@@ -134,13 +135,13 @@ impl QueryState {
         let started_at = Instant::now();
         let deadline = started_at + self.config.after_timeout;
         loop {
-            self.rebuilds.check(partition, &["booking", "history"])?;
+            self.rebuild_tracker.ensure_not_rebuilding(partition, &["booking", "history"])?;
             let found = read().await.map_err(view_unavailable)?;
             if found.position >= at_least {
                 return Ok(found);
             }
             if Instant::now() >= deadline {
-                return Err(view_behind(partition, at_least));
+                return Err(view_behind_error(partition, at_least));
             }
             // Back off, because a deferred view lags for minutes and each attempt is a full query.
             let pause = POLL_INTERVAL.max(started_at.elapsed() / 2);

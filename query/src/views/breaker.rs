@@ -48,7 +48,7 @@ impl CircuitBreaker {
     }
 
     /// Completes when the breaker is closed.
-    pub(crate) async fn recovered(&self) {
+    pub(crate) async fn wait_until_closed(&self) {
         self.wait_for_state(false).await;
     }
 
@@ -56,7 +56,7 @@ impl CircuitBreaker {
         drop(self.is_open.subscribe().wait_for(|is_open| *is_open == open).await);
     }
 
-    fn set(&self, open: bool) {
+    fn set_open(&self, open: bool) {
         self.is_open.send_if_modified(|is_open| std::mem::replace(is_open, open) != open);
     }
 }
@@ -77,7 +77,7 @@ pub(crate) async fn run_probes(services: Weak<QueryServices>) {
 async fn probe_once(services: &QueryServices) {
     let mut probe = pin!(services.bookings.reached(0));
     let outcome = timeout(PROBE_TIMEOUT, &mut probe).await;
-    services.breaker.set(!matches!(outcome, Ok(Ok(_))));
+    services.booking_view_breaker.set_open(!matches!(outcome, Ok(Ok(_))));
     if outcome.is_err() {
         drop(timeout(RECONNECT_TIMEOUT, probe).await);
     }

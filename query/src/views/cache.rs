@@ -121,7 +121,7 @@ impl<V> CacheSlot<V> {
     }
 
     /// Whether the slot was read recently, or its first read is pending.
-    fn is_used(&self) -> bool {
+    fn is_in_use(&self) -> bool {
         self.entry().is_none_or(|cached| cached.read_at.elapsed() < CACHE_TTL)
     }
 }
@@ -190,7 +190,7 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
 
 /// Removes unused entries, or all entries if that frees too little.
 fn evict_unused<K: Hash + Eq, V>(slots: &mut HashMap<OpeningId, OpeningSlots<K, V>>) {
-    slots.values_mut().for_each(|slots| slots.retain(|_, slot| slot.is_used()));
+    slots.values_mut().for_each(|slots| slots.retain(|_, slot| slot.is_in_use()));
     slots.retain(|_, slots| !slots.is_empty());
     if slots.values().map(HashMap::len).sum::<usize>() > MAX_ENTRIES / 2 {
         slots.clear();

@@ -34,8 +34,8 @@ struct ViewProgress {
     /// The position that the view must reach: its highest so far, or initially the log's end.
     high_water_mark: Offset,
     /// The high-water mark from a few seconds ago, and when it was recorded.
-    earlier_mark: (Offset, Instant),
-    moved_at: Instant,
+    earlier_high_water_mark: (Offset, Instant),
+    position_changed_at: Instant,
 }
 
 impl ViewProgress {
@@ -44,18 +44,18 @@ impl ViewProgress {
     }
 
     /// Records an observed position, given the log's recent `end` offset.
-    fn observe(&mut self, position: Offset, end: Offset, now: Instant) {
+    fn record_position(&mut self, position: Offset, end: Offset, now: Instant) {
         if position != self.position {
-            self.moved_at = now;
+            self.position_changed_at = now;
         }
-        let is_stalled = position > 0 && now.duration_since(self.moved_at) >= STALL_THRESHOLD;
-        if now.duration_since(self.earlier_mark.1) >= MAX_READ_AGE {
-            self.earlier_mark = (self.high_water_mark, now);
+        let is_stalled = position > 0 && now.duration_since(self.position_changed_at) >= STALL_THRESHOLD;
+        if now.duration_since(self.earlier_high_water_mark.1) >= MAX_READ_AGE {
+            self.earlier_high_water_mark = (self.high_water_mark, now);
         }
         // Cap the mark at the log's end, because a shorter log has replaced the previous one.
         self.high_water_mark =
             if is_stalled { position } else { self.high_water_mark.max(position).min(end.max(position)) };
-        self.earlier_mark.0 = self.earlier_mark.0.min(self.high_water_mark);
+        self.earlier_high_water_mark.0 = self.earlier_high_water_mark.0.min(self.high_water_mark);
         self.position = position;
     }
 }
@@ -70,7 +70,7 @@ struct PartitionProgress {
 
 /// One partition's last observed progress.
 #[derive(Debug, Default)]
-struct PartitionSlot {
+struct PartitionState {
     progress: Mutex<PartitionProgress>,
     /// Lets one request read the progress for all that are waiting.
     refresh_lock: tokio::sync::Mutex<()>,
@@ -78,26 +78,26 @@ struct PartitionSlot {
 
 /// Tracks whether each partition's views are being refilled.
 #[derive(Debug)]
-pub(crate) struct RebuildGuard(Vec<PartitionSlot>);
+pub(crate) struct RebuildGuard(Vec<PartitionState>);
 
 impl RebuildGuard {
     pub(crate) fn new(partitions: u32) -> Self {
-        Self((0..partitions).map(|_| PartitionSlot::default()).collect())
+        Self((0..partitions).map(|_| PartitionState::default()).collect())
     }
 
-    fn slot(&self, partition: Partition) -> Option<&PartitionSlot> {
+    fn partition_state(&self, partition: Partition) -> Option<&PartitionState> {
         self.0.get(partition as usize)
     }
 
     /// Returns 503 if a view is being refilled, or its position has not been read yet.
     fn check(&self, partition: Partition, views: RequiredViews) -> Result<(), Problem> {
-        let Some(slot) = self.slot(partition) else { return Ok(()) };
+        let Some(slot) = self.partition_state(partition) else { return Ok(()) };
         let known = *slot.progress.lock();
         let queue = known.queue.filter(|_| views != RequiredViews::Booking);
         let booking = known.booking.filter(|_| views != RequiredViews::Queue);
         match queue.into_iter().chain(booking).find(|view| !view.is_filled()) {
-            Some(view) => Err(view_filling(view.position, view.high_water_mark)),
-            None if known.observed_at.is_none() => Err(view_filling(0, 0)),
+            Some(view) => Err(view_filling_error(view.position, view.high_water_mark)),
+            None if known.observed_at.is_none() => Err(view_filling_error(0, 0)),
             None => Ok(()),
         }
     }
@@ -105,18 +105,19 @@ impl RebuildGuard {
     /// Returns 503 instead of a 404 at `position` if the view had been further before, since it may have been
     /// lost after the last poll.
     pub(crate) fn check_not_found(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
-        let Some(slot) = self.slot(partition) else { return Ok(()) };
+        let Some(slot) = self.partition_state(partition) else { return Ok(()) };
         let PartitionProgress { queue, booking, .. } = *slot.progress.lock();
         // An empty view has certainly lost data if it had any, however recently.
-        let mark =
-            |view: ViewProgress| if position == 0 { view.high_water_mark } else { view.earlier_mark.0 };
+        let mark = |view: ViewProgress| {
+            if position == 0 { view.high_water_mark } else { view.earlier_high_water_mark.0 }
+        };
         let mark = queue.into_iter().chain(booking).map(mark).min().unwrap_or(0);
-        if position < mark { Err(view_filling(position, mark)) } else { Ok(()) }
+        if position < mark { Err(view_filling_error(position, mark)) } else { Ok(()) }
     }
 
     /// Records the positions of the views of `partition`, and returns whether they are filled.
-    fn observe(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
-        let Some(slot) = self.slot(partition) else { return true };
+    fn record_progress(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
+        let Some(slot) = self.partition_state(partition) else { return true };
         let mut known = slot.progress.lock();
         let end = progress.iter().filter_map(|known| known.end).map(|end| end.offset).max().unwrap_or(0);
         let mut is_filled = true;
@@ -128,17 +129,17 @@ impl RebuildGuard {
             let view = view.get_or_insert(ViewProgress {
                 position,
                 high_water_mark: end,
-                earlier_mark: (0, now),
-                moved_at: now,
+                earlier_high_water_mark: (0, now),
+                position_changed_at: now,
             });
-            view.observe(position, end, now);
+            view.record_position(position, end, now);
             is_filled &= view.is_filled();
         }
         is_filled
     }
 }
 
-fn view_filling(position: Offset, mark: Offset) -> Problem {
+fn view_filling_error(position: Offset, mark: Offset) -> Problem {
     let percent = position.saturating_mul(100) / mark.max(1);
     let detail = format!("the view was lost and is being rebuilt: {percent} % complete");
     Problem::unavailable("view-filling", detail)
@@ -151,9 +152,9 @@ impl QueryServices {
         partition: Partition,
         views: RequiredViews,
     ) -> Result<(), Problem> {
-        self.rebuilds.check(partition, views.projections())?;
+        self.rebuild_tracker.ensure_not_rebuilding(partition, views.projections())?;
         let Err(_) = self.rebuild_guard.check(partition, views) else { return Ok(()) };
-        let Some(slot) = self.rebuild_guard.slot(partition) else { return Ok(()) };
+        let Some(slot) = self.rebuild_guard.partition_state(partition) else { return Ok(()) };
         let _refresh_guard = slot.refresh_lock.lock().await;
         let observed_at = slot.progress.lock().observed_at;
         if observed_at.is_none_or(|at| at.elapsed() >= MIN_RECHECK_INTERVAL) {
@@ -165,13 +166,13 @@ impl QueryServices {
     /// Reads the positions of the views of `partition`, and returns whether they are filled. An unavailable
     /// store is reported by the requests that read it, and does not block others.
     async fn refresh_progress(&self, partition: Partition) -> bool {
-        let progress = match self.breaker.is_open() {
+        let progress = match self.booking_view_breaker.is_open() {
             true => self.progress.queue_progress(partition),
             false => self.progress.progress(partition),
         };
         let progress = tokio::time::timeout(PROGRESS_TIMEOUT, progress).await;
         let progress = progress.ok().and_then(Result::ok).unwrap_or_default();
-        self.rebuild_guard.observe(partition, &progress, Instant::now())
+        self.rebuild_guard.record_progress(partition, &progress, Instant::now())
     }
 }
 
@@ -202,7 +203,7 @@ mod tests {
         observations.map(|(position, end, after_s)| {
             let end = Some(EndOffset { offset: end, at: Timestamp::default() });
             let progress = Progress { projection: "queue".to_owned(), position, end };
-            rebuild_guard.observe(0, &[progress], started + Duration::from_secs(after_s));
+            rebuild_guard.record_progress(0, &[progress], started + Duration::from_secs(after_s));
             rebuild_guard.check(0, RequiredViews::Queue).is_ok()
         })
     }
@@ -246,7 +247,7 @@ mod tests {
     fn views_are_served_when_their_progress_cannot_be_read() {
         let rebuild_guard = RebuildGuard::new(1);
         assert!(rebuild_guard.check(0, RequiredViews::Both).is_err(), "nobody looked yet");
-        rebuild_guard.observe(0, &[], Instant::now());
+        rebuild_guard.record_progress(0, &[], Instant::now());
         assert!(rebuild_guard.check(0, RequiredViews::Both).is_ok());
     }
 }

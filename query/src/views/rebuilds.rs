@@ -19,19 +19,26 @@ use crate::views::after::RequiredViews;
 /// Which views are being rebuilt.
 #[derive(Debug)]
 pub(crate) struct RebuildTracker {
-    running: RwLock<BTreeSet<(&'static str, Partition)>>,
+    rebuilding_views: RwLock<BTreeSet<(&'static str, Partition)>>,
     /// The number of times that each partition's caches were dropped.
-    epochs: Vec<AtomicU64>,
+    cache_epochs: Vec<AtomicU64>,
 }
 
 impl RebuildTracker {
     pub(crate) fn new(partitions: u32) -> Self {
-        Self { running: RwLock::default(), epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect() }
+        Self {
+            rebuilding_views: RwLock::default(),
+            cache_epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect(),
+        }
     }
 
     /// Returns 503 while one of `views` is being rebuilt.
-    pub(crate) fn check(&self, partition: Partition, views: &[&'static str]) -> Result<(), Problem> {
-        let running = self.running.read();
+    pub(crate) fn ensure_not_rebuilding(
+        &self,
+        partition: Partition,
+        views: &[&'static str],
+    ) -> Result<(), Problem> {
+        let running = self.rebuilding_views.read();
         let Some(view) = views.iter().find(|view| running.contains(&(**view, partition))) else {
             return Ok(());
         };
@@ -40,12 +47,12 @@ impl RebuildTracker {
     }
 
     /// Returns a counter that changes whenever earlier responses about `partition` become invalid.
-    pub(crate) fn epoch(&self, partition: Partition) -> u64 {
-        self.epochs.get(partition as usize).map_or(0, |epoch| epoch.load(Ordering::Acquire))
+    pub(crate) fn cache_epoch(&self, partition: Partition) -> u64 {
+        self.cache_epochs.get(partition as usize).map_or(0, |epoch| epoch.load(Ordering::Acquire))
     }
 
     fn update(&self, view: &'static str, generations: &[Generation], readiness: &Readiness) {
-        let mut running = self.running.write();
+        let mut running = self.rebuilding_views.write();
         let were_running = !running.is_empty();
         running.retain(|(other, _)| *other != view);
         let rebuilding = (0..).zip(generations).filter(|(_, generation)| generation.rebuilding);
@@ -66,31 +73,31 @@ impl RebuildTracker {
 impl QueryState {
     /// Follows the rebuilds of a view that another process maintains, and reports them in `readiness`.
     pub fn watch_rebuilds(&self, store: impl Store, readiness: Readiness) {
-        tokio::spawn(poll_generations(Arc::downgrade(&self.0), store, readiness));
+        tokio::spawn(poll_for_rebuilds(Arc::downgrade(&self.0), store, readiness));
     }
 
     async fn drop_caches(&self, partition: Partition) {
         let is_stale = |opening: &OpeningId| self.partition_of(opening) == partition;
         self.queue_positions.invalidate(partition).await;
         self.booking_positions.invalidate(partition).await;
-        self.names.clear_cache().await;
+        self.seat_names.clear_cache().await;
         // Clear source caches first, so that no cache is refilled from a stale one.
-        self.reserved.remove_openings(is_stale);
+        self.reserved_seats.remove_openings(is_stale);
         self.queue_statuses.remove_openings(is_stale);
         self.hall_changes.remove_openings(is_stale);
-        self.seats.remove_openings(is_stale);
+        self.seat_maps.remove_openings(is_stale);
         self.statuses.remove_openings(is_stale);
         self.showings.remove_openings(is_stale);
         self.sales.remove_openings(is_stale);
         self.availability.remove_openings(is_stale);
         self.documents.remove_openings(is_stale);
-        if let Some(epoch) = self.rebuilds.epochs.get(partition as usize) {
+        if let Some(epoch) = self.rebuild_tracker.cache_epochs.get(partition as usize) {
             epoch.fetch_add(1, Ordering::Release);
         }
     }
 }
 
-async fn poll_generations(services: Weak<QueryServices>, store: impl Store, readiness: Readiness) {
+async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, readiness: Readiness) {
     let Repair::Rebuild(view) = store.repair() else { return };
     let (name, mut previous) = (store.projection(), Vec::new());
     while let Some(state) = services.upgrade().map(QueryState) {
@@ -102,7 +109,7 @@ async fn poll_generations(services: Weak<QueryServices>, store: impl Store, read
                     }
                 }
                 previous = generations;
-                state.rebuilds.update(name, &previous, &readiness);
+                state.rebuild_tracker.update(name, &previous, &readiness);
             }
             // The outage is reported by the store's own readiness check.
             Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),

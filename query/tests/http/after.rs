@@ -28,7 +28,7 @@ async fn request_with_a_later_position_waits_for_the_view() {
     WAIT.until("a listener", async || world.announcer.listeners() > 1).await;
     assert!(!pending.is_finished());
     world.apply_events("premiere", [joined(ANN, None)]).await;
-    assert_eq!(pending.await.unwrap().expect(200)["as_of"], next_position(&as_of));
+    assert_eq!(pending.await.unwrap().expect_status(200)["as_of"], next_position(&as_of));
 }
 
 #[tokio::test]
@@ -52,10 +52,10 @@ async fn lagging_view_returns_503_after_the_timeout() {
         let separator = if path.contains('?') { '&' } else { '?' };
         let response = world.send(&get(format!("{PREMIERE_PATH}{path}{separator}after={later}"))).await;
         assert!(response.header("retry-after").parse::<u64>().unwrap() >= 1, "{path}");
-        assert_eq!(response.problem(503, "view-behind")["after"], later, "{path}");
+        assert_eq!(response.expect_problem(503, "view-behind")["after"], later, "{path}");
     }
     let response = world.send(&get(format!("/v1/openings?after={later}"))).await;
-    response.problem(503, "view-behind");
+    response.expect_problem(503, "view-behind");
 }
 
 #[tokio::test]
@@ -66,14 +66,14 @@ async fn response_from_both_views_waits_for_the_slower_one() {
     let events = [joined(ANN, None)];
     let as_of = world.apply_to_queue_view("premiere", &events).await;
     let of_ticket = get(format!("{PREMIERE_PATH}/tickets/{ANN}?after={as_of}"));
-    world.send(&of_ticket).await.expect(200);
+    world.send(&of_ticket).await.expect_status(200);
     let of_both = get(format!("{PREMIERE_PATH}?after={as_of}"));
-    world.send(&of_both).await.problem(503, "view-behind");
+    world.send(&of_both).await.expect_problem(503, "view-behind");
     let of_seats = get(format!("{PREMIERE_PATH}/showings/evening/seats?after={as_of}"));
-    world.send(&of_seats).await.problem(503, "view-behind");
+    world.send(&of_seats).await.expect_problem(503, "view-behind");
     world.apply_to_booking_view("premiere", &events).await;
-    assert_eq!(world.send(&of_both).await.expect(200)["lobby"], 1);
-    assert_eq!(world.send(&of_seats).await.expect(200)["as_of"], as_of);
+    assert_eq!(world.send(&of_both).await.expect_status(200)["lobby"], 1);
+    assert_eq!(world.send(&of_seats).await.expect_status(200)["as_of"], as_of);
 }
 
 #[tokio::test]
@@ -81,7 +81,7 @@ async fn positions_of_other_partitions_are_ignored() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let other = (partition("premiere") + 1) % 4;
     let path = format!("{PREMIERE_PATH}?after={other}.99_{}.1", partition("premiere"));
-    world.send(&get(path)).await.expect(200);
+    world.send(&get(path)).await.expect_status(200);
 }
 
 #[tokio::test]
@@ -97,11 +97,11 @@ async fn request_beyond_the_waiter_limit_gets_503_immediately() {
         .collect();
     WAIT.until("a response", async || pending.iter().any(|pending| pending.is_finished())).await;
     let refused = pending.iter().position(|pending| pending.is_finished()).unwrap();
-    pending.swap_remove(refused).await.unwrap().problem(503, "view-behind");
+    pending.swap_remove(refused).await.unwrap().expect_problem(503, "view-behind");
     assert!(pending.iter().all(|pending| !pending.is_finished()));
     world.apply_events("premiere", [joined(ANN, None)]).await;
     for pending in pending {
-        pending.await.unwrap().expect(200);
+        pending.await.unwrap().expect_status(200);
     }
 }
 
@@ -116,7 +116,7 @@ async fn view_being_refilled_returns_503_instead_of_stale_data() {
     for path in &paths {
         let response = world.send(&get(path.as_str())).await;
         assert_ne!(response.header("retry-after"), "", "{path}");
-        response.problem(503, "view-filling");
+        response.expect_problem(503, "view-filling");
     }
     world.apply_events("premiere", [joined(ANN, None), joined(BEN, None)]).await;
     for path in &paths {

@@ -75,7 +75,8 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/policy?after=x"), "after"),
         ("/v1/console?all=1".to_owned(), "all"),
     ] {
-        let problem = world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.problem(400, "malformed");
+        let problem =
+            world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect_problem(400, "malformed");
         assert_eq!(problem["field"], field, "{path}: {problem}");
     }
 }
@@ -87,7 +88,7 @@ async fn duplicate_parameter_returns_400() {
         format!("{PREMIERE_PATH}?after=0.1&after=0.2"),
         format!("{PREMIERE_PATH}/showings/evening/seats?since=1&since=1"),
     ] {
-        let problem = world.send(&get(&path)).await.problem(400, "malformed");
+        let problem = world.send(&get(&path)).await.expect_problem(400, "malformed");
         assert!(problem["detail"].as_str().unwrap().contains("duplicate"), "{problem}");
     }
 }
@@ -95,5 +96,5 @@ async fn duplicate_parameter_returns_400() {
 #[tokio::test]
 async fn after_token_for_a_nonexistent_partition_is_ignored() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    world.send(&get(format!("{PREMIERE_PATH}?after=4294967295.1"))).await.expect(200);
+    world.send(&get(format!("{PREMIERE_PATH}?after=4294967295.1"))).await.expect_status(200);
 }

@@ -24,9 +24,9 @@ fn late_showing_added() -> Event {
 /// Subscribes, consumes the initial events, and returns the first status.
 async fn subscribe(world: &TestApp, call: &TestRequest) -> (SseClient, Value) {
     let mut listener = world.subscribe(call).await;
-    let status = listener.expect("status").await.data;
+    let status = listener.expect_event("status").await.data;
     if call.path.contains("showing=") {
-        listener.expect("seats").await;
+        listener.expect_event("seats").await;
     }
     (listener, status)
 }
@@ -34,9 +34,9 @@ async fn subscribe(world: &TestApp, call: &TestRequest) -> (SseClient, Value) {
 #[tokio::test]
 async fn compact_status_replaces_showings_with_their_version_and_is_otherwise_equal() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let mut whole = world.send(&get(PREMIERE_PATH)).await.expect(200);
-    let mut compact = world.send(&get(format!("{PREMIERE_PATH}?compact=true"))).await.expect(200);
-    let listed = world.send(&get(format!("{PREMIERE_PATH}/showings"))).await.expect(200);
+    let mut whole = world.send(&get(PREMIERE_PATH)).await.expect_status(200);
+    let mut compact = world.send(&get(format!("{PREMIERE_PATH}?compact=true"))).await.expect_status(200);
+    let listed = world.send(&get(format!("{PREMIERE_PATH}/showings"))).await.expect_status(200);
     assert_eq!(whole["showings_version"], json!(null), "who asks as ever gets what there ever was");
     let fields = |status: &mut Value, name: &str| status.as_object_mut().unwrap().remove(name).unwrap();
     assert_eq!(fields(&mut whole, "showings"), listed["showings"]);
@@ -63,7 +63,7 @@ async fn showings_version_changes_with_a_new_showing_but_not_a_join() {
 
 #[tokio::test]
 async fn the_showings_of_an_unknown_opening_are_404() {
-    TestApp::new().send(&get(format!("{PREMIERE_PATH}/showings"))).await.problem(404, "not-found");
+    TestApp::new().send(&get(format!("{PREMIERE_PATH}/showings"))).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test(start_paused = true)]
@@ -74,8 +74,8 @@ async fn each_subscriber_receives_the_status_in_the_requested_form() {
     assert_eq!((first["showings"].as_array().unwrap().len(), &first["showings_version"]), (2, &json!(null)));
     assert_eq!((&compact["showings"], compact["showings_version"].is_string()), (&json!([]), true));
     world.apply_events("premiere", [late_showing_added()]).await;
-    assert_eq!(old.expect("status").await.data["showings"].as_array().unwrap().len(), 3);
-    assert_ne!(new.expect("status").await.data["showings_version"], compact["showings_version"]);
+    assert_eq!(old.expect_event("status").await.data["showings"].as_array().unwrap().len(), 3);
+    assert_ne!(new.expect_event("status").await.data["showings_version"], compact["showings_version"]);
 }
 
 /// Parses the number of booking view reads by kind from rendered metrics.
@@ -104,15 +104,15 @@ async fn join_causes_no_booking_view_read_and_a_hold_reads_only_its_showing() {
     for (ticket, number) in [(BEN, 2), (CAT, 3)] {
         world.apply_events("premiere", [joined(ticket, Some(number))]).await;
         for listener in [&mut evening, &mut matinee] {
-            assert_eq!(listener.expect("status").await.data["waiting"], number - 1);
+            assert_eq!(listener.expect_event("status").await.data["waiting"], number - 1);
         }
     }
     assert_eq!(booking_view_reads(&metrics.render()), before);
 
     world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
-    assert_eq!(evening.expect("seats").await.data["version"], 2);
+    assert_eq!(evening.expect_event("seats").await.data["version"], 2);
     for listener in [&mut evening, &mut matinee] {
-        assert_eq!(listener.expect("status").await.data["seats"]["held"], 0);
+        assert_eq!(listener.expect_event("status").await.data["seats"]["held"], 0);
     }
     let after = booking_view_reads(&metrics.render());
     let increase = |kind: &str| {
@@ -134,7 +134,7 @@ async fn a_status_lists_up_to_500_showings_and_is_compact_with_more() {
     premiere.showings = (0..500).map(numbered).collect();
     let world = TestApp::with_events([premiere.into()]).await;
     let count = |document: &Value| document["showings"].as_array().unwrap().len();
-    assert_eq!(count(&world.send(&get(PREMIERE_PATH)).await.expect(200)), 500);
+    assert_eq!(count(&world.send(&get(PREMIERE_PATH)).await.expect_status(200)), 500);
 
     let as_of = world.apply_events("premiere", [late_showing_added()]).await;
     let status = world.get_after(PREMIERE_PATH, &as_of).await;
@@ -152,20 +152,20 @@ async fn only_parameter_filters_showings_but_not_totals() {
         world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await
     };
     for route in ["showings?", "showings?seats_left=true&", "sales?", "report?"] {
-        let all = read(route.trim_end_matches(['?', '&'])).await.expect(200);
-        let some = read(&format!("{route}only=matinee,unknown")).await.expect(200);
+        let all = read(route.trim_end_matches(['?', '&'])).await.expect_status(200);
+        let some = read(&format!("{route}only=matinee,unknown")).await.expect_status(200);
         assert_eq!(some["showings"], json!([all["showings"][1]]), "{route}");
         assert_eq!(some["total"], all["total"], "{route}");
         assert_eq!(some["seats_left"]["matinee"], all["seats_left"]["matinee"], "{route}");
         assert_eq!(some["seats_left"]["evening"], json!(null), "{route}");
     }
-    read(&format!("sales?only={}", ["a"; 101].join(","))).await.problem(400, "malformed");
+    read(&format!("sales?only={}", ["a"; 101].join(","))).await.expect_problem(400, "malformed");
 }
 
 #[tokio::test]
 async fn status_seat_counts_include_both_changed_and_unchanged_showings() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let before = world.send(&get(PREMIERE_PATH)).await.expect(200)["seats"].clone();
+    let before = world.send(&get(PREMIERE_PATH)).await.expect_status(200)["seats"].clone();
     let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     let free = before["free"].as_u64().unwrap() + 2;
     assert_eq!(
@@ -177,7 +177,7 @@ async fn status_seat_counts_include_both_changed_and_unchanged_showings() {
 #[tokio::test]
 async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let before = world.send(&get(PREMIERE_PATH)).await.expect(200)["seats"]["free"].as_u64().unwrap();
+    let before = world.send(&get(PREMIERE_PATH)).await.expect_status(200)["seats"]["free"].as_u64().unwrap();
     for cancelled in [true, false] {
         let showing = Showing { cancelled, ..opening_scheduled().showings[1].clone() };
         let as_of = world.apply_events("premiere", [ShowingChanged { at: at(96), showing }.into()]).await;
@@ -185,7 +185,7 @@ async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() 
         let sales = world
             .send(&get(format!("{PREMIERE_PATH}/sales?after={as_of}")).with_bearer(OPERATOR_KEY))
             .await
-            .expect(200);
+            .expect_status(200);
         assert_eq!(free, sales["total"]["free"]);
         assert_eq!(free == before, !cancelled);
     }

@@ -13,13 +13,13 @@ use usher_projector::store::{AsOf, Checkpoint, ViewError};
 
 pub(crate) struct CountingQueues {
     pub(crate) queues: MemoryQueues,
-    pub(crate) cohort_reads: Arc<AtomicUsize>,
+    pub(crate) cohort_read_count: Arc<AtomicUsize>,
 }
 
 #[async_trait]
 impl QueueReader for CountingQueues {
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        self.cohort_reads.fetch_add(1, Ordering::Relaxed);
+        self.cohort_read_count.fetch_add(1, Ordering::Relaxed);
         self.queues.cohort(opening).await
     }
 

@@ -8,7 +8,7 @@ use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 
 use crate::fixtures::*;
-use crate::requests::{get, visitor};
+use crate::requests::{get, visitor_secret_and_ticket};
 use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 fn sha256(parts: &[&[u8]]) -> [u8; 32] {
@@ -41,12 +41,12 @@ fn root_from_proof(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32]
 
 fn sample_cohort(count: usize) -> Vec<Ticket> {
     let mut tickets: Vec<Ticket> =
-        ('A'..='Z').chain('a'..='z').map(|letter| visitor(letter).1).take(count).collect();
+        ('A'..='Z').chain('a'..='z').map(|letter| visitor_secret_and_ticket(letter).1).take(count).collect();
     tickets.sort_unstable();
     tickets
 }
 
-async fn world_with_lobby(tickets: &[Ticket]) -> TestApp {
+async fn app_with_lobby(tickets: &[Ticket]) -> TestApp {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     world.apply_events("premiere", tickets.iter().map(|ticket| joined(*ticket, None))).await;
     world
@@ -54,23 +54,23 @@ async fn world_with_lobby(tickets: &[Ticket]) -> TestApp {
 
 #[tokio::test]
 async fn draw_fields_are_null_until_they_are_known() {
-    let world = world_with_lobby(&sample_cohort(3)).await;
-    let draw = world.send(&get(format!("{PREMIERE_PATH}/draw"))).await.expect(200);
+    let world = app_with_lobby(&sample_cohort(3)).await;
+    let draw = world.send(&get(format!("{PREMIERE_PATH}/draw"))).await.expect_status(200);
     let commitment = Hash(sha256(&[&SEED.0]));
     let expected = json!({
         "seed_commitment": commitment, "draw_key_id": "key-1", "seed": null, "beacon": null,
         "cohort_root": null, "order_root": null, "count": null, "as_of": format!("{}.4", partition("premiere")),
     });
     assert_eq!(draw, expected);
-    world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await.expect_problem(404, "not-found");
     let proof = get(format!("{PREMIERE_PATH}/tickets/{}/proof", sample_cohort(3)[0]));
-    world.send(&proof).await.problem(404, "not-found");
+    world.send(&proof).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn draw_can_be_verified_from_published_data_alone() {
     let tickets = sample_cohort(37);
-    let world = world_with_lobby(&tickets).await;
+    let world = app_with_lobby(&tickets).await;
     let as_of = world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
     let draw = world.get_after(&format!("{PREMIERE_PATH}/draw"), &as_of).await;
     assert_eq!(sha256(&[&parse_hash(&draw["seed"])]), parse_hash(&draw["seed_commitment"]));
@@ -78,7 +78,7 @@ async fn draw_can_be_verified_from_published_data_alone() {
     let published = world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await;
     assert_eq!(published.header("content-type"), "application/octet-stream");
     assert_eq!(published.header("content-length"), (37 * 32).to_string());
-    let raw: Vec<[u8; 32]> = published.bytes.as_chunks::<32>().0.to_vec();
+    let raw: Vec<[u8; 32]> = published.raw_body.as_chunks::<32>().0.to_vec();
     assert!(raw.is_sorted() && raw.iter().eq(tickets.iter().map(|ticket| &ticket.0)));
     let mut order = raw.clone();
     order.sort_by_key(|ticket| {
@@ -86,35 +86,37 @@ async fn draw_can_be_verified_from_published_data_alone() {
     });
 
     for ticket in &tickets {
-        let proof = world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}/proof"))).await.expect(200);
+        let proof =
+            world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}/proof"))).await.expect_status(200);
         assert_eq!((&proof["ticket"], &proof["count"]), (&json!(ticket), &json!(37)));
         assert_eq!(root_from_proof(&ticket.0, &proof["cohort"], 37), parse_hash(&draw["cohort_root"]));
         assert_eq!(root_from_proof(&ticket.0, &proof["order"], 37), parse_hash(&draw["order_root"]));
         let number = proof["order"]["index"].as_u64().unwrap() as usize + 1;
         assert_eq!(order[number - 1], ticket.0, "the number is the place in the drawn order");
-        let ticket_view = world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}"))).await.expect(200);
+        let ticket_view =
+            world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}"))).await.expect_status(200);
         assert_eq!(ticket_view["number"], number);
     }
-    world.send(&get(format!("{PREMIERE_PATH}/tickets/{ANN}/proof"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{ANN}/proof"))).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn downloads_and_proofs_share_one_read_of_the_cohort() {
     let tickets = sample_cohort(5);
-    let world = world_with_lobby(&tickets).await;
+    let world = app_with_lobby(&tickets).await;
     world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
     let download = get(format!("{PREMIERE_PATH}/draw/cohort"));
     for published in futures::future::join_all((0..20).map(|_| world.send(&download))).await {
-        assert_eq!(published.bytes.len(), 5 * 32);
+        assert_eq!(published.raw_body.len(), 5 * 32);
     }
-    world.send(&get(format!("{PREMIERE_PATH}/tickets/{}/proof", tickets[0]))).await.expect(200);
-    assert_eq!(world.cohort_reads.load(Ordering::Relaxed), 1);
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{}/proof", tickets[0]))).await.expect_status(200);
+    assert_eq!(world.cohort_read_count.load(Ordering::Relaxed), 1);
 }
 
 #[tokio::test]
 async fn only_the_cohort_proof_exists_between_lobby_close_and_draw() {
     let tickets = sample_cohort(5);
-    let world = world_with_lobby(&tickets).await;
+    let world = app_with_lobby(&tickets).await;
     let closed = world.apply_events("premiere", [lobby_closed(&tickets)]).await;
     let path = format!("{PREMIERE_PATH}/tickets/{}/proof", tickets[2]);
     let draw = world.get_after(&format!("{PREMIERE_PATH}/draw"), &closed).await;
@@ -136,18 +138,18 @@ async fn empty_lobby_gives_an_empty_draw_without_proofs() {
         assert_eq!((&draw["cohort_root"], &draw["order_root"]), (&json!(empty_root), &order_root));
         assert_eq!(draw["count"], 0);
         let published = world.send(&get(format!("{PREMIERE_PATH}/draw/cohort"))).await;
-        assert_eq!((published.status, published.bytes.len()), (200, 0));
-        world.send(&get(&proof)).await.problem(404, "not-found");
+        assert_eq!((published.status, published.raw_body.len()), (200, 0));
+        world.send(&get(&proof)).await.expect_problem(404, "not-found");
     }
     // A visitor who joins later is in the queue but not in the draw.
     let as_of = world.apply_events("premiere", [joined(ANN, Some(1))]).await;
-    world.send(&get(format!("{proof}?after={as_of}"))).await.problem(404, "not-found");
+    world.send(&get(format!("{proof}?after={as_of}"))).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
 async fn proof_for_a_transferred_place_uses_the_originally_drawn_ticket() {
     let tickets = sample_cohort(4);
-    let world = world_with_lobby(&tickets).await;
+    let world = app_with_lobby(&tickets).await;
     let moved = |from, to| -> Event {
         TicketMoved {
             at: at(70),
@@ -170,10 +172,11 @@ async fn proof_for_a_transferred_place_uses_the_originally_drawn_ticket() {
     let proof = world.get_after(&format!("{PREMIERE_PATH}/tickets/{BEN}/proof"), &as_of).await;
     assert_eq!(proof["ticket"], json!(tickets[1]));
     let number =
-        world.send(&get(format!("{PREMIERE_PATH}/tickets/{BEN}"))).await.expect(200)["number"].as_u64();
+        world.send(&get(format!("{PREMIERE_PATH}/tickets/{BEN}"))).await.expect_status(200)["number"]
+            .as_u64();
     assert_eq!(number, proof["order"]["index"].as_u64().map(|index| index + 1));
     // A visitor who joined after the draw was never in the cohort.
-    world.send(&get(format!("{PREMIERE_PATH}/tickets/{CAT}/proof"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/tickets/{CAT}/proof"))).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
@@ -182,7 +185,7 @@ async fn beacon_is_shown_with_its_value_after_the_draw() {
     let event = OpeningScheduled { beacon: Some(beacon), ..opening_scheduled() };
     let world = TestApp::with_events([event.into(), joined(ANN, None), lobby_closed(&[ANN])]).await;
     let path = format!("{PREMIERE_PATH}/draw");
-    let shown = world.send(&get(&path)).await.expect(200)["beacon"].clone();
+    let shown = world.send(&get(&path)).await.expect_status(200)["beacon"].clone();
     let mut expected = json!({
         "source": "drand-quicknet", "round": 7, "round_at": at(70).to_rfc3339(),
         "signature": null, "randomness": null,

@@ -5,7 +5,9 @@ use usher_events::event::*;
 use usher_events::ids::{Hash, Ticket};
 
 use crate::fixtures::*;
-use crate::requests::{MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY, get, visitor};
+use crate::requests::{
+    MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY, get, visitor_secret_and_ticket,
+};
 use crate::test_app::{PREMIERE_PATH, TestApp, partition};
 
 fn history_path(ticket: Ticket) -> String {
@@ -19,7 +21,7 @@ fn event_types(history: &Value) -> Vec<&str> {
 
 #[tokio::test]
 async fn history_lists_a_visitors_events_from_lobby_to_booking() {
-    let (secret, ann) = visitor('a');
+    let (secret, ann) = visitor_secret_and_ticket('a');
     let cohort = {
         let mut cohort = [ann, BEN];
         cohort.sort_unstable();
@@ -42,7 +44,7 @@ async fn history_lists_a_visitors_events_from_lobby_to_booking() {
         booking_confirmed(ann, hold_id(1), &["A1", "A2"]),
     ])
     .await;
-    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect(200);
+    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200);
     assert_eq!((&history["number"], &history["drawn"]), (&json!(number), &json!(2)));
     assert_eq!(
         event_types(&history),
@@ -69,18 +71,18 @@ async fn history_lists_a_visitors_events_from_lobby_to_booking() {
 
 #[tokio::test]
 async fn history_excludes_other_visitors_events() {
-    let (secret, ann) = visitor('a');
+    let (secret, ann) = visitor_secret_and_ticket('a');
     let events = [joined(BEN, Some(1)), joined(ann, Some(2)), visitor_admitted(BEN, 1, at(70)), entered(BEN)];
     let world = TestApp::with_events(open_queue_with(events)).await;
     assert_eq!(
-        event_types(&world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect(200)),
+        event_types(&world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200)),
         ["VisitorJoined"]
     );
 }
 
 #[tokio::test]
 async fn history_includes_events_from_before_a_ticket_transfer() {
-    let (secret, ann) = visitor('a');
+    let (secret, ann) = visitor_secret_and_ticket('a');
     let (state, subject) = (TicketState::Waiting, Hash([7; 32]));
     let moved = TicketMoved { at: at(70), from: BEN, to: ann, number: Some(1), state, subject };
     let world = TestApp::with_events(open_queue_with([
@@ -89,21 +91,21 @@ async fn history_includes_events_from_before_a_ticket_transfer() {
         visitor_admitted(ann, 1, at(71)),
     ]))
     .await;
-    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect(200);
+    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200);
     assert_eq!(event_types(&history), ["VisitorJoined", "TicketMoved", "VisitorsAdmitted"]);
     assert_eq!(history["events"][1]["number"], 1);
 }
 
 #[tokio::test]
 async fn history_is_readable_only_by_its_visitor_and_staff() {
-    let (secret, ann) = visitor('a');
+    let (secret, ann) = visitor_secret_and_ticket('a');
     let world = TestApp::with_events(events_until_hold(ann)).await;
     for reader in [&*secret, MERCHANT_KEY, OPERATOR_KEY] {
-        world.send(&get(history_path(ann)).with_bearer(reader)).await.expect(200);
+        world.send(&get(history_path(ann)).with_bearer(reader)).await.expect_status(200);
     }
-    world.send(&get(history_path(ann))).await.problem(401, "unauthorized");
-    for other in [&*visitor('b').0, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY] {
-        world.send(&get(history_path(ann)).with_bearer(other)).await.problem(403, "forbidden");
+    world.send(&get(history_path(ann))).await.expect_problem(401, "unauthorized");
+    for other in [&*visitor_secret_and_ticket('b').0, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY] {
+        world.send(&get(history_path(ann)).with_bearer(other)).await.expect_problem(403, "forbidden");
     }
-    world.send(&get(history_path(BEN)).with_bearer(OPERATOR_KEY)).await.problem(404, "not-found");
+    world.send(&get(history_path(BEN)).with_bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
 }

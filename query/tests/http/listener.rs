@@ -20,16 +20,16 @@ pub(crate) struct SseClient {
     /// The reconnection delay from the latest `retry` frame.
     pub(crate) retry_ms: Option<u64>,
     /// The number of keep-alive events received.
-    pub(crate) keepalives: usize,
+    pub(crate) keepalive_count: usize,
 }
 
 impl SseClient {
     pub(crate) fn new(body: Body) -> Self {
-        Self { body, retry_ms: None, keepalives: 0 }
+        Self { body, retry_ms: None, keepalive_count: 0 }
     }
 
     /// Returns the next event, or `None` if the connection has ended.
-    pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
+    pub(crate) async fn next_event(&mut self) -> Option<ReceivedEvent> {
         // The timeout exceeds any idle period of a stream, and costs nothing with a paused clock.
         let event = tokio::time::timeout(Duration::from_secs(100), self.read_event()).await;
         event.expect("nothing is told")
@@ -47,7 +47,7 @@ impl SseClient {
             if let Some(wait_ms) = field("retry") {
                 self.retry_ms = wait_ms.parse().ok();
             } else if field("event").as_deref() == Some("beat") {
-                self.keepalives += 1;
+                self.keepalive_count += 1;
             } else {
                 let data = serde_json::from_str(&field("data").unwrap()).unwrap();
                 return Some(ReceivedEvent { name: field("event").unwrap(), id: field("id").unwrap(), data });
@@ -57,10 +57,10 @@ impl SseClient {
 
     /// Returns the next event, asserting that it has this name.
     #[track_caller]
-    pub(crate) fn expect(&mut self, name: &str) -> impl Future<Output = ReceivedEvent> {
+    pub(crate) fn expect_event(&mut self, name: &str) -> impl Future<Output = ReceivedEvent> {
         let from = std::panic::Location::caller();
         async move {
-            let event = self.next().await.unwrap_or_else(|| panic!("{from}: the connection ended"));
+            let event = self.next_event().await.unwrap_or_else(|| panic!("{from}: the connection ended"));
             assert_eq!(event.name, name, "{from}: {event:?}");
             event
         }

@@ -21,7 +21,7 @@ fn opening_ids(listed: &Value) -> Vec<&str> {
 }
 
 /// Creates the given unclosed openings, plus the closed `old-1` to `old-3`.
-async fn world_with_openings(unclosed: &[&str]) -> (TestApp, String) {
+async fn app_with_openings(unclosed: &[&str]) -> (TestApp, String) {
     let world = TestApp::new();
     let mut as_of = Vec::new();
     for name in ["old-1", "old-2", "old-3"] {
@@ -35,7 +35,7 @@ async fn world_with_openings(unclosed: &[&str]) -> (TestApp, String) {
 
 #[tokio::test]
 async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
-    let (world, as_of) = world_with_openings(&["premiere", "encore"]).await;
+    let (world, as_of) = app_with_openings(&["premiere", "encore"]).await;
     let unclosed = world.get_after("/v1/openings?closed=false", &as_of).await;
     assert_eq!(opening_ids(&unclosed), ["encore", "premiere"]);
     let closed_list = world.get_after("/v1/openings?closed=true", &as_of).await;
@@ -53,7 +53,7 @@ async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
 
 #[tokio::test]
 async fn compact_list_omits_showings() {
-    let (world, as_of) = world_with_openings(&["premiere"]).await;
+    let (world, as_of) = app_with_openings(&["premiere"]).await;
     let listed = world.get_after("/v1/openings?closed=false&compact=true", &as_of).await;
     let opening = &listed["openings"][0];
     assert_eq!((&opening["showings"], opening["showings_version"].is_string()), (&json!([]), true));
@@ -61,7 +61,7 @@ async fn compact_list_omits_showings() {
 
 #[tokio::test]
 async fn cursor_is_stable_when_openings_are_added_or_closed_between_pages() {
-    let (world, as_of) = world_with_openings(&["b", "d", "f", "h"]).await;
+    let (world, as_of) = app_with_openings(&["b", "d", "f", "h"]).await;
     let first = world.get_after("/v1/openings?closed=false&limit=2", &as_of).await;
     assert_eq!((opening_ids(&first), &first["next"]), (vec!["b", "d"], &json!("d")));
     // The cursor's opening closes, and new ones are added before and after it.
@@ -79,26 +79,26 @@ async fn cursor_is_stable_when_openings_are_added_or_closed_between_pages() {
 
 #[tokio::test]
 async fn exactly_full_last_page_has_no_next_cursor() {
-    let (world, as_of) = world_with_openings(&["a", "b"]).await;
+    let (world, as_of) = app_with_openings(&["a", "b"]).await;
     let page = world.get_after("/v1/openings?closed=false&limit=2", &as_of).await;
     assert_eq!((opening_ids(&page), &page["next"]), (vec!["a", "b"], &json!(null)));
 }
 
 #[tokio::test]
 async fn limit_must_be_between_1_and_100() {
-    let (world, _) = world_with_openings(&[]).await;
+    let (world, _) = app_with_openings(&[]).await;
     for limit in [0, 101, 1_000_000] {
         let response = world.send(&get(format!("/v1/openings?limit={limit}"))).await;
-        assert_eq!(response.problem(422, "invalid")["field"], "limit");
+        assert_eq!(response.expect_problem(422, "invalid")["field"], "limit");
     }
     for query in ["limit=100", "cursor=old-3"] {
-        world.send(&get(format!("/v1/openings?{query}"))).await.expect(200);
+        world.send(&get(format!("/v1/openings?{query}"))).await.expect_status(200);
     }
 }
 
 #[tokio::test]
 async fn rehearsals_are_flagged_and_listed_only_on_request() {
-    let (world, as_of) = world_with_openings(&["premiere", "rehearsal-1"]).await;
+    let (world, as_of) = app_with_openings(&["premiere", "rehearsal-1"]).await;
     let mut by_title = opening_scheduled();
     by_title.title = "A rehearsal".to_owned();
     let as_of = format!("{as_of}_{}", world.apply_events("trial", [by_title.into()]).await);

@@ -68,7 +68,7 @@ async fn opening_is_sold_out_when_only_reserved_seats_are_free() {
 #[tokio::test]
 async fn unknown_opening_returns_404_with_as_of() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let problem = world.send(&get("/v1/openings/encore")).await.problem(404, "not-found");
+    let problem = world.send(&get("/v1/openings/encore")).await.expect_problem(404, "not-found");
     assert!(
         problem["as_of"].as_str().unwrap().starts_with(&format!("{}.", partition("encore"))),
         "{problem}"
@@ -78,7 +78,7 @@ async fn unknown_opening_returns_404_with_as_of() {
 #[tokio::test]
 async fn cached_404_does_not_hide_an_opening_scheduled_later() {
     let world = TestApp::new();
-    world.send(&get(PREMIERE_PATH)).await.problem(404, "not-found");
+    world.send(&get(PREMIERE_PATH)).await.expect_problem(404, "not-found");
     let as_of = world.apply_events("premiere", [opening_scheduled().into()]).await;
     assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["state"], "scheduled");
 }
@@ -89,7 +89,7 @@ async fn status_as_of_follows_the_lagging_booking_view_only_if_seats_changed() {
     let as_of = async |event: Event| {
         let world = TestApp::with_events(inside()).await;
         world.apply_to_queue_view("premiere", &[event]).await;
-        world.send(&get(PREMIERE_PATH)).await.expect(200)["as_of"].clone()
+        world.send(&get(PREMIERE_PATH)).await.expect_status(200)["as_of"].clone()
     };
     let at = |position| json!(format!("{}.{position}", partition("premiere")));
     // A join changes no seats, so the status need not wait for the booking view.
@@ -133,7 +133,7 @@ async fn estimate_uses_the_policy_then_measurements_and_is_null_while_paused() {
 #[tokio::test]
 async fn all_openings_are_listed_each_with_its_status() {
     let world = TestApp::new();
-    assert_eq!(world.send(&get("/v1/openings")).await.expect(200)["openings"], json!([]));
+    assert_eq!(world.send(&get("/v1/openings")).await.expect_status(200)["openings"], json!([]));
     let premiere = world.apply_events("premiere", events_until_hold(ANN)).await;
     let encore = world.apply_events("encore", [opening_scheduled().into()]).await;
     assert_ne!(partition("premiere"), partition("encore"), "the test needs two partitions");

@@ -16,7 +16,7 @@ pub(crate) const PLAYS_OPERATOR_KEY: &str = "an-operator-key-that-is-for-plays-o
 pub(crate) const WRITE_ONLY_KEY: &str = "an-operator-key-that-only-gives-commands";
 
 /// Returns a visitor secret made of `letter`, and its ticket.
-pub(crate) fn visitor(letter: char) -> (String, Ticket) {
+pub(crate) fn visitor_secret_and_ticket(letter: char) -> (String, Ticket) {
     let text = format!("{}A", letter.to_string().repeat(42));
     let ticket = Ticket::from_secret(&decode_secret(&text).unwrap());
     (text, ticket)
@@ -35,15 +35,15 @@ pub(crate) fn get(path: impl Into<String>) -> TestRequest {
 
 impl TestRequest {
     pub(crate) fn with_bearer(self, credential: &str) -> Self {
-        self.header(header::AUTHORIZATION.as_str(), &format!("Bearer {credential}"))
+        self.with_header(header::AUTHORIZATION.as_str(), &format!("Bearer {credential}"))
     }
 
-    pub(crate) fn header(mut self, name: &'static str, value: &str) -> Self {
+    pub(crate) fn with_header(mut self, name: &'static str, value: &str) -> Self {
         self.headers.append(name, value.parse().unwrap());
         self
     }
 
-    pub(crate) fn request(&self) -> Request<Body> {
+    pub(crate) fn to_http_request(&self) -> Request<Body> {
         let mut request = Request::new(Body::empty());
         *request.uri_mut() = self.path.parse().unwrap();
         *request.headers_mut() = self.headers.clone();
@@ -56,7 +56,7 @@ impl TestRequest {
 pub(crate) struct TestResponse {
     pub(crate) status: u16,
     pub(crate) headers: HeaderMap,
-    pub(crate) bytes: Bytes,
+    pub(crate) raw_body: Bytes,
     /// The parsed body, or null if it is not JSON.
     pub(crate) body: Value,
 }
@@ -64,15 +64,15 @@ pub(crate) struct TestResponse {
 impl TestResponse {
     /// Asserts the status and returns the body.
     #[track_caller]
-    pub(crate) fn expect(self, status: u16) -> Value {
+    pub(crate) fn expect_status(self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.body);
         self.body
     }
 
     /// Asserts the status and problem type, and returns the problem document.
     #[track_caller]
-    pub(crate) fn problem(self, status: u16, kind: &str) -> Value {
-        let body = self.expect(status);
+    pub(crate) fn expect_problem(self, status: u16, kind: &str) -> Value {
+        let body = self.expect_status(status);
         assert_eq!(body["type"], format!("urn:usher:problem:{kind}"), "{body}");
         body
     }

@@ -16,7 +16,7 @@ fn seat_states(response: &Value) -> Vec<(&str, &str)> {
 #[tokio::test]
 async fn a_map_has_every_seat_with_its_state() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let map = world.send(&get(SEATS_PATH)).await.expect(200);
+    let map = world.send(&get(SEATS_PATH)).await.expect_status(200);
     assert_eq!((&map["showing"], &map["version"]), (&json!("evening"), &json!(1)));
     assert_eq!(map["as_of"], format!("{}.8", partition("premiere")));
     assert!(map.get("since").is_none());
@@ -31,7 +31,7 @@ async fn a_map_has_every_seat_with_its_state() {
         ("B4", "blocked"),
     ];
     assert_eq!(seat_states(&map), expected);
-    let other = world.send(&get(format!("{PREMIERE_PATH}/showings/matinee/seats"))).await.expect(200);
+    let other = world.send(&get(format!("{PREMIERE_PATH}/showings/matinee/seats"))).await.expect_status(200);
     assert_eq!((other["version"].as_u64(), seat_states(&other)[0]), (Some(0), ("A1", "free")));
 }
 
@@ -83,7 +83,7 @@ async fn full_and_compact_maps_have_different_etags() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let compact = format!("{SEATS_PATH}?compact=true");
     let (whole, short) = (world.send(&get(SEATS_PATH)).await, world.send(&get(&compact)).await);
-    let again = |tag: &str| get(&compact).header("if-none-match", tag);
+    let again = |tag: &str| get(&compact).with_header("if-none-match", tag);
     assert_eq!(world.send(&again(short.header("etag"))).await.status, 304);
     assert_eq!(world.send(&again(whole.header("etag"))).await.status, 200);
 }
@@ -92,9 +92,9 @@ async fn full_and_compact_maps_have_different_etags() {
 async fn since_cannot_be_combined_with_compact() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem =
-        world.send(&get(format!("{SEATS_PATH}?since=0&compact=true"))).await.problem(422, "invalid");
+        world.send(&get(format!("{SEATS_PATH}?since=0&compact=true"))).await.expect_problem(422, "invalid");
     assert_eq!(problem["field"], "compact");
-    world.send(&get(format!("{SEATS_PATH}?compact=perhaps"))).await.problem(400, "malformed");
+    world.send(&get(format!("{SEATS_PATH}?compact=perhaps"))).await.expect_problem(400, "malformed");
 }
 
 #[tokio::test]
@@ -106,7 +106,7 @@ async fn unknown_version_or_showing_returns_404() {
         format!("{PREMIERE_PATH}/showings/midnight/seats?since=0"),
         "/v1/openings/encore/showings/evening/seats".to_owned(),
     ] {
-        let problem = world.send(&get(path)).await.problem(404, "not-found");
+        let problem = world.send(&get(path)).await.expect_problem(404, "not-found");
         assert!(problem["as_of"].is_string());
     }
 }
@@ -114,10 +114,10 @@ async fn unknown_version_or_showing_returns_404() {
 #[tokio::test]
 async fn plan_is_returned_as_it_was_added() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
-    let hall = world.send(&get(format!("{PREMIERE_PATH}/plans/hall-1"))).await.expect(200);
+    let hall = world.send(&get(format!("{PREMIERE_PATH}/plans/hall-1"))).await.expect_status(200);
     assert_eq!(hall["plan"], "hall-1");
     assert_eq!(hall["seating"]["zones"][0]["rows"][1]["seats"][2]["seat_guid"], "B3");
     assert_eq!(hall["details"]["blocked"]["B4"], "pillar");
     assert_eq!((&hall["front"], &hall["stage_drawn"]), (&json!(null), &json!(false)), "rows say it alone");
-    world.send(&get(format!("{PREMIERE_PATH}/plans/hall-2"))).await.problem(404, "not-found");
+    world.send(&get(format!("{PREMIERE_PATH}/plans/hall-2"))).await.expect_problem(404, "not-found");
 }

@@ -13,12 +13,12 @@ use crate::requests::{DOOR_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, get};
 use crate::test_app::{PREMIERE_PATH, TestApp};
 
 async fn get_as_operator(world: &TestApp, path: &str) -> Value {
-    world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.expect(200)
+    world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.expect_status(200)
 }
 
 /// Downloads a CSV export and returns its lines.
 async fn csv_lines(world: &TestApp, path: &str) -> Vec<String> {
-    let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.bytes;
+    let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.raw_body;
     let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
     let text = String::from_utf16(&units).unwrap();
     text.strip_prefix('\u{feff}').unwrap().lines().map(ToOwned::to_owned).collect()
@@ -30,16 +30,16 @@ fn select_fields(rows: &Value, names: &[&str]) -> Value {
     rows.as_array().unwrap().iter().map(of).collect()
 }
 
-fn payment(text: &str) -> PaymentReference {
+fn parse_payment_reference(text: &str) -> PaymentReference {
     PaymentReference::new(text).unwrap()
 }
 
-fn krw(amount: u64) -> Value {
+fn money_in_krw(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
 fn refund_due(reason: RefundReason) -> Event {
-    let (booking, hold, payment_reference) = (booking_id(2), hold_id(1), payment("=1+1"));
+    let (booking, hold, payment_reference) = (booking_id(2), hold_id(1), parse_payment_reference("=1+1"));
     RefundDue {
         at: at(101),
         booking,
@@ -55,13 +55,13 @@ fn refund_due(reason: RefundReason) -> Event {
 
 /// Ann paid twice for A1 and A2, cancelled A1, was moved to A3, and checked in at two doors. The house booked
 /// B1 for a no-show, and holds B2. Ben only waited.
-async fn world_after_sale() -> TestApp {
+async fn app_after_sale() -> TestApp {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let by_reason = [("not-inside".to_owned(), 1), ("seats-taken".to_owned(), 7)].into();
     let refused = RefusalsCounted { at: at(102), since: at(60), by_reason, by_seat: Vec::new() }.into();
     let bought = [booking_confirmed(ANN, hold_id(1), &["A1", "A2"]), refund_due(RefundReason::AlreadyBooked)];
     world.apply_events("premiere", bought.into_iter().chain([joined(BEN, Some(2)), refused])).await;
-    let (at, booking, ticket, paid) = (at(130), booking_id(1), ANN, || payment("pay-1"));
+    let (at, booking, ticket, paid) = (at(130), booking_id(1), ANN, || parse_payment_reference("pay-1"));
     let Event::BookingConfirmed(guest) = booking_confirmed(Ticket::HOUSE, hold_id(2), &["B1"]) else {
         unreachable!()
     };
@@ -83,7 +83,7 @@ async fn world_after_sale() -> TestApp {
         held(Ticket::HOUSE, hold_id(2), &["B1"]),
         BookingConfirmed {
             booking: booking_id(3),
-            payment_reference: payment("none"),
+            payment_reference: parse_payment_reference("none"),
             reference: None,
             visit_ended: false,
             ..guest
@@ -127,14 +127,14 @@ async fn world_after_sale() -> TestApp {
 
 #[tokio::test]
 async fn booking_is_found_by_seat_reference_payment_check_in_or_ticket() {
-    let world = world_after_sale().await;
+    let world = app_after_sale().await;
     let by_ticket = format!("ticket={ANN}");
     for filter in ["seat=A3", "reference=4k9mqa4", "payment_reference=pay-1", "checked_in=twice", &by_ticket]
     {
         let found = get_as_operator(&world, &format!("bookings?{filter}")).await;
         assert_eq!(
             select_fields(&found["bookings"], &["seats", "amount"]),
-            json!([[["A3"], krw(19_000)]]),
+            json!([[["A3"], money_in_krw(19_000)]]),
             "{filter}"
         );
         assert_eq!(
@@ -156,17 +156,17 @@ async fn booking_is_found_by_seat_reference_payment_check_in_or_ticket() {
 
 #[tokio::test]
 async fn refund_list_gives_amounts_and_reasons_in_pages_and_as_csv() {
-    let (world, columns) = (world_after_sale().await, ["state", "reason", "seats", "amount"]);
+    let (world, columns) = (app_after_sale().await, ["state", "reason", "seats", "amount"]);
     let first = get_as_operator(&world, "refunds?limit=1").await;
     assert_eq!(first["total"], 2);
     assert_eq!(
         select_fields(&first["refunds"], &columns),
-        json!([["paid", "cancelled", ["A1"], krw(19_000)]])
+        json!([["paid", "cancelled", ["A1"], money_in_krw(19_000)]])
     );
     let rest = get_as_operator(&world, &format!("refunds?cursor={}", first["next"].as_str().unwrap())).await;
     assert_eq!(
         select_fields(&rest["refunds"], &columns),
-        json!([["due", "already-booked", ["A1", "A2"], krw(38_000)]])
+        json!([["due", "already-booked", ["A1", "A2"], money_in_krw(38_000)]])
     );
     let lines = csv_lines(&world, "refunds?state=due&format=csv").await;
     assert!(lines.len() == 2 && lines[1].starts_with("'=1+1\t38000\tKRW\tdue\t"), "{lines:?}");
@@ -183,7 +183,7 @@ async fn csv_export_spanning_several_pages_lists_each_visitor_once() {
 
 #[tokio::test]
 async fn seat_route_returns_the_owner_block_reason_and_history() {
-    let world = world_after_sale().await;
+    let world = app_after_sale().await;
     let seat = async |seat: &str| get_as_operator(&world, &format!("showings/evening/seats/{seat}")).await;
     let broken = seat("A2").await;
     assert_eq!([&broken["reason"], &seat("B4").await["reason"]], ["broken", "pillar"]);
@@ -196,17 +196,17 @@ async fn seat_route_returns_the_owner_block_reason_and_history() {
     for nowhere in
         [format!("{PREMIERE_PATH}/showings/evening/seats/Z9"), "/v1/openings/never/report".to_owned()]
     {
-        world.send(&get(nowhere).with_bearer(OPERATOR_KEY)).await.problem(404, "not-found");
+        world.send(&get(nowhere).with_bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
     }
 }
 
 #[tokio::test]
 async fn report_counts_visitor_sales_separately_from_house_bookings() {
-    let world = world_after_sale().await;
+    let world = app_after_sale().await;
     let report = get_as_operator(&world, "report").await;
     let total = json!({
         "free": 10, "kept": 0, "held": 1, "booked": 2, "blocked": 3,
-        "sold": 1, "revenue": [krw(19_000)], "house_booked": 1, "house_value": [krw(19_000)],
+        "sold": 1, "revenue": [money_in_krw(19_000)], "house_booked": 1, "house_value": [money_in_krw(19_000)],
         "bookings": 2, "checked_in": 1, "guests_in": 1, "twice": 1, "no_shows": 1,
     });
     assert_eq!(report["total"], total);
@@ -231,12 +231,16 @@ async fn report_counts_visitor_sales_separately_from_house_bookings() {
 
 #[tokio::test]
 async fn door_key_can_read_only_the_booking_list() {
-    let world = world_after_sale().await;
+    let world = app_after_sale().await;
     for path in ["bookings", "refunds", "holds", "visitors", "sales", "report", "showings/evening/seats/A1"] {
         let call = get(format!("{PREMIERE_PATH}/{path}"));
-        world.send(&call).await.problem(401, "unauthorized");
-        world.send(&call.clone().with_bearer(PLAYS_OPERATOR_KEY)).await.problem(403, "forbidden");
-        world.send(&call.with_bearer(DOOR_KEY)).await.expect(if path == "bookings" { 200 } else { 403 });
+        world.send(&call).await.expect_problem(401, "unauthorized");
+        world.send(&call.clone().with_bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
+        world.send(&call.with_bearer(DOOR_KEY)).await.expect_status(if path == "bookings" {
+            200
+        } else {
+            403
+        });
     }
 }
 
@@ -269,12 +273,12 @@ async fn hall_change_invalidates_caches_and_old_holds_keep_their_prices() {
         get_as_operator(&world, "showings/evening/seats?since=2").await["seats"].as_array().unwrap().len(),
         4
     );
-    assert_eq!(get_as_operator(&world, &first_hold).await["places"][0]["price"], krw(19_000));
+    assert_eq!(get_as_operator(&world, &first_hold).await["places"][0]["price"], money_in_krw(19_000));
     assert_eq!(
         get_as_operator(&world, &format!("holds/{}", hold_id(2))).await["places"][0]["price"]["amount"],
         1_950
     );
-    assert_eq!(get_as_operator(&world, "refunds").await["refunds"][0]["amount"], krw(38_000));
+    assert_eq!(get_as_operator(&world, "refunds").await["refunds"][0]["amount"], money_in_krw(38_000));
     assert!(
         csv_lines(&world, "holds?state=live&format=csv&decimal=comma").await[1].contains("\t19,50\tEUR\t")
     );

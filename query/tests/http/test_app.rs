@@ -39,7 +39,7 @@ use crate::requests::{
     DOOR_KEY, MERCHANT_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, TestRequest, TestResponse, WRITE_ONLY_KEY,
 };
 
-pub(crate) const PARTITIONS: u32 = 4;
+pub(crate) const PARTITION_COUNT: u32 = 4;
 /// The path of the opening that most tests use.
 pub(crate) const PREMIERE_PATH: &str = "/v1/openings/premiere";
 
@@ -49,8 +49,8 @@ pub(crate) struct TestApp {
     pub(crate) spec: ApiSpec,
     pub(crate) announcer: Announcer,
     /// Cancelled to simulate the instance's shutdown.
-    pub(crate) stop: CancellationToken,
-    pub(crate) cohort_reads: Arc<AtomicUsize>,
+    pub(crate) shutdown_token: CancellationToken,
+    pub(crate) cohort_read_count: Arc<AtomicUsize>,
     log: SimulatedNode,
     /// The queue view's events as log records, from which histories are read.
     history_log: SimulatedNode,
@@ -63,7 +63,7 @@ pub(crate) struct TestApp {
 /// The settings that most tests use.
 pub(crate) fn config() -> QueryConfig {
     QueryConfig {
-        partitions: PARTITIONS,
+        partitions: PARTITION_COUNT,
         after_timeout: Duration::from_secs(20),
         after_waiters: 100,
         updates_connections: 1_000,
@@ -76,26 +76,26 @@ impl TestApp {
     }
 
     pub(crate) fn with_config(config: QueryConfig) -> Self {
-        Self::with_log(SimulatedLog::new(PARTITIONS).node(0), config)
+        Self::with_log(SimulatedLog::new(PARTITION_COUNT).node(0), config)
     }
 
     /// Creates empty views next to a log that already has `records` records of the opening.
     pub(crate) fn without_views(opening: &str, records: usize) -> Self {
-        let log = SimulatedLog::new(PARTITIONS).node(0);
+        let log = SimulatedLog::new(PARTITION_COUNT).node(0);
         append_empty_records(&log, opening, records);
         Self::with_log(log, config())
     }
 
     fn with_log(log: SimulatedNode, config: QueryConfig) -> Self {
-        let (queues, bookings) = (MemoryQueues::new(PARTITIONS), MemoryBookings::new(PARTITIONS));
+        let (queues, bookings) = (MemoryQueues::new(PARTITION_COUNT), MemoryBookings::new(PARTITION_COUNT));
         let (announcer, stop) = (Announcer::default(), CancellationToken::new());
         let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
-        let history_log = SimulatedLog::new(PARTITIONS).node(0);
+        let history_log = SimulatedLog::new(PARTITION_COUNT).node(0);
         let cohort_reads = Arc::default();
         let readers = Readers {
             queues: Arc::new(CountingQueues {
                 queues: queues.clone(),
-                cohort_reads: Arc::clone(&cohort_reads),
+                cohort_read_count: Arc::clone(&cohort_reads),
             }),
             bookings: Arc::new(bookings.clone()),
             histories: Arc::new(LogBackedHistory {
@@ -104,14 +104,25 @@ impl TestApp {
             }),
             progress: Arc::new(InProcessProgress { log: Arc::new(log.clone()), stores }),
         };
-        let state = QueryState::new(readers, announcer.clone(), keys(), config, stop.clone());
+        let state = QueryState::new(readers, announcer.clone(), test_api_keys(), config, stop.clone());
         let (routes, openapi) = router(state);
-        let checkpoints = Mutex::new(vec![[Checkpoint::default(); 2]; PARTITIONS as usize]);
+        let checkpoints = Mutex::new(vec![[Checkpoint::default(); 2]; PARTITION_COUNT as usize]);
         let (router, spec) = (
             with_middleware(routes, Duration::from_secs(60), ApiGate::new(true), &Cors::default()),
             ApiSpec::new(&openapi),
         );
-        Self { router, spec, announcer, stop, cohort_reads, log, history_log, queues, bookings, checkpoints }
+        Self {
+            router,
+            spec,
+            announcer,
+            shutdown_token: stop,
+            cohort_read_count: cohort_reads,
+            log,
+            history_log,
+            queues,
+            bookings,
+            checkpoints,
+        }
     }
 
     /// Creates an application in which `events` have been applied to the opening `premiere`.
@@ -128,8 +139,8 @@ impl TestApp {
         events: impl IntoIterator<Item = Event>,
     ) -> String {
         let events: Vec<Event> = events.into_iter().collect();
-        self.project(&self.bookings, 1, opening, &events, None).await;
-        self.project(&self.queues, 0, opening, &events, None).await
+        self.apply_to_store(&self.bookings, 1, opening, &events, None).await;
+        self.apply_to_store(&self.queues, 0, opening, &events, None).await
     }
 
     /// Applies events to both views, attributed to the operator key named `operator`.
@@ -139,18 +150,18 @@ impl TestApp {
         opening: &str,
         events: &[Event],
     ) -> String {
-        self.project(&self.bookings, 1, opening, events, Some(operator)).await;
-        self.project(&self.queues, 0, opening, events, Some(operator)).await
+        self.apply_to_store(&self.bookings, 1, opening, events, Some(operator)).await;
+        self.apply_to_store(&self.queues, 0, opening, events, Some(operator)).await
     }
 
     /// Applies events to the queue view only, so that the booking view lags.
     pub(crate) async fn apply_to_queue_view(&self, opening: &str, events: &[Event]) -> String {
-        self.project(&self.queues, 0, opening, events, None).await
+        self.apply_to_store(&self.queues, 0, opening, events, None).await
     }
 
     /// Applies events to the booking view only.
     pub(crate) async fn apply_to_booking_view(&self, opening: &str, events: &[Event]) -> String {
-        self.project(&self.bookings, 1, opening, events, None).await
+        self.apply_to_store(&self.bookings, 1, opening, events, None).await
     }
 
     /// Appends records to the opening's partition without applying them to any view.
@@ -166,7 +177,7 @@ impl TestApp {
         }
     }
 
-    async fn project(
+    async fn apply_to_store(
         &self,
         store: &dyn Store,
         view: usize,
@@ -204,22 +215,27 @@ impl TestApp {
 
     /// Sends a request, and validates the response against the OpenAPI document.
     pub(crate) async fn send(&self, request: &TestRequest) -> TestResponse {
-        let response = self.router.clone().oneshot(request.request()).await.unwrap();
+        let response = self.router.clone().oneshot(request.to_http_request()).await.unwrap();
         let (head, body) = response.into_parts();
         let bytes = body.collect().await.unwrap().to_bytes();
         let body = serde_json::from_slice(&bytes).unwrap_or(Json::Null);
-        let test_response = TestResponse { status: head.status.as_u16(), headers: head.headers, bytes, body };
+        let test_response =
+            TestResponse { status: head.status.as_u16(), headers: head.headers, raw_body: bytes, body };
         self.validate_against_openapi(request, &test_response);
         test_response
     }
 
     /// Opens a stream of server-sent events.
     pub(crate) async fn subscribe(&self, request: &TestRequest) -> SseClient {
-        let response = self.router.clone().oneshot(request.request()).await.unwrap();
+        let response = self.router.clone().oneshot(request.to_http_request()).await.unwrap();
         let (head, body) = response.into_parts();
         let bytes = Bytes::new();
-        let test_response =
-            TestResponse { status: head.status.as_u16(), headers: head.headers, bytes, body: Json::Null };
+        let test_response = TestResponse {
+            status: head.status.as_u16(),
+            headers: head.headers,
+            raw_body: bytes,
+            body: Json::Null,
+        };
         self.validate_against_openapi(request, &test_response);
         assert_eq!(test_response.header("content-type"), "text/event-stream");
         SseClient::new(body)
@@ -240,15 +256,15 @@ impl TestApp {
     /// Sends a GET with `?after=`, and returns the body of its 200 response.
     pub(crate) async fn get_after(&self, path: &str, after: &str) -> Json {
         let separator = if path.contains('?') { '&' } else { '?' };
-        self.send(&crate::requests::get(format!("{path}{separator}after={after}"))).await.expect(200)
+        self.send(&crate::requests::get(format!("{path}{separator}after={after}"))).await.expect_status(200)
     }
 }
 
 pub(crate) fn partition(opening: &str) -> Partition {
-    partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS)
+    partition_of(&OpeningId::new(opening).unwrap(), PARTITION_COUNT)
 }
 
-fn keys() -> Keys {
+fn test_api_keys() -> Keys {
     let key =
         |name, kind, text: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(text)).unwrap();
     Keys::new(vec![

@@ -40,11 +40,11 @@ async fn advance_seconds(seconds: u64) {
 async fn subscriber_gets_the_status_on_connect_and_on_each_change() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
-    let first = listener.expect("status").await;
+    let first = listener.expect_event("status").await;
     assert!((1_000..5_000).contains(&listener.retry_ms.unwrap()));
     assert_eq!((&first.data["inside"], &*first.id), (&json!(1), "8"));
     world.apply_events("premiere", [joined(BEN, Some(2))]).await;
-    let next = listener.expect("status").await;
+    let next = listener.expect_event("status").await;
     assert_eq!((&next.data["waiting"], &*next.id), (&json!(1), "9"));
     assert_eq!(next.data["as_of"], format!("{}.9", partition("premiere")));
 }
@@ -54,9 +54,9 @@ async fn streamed_status_matches_the_status_route() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let (mut one, mut other) =
         (world.subscribe(&status_updates_request()).await, world.subscribe(&status_updates_request()).await);
-    let first = one.expect("status").await;
-    assert_eq!(first, other.expect("status").await);
-    let mut polled = world.send(&get(PREMIERE_PATH)).await.expect(200);
+    let first = one.expect_event("status").await;
+    assert_eq!(first, other.expect_event("status").await);
+    let mut polled = world.send(&get(PREMIERE_PATH)).await.expect_status(200);
     polled["server_time"] = first.data["server_time"].clone();
     assert_eq!(first.data, polled);
 }
@@ -65,7 +65,7 @@ async fn streamed_status_matches_the_status_route() {
 async fn status_is_sent_at_most_once_a_second() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
-    listener.expect("status").await;
+    listener.expect_event("status").await;
     let started = Instant::now();
     let mut received = Vec::new();
     for number in 2..402u32 {
@@ -74,10 +74,10 @@ async fn status_is_sent_at_most_once_a_second() {
         world.apply_events("premiere", [joined(ticket, Some(number))]).await;
         tokio::time::sleep(Duration::from_millis(10)).await;
         if number % 100 == 0 {
-            received.push((listener.expect("status").await, started.elapsed()));
+            received.push((listener.expect_event("status").await, started.elapsed()));
         }
     }
-    received.push((listener.expect("status").await, started.elapsed()));
+    received.push((listener.expect_event("status").await, started.elapsed()));
     assert_eq!(received.last().unwrap().0.data["waiting"], 400, "the last change is not lost");
     assert!(
         received.len() as u64 <= started.elapsed().as_secs() + 1,
@@ -91,21 +91,21 @@ async fn status_is_sent_at_most_once_a_second() {
 async fn unchanged_opening_sends_only_keepalives() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&status_updates_request()).await;
-    listener.expect("status").await;
+    listener.expect_event("status").await;
     let started = Instant::now();
     world.apply_events("encore", [opening_scheduled().into()]).await;
     advance_seconds(40).await;
     world.apply_events("premiere", [joined(BEN, Some(2))]).await;
-    listener.expect("status").await;
-    assert_eq!(listener.keepalives as u64, started.elapsed().as_secs() / 15);
+    listener.expect_event("status").await;
+    assert_eq!(listener.keepalive_count as u64, started.elapsed().as_secs() / 15);
 }
 
 #[tokio::test(start_paused = true)]
 async fn showing_stream_sends_a_base_version_and_then_seat_changes() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
-    listener.expect("status").await;
-    let begin = listener.expect("seats").await;
+    listener.expect_event("status").await;
+    let begin = listener.expect_event("seats").await;
     assert_eq!(
         (&begin.data["version"], &begin.data["since"], &begin.data["seats"]),
         (&json!(1), &json!(1), &json!([]))
@@ -113,7 +113,7 @@ async fn showing_stream_sends_a_base_version_and_then_seat_changes() {
     assert_eq!(begin.id, "8-1");
     world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     world.apply_events("premiere", [held(ANN, hold_id(2), &["B1"])]).await;
-    let changes = listener.expect("seats").await;
+    let changes = listener.expect_event("seats").await;
     assert_eq!(
         (&changes.data["since"], &changes.data["version"], &*changes.id),
         (&json!(1), &json!(3), "8-3")
@@ -121,50 +121,58 @@ async fn showing_stream_sends_a_base_version_and_then_seat_changes() {
     assert_eq!(seat_changes(&changes.data), [("A1", "free"), ("A2", "free"), ("B1", "held")]);
     assert_eq!(changes.data["showing"], "evening");
     // The status also changes, since it counts seats. Each event id has both the position and the version.
-    assert_eq!(listener.expect("status").await.id, "10-3");
+    assert_eq!(listener.expect_event("status").await.id, "10-3");
 }
 
 #[tokio::test(start_paused = true)]
 async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
-    listener.expect("status").await;
-    let last_id = listener.expect("seats").await.id;
+    listener.expect_event("status").await;
+    let last_id = listener.expect_event("seats").await.id;
     drop(listener);
     let mut other = world.subscribe(&evening_updates_request()).await;
     release_and_rehold(&world, 1).await;
     advance_seconds(2).await;
     world.apply_events("premiere", [booking_confirmed(ANN, hold_id(2), &["A1", "A2"])]).await;
     advance_seconds(2).await;
-    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
-    let (first, second) = (resumed.expect("seats").await, resumed.expect("seats").await);
+    let mut resumed =
+        world.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
+    let (first, second) = (resumed.expect_event("seats").await, resumed.expect_event("seats").await);
     assert_eq!((&first.data["since"], &first.data["version"]), (&json!(1), &json!(3)));
     assert_eq!((&second.data["since"], &second.data["version"]), (&json!(3), &json!(4)));
     assert_eq!(seat_changes(&second.data), [("A1", "booked"), ("A2", "booked")]);
-    let status = resumed.expect("status").await;
+    let status = resumed.expect_event("status").await;
     assert_eq!(status.data["seats"]["booked"], 2);
     // The replayed events match those of a subscriber who stayed connected, and none remain.
-    let stayed: Vec<_> =
-        [other.next().await, other.next().await, other.next().await, other.next().await].into();
+    let stayed: Vec<_> = [
+        other.next_event().await,
+        other.next_event().await,
+        other.next_event().await,
+        other.next_event().await,
+    ]
+    .into();
     assert_eq!(stayed[2].as_ref().unwrap(), &first);
-    let mut again = world.subscribe(&evening_updates_request().header("last-event-id", &status.id)).await;
+    let mut again =
+        world.subscribe(&evening_updates_request().with_header("last-event-id", &status.id)).await;
     world.apply_events("premiere", [joined(BEN, Some(2))]).await;
-    assert_eq!(again.expect("status").await.data["waiting"], 1);
+    assert_eq!(again.expect_event("status").await.data["waiting"], 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn subscriber_who_missed_more_than_is_retained_gets_a_reset() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
-    listener.expect("status").await;
-    let last_id = listener.expect("seats").await.id;
+    listener.expect_event("status").await;
+    let last_id = listener.expect_event("seats").await.id;
     for n in 0..150 {
         release_and_rehold_slowly(&world, n).await;
     }
-    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
-    resumed.expect("reset").await;
-    resumed.expect("status").await;
-    let begin = resumed.expect("seats").await;
+    let mut resumed =
+        world.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
+    resumed.expect_event("reset").await;
+    resumed.expect_event("status").await;
+    let begin = resumed.expect_event("seats").await;
     assert_eq!((&begin.data["version"], &begin.data["since"]), (&json!(301), &json!(301)));
 }
 
@@ -186,9 +194,9 @@ async fn invalid_or_future_last_event_id_causes_a_reset() {
         (evening_updates_request(), "8-2"),
         (evening_updates_request(), "18446744073709551616-1"),
     ] {
-        let mut listener = world.subscribe(&call.header("last-event-id", id)).await;
-        listener.expect("reset").await;
-        listener.expect("status").await;
+        let mut listener = world.subscribe(&call.with_header("last-event-id", id)).await;
+        listener.expect_event("reset").await;
+        listener.expect_event("status").await;
     }
 }
 
@@ -199,11 +207,11 @@ async fn stream_can_be_resumed_on_another_instance() {
         TestApp::with_events(events_until_hold(ANN)).await,
     );
     let mut listener = one.subscribe(&evening_updates_request()).await;
-    listener.expect("status").await;
-    let last_id = listener.expect("seats").await.id;
-    let mut moved = other.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
+    listener.expect_event("status").await;
+    let last_id = listener.expect_event("seats").await.id;
+    let mut moved = other.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
     other.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
-    assert_eq!(moved.expect("seats").await.data["since"], 1);
+    assert_eq!(moved.expect_event("seats").await.data["since"], 1);
 }
 
 #[tokio::test(start_paused = true)]
@@ -213,21 +221,21 @@ async fn slow_subscriber_is_disconnected_while_others_get_every_event() {
         world.subscribe(&evening_updates_request()).await,
         world.subscribe(&evening_updates_request()).await,
     );
-    quick.expect("status").await;
-    let mut version = quick.expect("seats").await.data["version"].as_u64().unwrap();
+    quick.expect_event("status").await;
+    let mut version = quick.expect_event("seats").await.data["version"].as_u64().unwrap();
     for n in 0..60 {
         release_and_rehold_slowly(&world, n).await;
         while version < 1 + 2 * (n as u64 + 1) {
-            let received = quick.next().await.unwrap();
+            let received = quick.next_event().await.unwrap();
             if received.name == "seats" {
                 assert_eq!(received.data["since"], version);
                 version = received.data["version"].as_u64().unwrap();
             }
         }
     }
-    slow.expect("status").await;
-    slow.expect("seats").await;
-    assert_eq!(slow.next().await, None, "it was too far behind");
+    slow.expect_event("status").await;
+    slow.expect_event("seats").await;
+    assert_eq!(slow.next_event().await, None, "it was too far behind");
 }
 
 #[tokio::test(start_paused = true)]
@@ -238,9 +246,9 @@ async fn subscriber_beyond_the_limit_gets_503_until_another_disconnects() {
         (world.subscribe(&status_updates_request()).await, world.subscribe(&evening_updates_request()).await);
     let refused = world.send(&status_updates_request()).await;
     assert!(refused.header("retry-after").parse::<u64>().unwrap() >= 10);
-    refused.problem(503, "too-many-listeners");
+    refused.expect_problem(503, "too-many-listeners");
     drop(one);
-    world.subscribe(&status_updates_request()).await.expect("status").await;
+    world.subscribe(&status_updates_request()).await.expect_event("status").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -248,9 +256,9 @@ async fn unknown_opening_or_showing_returns_404_and_frees_its_connection_slot() 
     let world = TestApp::with_config(QueryConfig { updates_connections: 1, ..config() });
     world.apply_events("premiere", events_until_hold(ANN)).await;
     for path in ["/v1/openings/encore/updates", "/v1/openings/premiere/updates?showing=midnight"] {
-        world.send(&get(path)).await.problem(404, "not-found");
+        world.send(&get(path)).await.expect_problem(404, "not-found");
     }
-    world.subscribe(&status_updates_request()).await.expect("status").await;
+    world.subscribe(&status_updates_request()).await.expect_event("status").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -262,9 +270,9 @@ async fn one_seat_change_reaches_hundreds_of_subscribers() {
     }
     world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     for listener in &mut listeners {
-        listener.expect("status").await;
-        listener.expect("seats").await;
-        assert_eq!(listener.expect("seats").await.data["version"], 2);
+        listener.expect_event("status").await;
+        listener.expect_event("seats").await;
+        assert_eq!(listener.expect_event("seats").await.data["version"], 2);
     }
 }
 
@@ -279,13 +287,13 @@ async fn shutdown_closes_all_streams_with_randomised_retry_delays() {
         ]);
     }
     for listener in &mut listeners {
-        listener.expect("status").await;
+        listener.expect_event("status").await;
         listener.retry_ms = None;
     }
-    world.stop.cancel();
+    world.shutdown_token.cancel();
     let mut times = std::collections::BTreeSet::new();
     for listener in &mut listeners {
-        while listener.next().await.is_some() {}
+        while listener.next_event().await.is_some() {}
         times.insert(listener.retry_ms.expect("it is told when"));
     }
     assert!(times.len() > 10, "they would all come at once: {times:?}");
@@ -294,9 +302,9 @@ async fn shutdown_closes_all_streams_with_randomised_retry_delays() {
 #[tokio::test(start_paused = true)]
 async fn stream_without_subscribers_is_dropped_and_recreated_on_demand() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    world.subscribe(&evening_updates_request()).await.expect("status").await;
+    world.subscribe(&evening_updates_request()).await.expect_event("status").await;
     advance_seconds(60).await;
     world.apply_events("premiere", [joined(BEN, Some(2)), OpeningPaused { at: at(99) }.into()]).await;
-    let mut listener = world.subscribe(&evening_updates_request().header("last-event-id", "8-1")).await;
-    assert_eq!(listener.expect("status").await.data["state"], "paused");
+    let mut listener = world.subscribe(&evening_updates_request().with_header("last-event-id", "8-1")).await;
+    assert_eq!(listener.expect_event("status").await.data["state"], "paused");
 }

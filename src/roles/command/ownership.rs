@@ -27,7 +27,7 @@ const LOG_TARGET: &str = "usher::roles::command::owning";
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(10);
 /// An instance has caught up when it reaches the log's end within this time of looking it up. A takeover has to
 /// read what is missing, and the partition's commands wait meanwhile.
-const MAX_LAG: Duration = Duration::from_millis(500);
+const MAX_CATCH_UP_LAG: Duration = Duration::from_millis(500);
 /// How often a starting instance checks its progress.
 const PROGRESS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
 /// How long the first takeover waits to learn which event formats the other members read.
@@ -39,10 +39,10 @@ pub(super) struct OwnershipTask {
     pub(super) log: Arc<KafkaLog>,
     pub(super) writers: Arc<WriterThreads>,
     /// The newest event format that the writers may use.
-    pub(super) format: Arc<AtomicU32>,
+    pub(super) event_format: Arc<AtomicU32>,
     pub(super) max_record_bytes: Arc<AtomicUsize>,
     pub(super) readiness: Readiness,
-    pub(super) gate: ApiGate,
+    pub(super) api_gate: ApiGate,
 }
 
 impl OwnershipTask {
@@ -98,7 +98,7 @@ impl OwnershipTask {
         let group = OwnerGroup::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
         let mut assignment = group.watch();
         let (members, format, version_readiness) =
-            (group.members(), Arc::clone(&self.format), readiness.clone());
+            (group.members(), Arc::clone(&self.event_format), readiness.clone());
         tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
             versions::limit_format_to_members(members, &format, &version_readiness).await;
         }));
@@ -163,7 +163,7 @@ impl OwnershipTask {
             {
                 tokio::time::sleep(PROGRESS_CHECK_INTERVAL).await;
             }
-            if looked_up_at.elapsed() <= MAX_LAG {
+            if looked_up_at.elapsed() <= MAX_CATCH_UP_LAG {
                 return;
             }
         }
@@ -198,11 +198,11 @@ impl OwnershipTask {
     /// them wait for an owner.
     fn assign(&self, partitions: &[u32], is_at_risk: bool) {
         if is_at_risk {
-            self.gate.close("log-endangered", "refusing commands, because new records could be lost");
+            self.api_gate.close("log-endangered", "refusing commands, because new records could be lost");
             self.writers.set_wanted_partitions(&[]);
         } else {
             self.writers.assign(partitions);
-            self.gate.open();
+            self.api_gate.open();
         }
     }
 }

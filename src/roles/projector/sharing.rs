@@ -61,10 +61,10 @@ pub(super) struct PartitionSharing<'a> {
     projections: &'a Projections,
     log: Arc<dyn Log>,
     stores: Vec<Arc<dyn Store>>,
-    partitions: Option<BTreeSet<Partition>>,
+    assigned_partitions: Option<BTreeSet<Partition>>,
     /// Stops the task that records the log's end offsets when dropped.
-    recording_ends: Option<DropGuard>,
-    warned_of_denial: bool,
+    end_offset_recorder: Option<DropGuard>,
+    has_warned_group_denied: bool,
 }
 
 impl<'a> PartitionSharing<'a> {
@@ -79,9 +79,9 @@ impl<'a> PartitionSharing<'a> {
             projections,
             log,
             stores,
-            partitions: None,
-            recording_ends: None,
-            warned_of_denial: false,
+            assigned_partitions: None,
+            end_offset_recorder: None,
+            has_warned_group_denied: false,
         }
     }
 
@@ -119,11 +119,12 @@ impl<'a> PartitionSharing<'a> {
                 continue;
             };
             if let Assignment::Partitions(partitions) = assignment {
-                (unassigned_since, self.warned_of_denial) = (None, false);
+                (unassigned_since, self.has_warned_group_denied) = (None, false);
                 self.assign(partitions);
                 continue;
             }
-            if assignment == Assignment::Denied && !std::mem::replace(&mut self.warned_of_denial, true) {
+            if assignment == Assignment::Denied && !std::mem::replace(&mut self.has_warned_group_denied, true)
+            {
                 warn!(
                     group,
                     "not authorised to join the projectors' group, so every instance projects all partitions. \
@@ -146,7 +147,7 @@ impl<'a> PartitionSharing<'a> {
     }
 
     fn assign(&mut self, partitions: BTreeSet<Partition>) {
-        if self.partitions.as_ref() == Some(&partitions) {
+        if self.assigned_partitions.as_ref() == Some(&partitions) {
             return;
         }
         info!(?partitions, "this instance projects these partitions now");
@@ -156,8 +157,8 @@ impl<'a> PartitionSharing<'a> {
         // All partitions' end offsets are stored in one write, so the instance with partition 0 does it for
         // all.
         if !partitions.contains(&0) {
-            self.recording_ends = None;
-        } else if self.recording_ends.is_none() {
+            self.end_offset_recorder = None;
+        } else if self.end_offset_recorder.is_none() {
             let (log, stop) = (Arc::clone(&self.log), CancellationToken::new());
             tokio::spawn(progress::record_end_offsets(
                 log,
@@ -165,9 +166,9 @@ impl<'a> PartitionSharing<'a> {
                 self.stores.clone(),
                 stop.clone(),
             ));
-            self.recording_ends = Some(stop.drop_guard());
+            self.end_offset_recorder = Some(stop.drop_guard());
         }
-        self.partitions = Some(partitions);
+        self.assigned_partitions = Some(partitions);
     }
 }
 

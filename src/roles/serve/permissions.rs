@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     /// Creates a directory with these entries and modes; `.` is the directory itself.
-    fn directory(entries: &[(&str, u32)]) -> tempfile::TempDir {
+    fn directory_with_modes(entries: &[(&str, u32)]) -> tempfile::TempDir {
         let dir = tempfile::tempdir().unwrap();
         for (name, mode) in entries {
             let path = dir.path().join(name);
@@ -76,7 +76,7 @@ mod tests {
 
     #[track_caller]
     fn assert_restricted_modes(before: &[(&str, u32)], after: &[u32]) {
-        let dir = directory(before);
+        let dir = directory_with_modes(before);
         restrict_directory(dir.path()).unwrap();
         let mode = |(name, _): &(&str, u32)| {
             fs::metadata(dir.path().join(name)).unwrap().permissions().mode() & 0o1777

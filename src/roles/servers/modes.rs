@@ -26,12 +26,12 @@ pub(crate) fn watch_redis(queues: RedisQueues, readiness: Readiness, stop: Cance
         let queues = policy_queues.clone();
         async move { queues.unsafe_eviction_policy().await.map(|policy| policy.as_deref().map(eviction_message)) }
     };
-    watch("redis-memory", Readiness::set_degraded, readiness.clone(), stop.clone(), policy);
+    spawn_config_monitor("redis-memory", Readiness::set_degraded, readiness.clone(), stop.clone(), policy);
     let shards = move || {
         let queues = queues.clone();
         async move { queues.shard_count().await.map(|shards| (shards > 1).then(|| sharding_message(shards))) }
     };
-    watch("redis-shards", Readiness::set_degraded, readiness, stop, shards);
+    spawn_config_monitor("redis-shards", Readiness::set_degraded, readiness, stop, shards);
 }
 
 /// Reports to `readiness` while a pooler gives each transaction a different session. The process is then
@@ -46,7 +46,7 @@ pub(crate) fn watch_pooler(database: Database, readiness: Readiness, stop: Cance
         }
     };
     let set_unready = |readiness: &Readiness, part, fault| readiness.set(part, Err(fault));
-    watch("postgres-pooler", set_unready, readiness, stop, sessions);
+    spawn_config_monitor("postgres-pooler", set_unready, readiness, stop, sessions);
 }
 
 /// Fails if a pooler gives each transaction a different session, because a lock taken through it might never
@@ -75,7 +75,7 @@ fn sharding_message(shards: u32) -> String {
 
 /// Periodically runs `check` and reports its result for `part`. A failed check leaves the status unchanged,
 /// because reachability is monitored elsewhere and the user may lack permission for the check.
-fn watch<F, E>(
+fn spawn_config_monitor<F, E>(
     part: &'static str,
     report: fn(&Readiness, &'static str, String),
     readiness: Readiness,

@@ -35,12 +35,12 @@ use super::NoParams;
 
 /// After each chunk the extraction pauses this many times as long as it worked, so it takes at most
 /// a quarter of a core. A low thread priority would stall the writer whenever they share a lock.
-const PAUSE_FACTOR: u32 = 3;
+const PAUSE_TO_WORK_RATIO: u32 = 3;
 /// Well below the minute of silence after which proxies give up.
 const MAX_PAUSE: Duration = Duration::from_secs(5);
 /// An extract is aborted if its client stops reading for this long.
 const SEND_TIMEOUT: Duration = Duration::from_secs(60);
-const MAX_DURATION: Duration = Duration::from_secs(3_600);
+const MAX_EXTRACT_DURATION: Duration = Duration::from_secs(3_600);
 
 /// The log and receipt keys from which a role makes extracts.
 #[derive(Clone)]
@@ -54,7 +54,7 @@ struct ExtractsState {
     keys: Keys,
     log: Option<ExtractLog>,
     partitions: u32,
-    pass_over: Vec<(Partition, Offset)>,
+    skipped_records: Vec<(Partition, Offset)>,
     extract_lock: Arc<Mutex<()>>,
     stop: CancellationToken,
 }
@@ -67,7 +67,7 @@ pub(super) fn routes(
 ) -> OpenApiRouter {
     let pass_over = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
     let (partitions, extract_lock) = (config.log.partitions, Arc::default());
-    let state = ExtractsState { keys, log, partitions, pass_over, extract_lock, stop };
+    let state = ExtractsState { keys, log, partitions, skipped_records: pass_over, extract_lock, stop };
     OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
 }
 
@@ -106,7 +106,7 @@ async fn download_extract(
     _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let ExtractsState { keys, log, partitions, pass_over, extract_lock, stop } = state;
+    let ExtractsState { keys, log, partitions, skipped_records: pass_over, extract_lock, stop } = state;
     let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
     let ExtractLog { log, receipts } =
         log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
@@ -129,8 +129,8 @@ async fn download_extract(
         runtime.block_on(async {
             let last = tokio::select! {
                 last = send_chunks(extraction, source, &sender) => last,
-                () = tokio::time::sleep(MAX_DURATION) => Err(unavailable("it took too long")),
-                () = stop.cancelled() => Err(unavailable("this instance is stopping")),
+                () = tokio::time::sleep(MAX_EXTRACT_DURATION) => Err(extract_unavailable("it took too long")),
+                () = stop.cancelled() => Err(extract_unavailable("this instance is stopping")),
                 () = sender.closed() => return,
             };
             if let Err(problem) = &last {
@@ -174,14 +174,14 @@ async fn send_chunks(
             WriteError::UnknownOpening(_) => {
                 Problem::new(StatusCode::NOT_FOUND, "unknown-opening", "Opening not found")
             }
-            error => unavailable(error.to_string()),
+            error => extract_unavailable(error.to_string()),
         })?;
         if chunk.trailer.is_some() {
             return Ok(chunk);
         }
-        let pause = (started.elapsed() * PAUSE_FACTOR).min(MAX_PAUSE);
+        let pause = (started.elapsed() * PAUSE_TO_WORK_RATIO).min(MAX_PAUSE);
         let sent = sender.send_timeout(Ok(chunk), SEND_TIMEOUT).await;
-        sent.map_err(|_| unavailable("the client stopped reading"))?;
+        sent.map_err(|_| extract_unavailable("the client stopped reading"))?;
         tokio::time::sleep(pause).await;
     }
 }
@@ -201,6 +201,6 @@ fn public_keys(receipts: &ReceiptKeys) -> Result<Vec<PublicKey>, Problem> {
     Ok(keys.into_iter().map(|Jwk { kid, x }| PublicKey { id: kid, x }).collect())
 }
 
-fn unavailable(why: impl Into<String>) -> Problem {
+fn extract_unavailable(why: impl Into<String>) -> Problem {
     Problem::unavailable("extract-unavailable", why)
 }

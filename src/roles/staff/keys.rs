@@ -20,10 +20,10 @@ use utoipa_axum::routes;
 
 use super::{NoParams, read_json_body};
 
-const MAX_PREFIXES: usize = 20;
-const MAX_ACTIVE: usize = 500;
+const MAX_PREFIXES_PER_KEY: usize = 20;
+const MAX_ACTIVE_KEYS: usize = 500;
 /// The maximum number of keys ever created. Revoked keys are retained, so they count too.
-const MAX_CREATED: usize = 10_000;
+const MAX_CREATED_KEYS: usize = 10_000;
 
 pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
     OpenApiRouter::new()
@@ -60,7 +60,7 @@ fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, 
 }
 
 /// Refuses a key that another instance revoked a moment ago: it must not create a successor.
-fn ensure_valid(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
+fn ensure_not_revoked(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
     if register.revoked().contains_key(&key.sha256) {
         Err(Problem::unauthorized("this key was revoked"))
     } else {
@@ -89,21 +89,25 @@ fn keys_document(register: &KeyRegister, keys: &Keys) -> KeysDocument {
     KeysDocument { keys: listed.collect() }
 }
 
-fn create(register: &mut KeyRegister, key: KeyConfig, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
-    ensure_valid(register, by)?;
+fn record_created_key(
+    register: &mut KeyRegister,
+    key: KeyConfig,
+    keys: &Keys,
+    by: &KeyConfig,
+) -> Result<(), Problem> {
+    ensure_not_revoked(register, by)?;
     // Names must be unique, because the log identifies staff only by key name.
     if all_keys(register, keys).any(|(known, _)| known.name == key.name) {
         return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Key name already used"));
     }
     let (created, revoked) = (register.created(), register.revoked());
     let too_many = Problem::new(StatusCode::CONFLICT, "too-many-keys", "Too many keys");
-    if created.len() >= MAX_CREATED {
-        return Err(
-            too_many.detail(format!("at most {MAX_CREATED} can ever be created: add keys to `auth.keys`"))
-        );
+    if created.len() >= MAX_CREATED_KEYS {
+        return Err(too_many
+            .detail(format!("at most {MAX_CREATED_KEYS} can ever be created: add keys to `auth.keys`")));
     }
-    if created.iter().filter(|(key, _)| !revoked.contains_key(&key.sha256)).count() >= MAX_ACTIVE {
-        return Err(too_many.detail(format!("at most {MAX_ACTIVE}: revoke one first")));
+    if created.iter().filter(|(key, _)| !revoked.contains_key(&key.sha256)).count() >= MAX_ACTIVE_KEYS {
+        return Err(too_many.detail(format!("at most {MAX_ACTIVE_KEYS}: revoke one first")));
     }
     let KeyConfig { name, kind, sha256, prefixes, .. } = key;
     register.record(KeyAction::Created { name, role: kind.name().to_owned(), sha256, prefixes }, &by.name);
@@ -111,8 +115,13 @@ fn create(register: &mut KeyRegister, key: KeyConfig, keys: &Keys, by: &KeyConfi
 }
 
 /// Revokes every key of this name: the settings may have several.
-fn revoke(register: &mut KeyRegister, name: &str, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
-    ensure_valid(register, by)?;
+fn record_revocation(
+    register: &mut KeyRegister,
+    name: &str,
+    keys: &Keys,
+    by: &KeyConfig,
+) -> Result<(), Problem> {
+    ensure_not_revoked(register, by)?;
     if name == by.name {
         let problem = Problem::new(StatusCode::CONFLICT, "own-key", "A key cannot revoke itself");
         return Err(problem.detail("create another operator key, and revoke this one with it"));
@@ -189,13 +198,13 @@ async fn create_key(
 ) -> Result<Response, Problem> {
     let by = authorize_key_manager(&state.keys, request.headers())?;
     let KeyBody { name, role, prefixes } = read_json_body::<_, SMALL_LIMIT_BYTES>(request).await?;
-    if prefixes.len() > MAX_PREFIXES {
-        return Err(Problem::invalid("prefixes", format!("expected at most {MAX_PREFIXES}")));
+    if prefixes.len() > MAX_PREFIXES_PER_KEY {
+        return Err(Problem::invalid("prefixes", format!("expected at most {MAX_PREFIXES_PER_KEY}")));
     }
     let (key, config) = auth::generate_key(&name, role);
     let config = KeyConfig { prefixes: prefixes.iter().map(ToString::to_string).collect(), ..config };
     Keys::new(vec![config.clone()]).map_err(|error| Problem::invalid("name", error.to_string()))?;
-    state.change(|register| create(register, config, &state.keys, &by)).await?;
+    state.change(|register| record_created_key(register, config, &state.keys, &by)).await?;
     // The key already works and cannot be shown again, so the request succeeds even if logging it fails.
     if let Err(error) = state.flush().await {
         warn!(name, %error, "the new key will be logged later");
@@ -224,7 +233,7 @@ async fn revoke_key(
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
     let by = authorize_key_manager(&state.keys, &headers)?;
-    let register = state.change(|register| revoke(register, &name, &state.keys, &by)).await?;
+    let register = state.change(|register| record_revocation(register, &name, &state.keys, &by)).await?;
     info!(name, by = by.name, "revoked an API key");
     state.flush().await?;
     Ok(Json(keys_document(&register, &state.keys)))

@@ -34,7 +34,7 @@ use super::{NoParams, read_json_body};
 
 const MAX_VISITORS: u32 = 5_000;
 const MAX_SEATS: u32 = 100_000;
-const MAX_SECONDS: u32 = 600;
+const MAX_TIME_LIMIT_S: u32 = 600;
 /// Time allowed for setup and the final audit, in addition to the rehearsal's own time limit.
 const SETUP_AND_AUDIT_TIMEOUT: Duration = Duration::from_secs(240);
 /// An empty line is sent after this long without output, so that proxies keep the connection open.
@@ -96,7 +96,7 @@ async fn rehearse(
     let by = Arc::clone(keys.caller(request.headers())?.authorize(Right::Manage, None)?);
     let body: RehearsalBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
     let visitors = require_in_range("visitors", body.visitors.unwrap_or(200), 1, MAX_VISITORS)?;
-    let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_SECONDS)?;
+    let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_TIME_LIMIT_S)?;
     let turn = turn.try_lock_owned().map_err(|_| {
         Problem::new(StatusCode::CONFLICT, "rehearsal-running", "Another rehearsal is running")
     })?;
@@ -148,7 +148,7 @@ fn require_in_range(field: &str, value: u32, min: u32, max: u32) -> Result<u32, 
 /// The process group of `usher rehearse` and the usher server that it starts.
 struct RehearsalProcess {
     child: Child,
-    _files: TempDir,
+    _temp_dir: TempDir,
 }
 
 impl RehearsalProcess {
@@ -172,7 +172,7 @@ impl RehearsalProcess {
             .stderr(Stdio::null())
             .process_group(0)
             .spawn()?;
-        let rehearsal = Self { child, _files: files };
+        let rehearsal = Self { child, _temp_dir: files };
         if let Some(group) = rehearsal.process_group() {
             // Make the out-of-memory killer choose the rehearsal's processes rather than the real server.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");

@@ -24,7 +24,7 @@ use utoipa_axum::routes;
 use uuid::Uuid;
 
 use super::{NoParams, StaffRoutes};
-use crate::roles::health::DEFERRED_PART;
+use crate::roles::health::DEFERRED_VIEWS_COMPONENT;
 
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(2);
 /// Number of samples that span 30 seconds.
@@ -36,12 +36,12 @@ const CLOCK_QUERY_TIMEOUT: Duration = Duration::from_millis(500);
 #[derive(Debug, Default)]
 struct RequestSample {
     /// Time of the sample, relative to the process's start.
-    at: Duration,
-    requests: u64,
-    errors: u64,
+    sampled_at: Duration,
+    request_count: u64,
+    error_count: u64,
     /// Number of requests at or below each latency bound.
     latency_buckets: BTreeMap<Duration, u64>,
-    behind_proxy: Option<(IpAddr, u64)>,
+    joins_refused_behind_proxy: Option<(IpAddr, u64)>,
 }
 
 impl RequestSample {
@@ -58,8 +58,8 @@ impl RequestSample {
             if let Ok(bound) = Duration::try_from_secs_f64(seconds) {
                 *count.latency_buckets.entry(bound).or_default() += requests;
             } else {
-                count.requests += requests;
-                count.errors += if labels.contains("status=\"5") { requests } else { 0 };
+                count.request_count += requests;
+                count.error_count += if labels.contains("status=\"5") { requests } else { 0 };
             }
         }
         count
@@ -67,19 +67,19 @@ impl RequestSample {
 
     #[allow(clippy::cast_precision_loss, reason = "millions")]
     fn traffic_since(&self, earlier: &Self) -> Traffic {
-        let over_s = self.at.saturating_sub(earlier.at).max(SAMPLE_INTERVAL).as_secs_f64();
-        let requests = self.requests.saturating_sub(earlier.requests);
+        let over_s = self.sampled_at.saturating_sub(earlier.sampled_at).max(SAMPLE_INTERVAL).as_secs_f64();
+        let requests = self.request_count.saturating_sub(earlier.request_count);
         let has_nearly_all = |(bound, count): &(&Duration, &u64)| {
             count.saturating_sub(earlier.latency_buckets.get(bound).copied().unwrap_or(0)) * 100
                 >= requests * 99
         };
         let p99 = self.latency_buckets.iter().find(has_nearly_all).or(self.latency_buckets.last_key_value());
-        let before = earlier.behind_proxy.map_or(0, |(_, refused)| refused);
-        let proxy = self.behind_proxy.filter(|(_, refused)| *refused > before);
+        let before = earlier.joins_refused_behind_proxy.map_or(0, |(_, refused)| refused);
+        let proxy = self.joins_refused_behind_proxy.filter(|(_, refused)| *refused > before);
         Traffic {
             over_s,
             requests_per_s: requests as f64 / over_s,
-            errors_per_s: self.errors.saturating_sub(earlier.errors) as f64 / over_s,
+            errors_per_s: self.error_count.saturating_sub(earlier.error_count) as f64 / over_s,
             p99_ms: p99.filter(|_| requests > 0).map(|(bound, _)| bound.as_secs_f64() * 1_000.0),
             proxy: proxy
                 .map(|(address, all)| SuspectedProxy { address: address.to_string(), refused: all - before }),
@@ -154,8 +154,8 @@ pub(super) fn routes(staff: &StaffRoutes, layers: &ServerLayers, stop: &Cancella
             tokio::time::sleep(SAMPLE_INTERVAL).await;
             let behind_proxy = rates.as_ref().and_then(|rates| rates.refused_behind_proxy());
             let count = RequestSample {
-                at: begun.elapsed(),
-                behind_proxy,
+                sampled_at: begun.elapsed(),
+                joins_refused_behind_proxy: behind_proxy,
                 ..RequestSample::from_metrics(&metrics.render())
             };
             if let Some(oldest) = counts.back() {
@@ -195,7 +195,12 @@ async fn vitals(
         traffic: state.traffic.lock().clone(),
         clock_off_ms,
         server_time: Timestamp::now().to_rfc3339(),
-        unwell: state.readiness.unhealthy_parts().into_iter().filter(|part| *part != DEFERRED_PART).collect(),
+        unwell: state
+            .readiness
+            .unhealthy_parts()
+            .into_iter()
+            .filter(|part| *part != DEFERRED_VIEWS_COMPONENT)
+            .collect(),
     }))
 }
 
@@ -229,8 +234,8 @@ mod tests {
         };
         let behind_proxy = Some((IpAddr::from([10, 0, 0, 1]), 7));
         let count = |s| RequestSample {
-            at: Duration::from_secs(s),
-            behind_proxy,
+            sampled_at: Duration::from_secs(s),
+            joins_refused_behind_proxy: behind_proxy,
             ..RequestSample::from_metrics(&recorder.handle().render())
         };
         answer(500, "/v1/openings/{opening}", "503", 9.0);

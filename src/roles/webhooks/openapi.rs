@@ -269,7 +269,7 @@ fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static
 }
 
 /// Adds every type of webhook to `openapi`.
-pub(in crate::roles) fn describe(openapi: &mut OpenApi) {
+pub(in crate::roles) fn add_webhook_schemas(openapi: &mut OpenApi) {
     let components = openapi.components.get_or_insert_with(Components::new);
     let mut webhooks = Paths::new();
     for kind in WEBHOOK_KINDS {

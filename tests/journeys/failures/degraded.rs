@@ -32,7 +32,7 @@ impl UpdatesStream {
         )
     }
 
-    async fn expect(&mut self, text: &str) {
+    async fn wait_for_text(&mut self, text: &str) {
         let mut received = String::new();
         while !received.contains(text) {
             received += &String::from_utf8_lossy(&self.0.chunk().await.unwrap().expect("the stream goes on"));
@@ -94,7 +94,7 @@ async fn assert_waiting_room_survives_outage(
     let mut new_stream = UpdatesStream::open(&cold).await;
     assert_eq!(buyer.book(&warm, Uuid::new_v4(), hold).await.status, 201);
     for stream in [&mut old_stream, &mut new_stream] {
-        stream.expect(r#""serving_number":2"#).await;
+        stream.wait_for_text(r#""serving_number":2"#).await;
     }
 
     end_outage();
@@ -103,9 +103,9 @@ async fn assert_waiting_room_survives_outage(
         assert_eq!(status["seats"], json!({"free": 39, "held": 0, "booked": 1}));
     }
     wait_for_component_health(&query, "postgres", true).await;
-    old_stream.expect(r#""seat":"S1""#).await;
+    old_stream.wait_for_text(r#""seat":"S1""#).await;
     new_stream.0.bytes().await.expect("a stream without seats ends, so that its client reconnects");
-    UpdatesStream::open(&cold).await.expect("event: seats").await;
+    UpdatesStream::open(&cold).await.wait_for_text("event: seats").await;
 }
 
 #[tokio::test]
@@ -137,8 +137,9 @@ async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting(
     deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
     let roles = RoleProcesses::start(&deployment, 1).await;
     let warned = |setting: &str| {
-        [&roles.commands[0], &roles.projector, &roles.query]
-            .map(|role| role.log().lines().any(|line| line.contains("WARN") && line.contains(setting)))
+        [&roles.commands[0], &roles.projector, &roles.query].map(|role| {
+            role.output_file().lines().any(|line| line.contains("WARN") && line.contains(setting))
+        })
     };
     assert_eq!(warned("receipt.keys (USHER_RECEIPT__KEYS)"), [true, false, false]);
     assert_eq!(warned("webhooks.receivers"), [false, true, false]);

@@ -19,8 +19,8 @@ use crate::support::shop::WebhookReceiver;
 const DETECTION_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The servers that these tests stop, one test at a time.
-static STACK: SharedFixture<Stack> = SharedFixture::new();
-static STACK_LOCK: Mutex<()> = Mutex::const_new(());
+static SHARED_SERVERS: SharedFixture<Stack> = SharedFixture::new();
+static SHARED_SERVERS_LOCK: Mutex<()> = Mutex::const_new(());
 
 /// Starts the servers, including any that a failed test left stopped.
 fn ensure_running(shared: &OnceLock<Stack>) -> &Stack {
@@ -51,8 +51,8 @@ pub(crate) async fn wait_for_component_error(process: &Process, part: &str) -> S
 
 #[tokio::test]
 async fn roles_report_each_server_outage_and_recover_after_it() {
-    let shared = STACK.handle();
-    let _stack_guard = STACK_LOCK.lock().await;
+    let shared = SHARED_SERVERS.handle();
+    let _stack_guard = SHARED_SERVERS_LOCK.lock().await;
     let _permit = machine::light_permit().await;
     let stack = ensure_running(&shared);
     let deployment = Deployment::on_servers(&stack.addresses()).await;
@@ -76,7 +76,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
     stack.call(&["service", "start", "postgres"]);
     wait_for_component_health(&roles.query, "postgres", true).await;
     let caught_up = client.query(&format!("?after={}", joined.as_of()), "").await;
-    assert_eq!(caught_up.status, 200, "{caught_up:?}: {}", roles.projector.log());
+    assert_eq!(caught_up.status, 200, "{caught_up:?}: {}", roles.projector.output_file());
 
     stack.call(&["service", "kill", "kafka-1"]);
     wait_for_component_health(&roles.commands[0], "kafka", false).await;
@@ -97,13 +97,13 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
         if response.status == 200 {
             break;
         }
-        assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.log());
+        assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.output_file());
     }
     // Each outage is logged once per process, not by every partition or request.
     for (process, part) in
         [(&roles.query, "redis"), (&roles.query, "postgres"), (&roles.commands[0], "kafka")]
     {
-        let log = process.log();
+        let log = process.output_file();
         let count_lines =
             |what: &str| log.lines().filter(|line| line.contains(what) && line.contains(part)).count();
         let (away, reached) = (count_lines("cannot be reached; retrying"), count_lines("is reachable part"));
@@ -111,7 +111,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
         assert!((1..=3).contains(&away) && (2..=4).contains(&reached), "{part}: {log}");
     }
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
-        let log = process.log();
+        let log = process.output_file();
         let warnings = log.lines().filter(|line| line.contains(" WARN ") || line.contains(" ERROR ")).count();
         assert!(warnings < 40, "{warnings} warnings of three outages: {log}");
     }
@@ -119,8 +119,8 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
 
 #[tokio::test]
 async fn roles_that_start_before_their_servers_wait_for_them() {
-    let shared = STACK.handle();
-    let _stack_guard = STACK_LOCK.lock().await;
+    let shared = SHARED_SERVERS.handle();
+    let _stack_guard = SHARED_SERVERS_LOCK.lock().await;
     let _permit = machine::light_permit().await;
     let stack = ensure_running(&shared);
     let deployment = Deployment::on_servers(&stack.addresses()).await;
@@ -152,7 +152,7 @@ async fn queue_view_is_projected_while_the_webhook_database_is_down() {
     let _permit = machine::light_permit().await;
     let (stack, shop) = (Stack::postgres(), WebhookReceiver::start().await);
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
-    deployment.environment.push(shop.setting());
+    deployment.environment.push(shop.receiver_setting());
     succeeds(&["migrate"], &deployment.environment).await;
     stack.call(&["service", "stop", "postgres"]);
     let start = |role: &str| Process::start(&[role], &deployment.environment);

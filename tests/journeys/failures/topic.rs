@@ -38,7 +38,7 @@ impl<'a> TopicAdmin<'a> {
     }
 
     /// Applies `changes` and keeps the topic's other settings.
-    pub(crate) async fn set(&self, changes: &[(&str, &str)]) {
+    pub(crate) async fn change_settings(&self, changes: &[(&str, &str)]) {
         let settings = self.settings().await;
         let existing = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(self.topic));
@@ -79,15 +79,15 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     client.schedule(40, 10).await;
     assert_eq!(join_once(&client).await.status, 201);
 
-    admin.set(&[("retention.ms", "604800000"), ("segment.ms", "3600000")]).await;
+    admin.change_settings(&[("retention.ms", "604800000"), ("segment.ms", "3600000")]).await;
     for role in [&roles.commands[0], &roles.projector] {
         let message = wait_for_component_error(role, "topic").await;
         assert!(message.contains("retention.ms is 604800000, expected -1"), "{message}");
         assert!(message.contains("`usher migrate --repair`"), "{message}");
         assert!(
-            role.log().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
+            role.output_file().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
             "{}",
-            role.log()
+            role.output_file()
         );
     }
     let refused = join_once(&client).await;
@@ -95,7 +95,7 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     assert!(refused.retry_after.is_some(), "{refused:?}");
 
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.log());
+    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.output_file());
     succeeds(&["migrate", "--repair"], &deployment.environment).await;
     for role in [&roles.commands[0], &roles.projector] {
         role.ready().await;
@@ -118,12 +118,12 @@ async fn deleted_log_prefix_is_reported_and_blocks_commands_and_startup() {
     let expected_error = format!("the first 2 records of partition {partition} are gone");
     for role in [&roles.commands[0], &roles.projector] {
         let message = wait_for_component_error(role, "topic").await;
-        assert!(message.contains(&expected_error), "{message}: {}", role.log());
+        assert!(message.contains(&expected_error), "{message}: {}", role.output_file());
     }
     assert_eq!(join_once(&client).await.status, 503);
     for role in ["command", "projector"] {
         let mut late = Process::start(&[role], &deployment.environment);
-        assert_eq!(late.exited().await, Some(1), "{}", late.log());
-        assert!(late.log().contains(&expected_error), "{}", late.log());
+        assert_eq!(late.exited().await, Some(1), "{}", late.output_file());
+        assert!(late.output_file().contains(&expected_error), "{}", late.output_file());
     }
 }

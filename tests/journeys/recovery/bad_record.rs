@@ -43,10 +43,10 @@ async fn sale_continues_after_the_writer_and_projection_skip_a_bad_record() {
     let (deployment, visitor) = (Deployment::new().await, Visitor::new());
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("export USHER_LOG__PARTITIONS=1; usher migrate");
-    let roles = site.roles().await;
-    roles.doors("gala").schedule(4, 4).await;
-    visitor.join(&roles.doors("gala")).await;
-    visitor.enter(&roles.doors("gala")).await;
+    let roles = site.start_roles().await;
+    roles.api_client("gala").schedule(4, 4).await;
+    visitor.join(&roles.api_client("gala")).await;
+    visitor.enter(&roles.api_client("gala")).await;
     roles.stop().await;
     let offset = append_bad_hold(&deployment, &visitor).await;
 

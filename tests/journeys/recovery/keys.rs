@@ -6,11 +6,11 @@ use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, until};
 use uuid::Uuid;
 
 use super::site::{OperatorShell, RunningUsher, shell_blocks};
-use crate::releases::released::{CLAIM_OF_ANN, record_scenario, with_claims};
+use crate::releases::released::{CLAIM_OF_ANN, claim_issuer_setting, record_scenario};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
-async fn vitals_status(instance: &Process, key: &str) -> u16 {
+async fn http_status_with_key(instance: &Process, key: &str) -> u16 {
     let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));
     request.bearer_auth(key).send().await.unwrap().status().as_u16()
 }
@@ -34,8 +34,8 @@ async fn key_revocation_survives_an_unreachable_or_replaced_database() {
     let _permit = machine::heavy_permit().await;
     let mut site = OperatorShell::for_deployment(&Deployment::new().await);
     site.run("usher migrate");
-    let roles = site.roles().await;
-    let chief = replace_operator_key(roles.command()).await;
+    let roles = site.start_roles().await;
+    let chief = replace_operator_key(roles.command_process()).await;
     roles.stop().await;
     assert!(site.run("usher audit keys").contains("chief revoked the key `operator`"));
 
@@ -44,7 +44,10 @@ async fn key_revocation_survives_an_unreachable_or_replaced_database() {
         let mut instance = site.spawn(&format!("{unreachable} usher {role}"));
         instance.ready().await;
         assert_eq!(
-            [vitals_status(&instance, OPERATOR_KEY).await, vitals_status(&instance, &chief).await],
+            [
+                http_status_with_key(&instance, OPERATOR_KEY).await,
+                http_status_with_key(&instance, &chief).await
+            ],
             expected,
             "{role}"
         );
@@ -57,7 +60,10 @@ async fn key_revocation_survives_an_unreachable_or_replaced_database() {
         let instance = site.spawn(&format!("usher {role}"));
         instance.ready().await;
         assert_eq!(
-            [vitals_status(&instance, OPERATOR_KEY).await, vitals_status(&instance, &chief).await],
+            [
+                http_status_with_key(&instance, OPERATOR_KEY).await,
+                http_status_with_key(&instance, &chief).await
+            ],
             [401, 200],
             "{role}"
         );
@@ -67,18 +73,18 @@ async fn key_revocation_survives_an_unreachable_or_replaced_database() {
 #[tokio::test]
 async fn key_revocation_survives_a_lost_or_outdated_key_file() {
     let _permit = machine::light_permit().await;
-    let mut site = OperatorShell::with_operator();
-    let usher = site.serve().await;
+    let mut site = OperatorShell::with_operator_key();
+    let usher = site.start_serve().await;
     site.run("cp data/keys.json outdated.json");
-    let chief = replace_operator_key(usher.command()).await;
+    let chief = replace_operator_key(usher.command_process()).await;
     drop(usher);
     for loss in ["rm data/keys.json", "cp outdated.json data/keys.json"] {
         site.run(loss);
-        let usher = site.serve().await;
+        let usher = site.start_serve().await;
         assert_eq!(
             [
-                vitals_status(usher.command(), OPERATOR_KEY).await,
-                vitals_status(usher.command(), &chief).await
+                http_status_with_key(usher.command_process(), OPERATOR_KEY).await,
+                http_status_with_key(usher.command_process(), &chief).await
             ],
             [401, 200]
         );
@@ -88,21 +94,21 @@ async fn key_revocation_survives_a_lost_or_outdated_key_file() {
 #[tokio::test]
 async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
     let _permit = machine::light_permit().await;
-    let mut site = OperatorShell::with_operator();
-    site.set(with_claims(&site.path("")));
-    let usher = site.serve().await;
-    record_scenario(|opening| usher.doors(opening)).await;
+    let mut site = OperatorShell::with_operator_key();
+    site.export_setting(claim_issuer_setting(&site.path("")));
+    let usher = site.start_serve().await;
+    record_scenario(|opening| usher.api_client(opening)).await;
     usher.stop().await;
     site.run("usher log copy --from data --to backup/usher.usher; rm -r data/subjects");
     assert!(site.run("usher log copy --from data --to late.usher").contains("no subject key"));
     let join = async |usher: &RunningUsher| {
-        let (client, path) = (usher.doors("claims"), format!("/tickets/{}", Visitor::new().ticket));
+        let (client, path) = (usher.api_client("claims"), format!("/tickets/{}", Visitor::new().ticket));
         client
             .once(&client.commands[0], Method::PUT, &path, "", Some(json!({"claim": CLAIM_OF_ANN})))
             .await
             .unwrap()
     };
-    let usher = site.serve().await;
+    let usher = site.start_serve().await;
     assert_eq!(join(&usher).await.body["type"], "urn:usher:problem:claims-unavailable");
     usher.stop().await;
 
@@ -110,21 +116,21 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
     site.run("usher log copy --from data --to backup/usher.usher");
     let [repair] = shell_blocks(super::BACKUP_DOC, "Restoring lost keys");
     site.run(&repair);
-    assert_eq!(join(&site.serve().await).await.status, 201);
+    assert_eq!(join(&site.start_serve().await).await.status, 201);
     site.run("grep -q TicketMoved data/log.usher");
 
     // A subject key that was deliberately destroyed must stay destroyed after a restore.
     site.run("usher subjects destroy --opening claims");
-    site.serve().await.stop().await;
+    site.start_serve().await.stop().await;
     site.run("rm -r data/subjects data/keys.json");
     site.run(&repair);
-    assert_eq!(join(&site.serve().await).await.body["type"], "urn:usher:problem:subjects-destroyed");
+    assert_eq!(join(&site.start_serve().await).await.body["type"], "urn:usher:problem:subjects-destroyed");
 }
 
 #[tokio::test]
 async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_backups() {
     let _permit = machine::light_permit().await;
-    let mut site = OperatorShell::with_operator();
+    let mut site = OperatorShell::with_operator_key();
     let mut usher = site.spawn("usher serve --sample");
     usher.ready().await;
     usher.stop().await;
@@ -145,18 +151,18 @@ async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_b
 #[tokio::test]
 async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
     let _permit = machine::light_permit().await;
-    let mut site = OperatorShell::with_operator();
+    let mut site = OperatorShell::with_operator_key();
     // Sell with the generated key, and then with two configured keys that share an id.
     for letter in ["a", "b"] {
-        let usher = site.serve().await;
-        site.sell(&usher).await;
-        site.set((
+        let usher = site.start_serve().await;
+        site.verify_earlier_sales_and_sell(&usher).await;
+        site.export_setting((
             "USHER_RECEIPT__KEYS".to_owned(),
             format!(r#"[{{id = "first", secret = "{}A"}}]"#, letter.repeat(42)),
         ));
     }
-    let usher = site.serve().await;
-    site.sell(&usher).await;
+    let usher = site.start_serve().await;
+    site.verify_earlier_sales_and_sell(&usher).await;
     let sales = [0, 1, 2].map(|sale| -> Value {
         serde_json::from_slice(&std::fs::read(site.path(&format!("sale-{sale}.json"))).unwrap()).unwrap()
     });
@@ -166,7 +172,7 @@ async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed(
     let [remove] = shell_blocks("docs/keys.md", "Signing keys");
     site.run(&format!("LEAKED_ID=first\n{remove}"));
     let is_recognised = async |sale: &Value| {
-        let client = usher.doors(sale["used"]["opening"].as_str().unwrap());
+        let client = usher.api_client(sale["used"]["opening"].as_str().unwrap());
         let (path, code) = (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": sale["used"]["code"]}));
         client.command(Method::PUT, &path, OPERATOR_KEY, Some(code)).await.body["type"]
             == "urn:usher:problem:already-in"

@@ -7,7 +7,7 @@ use serde_json::json;
 use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, succeeds};
 use uuid::Uuid;
 
-use crate::releases::released::{assert_scenario_continues, record_scenario, with_claims};
+use crate::releases::released::{assert_scenario_continues, claim_issuer_setting, record_scenario};
 use crate::support::machine;
 use crate::support::servers::Deployment;
 use crate::support::shop::WebhookReceiver;
@@ -15,15 +15,15 @@ use crate::support::shop::WebhookReceiver;
 type Environment = Vec<(String, String)>;
 
 /// Runs `usher log copy`. Returns its output and whether it succeeded.
-async fn copy(environment: &Environment, from: &str, to: &str, more: &[&str]) -> (String, bool) {
+async fn run_log_copy(environment: &Environment, from: &str, to: &str, more: &[&str]) -> (String, bool) {
     let words = [&["log", "copy", "--from", from, "--to", to], more].concat();
     let mut copying = Process::start(&words, environment);
     let code = copying.exited().await;
-    (copying.log(), code == Some(0))
+    (copying.output_file(), code == Some(0))
 }
 
 async fn copy_successfully(environment: &Environment, from: &str, to: &str) -> String {
-    let (output, succeeded) = copy(environment, from, to, &[]).await;
+    let (output, succeeded) = run_log_copy(environment, from, to, &[]).await;
     assert!(succeeded, "{output}");
     output
 }
@@ -40,8 +40,8 @@ async fn an_opening_continues_after_migrating_from_serve_to_kafka() {
     let data = dir.path().join("data").display().to_string();
     let mut deployment = Deployment::new().await;
     deployment.environment.extend([
-        shop.setting(),
-        with_claims(dir.path()),
+        shop.receiver_setting(),
+        claim_issuer_setting(dir.path()),
         setting("USHER_DATA__DIR", &data),
     ]);
     succeeds(&["migrate"], &deployment.environment).await;
@@ -87,8 +87,8 @@ async fn a_backup_restores_an_opening_after_disk_loss() {
             setting("USHER_DATA__DIR", data),
             setting("USHER_LOG__PARTITIONS", 4),
             setting("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY),
-            shop.setting(),
-            with_claims(dir.path()),
+            shop.receiver_setting(),
+            claim_issuer_setting(dir.path()),
         ]
     };
     let mut usher = Process::start(&["serve"], &environment(&data));
@@ -132,7 +132,7 @@ async fn an_impossible_log_copy_fails_with_one_line_and_creates_no_files() {
         (&*data, "kafka", &[], "kafka.brokers"),
         (&*data, "rest", &["--since", &*other], "--since writes a part of a log"),
     ] {
-        let (log, succeeded) = copy(&environment(&data), from, to, more).await;
+        let (log, succeeded) = run_log_copy(&environment(&data), from, to, more).await;
         assert!(!succeeded && log.contains(output), "{from} to {to}: {log}");
         assert_eq!(log.lines().count(), 1, "{log}");
     }

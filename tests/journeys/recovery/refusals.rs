@@ -7,12 +7,12 @@ use crate::support::machine;
 
 /// Leaves `1.usher` (full), `2.usher` to `4.usher` (incremental), and `data`. Each backup has an
 /// opening in another partition, except for the last, which has nothing new.
-async fn site_with_backups() -> OperatorShell {
-    let mut site = OperatorShell::with_operator();
-    let usher = site.serve().await;
+async fn shell_with_backups() -> OperatorShell {
+    let mut site = OperatorShell::with_operator_key();
+    let usher = site.start_serve().await;
     for (day, opening) in (1..).zip([Some("one"), Some("two"), Some("three"), None]) {
         if let Some(opening) = opening {
-            usher.doors(opening).schedule_in(3_000, 4, 4).await;
+            usher.api_client(opening).schedule_in(3_000, 4, 4).await;
         }
         let since = if day == 1 { String::new() } else { format!("--since {}.usher", day - 1) };
         site.run(&format!("usher log copy --from data --to {day}.usher {since}"));
@@ -28,7 +28,7 @@ fn copy_command(from: &str, to: &str) -> String {
 #[tokio::test]
 async fn missing_reordered_and_foreign_backups_are_refused() {
     let _permit = machine::light_permit().await;
-    let (mut site, other) = (site_with_backups().await, site_with_backups().await);
+    let (mut site, other) = (shell_with_backups().await, shell_with_backups().await);
     let foreign = |file| other.path(file).display().to_string();
     site.assert_refuses(&copy_command("0.usher", "new"), "No such file");
     site.assert_refuses(&copy_command("2.usher", "new"), "are missing");
@@ -54,14 +54,14 @@ async fn missing_reordered_and_foreign_backups_are_refused() {
     assert!(site.run(&copy_command("4.usher", "new")).contains("verified openings: 3"));
 
     site.run("rm -r data");
-    site.serve().await.stop().await;
+    site.start_serve().await.stop().await;
     site.assert_refuses(&copy_command("1.usher", "data"), "already been started");
 }
 
 #[tokio::test]
 async fn a_backup_that_is_truncated_or_damaged_anywhere_is_refused() {
     let _permit = machine::light_permit().await;
-    let mut site = site_with_backups().await;
+    let mut site = shell_with_backups().await;
     site.run("rm -r data");
     for file in ["1.usher", "2.usher"] {
         let whole = fs::read(site.path(file)).unwrap();
@@ -70,7 +70,7 @@ async fn a_backup_that_is_truncated_or_damaged_anywhere_is_refused() {
             fs::write(site.path("bad.usher"), &whole[..at]).unwrap();
             site.assert_refuses(&copy_command("bad.usher", "data"), "truncated");
             fs::write(site.path("bad.usher"), &whole).unwrap();
-            site.corrupt("bad.usher", at);
+            site.corrupt_file("bad.usher", at);
             site.assert_refuses(&copy_command("bad.usher", "data"), "damaged");
         }
         site.run(&copy_command(file, "data"));

@@ -13,7 +13,7 @@ use crate::support::servers::Deployment;
 const WAIT: Wait = Wait::up_to(std::time::Duration::from_mins(1));
 
 /// Sells a seat, and returns the `as_of`.
-async fn sell(doors: &ApiClient, seat: &str) -> String {
+async fn sell_seat(doors: &ApiClient, seat: &str) -> String {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
@@ -39,9 +39,9 @@ async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_booking
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     let doors = roles.api_client("gala");
     doors.schedule(10, 5).await;
-    sell(&doors, "S1").await;
+    sell_seat(&doors, "S1").await;
     succeeds(&["log", "copy", "--from", "kafka", "--to", &backup], &deployment.environment).await;
-    assert_sold(&doors, &sell(&doors, "S2").await, &["S1", "S2"]).await;
+    assert_sold(&doors, &sell_seat(&doors, "S2").await, &["S1", "S2"]).await;
     roles.commands[0].kill();
     roles.projector.stop().await;
 
@@ -51,8 +51,8 @@ async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_booking
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], roles.query.url(), "gala");
-    sell(&doors, "S3").await;
-    let last = sell(&doors, "S4").await;
+    sell_seat(&doors, "S3").await;
+    let last = sell_seat(&doors, "S4").await;
 
     // Locked rows keep the rebuild from finishing until it has been observed.
     let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();

@@ -23,16 +23,16 @@ pub(super) fn shell_blocks<const N: usize>(page: &str, heading: &str) -> [String
 /// A running `serve` process, or the three role processes.
 pub(super) struct RunningUsher {
     processes: Vec<Process>,
-    log: String,
+    log_location: String,
 }
 
 impl RunningUsher {
-    pub(super) fn command(&self) -> &Process {
+    pub(super) fn command_process(&self) -> &Process {
         &self.processes[0]
     }
 
-    pub(super) fn doors(&self, opening: &str) -> ApiClient {
-        ApiClient::new(vec![self.command().url()], self.processes.last().unwrap().url(), opening)
+    pub(super) fn api_client(&self, opening: &str) -> ApiClient {
+        ApiClient::new(vec![self.command_process().url()], self.processes.last().unwrap().url(), opening)
     }
 
     pub(super) async fn stop(mut self) {
@@ -44,8 +44,8 @@ pub(super) struct OperatorShell {
     dir: tempfile::TempDir,
     settings: BTreeMap<String, String>,
     operator_key: String,
-    smoke: SmokeTest,
-    sales: usize,
+    smoke_test: SmokeTest,
+    sale_count: usize,
 }
 
 impl OperatorShell {
@@ -56,14 +56,14 @@ impl OperatorShell {
             dir,
             settings: smoke.settings().into(),
             operator_key: OPERATOR_KEY.to_owned(),
-            smoke,
-            sales: 0,
+            smoke_test: smoke,
+            sale_count: 0,
         }
     }
 
-    pub(super) fn with_operator() -> Self {
+    pub(super) fn with_operator_key() -> Self {
         let mut site = Self::new();
-        site.set(("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned()));
+        site.export_setting(("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned()));
         site
     }
 
@@ -75,7 +75,7 @@ impl OperatorShell {
         site
     }
 
-    pub(super) fn set(&mut self, (name, value): (String, String)) {
+    pub(super) fn export_setting(&mut self, (name, value): (String, String)) {
         self.settings.insert(name, value);
     }
 
@@ -96,7 +96,7 @@ impl OperatorShell {
         self.dir.path().join(name)
     }
 
-    pub(super) fn corrupt(&self, file: &str, at: usize) {
+    pub(super) fn corrupt_file(&self, file: &str, at: usize) {
         let mut bytes = fs::read(self.path(file)).unwrap();
         bytes[at] ^= 1;
         fs::write(self.path(file), bytes).unwrap();
@@ -109,7 +109,7 @@ impl OperatorShell {
     }
 
     /// Runs shell lines. Returns their output, as an error if they failed.
-    fn shell(&mut self, lines: &str) -> Result<String, String> {
+    fn try_run(&mut self, lines: &str) -> Result<String, String> {
         let script = format!("{{\n{lines}\n}} >&2\nenv");
         let mut bash = Command::new("bash");
         bash.args(["-euo", "pipefail", "-c", &script]).current_dir(&self.dir).env_clear();
@@ -127,14 +127,14 @@ impl OperatorShell {
     }
 
     pub(super) fn run(&mut self, lines: &str) -> String {
-        self.shell(lines).unwrap_or_else(|printed| panic!("{lines}\n{printed}"))
+        self.try_run(lines).unwrap_or_else(|printed| panic!("{lines}\n{printed}"))
     }
 
     /// The command must fail, name the cause, and leave every file as it was.
     pub(super) fn assert_refuses(&mut self, command: &str, cause: &str) {
         let files = "find . -print -type f -exec cksum {} + | sort";
         let before = self.run(files);
-        let printed = self.shell(command).expect_err(command);
+        let printed = self.try_run(command).expect_err(command);
         assert!(printed.contains(cause), "{command}: expected `{cause}` in {printed}");
         assert_eq!(self.run(files), before, "{command}");
     }
@@ -144,40 +144,42 @@ impl OperatorShell {
         Process::start_other("bash", &["-c", &script], &self.environment())
     }
 
-    pub(super) async fn serve(&mut self) -> RunningUsher {
+    pub(super) async fn start_serve(&mut self) -> RunningUsher {
         let usher = self.spawn("usher serve");
         usher.ready().await;
         // Only the first generated key counts: a restore must not lead to another.
-        if let Some(key) = usher.log().split_whitespace().find(|word| word.starts_with("usher_op_")) {
+        if let Some(key) = usher.output_file().split_whitespace().find(|word| word.starts_with("usher_op_")) {
             assert_eq!(std::mem::replace(&mut self.operator_key, key.to_owned()), OPERATOR_KEY);
         }
-        RunningUsher { processes: vec![usher], log: self.path("data").display().to_string() }
+        RunningUsher { processes: vec![usher], log_location: self.path("data").display().to_string() }
     }
 
-    pub(super) async fn roles(&self) -> RunningUsher {
+    pub(super) async fn start_roles(&self) -> RunningUsher {
         let processes =
             Vec::from(["command", "projector", "query"].map(|role| self.spawn(&format!("usher {role}"))));
         for role in &processes {
             role.ready().await;
         }
-        RunningUsher { processes, log: "kafka".to_owned() }
+        RunningUsher { processes, log_location: "kafka".to_owned() }
     }
 
     /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test.
-    pub(super) async fn sell(&mut self, running: &RunningUsher) {
+    pub(super) async fn verify_earlier_sales_and_sell(&mut self, running: &RunningUsher) {
         let option = |name, sale| format!("--{name}={}", self.path(&format!("sale-{sale}.json")).display());
-        let options: Vec<_> =
-            (0..self.sales).map(|sale| option("verify", sale)).chain([option("save", self.sales)]).collect();
+        let options: Vec<_> = (0..self.sale_count)
+            .map(|sale| option("verify", sale))
+            .chain([option("save", self.sale_count)])
+            .collect();
         let mut environment = self.environment();
         environment.push(("USHER_AUTH__OPERATOR_KEY".to_owned(), self.operator_key.clone()));
-        let doors = running.doors("");
+        let doors = running.api_client("");
         let target = SmokeTarget {
-            queries: &doors.query,
-            commands: &doors.commands[0],
-            log: &running.log,
+            query_url: &doors.query,
+            command_url: &doors.commands[0],
+            log_location: &running.log_location,
             environment: &environment,
         };
-        self.smoke.assert_passes(target, &options.iter().map(String::as_str).collect::<Vec<_>>()).await;
-        self.sales += 1;
+        self.smoke_test.assert_passes(target, &options.iter().map(String::as_str).collect::<Vec<_>>()).await;
+        self.sale_count += 1;
     }
 }

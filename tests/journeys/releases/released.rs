@@ -28,10 +28,10 @@ use crate::support::shop::WebhookReceiver;
 use crate::support::{machine, raw_topic};
 
 /// The shop's public key. It signed the claim below, which is valid until 2100.
-const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
+const SHOP_JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
 pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
 /// Restored in this order, they hold the same log as the data directory.
-pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
+pub(crate) const BACKUP_FILES: [&str; 2] = ["full.usher", "incremental.usher"];
 /// The timeout for the draw and for pending webhook deliveries.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -70,7 +70,7 @@ fn release_folders() -> Vec<PathBuf> {
     folders
 }
 
-fn run(program: &str, arguments: &[&str]) {
+fn run_program(program: &str, arguments: &[&str]) {
     let output = Command::new(program)
         .args(arguments)
         .env_remove("USHER_RELEASED")
@@ -79,9 +79,9 @@ fn run(program: &str, arguments: &[&str]) {
     assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
 }
 
-pub(crate) fn with_claims(dir: &Path) -> (String, String) {
+pub(crate) fn claim_issuer_setting(dir: &Path) -> (String, String) {
     let jwks = dir.join("jwks.json");
-    fs::write(&jwks, JWKS).unwrap();
+    fs::write(&jwks, SHOP_JWKS).unwrap();
     let issuer = format!(r#"[{{issuer = "shop", audience = "claims", jwks = "{}"}}]"#, jwks.display());
     ("USHER_CLAIMS__ISSUERS".to_owned(), issuer)
 }
@@ -217,51 +217,54 @@ fn serve_settings(data: &Path, scratch: &Path, shop: &WebhookReceiver) -> Vec<(S
         ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
     ];
     let mut settings = settings.map(|(name, value)| (name.to_owned(), value)).to_vec();
-    settings.extend([shop.setting(), with_claims(scratch), staff::retired_key_setting()]);
+    settings.extend([shop.receiver_setting(), claim_issuer_setting(scratch), staff::retired_key_setting()]);
     settings
 }
 
 /// Runs a released binary to write a data directory and its backups into `folder`.
-async fn write_serve(folder: &Path, binary: &str) {
+async fn record_serve_fixtures(folder: &Path, binary: &str) {
     let (shop, dir) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     let data = dir.path().join("data");
-    let [full, incremental] = BACKUPS.map(|name| dir.path().join(name).display().to_string());
+    let [full, incremental] = BACKUP_FILES.map(|name| dir.path().join(name).display().to_string());
     let back_up =
-        |to: &[&str]| run(binary, &[&["log", "copy", "--from", data.to_str().unwrap()], to].concat());
+        |to: &[&str]| run_program(binary, &[&["log", "copy", "--from", data.to_str().unwrap()], to].concat());
     shop.refuse();
     let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
     usher.ready().await;
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
-    let staff = Some(staff::record_scenario(&at(staff::OPENING), || back_up(&["--to", &full])).await);
-    let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING)).await);
+    let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || back_up(&["--to", &full])).await);
+    let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
     write_recorded(folder, "serve.json", &RecordedState { staff, format_3, ..record_scenario(at).await });
     usher.stop().await;
-    let extract = folder.join(format_3::EXTRACT).display().to_string();
+    let extract = folder.join(format_3::EXTRACT_FILE).display().to_string();
     let log = data.to_str().unwrap();
-    run(binary, &["audit", "extract", "--log", log, "--opening", format_3::OPENING, "--to", &extract]);
+    run_program(
+        binary,
+        &["audit", "extract", "--log", log, "--opening", format_3::OPENING_ID, "--to", &extract],
+    );
     back_up(&["--to", &incremental, "--since", &full]);
-    pack(&folder.join("serve.tar.gz"), dir.path(), &["data"]);
-    pack(&folder.join("backups.tar.gz"), dir.path(), &BACKUPS);
+    pack_archive(&folder.join("serve.tar.gz"), dir.path(), &["data"]);
+    pack_archive(&folder.join("backups.tar.gz"), dir.path(), &BACKUP_FILES);
 }
 
 /// Log files are stored compressed, because each is preallocated to 4 MiB.
-fn pack(archive: &Path, from: &Path, names: &[&str]) {
-    run("tar", &[&["-czf", archive.to_str().unwrap(), "-C", from.to_str().unwrap()], names].concat());
+fn pack_archive(archive: &Path, from: &Path, names: &[&str]) {
+    run_program("tar", &[&["-czf", archive.to_str().unwrap(), "-C", from.to_str().unwrap()], names].concat());
 }
 
 /// Unpacks `serve.tar.gz` (a directory `data`) or `backups.tar.gz` (the files [`BACKUPS`]).
-pub(crate) fn unpack(archive: &Path, into: &Path) {
-    run("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
+pub(crate) fn unpack_archive(archive: &Path, into: &Path) {
+    run_program("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
 }
 
 /// Unpacks the data directory of the release in `folder` below `into`, and returns its path.
-pub(crate) fn unpack_serve(folder: &Path, into: &Path) -> PathBuf {
-    unpack(&folder.join("serve.tar.gz"), into);
+pub(crate) fn unpack_data_directory(folder: &Path, into: &Path) -> PathBuf {
+    unpack_archive(&folder.join("serve.tar.gz"), into);
     into.join("data")
 }
 
 /// Starts `serve` on `data`, and checks it against `serve.json` of the release in `folder`.
-pub(crate) async fn check_serve(folder: &Path, data: &Path) {
+pub(crate) async fn check_released_data_directory(folder: &Path, data: &Path) {
     let (shop, scratch) = (WebhookReceiver::start().await, tempfile::tempdir().unwrap());
     let settings = serve_settings(data, scratch.path(), &shop);
     let usher = Process::start(&["serve"], &settings);
@@ -270,10 +273,10 @@ pub(crate) async fn check_serve(folder: &Path, data: &Path) {
     let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     assert_scenario_continues(&recorded, at, &shop).await;
     if let Some(issued) = &recorded.format_3 {
-        issued.check(&at(format_3::OPENING)).await;
+        issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
     }
     if let Some(issued) = &recorded.staff {
-        issued.check(&at(staff::OPENING), data.to_str().unwrap(), &settings).await;
+        issued.assert_still_valid(&at(staff::OPENING_ID), data.to_str().unwrap(), &settings).await;
     }
 }
 
@@ -281,13 +284,13 @@ pub(crate) async fn check_serve(folder: &Path, data: &Path) {
 async fn data_directories_of_earlier_releases_open_intact_and_keep_working() {
     let _permit = machine::light_permit().await;
     if let Some((folder, binary)) = release_to_record() {
-        write_serve(&folder, &binary).await;
+        record_serve_fixtures(&folder, &binary).await;
     }
     for folder in release_folders() {
         let dir = tempfile::tempdir().unwrap();
-        check_serve(&folder, &unpack_serve(&folder, dir.path())).await;
+        check_released_data_directory(&folder, &unpack_data_directory(&folder, dir.path())).await;
         if let Some(issued) = read_recorded(&folder, "serve.json").format_3 {
-            issued.check_extract(&folder.join(format_3::EXTRACT)).await;
+            issued.check_extract(&folder.join(format_3::EXTRACT_FILE)).await;
         }
     }
 }
@@ -300,15 +303,15 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         let (mut deployment, shop) =
             (Deployment::new().await.with_receipt_key(), WebhookReceiver::start().await);
         deployment.environment.extend([
-            shop.setting(),
-            with_claims(dir.path()),
+            shop.receiver_setting(),
+            claim_issuer_setting(dir.path()),
             staff::retired_key_setting(),
         ]);
         (deployment, shop)
     };
     let start = async |binary: &str, deployment: &Deployment| {
         let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
-        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
         let roles = ["command", "projector", "query"]
             .map(|role| Process::start_other(binary, &[role], &deployment.environment));
         for role in &roles {
@@ -321,8 +324,8 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         shop.refuse();
         let mut roles = start(&binary, &deployment).await;
         let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
-        let staff = Some(staff::record_scenario(&at(staff::OPENING), || ()).await);
-        let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING)).await);
+        let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || ()).await);
+        let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
         let recorded = RecordedState { staff, format_3, ..record_scenario(at).await };
         for role in &mut roles {
             role.stop().await;
@@ -330,7 +333,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         write_recorded(&folder, "roles.json", &recorded);
         raw_topic::save(&deployment, &folder.join("topic.jsonl"));
         let sql = folder.join("database.sql").display().to_string();
-        run(
+        run_program(
             "pg_dump",
             &["--no-owner", "--inserts", "--file", &sql, deployment.setting("USHER_POSTGRES__URL")],
         );
@@ -339,7 +342,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         let (deployment, shop) = deployment().await;
         raw_topic::restore(&deployment, &folder.join("topic.jsonl")).await;
         let sql = folder.join("database.sql").display().to_string();
-        run(
+        run_program(
             "psql",
             &[
                 "--quiet",
@@ -358,10 +361,10 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         at("claims").caught_up(recorded.answers[3].1["as_of"].as_str().unwrap()).await;
         assert_scenario_continues(&recorded, at, &shop).await;
         if let Some(issued) = &recorded.format_3 {
-            issued.check(&at(format_3::OPENING)).await;
+            issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
         }
         if let Some(issued) = &recorded.staff {
-            issued.check(&at(staff::OPENING), "kafka", &deployment.environment).await;
+            issued.assert_still_valid(&at(staff::OPENING_ID), "kafka", &deployment.environment).await;
         }
     }
 }

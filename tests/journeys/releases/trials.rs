@@ -8,7 +8,7 @@ use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// The number of times that every process is replaced.
-const ROUNDS: usize = 10;
+const RESTART_ROUNDS: usize = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial of some minutes"]
@@ -19,7 +19,7 @@ async fn nothing_acknowledged_is_lost_while_every_process_is_replaced_again_and_
     let doors = roles.api_client("journey");
     doors.schedule(20_000, 200).await;
     let load = VisitorLoad::start(&doors, 8, 20_000);
-    for _ in 0..ROUNDS {
+    for _ in 0..RESTART_ROUNDS {
         for process in roles.commands.iter_mut().chain([&mut roles.projector, &mut roles.query]) {
             load.wait_for_progress(100, Duration::from_secs(60)).await;
             process.stop_and_restart().await;
@@ -28,5 +28,5 @@ async fn nothing_acknowledged_is_lost_while_every_process_is_replaced_again_and_
     }
     let acknowledged = load.stop().await;
     roles.assert_nothing_lost(&doors, &acknowledged).await;
-    println!("all were replaced {ROUNDS} times: {} acknowledged, none lost", acknowledged.len());
+    println!("all were replaced {RESTART_ROUNDS} times: {} acknowledged, none lost", acknowledged.len());
 }

@@ -13,7 +13,7 @@ use crate::failures::outages::wait_for_component_error;
 use crate::support::crowd::VisitorLoad;
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
-use crate::support::sale::{Sale, fill_lobbies, opening_per_partition, owners};
+use crate::support::sale::{Sale, fill_lobbies, latest_takeovers, opening_per_partition};
 use crate::support::servers::Deployment;
 
 /// The timeout for the load to get its next batch of commands acknowledged.
@@ -180,14 +180,14 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
             let expected: BTreeSet<_> =
                 roles.commands.iter().map(Process::url).zip(versions.map(str::to_owned)).collect();
             until("both instances to own partitions", async || {
-                let owners = owners(&roles, &deployment).await.into_iter();
+                let owners = latest_takeovers(&roles, &deployment).await.into_iter();
                 owners.map(|takeover| (takeover.address, takeover.version)).collect::<BTreeSet<_>>()
                     == expected
             })
             .await;
             // One purchase is already in progress. The next two send every kind of command to both instances.
             sale.wait_for_bookings(3).await;
-            for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &deployment).await) {
+            for ((doors, visitor), owner) in lobbies.iter().zip(latest_takeovers(&roles, &deployment).await) {
                 for instance in &roles.commands {
                     let doors = ApiClient { commands: vec![instance.url()], ..doors.clone() };
                     let path = format!("/tickets/{}/presence?quiet=true", visitor.ticket);
@@ -210,5 +210,9 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
             ["audit", "check", "--log", "kafka", "--opening", &doors.opening, "--views", &doors.query];
         succeeds(&views, &deployment.environment).await;
     }
-    assert!(!outcome.retries.keys().any(|cause| cause.contains("older-instances")), "{:?}", outcome.retries);
+    assert!(
+        !outcome.retries_by_cause.keys().any(|cause| cause.contains("older-instances")),
+        "{:?}",
+        outcome.retries_by_cause
+    );
 }

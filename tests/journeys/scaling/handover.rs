@@ -11,12 +11,12 @@ use usher_testing::{OPERATOR_KEY, Process, Stack, Visitor, until};
 
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
-use crate::support::sale::{Sale, fill_lobbies, owners};
+use crate::support::sale::{Sale, fill_lobbies, latest_takeovers};
 use crate::support::servers::Deployment;
 
-const LONGEST_WAIT: Duration = Duration::from_secs(2);
+const MAX_COMMAND_LATENCY: Duration = Duration::from_secs(2);
 /// Longer than the group takes to give a new member its partitions.
-const REBALANCE: Duration = Duration::from_secs(5);
+const MAX_REBALANCE_DURATION: Duration = Duration::from_secs(5);
 
 /// Starts a `command` that reads about 2 kB of each partition per `fetch_ms`, which stands in for a long log.
 fn start_slow_reader(deployment: &Deployment, fetch_ms: u32) -> Process {
@@ -29,11 +29,11 @@ fn start_slow_reader(deployment: &Deployment, fetch_ms: u32) -> Process {
 }
 
 async fn owning_instances(roles: &RoleProcesses, deployment: &Deployment) -> BTreeSet<String> {
-    owners(roles, deployment).await.into_iter().map(|takeover| takeover.address).collect()
+    latest_takeovers(roles, deployment).await.into_iter().map(|takeover| takeover.address).collect()
 }
 
 /// Waits until the partitions belong to `roles.commands`, and each of them has some.
-async fn until_balanced(roles: &RoleProcesses, deployment: &Deployment) {
+async fn wait_until_partitions_balanced(roles: &RoleProcesses, deployment: &Deployment) {
     let instances: BTreeSet<String> = roles.commands.iter().map(Process::url).collect();
     until("every instance to own a partition", async || {
         owning_instances(roles, deployment).await == instances
@@ -41,7 +41,7 @@ async fn until_balanced(roles: &RoleProcesses, deployment: &Deployment) {
     .await;
 }
 
-fn group_size(deployment: &Deployment) -> usize {
+fn consumer_group_size(deployment: &Deployment) -> usize {
     let client: BaseConsumer =
         ClientConfig::new().set("bootstrap.servers", &deployment.brokers).create().unwrap();
     let group = Some(deployment.setting("USHER_KAFKA__GROUP"));
@@ -58,7 +58,7 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
     until("the instance to listen", async || replaying.readiness().await.is_some()).await;
 
     let begun = Instant::now();
-    while begun.elapsed() < REBALANCE {
+    while begun.elapsed() < MAX_REBALANCE_DURATION {
         for (doors, _) in &lobbies {
             let ticket = format!("/tickets/{}", Visitor::new().ticket);
             // A removal needs event format 3. Neither command is retried.
@@ -71,7 +71,7 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
             }
         }
     }
-    assert_eq!(group_size(&deployment), 1);
+    assert_eq!(consumer_group_size(&deployment), 1);
     assert_eq!(owning_instances(&roles, &deployment).await, [roles.commands[0].url()].into());
     assert_eq!(replaying.readiness().await.unwrap()["ready"], false, "its replay must outlast the test");
 }
@@ -101,7 +101,7 @@ async fn an_instance_is_ready_even_if_no_partition_is_left_for_it() {
     let mut deployment = Deployment::new().await;
     deployment.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
     let roles = RoleProcesses::start(&deployment, 2).await;
-    assert_eq!((group_size(&deployment), owning_instances(&roles, &deployment).await.len()), (2, 1));
+    assert_eq!((consumer_group_size(&deployment), owning_instances(&roles, &deployment).await.len()), (2, 1));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -111,7 +111,7 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     let mut deployment = Deployment::new().await.with_receipt_key();
     deployment.configure(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
     let mut roles = RoleProcesses::start(&deployment, 2).await;
-    until_balanced(&roles, &deployment).await;
+    wait_until_partitions_balanced(&roles, &deployment).await;
     fill_lobbies(&roles, &deployment, 200).await;
     let sale = Sale::start(&roles, &deployment).await;
     sale.wait_for_bookings(2).await;
@@ -122,7 +122,7 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     until("the new instances to be ready", async || {
         for instance in std::mem::take(&mut starting) {
             if instance.readiness().await.is_some_and(|readiness| readiness["ready"] == true) {
-                assert!(begun.elapsed() > REBALANCE, "the replay is too fast to prove anything");
+                assert!(begun.elapsed() > MAX_REBALANCE_DURATION, "the replay is too fast to prove anything");
                 roles.commands.push(instance);
                 sale.route_to(&roles.commands);
             } else {
@@ -133,16 +133,16 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     })
     .await;
     println!("the new instances were ready after {:.1?}", begun.elapsed());
-    until_balanced(&roles, &deployment).await;
+    wait_until_partitions_balanced(&roles, &deployment).await;
     sale.wait_for_bookings(3).await;
 
     // Four stop at once, including the first two, so that every partition has changed its owner.
     let mut stopping: Vec<Process> = roles.commands.drain(..4).collect();
     sale.route_to(&roles.commands);
     join_all(stopping.iter_mut().map(Process::stop)).await;
-    until_balanced(&roles, &deployment).await;
+    wait_until_partitions_balanced(&roles, &deployment).await;
     sale.wait_for_bookings(2).await;
 
-    let (longest, command) = sale.end(&roles, &deployment).await.slowest;
-    assert!(longest <= LONGEST_WAIT, "{longest:.2?} for {command}");
+    let (longest, command) = sale.end(&roles, &deployment).await.slowest_command;
+    assert!(longest <= MAX_COMMAND_LATENCY, "{longest:.2?} for {command}");
 }

@@ -11,7 +11,7 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// The sum of a metric's series; none if it has none.
-async fn metric(process: &Process, name: &str) -> Option<u32> {
+async fn metric_sum(process: &Process, name: &str) -> Option<u32> {
     let text = reqwest::get(format!("{}/metrics", process.url())).await.ok()?.text().await.ok()?;
     let series = text.lines().filter(|line| line.starts_with(name));
     series.map(|line| line.rsplit(' ').next().unwrap().parse::<u32>().unwrap()).reduce(|a, b| a + b)
@@ -22,7 +22,7 @@ pub(crate) async fn wait_for_partition_counts(projectors: &[&Process], expected:
     until(&format!("the partitions are divided as {expected:?}"), async || {
         let mut counts = Vec::new();
         for projector in projectors {
-            counts.extend(metric(projector, "usher_projector_partitions").await);
+            counts.extend(metric_sum(projector, "usher_projector_partitions").await);
         }
         counts.sort_unstable();
         counts == expected
@@ -31,7 +31,7 @@ pub(crate) async fn wait_for_partition_counts(projectors: &[&Process], expected:
 }
 
 /// Schedules one opening in each partition.
-async fn openings(roles: &RoleProcesses) -> Vec<ApiClient> {
+async fn schedule_opening_per_partition(roles: &RoleProcesses) -> Vec<ApiClient> {
     let mut openings = Vec::new();
     for partition in 0..PARTITIONS {
         let mut names = (0..1_000).map(|n| format!("opening-{n}"));
@@ -63,11 +63,11 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     let mut other = Process::start(&["projector"], &deployment.environment);
     wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
-    let openings = openings(&roles).await;
+    let openings = schedule_opening_per_partition(&roles).await;
     assert_joins_are_projected(&openings).await;
     let conflicts = async || {
         let name = "usher_projection_refused_total";
-        (metric(&roles.projector, name).await, metric(&other, name).await)
+        (metric_sum(&roles.projector, name).await, metric_sum(&other, name).await)
     };
     let before = conflicts().await;
     assert_joins_are_projected(&openings).await;
@@ -80,7 +80,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
     wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
     assert_joins_are_projected(&openings).await;
     for projector in [&roles.projector, &other] {
-        until("no lag is reported", async || metric(projector, "usher_projection_lag").await == Some(0))
+        until("no lag is reported", async || metric_sum(projector, "usher_projection_lag").await == Some(0))
             .await;
     }
 
@@ -118,8 +118,8 @@ async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
     deployment.configure(&[("USHER_POSTGRES__URL", url)]);
     proxy.stall_on(Some("unlucky"));
     let cut_off = Process::start(&["projector"], &deployment.environment);
-    until("it leaves the group", async || cut_off.log().contains("a projection is stalled")).await;
-    assert_joins_are_projected(&openings(&roles).await).await;
+    until("it leaves the group", async || cut_off.output_file().contains("a projection is stalled")).await;
+    assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
 
     proxy.stall_on(None);
     proxy.close_stalled();
@@ -127,7 +127,7 @@ async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
 }
 
 /// The inodes of the process's sockets to `broker`.
-fn connections(process: &Process, broker: &str) -> BTreeSet<String> {
+fn broker_sockets(process: &Process, broker: &str) -> BTreeSet<String> {
     let port = format!(":{:04X}", broker.rsplit(':').next().unwrap().parse::<u16>().unwrap());
     let files = std::fs::read_dir(format!("/proc/{}/fd", process.id())).unwrap();
     let open: BTreeSet<_> =
@@ -146,10 +146,10 @@ async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
     deployment
         .configure(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
     let roles = RoleProcesses::start(&deployment, 1).await;
-    assert_joins_are_projected(&openings(&roles).await).await;
+    assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
     until("it is within its budget", async || {
         let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
-        threads < 50 && (1..10).contains(&connections(&roles.projector, &deployment.brokers).len())
+        threads < 50 && (1..10).contains(&broker_sockets(&roles.projector, &deployment.brokers).len())
     })
     .await;
 }

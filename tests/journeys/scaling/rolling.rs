@@ -44,7 +44,7 @@ async fn api_request_count(process: &Process) -> u64 {
 }
 
 /// Restarts a process and, if it serves requests, waits until the load balancer routes to it.
-async fn replace(process: &mut Process, serves_requests: bool) {
+async fn restart_behind_load_balancer(process: &mut Process, serves_requests: bool) {
     process.stop_and_restart().await;
     process.ready().await;
     until("a request from the proxy", async || !serves_requests || api_request_count(process).await > 0)
@@ -87,11 +87,11 @@ async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place
         (0..8).map(|_| tokio::spawn(poll_ticket(doors.clone(), Arc::clone(&stop)))).collect();
     load.wait_for_progress(100, PROGRESS_TIMEOUT).await;
     for process in [&mut roles.projector, &mut projector] {
-        replace(process, false).await;
+        restart_behind_load_balancer(process, false).await;
         load.wait_for_progress(50, PROGRESS_TIMEOUT).await;
     }
     for process in roles.commands.iter_mut().chain([&mut roles.query, &mut query]) {
-        replace(process, true).await;
+        restart_behind_load_balancer(process, true).await;
         load.wait_for_progress(50, PROGRESS_TIMEOUT).await;
     }
     stop.store(true, Ordering::Relaxed);

@@ -14,7 +14,7 @@ const REPLAY_LOG_LINE: &str = "skipped a record listed in `writer.pass_over`";
 
 /// Runs a subcommand on an empty disk. It is configured to skip each partition's first takeover, which is
 /// harmless but logs a line if the record is read.
-fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
+fn start_on_empty_disk(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
     let (mut deployment, disk) = (deployment.clone(), TempDir::new().unwrap());
     let first: Vec<String> = (0..PARTITIONS).map(|partition| format!("{partition}@0")).collect();
     deployment.configure(&[
@@ -24,25 +24,25 @@ fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
     (Process::start(&[subcommand], &deployment.environment), disk)
 }
 
-async fn succeeds(deployment: &Deployment, subcommand: &str) -> String {
-    let (mut process, _disk) = start(deployment, subcommand);
-    assert_eq!(process.exited().await, Some(0), "{}", process.log());
-    process.log()
+async fn run_successfully(deployment: &Deployment, subcommand: &str) -> String {
+    let (mut process, _disk) = start_on_empty_disk(deployment, subcommand);
+    assert_eq!(process.exited().await, Some(0), "{}", process.output_file());
+    process.output_file()
 }
 
-fn client(command: &Process) -> ApiClient {
+fn api_client(command: &Process) -> ApiClient {
     ApiClient::new(vec![command.url()], String::new(), "journey")
 }
 
 /// Runs a sale with one visitor before its snapshots are built, and one after.
 async fn sale_with_snapshots(deployment: &Deployment) -> [Visitor; 2] {
-    succeeds(deployment, "migrate").await;
-    let (mut command, _disk) = start(deployment, "command");
+    run_successfully(deployment, "migrate").await;
+    let (mut command, _disk) = start_on_empty_disk(deployment, "command");
     command.ready().await;
-    let (client, visitors) = (client(&command), [Visitor::new(), Visitor::new()]);
+    let (client, visitors) = (api_client(&command), [Visitor::new(), Visitor::new()]);
     client.schedule_in(LONG_LOBBY_S, 40, 10).await;
     assert_eq!(visitors[0].join(&client).await.status, 201);
-    assert!(succeeds(deployment, "snapshot").await.contains("uploaded a snapshot"));
+    assert!(run_successfully(deployment, "snapshot").await.contains("uploaded a snapshot"));
     assert_eq!(visitors[1].join(&client).await.status, 201);
     command.stop().await;
     visitors
@@ -51,9 +51,9 @@ async fn sale_with_snapshots(deployment: &Deployment) -> [Visitor; 2] {
 async fn assert_has_joined_visitors(command: &Process, visitors: &[Visitor]) {
     command.ready().await;
     for visitor in visitors {
-        assert_eq!(visitor.join(&client(command)).await.status, 200);
+        assert_eq!(visitor.join(&api_client(command)).await.status, 200);
     }
-    assert_eq!(Visitor::new().join(&client(command)).await.status, 201);
+    assert_eq!(Visitor::new().join(&api_client(command)).await.status, 201);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -61,12 +61,12 @@ async fn an_instance_with_an_empty_disk_reads_only_the_records_after_the_shared_
     let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
-    assert!(!succeeds(&deployment, "snapshot").await.contains("replaying the log"));
+    assert!(!run_successfully(&deployment, "snapshot").await.contains("replaying the log"));
 
-    let (command, _disk) = start(&deployment, "command");
+    let (command, _disk) = start_on_empty_disk(&deployment, "command");
     assert_has_joined_visitors(&command, &visitors).await;
-    assert_eq!(command.log().matches("downloaded a snapshot").count(), PARTITIONS as usize);
-    assert!(!command.log().contains(REPLAY_LOG_LINE));
+    assert_eq!(command.output_file().matches("downloaded a snapshot").count(), PARTITIONS as usize);
+    assert!(!command.output_file().contains(REPLAY_LOG_LINE));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -77,7 +77,8 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
     let postgres = deployment.route_through_proxy("USHER_POSTGRES__URL");
     postgres.stall_on(Some("usher_snapshots.chunks"));
 
-    let [(mut stopped, _disk), (command, _other_disk)] = ["command"; 2].map(|role| start(&deployment, role));
+    let [(mut stopped, _disk), (command, _other_disk)] =
+        ["command"; 2].map(|role| start_on_empty_disk(&deployment, role));
     let is_downloading = async || {
         stopped
             .readiness()
@@ -88,14 +89,14 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
     assert!(reqwest::get(format!("{}/health/live", stopped.url())).await.unwrap().status().is_success());
     let path = format!("/tickets/{}", visitors[0].ticket);
     let refused =
-        client(&stopped).once(&stopped.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
+        api_client(&stopped).once(&stopped.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
     assert_eq!(refused.body["type"], "urn:usher:problem:starting");
     stopped.stop().await;
-    assert!(!stopped.log().contains("timed out"), "it did not wait for the download");
+    assert!(!stopped.output_file().contains("timed out"), "it did not wait for the download");
 
     assert_has_joined_visitors(&command, &visitors).await;
     for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAY_LOG_LINE] {
-        assert!(command.log().contains(expected), "{expected}");
+        assert!(command.output_file().contains(expected), "{expected}");
     }
 }
 
@@ -108,9 +109,9 @@ async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fai
     postgres.stall_on(Some("user"));
 
     let [(mut builder, _disk), (command, _other_disk)] =
-        ["snapshot", "command"].map(|it| start(&deployment, it));
+        ["snapshot", "command"].map(|it| start_on_empty_disk(&deployment, it));
     assert_has_joined_visitors(&command, &visitors).await;
-    assert!(command.log().contains("ignoring the shared snapshots"));
+    assert!(command.output_file().contains("ignoring the shared snapshots"));
     assert_eq!(builder.exited().await, Some(1));
-    assert!(builder.log().contains("check `postgres.url`"));
+    assert!(builder.output_file().contains("check `postgres.url`"));
 }

@@ -30,7 +30,7 @@ fn pass_key_ring(ids: &[&str]) -> String {
 }
 
 /// The id of the key that signed a pass.
-fn signer(pass: &str) -> Value {
+fn signing_key_id(pass: &str) -> Value {
     let header = BASE64_URL_SAFE_NO_PAD.decode(pass.split('.').next().unwrap()).unwrap();
     serde_json::from_slice::<Value>(&header).unwrap()["kid"].clone()
 }
@@ -55,12 +55,12 @@ async fn keys_rotate_at_runtime_and_old_ones_work_while_in_the_key_ring() {
     let visitor = Visitor::new();
     visitor.join(&doors).await;
     let early = visitor.enter(&doors).await.body["pass"].as_str().unwrap().to_owned();
-    assert_eq!(signer(&early), "a");
+    assert_eq!(signing_key_id(&early), "a");
 
     write_secret(secrets.path(), "passes", &pass_key_ring(&["b", "a"]));
     let begun = Instant::now();
-    while signer(visitor.enter(&doors).await.body["pass"].as_str().unwrap()) != "b" {
-        assert!(begun.elapsed() < ROTATION_TIMEOUT, "{}", usher.log());
+    while signing_key_id(visitor.enter(&doors).await.body["pass"].as_str().unwrap()) != "b" {
+        assert!(begun.elapsed() < ROTATION_TIMEOUT, "{}", usher.output_file());
     }
     let seat = json!({"showing": "evening", "seats": ["S1"]});
     let held = doors.command(Method::PUT, &format!("/holds/{}", Uuid::new_v4()), &early, Some(seat)).await;

@@ -20,34 +20,39 @@ use crate::support::{log, machine};
 
 /// One row of the table in docs/servers.md.
 struct Acl {
-    resource: &'static str,
-    name: &'static str,
-    pattern: &'static str,
+    resource_type: &'static str,
+    resource_name: &'static str,
+    pattern_type: &'static str,
     operations: &'static str,
 }
 
 impl Acl {
-    fn documented() -> Vec<Self> {
+    fn from_documentation() -> Vec<Self> {
         let (_, section) = include_str!("../../../docs/servers.md").split_once("### ACLs").unwrap();
         let table = section.lines().skip_while(|line| !line.starts_with('|'));
         let parse = |row: &'static str| {
             let cells: Vec<_> = row.split('|').map(|cell| cell.trim_matches([' ', '`'])).collect();
-            Self { resource: cells[1], name: cells[2], pattern: cells[3], operations: cells[4] }
+            Self {
+                resource_type: cells[1],
+                resource_name: cells[2],
+                pattern_type: cells[3],
+                operations: cells[4],
+            }
         };
         table.take_while(|line| line.starts_with('|')).skip(2).map(parse).collect()
     }
 
     fn grant(&self, stack: &Stack) {
-        let resource = format!("--{}", self.resource);
+        let resource = format!("--{}", self.resource_type);
         let mut words = vec!["kafka", "AclCommand", "--add", "--allow-principal", "User:usher"];
-        words.extend([&resource, self.name, "--resource-pattern-type", self.pattern]);
+        words.extend([&resource, self.resource_name, "--resource-pattern-type", self.pattern_type]);
         words.extend(self.operations.split(", ").flat_map(|operation| ["--operation", operation]));
         stack.call(&words);
     }
 }
 
 /// A broker that denies everything by default, and a login with default names.
-async fn deny_by_default() -> (Stack, Deployment) {
+async fn start_deny_by_default_broker() -> (Stack, Deployment) {
     let port = free_port();
     // The broker itself and Kafka's tools use the listener without a login.
     let settings = format!(
@@ -72,10 +77,10 @@ async fn deny_by_default() -> (Stack, Deployment) {
 }
 
 /// Runs a subcommand to its end; returns its output.
-async fn run(deployment: &Deployment, words: &[&str], code: i32) -> String {
+async fn run_expecting_exit_code(deployment: &Deployment, words: &[&str], code: i32) -> String {
     let mut process = Process::start(words, &deployment.environment);
-    assert_eq!(process.exited().await, Some(code), "{}", process.log());
-    process.log()
+    assert_eq!(process.exited().await, Some(code), "{}", process.output_file());
+    process.output_file()
 }
 
 fn assert_nothing_denied(output: &str) {
@@ -93,35 +98,39 @@ fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
 #[tokio::test]
 async fn the_documented_acls_suffice_and_older_ones_keep_working() {
     let _permit = machine::light_permit().await;
-    let (stack, deployment) = deny_by_default().await;
-    let refused = run(&deployment, &["migrate"], 1).await;
+    let (stack, deployment) = start_deny_by_default_broker().await;
+    let refused = run_expecting_exit_code(&deployment, &["migrate"], 1).await;
     assert!(refused.contains("not authorised for the topic `usher-log`"), "{refused}");
 
-    let is_old = |acl: &Acl| acl.resource == "topic" || acl.name == "usher-owners";
-    let (old, new): (Vec<_>, Vec<_>) = Acl::documented().into_iter().partition(is_old);
+    let is_old = |acl: &Acl| acl.resource_type == "topic" || acl.resource_name == "usher-owners";
+    let (old, new): (Vec<_>, Vec<_>) = Acl::from_documentation().into_iter().partition(is_old);
     old.iter().for_each(|acl| acl.grant(&stack));
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     roles.api_client("gala").schedule_in(1_000, 4, 1).await;
     assert_join_is_projected(&roles.api_client("gala")).await;
     let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
-    until("the remedy is logged", async || roles.projector.log().contains(remedy)).await;
+    until("the remedy is logged", async || roles.projector.output_file().contains(remedy)).await;
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
     let fresh = RoleProcesses::start(&deployment, 1).await;
     wait_for_partition_counts(&[&roles.projector, &fresh.projector], &[2, 2]).await;
     assert_join_is_projected(&fresh.api_client("gala")).await;
-    assert_nothing_denied(&(fresh.commands[0].log() + &fresh.projector.log()));
+    assert_nothing_denied(&(fresh.commands[0].output_file() + &fresh.projector.output_file()));
     drop((roles, fresh));
 
     let dir = tempfile::tempdir().unwrap();
     let backup = dir.path().join("backup").display().to_string();
-    assert_nothing_denied(&run(&deployment, &["log", "copy", "--from", "kafka", "--to", &backup], 0).await);
+    assert_nothing_denied(
+        &run_expecting_exit_code(&deployment, &["log", "copy", "--from", "kafka", "--to", &backup], 0).await,
+    );
     stack.call(&["kafka", "TopicCommand", "--delete", "--topic", "usher-log"]);
-    assert_nothing_denied(&run(&deployment, &["log", "copy", "--from", &backup, "--to", "kafka"], 0).await);
-    assert_nothing_denied(&run(&deployment, &["audit", "check"], 0).await);
+    assert_nothing_denied(
+        &run_expecting_exit_code(&deployment, &["log", "copy", "--from", &backup, "--to", "kafka"], 0).await,
+    );
+    assert_nothing_denied(&run_expecting_exit_code(&deployment, &["audit", "check"], 0).await);
     configure_topic(&stack, "usher-log", "retention.ms=604800000");
-    assert_nothing_denied(&run(&deployment, &["migrate", "--repair"], 0).await);
+    assert_nothing_denied(&run_expecting_exit_code(&deployment, &["migrate", "--repair"], 0).await);
 }
 
 /// A broker that refuses a `max.message.bytes` above 8 MiB. Builds its policy in `dir`.
@@ -180,7 +189,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
         wait_for_component_error(&roles.commands[0], "topic").await.contains("expected at least 4194304")
     );
     assert_eq!(add_plan(&doors, "stadium", 70).await.status, 413);
-    run(&deployment, &["migrate", "--repair"], 0).await;
+    run_expecting_exit_code(&deployment, &["migrate", "--repair"], 0).await;
     wait_for_component_health(&roles.commands[0], "topic", true).await;
     assert_eq!(add_plan(&doors, "stadium", 70).await.status, 201);
     assert_join_is_projected(&doors).await;

@@ -15,7 +15,7 @@ use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-const TIMEOUT: Duration = Duration::from_secs(60);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A local mock of AWS Secrets Manager, run by moto.
 struct MockSecretsManager {
@@ -29,11 +29,11 @@ impl MockSecretsManager {
         let process = Process::spawn(command, port);
         let serves = async || reqwest::get(format!("{}/moto-api/", process.url())).await.is_ok();
         // The first run downloads moto, possibly while other tests load the machine.
-        Wait::up_to(10 * TIMEOUT).every_ms(100).until("moto to start", serves).await;
+        Wait::up_to(10 * WAIT_TIMEOUT).every_ms(100).until("moto to start", serves).await;
         Self { process }
     }
 
-    async fn call(&self, action: &str, body: Value) {
+    async fn call_api(&self, action: &str, body: Value) {
         // moto reads only the region and service from the signature.
         let account = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-central-1/secretsmanager/aws4_request, \
                        SignedHeaders=host, Signature=none";
@@ -49,12 +49,12 @@ impl MockSecretsManager {
         assert!(response.status().is_success(), "{action}: {}", response.text().await.unwrap());
     }
 
-    async fn create(&self, name: &str, secret: &Value) {
-        self.call("CreateSecret", json!({"Name": name, "SecretString": secret.to_string()})).await;
+    async fn create_secret(&self, name: &str, secret: &Value) {
+        self.call_api("CreateSecret", json!({"Name": name, "SecretString": secret.to_string()})).await;
     }
 
-    async fn put(&self, name: &str, secret: &Value) {
-        self.call("PutSecretValue", json!({"SecretId": name, "SecretString": secret.to_string()})).await;
+    async fn update_secret(&self, name: &str, secret: &Value) {
+        self.call_api("PutSecretValue", json!({"SecretId": name, "SecretString": secret.to_string()})).await;
     }
 
     /// The environment that makes usher contact only this mock.
@@ -70,15 +70,15 @@ impl MockSecretsManager {
 }
 
 /// Kafka, Redis and Postgres servers that require passwords.
-struct Servers<'a> {
+struct PasswordProtectedServers<'a> {
     brokers: &'a Brokers,
     redis: RedisServer,
     database: sqlx::PgPool,
     postgres: Stack,
 }
 
-impl<'a> Servers<'a> {
-    async fn up(brokers: &'a Brokers) -> Self {
+impl<'a> PasswordProtectedServers<'a> {
+    async fn start(brokers: &'a Brokers) -> Self {
         let postgres = Stack::postgres();
         let database = sqlx::PgPool::connect(&postgres.addresses()[2]).await.unwrap();
         database.execute("CREATE ROLE app SUPERUSER LOGIN").await.unwrap();
@@ -114,7 +114,7 @@ impl<'a> Servers<'a> {
 /// Polls the query API, and counts all requests and those that get a 503.
 struct QueryPoller {
     stop: Arc<AtomicBool>,
-    counts: [Arc<AtomicU32>; 2],
+    total_and_failed_counts: [Arc<AtomicU32>; 2],
     task: tokio::task::JoinHandle<()>,
 }
 
@@ -135,13 +135,13 @@ impl QueryPoller {
                 tokio::time::sleep(Duration::from_millis(20)).await;
             }
         });
-        Self { stop, counts, task }
+        Self { stop, total_and_failed_counts: counts, task }
     }
 
     async fn stop(self) -> (u32, u32) {
         self.stop.store(true, Ordering::Relaxed);
         self.task.await.unwrap();
-        let [total, failed] = self.counts.map(|count| count.load(Ordering::Relaxed));
+        let [total, failed] = self.total_and_failed_counts.map(|count| count.load(Ordering::Relaxed));
         (total, failed)
     }
 }
@@ -150,13 +150,14 @@ impl QueryPoller {
 async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let shared = BROKERS.handle();
     let _permit = machine::heavy_permit().await;
-    let brokers = shared.get_or_init(Brokers::up);
-    let (servers, aws) = (Servers::up(brokers).await, MockSecretsManager::start(free_port()).await);
+    let brokers = shared.get_or_init(Brokers::start);
+    let (servers, aws) =
+        (PasswordProtectedServers::start(brokers).await, MockSecretsManager::start(free_port()).await);
     let secret = |n: u32| json!({"kafka": format!("kafka-{n}"), "redis": format!("redis-{n}"), "postgres": format!("postgres-{n}")});
     servers.set_kafka_password("kafka-0");
     servers.set_redis_password("redis-0");
     servers.set_postgres_password("postgres-0").await;
-    aws.create("usher/servers", &secret(0)).await;
+    aws.create_secret("usher/servers", &secret(0)).await;
 
     let mut addresses = servers.postgres.addresses();
     addresses[0].clone_from(&brokers.stack.addresses()[0]);
@@ -179,17 +180,17 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
     let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
     let load = VisitorLoad::start(&doors, 8, 3_000);
-    load.wait_for_progress(100, TIMEOUT).await;
+    load.wait_for_progress(100, WAIT_TIMEOUT).await;
     let watcher = QueryPoller::start(&doors);
     for n in 1..=2 {
         servers.set_kafka_password(&format!("kafka-{n}"));
         servers.set_redis_password(&format!("redis-{n}"));
         servers.set_postgres_password(&format!("postgres-{n}")).await;
         tokio::time::sleep(Duration::from_secs(1)).await;
-        aws.put("usher/servers", &secret(n)).await;
+        aws.update_secret("usher/servers", &secret(n)).await;
         // Every connection must log in again within this time.
         tokio::time::sleep(Duration::from_secs(5)).await;
-        load.wait_for_progress(100, TIMEOUT).await;
+        load.wait_for_progress(100, WAIT_TIMEOUT).await;
     }
     let (total, failed) = watcher.stop().await;
     let acknowledged = load.stop().await;
@@ -199,7 +200,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
         acknowledged.len()
     );
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
-        let log = process.log();
+        let log = process.output_file();
         assert!(log.contains("rotated secrets"), "{log}");
         assert!(!["kafka-", "redis-", "postgres-"].iter().any(|secret| log.contains(secret)), "{log}");
     }
@@ -209,7 +210,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
 async fn a_secrets_manager_outage_keeps_cached_secrets_but_blocks_new_starts() {
     let _permit = machine::light_permit().await;
     let aws = MockSecretsManager::start(free_port()).await;
-    aws.create("usher/operator", &json!("an-operator-key-of-at-least-32-characters")).await;
+    aws.create_secret("usher/operator", &json!("an-operator-key-of-at-least-32-characters")).await;
     let dir = tempfile::tempdir().unwrap();
     let account = aws.environment();
     let settings = [
@@ -222,14 +223,14 @@ async fn a_secrets_manager_outage_keeps_cached_secrets_but_blocks_new_starts() {
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     drop(aws);
-    let logged = async || usher.log().contains("keeping the cached value");
-    Wait::up_to(TIMEOUT).every_ms(100).until("the failed refresh", logged).await;
+    let logged = async || usher.output_file().contains("keeping the cached value");
+    Wait::up_to(WAIT_TIMEOUT).every_ms(100).until("the failed refresh", logged).await;
     usher.ready().await;
     let mut other = Process::start(&["query"], &environment);
     assert_eq!(other.exited().await, Some(1));
     assert!(
-        other.log().contains("a secret cannot be fetched: the secret `usher/operator`"),
+        other.output_file().contains("a secret cannot be fetched: the secret `usher/operator`"),
         "{}",
-        other.log()
+        other.output_file()
     );
 }

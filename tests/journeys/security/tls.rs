@@ -25,23 +25,23 @@ pub(crate) static BROKERS: SharedFixture<Brokers> = SharedFixture::new();
 pub(crate) struct Brokers {
     pub(crate) stack: Stack,
     authority: CertificateAuthority,
-    provider: IdentityProvider,
-    ports: [u16; 5],
+    identity_provider: IdentityProvider,
+    listener_ports: [u16; 5],
     /// A SCRAM listener without TLS, whose clients must log in again every three seconds.
     pub(crate) rotation_port: u16,
 }
 
-type Settings = Vec<(&'static str, String)>;
+type EnvironmentSettings = Vec<(&'static str, String)>;
 
 impl Brokers {
-    pub(crate) fn up() -> Self {
+    pub(crate) fn start() -> Self {
         let (authority, provider) = (CertificateAuthority::new(), IdentityProvider::start());
-        authority.sign("broker", &["127.0.0.1"]);
-        authority.sign("usher", &[]);
+        authority.issue_certificate("broker", &["127.0.0.1"]);
+        authority.issue_certificate("usher", &[]);
         let ports = [(); 5].map(|()| free_port());
         let [tls, mutual, password, scram, token] = ports;
         let rotation_port = free_port();
-        let (keys, trusted) = (authority.file("broker.both.pem"), authority.file("authority.pem"));
+        let (keys, trusted) = (authority.file_path("broker.both.pem"), authority.file_path("authority.pem"));
         let module = "org.apache.kafka.common.security";
         let escaped = PASSWORD.replace('\\', r"\\").replace('"', "\\\"").replace('\\', r"\\");
         let escaped = escaped.replace('é', r"\u00e9");
@@ -75,16 +75,16 @@ impl Brokers {
             let user = format!("{mechanism}=[password=a-password]");
             stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &user]].concat());
         }
-        Self { stack, authority, provider, ports, rotation_port }
+        Self { stack, authority, identity_provider: provider, listener_ports: ports, rotation_port }
     }
 
     /// usher's settings for each authentication method.
-    fn login_settings(&self) -> Vec<Settings> {
-        let [tls, mutual, password, scram, token] = self.ports.map(|port| {
+    fn login_settings(&self) -> Vec<EnvironmentSettings> {
+        let [tls, mutual, password, scram, token] = self.listener_ports.map(|port| {
             vec![
                 ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
                 ("USHER_KAFKA__SECURITY", "tls".to_owned()),
-                ("USHER_KAFKA__CA_FILE", self.authority.file("authority.pem")),
+                ("USHER_KAFKA__CA_FILE", self.authority.file_path("authority.pem")),
             ]
         });
         let login = |mechanism: &str, password: &str| {
@@ -95,12 +95,12 @@ impl Brokers {
             ]
         };
         let certificate = vec![
-            ("USHER_KAFKA__CERTIFICATE_FILE", self.authority.file("usher.pem")),
-            ("USHER_KAFKA__KEY_FILE", self.authority.file("usher.key")),
+            ("USHER_KAFKA__CERTIFICATE_FILE", self.authority.file_path("usher.pem")),
+            ("USHER_KAFKA__KEY_FILE", self.authority.file_path("usher.key")),
         ];
         let client = vec![
             ("USHER_KAFKA__MECHANISM", "OAUTHBEARER".to_owned()),
-            ("USHER_KAFKA__TOKEN_ENDPOINT", format!("{}/token", self.provider.address)),
+            ("USHER_KAFKA__TOKEN_ENDPOINT", format!("{}/token", self.identity_provider.address)),
             ("USHER_KAFKA__CLIENT_ID", CLIENT_CREDENTIALS.0.to_owned()),
             ("USHER_KAFKA__CLIENT_SECRET", CLIENT_CREDENTIALS.1.to_owned()),
         ];
@@ -116,17 +116,17 @@ impl Brokers {
 }
 
 /// A deployment with additional `settings`.
-async fn deployment_with(stack: &Stack, settings: &Settings) -> Deployment {
+async fn deployment_with(stack: &Stack, settings: &EnvironmentSettings) -> Deployment {
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
     deployment.configure(settings);
     deployment
 }
 
 /// Starts a command instance that logs in with `settings`, and asserts that a join succeeds.
-async fn start_and_join(brokers: &Brokers, settings: &Settings) -> (Process, ApiClient) {
+async fn start_and_join(brokers: &Brokers, settings: &EnvironmentSettings) -> (Process, ApiClient) {
     let deployment = deployment_with(&brokers.stack, settings).await;
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.log());
+    assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.output_file());
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], command.url(), "journey");
@@ -139,8 +139,8 @@ async fn start_and_join(brokers: &Brokers, settings: &Settings) -> (Process, Api
 async fn a_join_succeeds_with_every_kafka_authentication_method() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
-    let brokers = shared.get_or_init(Brokers::up);
-    let [others @ .., token]: [Settings; 6] = brokers.login_settings().try_into().unwrap();
+    let brokers = shared.get_or_init(Brokers::start);
+    let [others @ .., token]: [EnvironmentSettings; 6] = brokers.login_settings().try_into().unwrap();
     let (mut by_token, doors) = start_and_join(brokers, &token).await;
     // The other logins are tested while the first token expires.
     let expired = Instant::now() + Duration::from_secs(25);
@@ -149,7 +149,7 @@ async fn a_join_succeeds_with_every_kafka_authentication_method() {
     }
     tokio::time::sleep_until(expired.into()).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
-    by_token.log().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
+    by_token.output_file().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
     by_token.stop().await;
 }
 
@@ -157,11 +157,11 @@ async fn a_join_succeeds_with_every_kafka_authentication_method() {
 async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
-    let brokers = shared.get_or_init(Brokers::up);
+    let brokers = shared.get_or_init(Brokers::start);
     let [tls, mutual, password, scram, _, token] = brokers.login_settings().try_into().unwrap();
-    let with = |settings: &Settings, changes: &[(&'static str, &str)]| {
+    let with = |settings: &EnvironmentSettings, changes: &[(&'static str, &str)]| {
         let changes = changes.iter().map(|(name, value)| (*name, (*value).to_owned()));
-        settings.iter().cloned().chain(changes).collect::<Settings>()
+        settings.iter().cloned().chain(changes).collect::<EnvironmentSettings>()
     };
     let [plain, ..] = brokers.stack.addresses();
     let plain = plain.as_str();
@@ -190,7 +190,11 @@ async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
         };
         let why = Wait::up_to(DIAGNOSIS_TIMEOUT).every_ms(100).until(said, reported).await;
         println!("{:.1?}: {why}", begun.elapsed());
-        assert!(!command.log().contains("wrong\""), "a password is never told: {}", command.log());
+        assert!(
+            !command.output_file().contains("wrong\""),
+            "a password is never told: {}",
+            command.output_file()
+        );
     }
 }
 
@@ -200,8 +204,12 @@ fn secured_redis(authority: &CertificateAuthority, port: u16) -> Process {
     let mut command = Command::new("redis-server");
     command
         .args(["--bind", "127.0.0.1", "--port", "0", "--save", "", "--tls-port", &port.to_string()])
-        .args(["--tls-cert-file", &authority.file("redis.pem"), "--tls-key-file"])
-        .args([&authority.file("redis.key"), "--tls-ca-cert-file", &authority.file("authority.pem")])
+        .args(["--tls-cert-file", &authority.file_path("redis.pem"), "--tls-key-file"])
+        .args([
+            &authority.file_path("redis.key"),
+            "--tls-ca-cert-file",
+            &authority.file_path("authority.pem"),
+        ])
         .args(["--tls-auth-clients", "yes", "--user", "default", "off"])
         .args(["--user", "usher", "on", &format!("#{password}"), "~journey-*", "&journey-*", "+@all"]);
     Process::spawn(command, port)
@@ -217,7 +225,7 @@ async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
         [("postgres.pem", "server.crt"), ("postgres.key", "server.key"), ("authority.pem", "root.crt")]
     {
         let to = data.join(to);
-        fs::copy(authority.file(from), &to).unwrap();
+        fs::copy(authority.file_path(from), &to).unwrap();
         fs::set_permissions(&to, std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
         chown_if_root(&to, "postgres");
     }
@@ -241,10 +249,10 @@ async fn secure_postgres(url: &str, authority: &CertificateAuthority) {
 async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let shared = BROKERS.handle();
     let _permit = machine::light_permit().await;
-    let brokers = shared.get_or_init(Brokers::up);
+    let brokers = shared.get_or_init(Brokers::start);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {
-        authority.sign(server, &["localhost", "127.0.0.1"]);
+        authority.issue_certificate(server, &["localhost", "127.0.0.1"]);
     }
     let postgres = Stack::postgres();
     secure_postgres(&postgres.addresses()[2], authority).await;
@@ -252,11 +260,11 @@ async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let _redis = secured_redis(authority, port);
     let mut deployment = deployment_with(&postgres, &brokers.login_settings()[4]).await;
     let (_, database) = deployment.setting("USHER_POSTGRES__URL").split_once('@').unwrap();
-    let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));
+    let (certificate, key) = (authority.file_path("usher.pem"), authority.file_path("usher.key"));
     let url = format!("postgres://{database}?sslmode=verify-full&sslcert={certificate}&sslkey={key}");
     deployment.configure(&[
         // The CA that signed the Redis and Postgres certificates.
-        ("SSL_CERT_FILE", authority.file("authority.pem")),
+        ("SSL_CERT_FILE", authority.file_path("authority.pem")),
         ("USHER_POSTGRES__URL", url),
         ("USHER_POSTGRES__USERNAME", "usher_secured".to_owned()),
         ("USHER_POSTGRES__PASSWORD", PASSWORD.to_owned()),
@@ -269,6 +277,6 @@ async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let roles = RoleProcesses::start(&deployment, 1).await;
     assert_full_purchase_flow(&roles.api_client("journey")).await;
     for process in [&roles.projector, &roles.query] {
-        assert!(!process.log().contains("ERROR"), "{}", process.log());
+        assert!(!process.output_file().contains("ERROR"), "{}", process.output_file());
     }
 }

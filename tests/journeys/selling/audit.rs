@@ -15,7 +15,7 @@ use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
 /// Runs `usher audit`. Returns its exit code and output.
-async fn audit(log: &Path, words: &str) -> (i32, String) {
+async fn run_audit(log: &Path, words: &str) -> (i32, String) {
     let (log, words) = (log.to_owned(), words.to_owned());
     let run = move || {
         let mut command = Command::new(binary());
@@ -54,7 +54,7 @@ async fn audit_checks_and_explains_an_opening_while_usher_is_running() {
     let [_, second, third] = run_small_sale(&doors).await;
 
     let (code, printed) =
-        audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
+        run_audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
     assert_eq!(code, 0, "{printed}");
     assert!(printed.starts_with("Every rule held"), "{printed}");
     assert!(
@@ -62,23 +62,23 @@ async fn audit_checks_and_explains_an_opening_while_usher_is_running() {
         "{printed}"
     );
     let (code, printed) =
-        audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
+        run_audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
     assert!(code == 0 && printed.contains("Entered seat selection"), "{printed}");
-    let (code, printed) = audit(dir.path(), "why --opening audited --seat S1").await;
+    let (code, printed) = run_audit(dir.path(), "why --opening audited --seat S1").await;
     assert!(code == 0 && printed.contains("had 1 holder"), "{printed}");
-    let (code, printed) = audit(dir.path(), "why --opening another --seat S1").await;
+    let (code, printed) = run_audit(dir.path(), "why --opening another --seat S1").await;
     assert!(code == 2 && printed.contains("has no records of opening `another`"), "{printed}");
 
     // After more events, a report with the same `--as-of` position is identical.
     let page = |name: &str| dir.path().join(name);
     let report = |name| format!("report --opening audited --html {}", page(name).display());
-    let (code, printed) = audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
+    let (code, printed) = run_audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
     assert_eq!(code, 0, "{printed}");
     let figures: Value = serde_json::from_str(&printed).unwrap();
     assert_eq!((&figures["came"], &figures["buyers"], &figures["sold"]), (&json!(3), &json!(2), &json!(2)));
     doors.command(Method::DELETE, &format!("/tickets/{}", third.ticket), &third.secret, None).await;
     let as_of = figures["as_of"].as_str().unwrap();
-    let (code, printed) = audit(dir.path(), &format!("{} --as-of {as_of}", report("again.html"))).await;
+    let (code, printed) = run_audit(dir.path(), &format!("{} --as-of {as_of}", report("again.html"))).await;
     assert_eq!(code, 0, "{printed}");
     let read = |name| std::fs::read_to_string(page(name)).unwrap();
     assert_eq!(read("first.html"), read("again.html"));
@@ -88,7 +88,7 @@ async fn audit_checks_and_explains_an_opening_while_usher_is_running() {
 }
 
 /// Fetches the receipt for a visitor's place in the queue, as the waiting room page does.
-async fn receipt(doors: &ApiClient, visitor: &Visitor) -> String {
+async fn fetch_receipt(doors: &ApiClient, visitor: &Visitor) -> String {
     let path = format!("/tickets/{}/receipt", visitor.ticket);
     let response = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
     assert_eq!(response.status, 200, "{response:?}");
@@ -110,14 +110,14 @@ async fn receipts_and_checkpoints_detect_a_tampered_log() {
     let mut watching = Process::start(&watch, &environment(&dir));
     until("a checkpoint", async || published.join("checkpoint").exists()).await;
     watching.signal("TERM");
-    assert_eq!(watching.exited().await, Some(0), "{}", watching.log());
+    assert_eq!(watching.exited().await, Some(0), "{}", watching.output_file());
     let receipts_file = dir.path().join("receipts.txt");
-    std::fs::write(&receipts_file, format!("{}\n", receipt(&doors, &first).await)).unwrap();
+    std::fs::write(&receipts_file, format!("{}\n", fetch_receipt(&doors, &first).await)).unwrap();
     usher.stop().await;
 
-    let (code, printed) = audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
+    let (code, printed) = run_audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
     assert!(code == 0 && printed.starts_with("The log kept its promise"), "{printed}");
-    let (code, printed) = audit(dir.path(), &format!("check --published {folder}")).await;
+    let (code, printed) = run_audit(dir.path(), &format!("check --published {folder}")).await;
     assert!(code == 0 && printed.contains("held    the published heads are signed"), "{printed}");
 
     let tampered_log = dir.path().join("false.usher");
@@ -125,11 +125,11 @@ async fn receipts_and_checkpoints_detect_a_tampered_log() {
     let keys = dir.path().join("keys.json");
     std::fs::write(&keys, "{\"keys\": []}").unwrap();
     let with_keys = format!("receipt {} --keys {}", receipts_file.display(), keys.display());
-    let (code, printed) = audit(&tampered_log, &with_keys).await;
+    let (code, printed) = run_audit(&tampered_log, &with_keys).await;
     assert!(code == 2 && printed.contains("line 1: it was signed with the key"), "{printed}");
     std::fs::copy(dir.path().join("log.usher"), dir.path().join("honest.usher")).unwrap();
     std::fs::copy(&tampered_log, dir.path().join("log.usher")).unwrap();
-    let (code, printed) = audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
+    let (code, printed) = run_audit(dir.path(), &format!("receipt {}", receipts_file.display())).await;
     assert!(code == 1 && printed.starts_with("THE LOG WAS CHANGED"), "{printed}");
 }
 
@@ -202,13 +202,13 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
         counted.then_some(()).ok_or(printed)
     })
     .await;
-    assert!(watching.log().contains("A RULE WAS BROKEN"), "{}", watching.log());
+    assert!(watching.output_file().contains("A RULE WAS BROKEN"), "{}", watching.output_file());
     let printed = metrics(honest.url()).await.unwrap();
     assert_eq!(broken(&printed, "seats"), Some(0), "an honest log breaks none: {printed}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
         watching.signal("TERM");
-        assert_eq!(watching.exited().await, Some(code), "{}", watching.log());
+        assert_eq!(watching.exited().await, Some(code), "{}", watching.output_file());
     }
-    let (code, printed) = audit(&tampered_log, "check").await;
+    let (code, printed) = run_audit(&tampered_log, "check").await;
     assert!(code == 1 && printed.starts_with("A RULE WAS BROKEN"), "{printed}");
 }

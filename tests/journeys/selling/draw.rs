@@ -10,7 +10,7 @@ use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, Wai
 
 use crate::support::machine;
 
-const VISITORS: usize = 40;
+const VISITOR_COUNT: usize = 40;
 
 fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
     let settings = [
@@ -21,7 +21,7 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 }
 
 /// Runs `usher verify-draw`. Returns whether it succeeded, and its output.
-async fn verify(arguments: Vec<String>) -> (bool, String) {
+async fn run_verify_draw(arguments: Vec<String>) -> (bool, String) {
     let run = move || Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap();
     let output = tokio::task::spawn_blocking(run).await.unwrap();
     let printed = [output.stdout, output.stderr].concat();
@@ -36,7 +36,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     usher.ready().await;
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "drawn");
     doors.schedule_in(LONG_LOBBY_S, 20, 5).await;
-    let visitors: Vec<Visitor> = (0..VISITORS).map(|_| Visitor::new()).collect();
+    let visitors: Vec<Visitor> = (0..VISITOR_COUNT).map(|_| Visitor::new()).collect();
     for visitor in &visitors {
         assert_eq!(visitor.join(&doors).await.body["state"], "lobby");
     }
@@ -44,7 +44,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     let path = format!("/tickets/{}", gone.ticket);
     assert_eq!(doors.command(Method::DELETE, &path, &gone.secret, None).await.status, 200);
     let opening = format!("{}/v1/openings/drawn", usher.url());
-    let (succeeded, printed) = verify(vec![opening.clone()]).await;
+    let (succeeded, printed) = run_verify_draw(vec![opening.clone()]).await;
     assert!(!succeeded, "nothing is drawn yet: {printed}");
     doors.open_now().await;
 
@@ -53,7 +53,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     let drawn = async || !doors.query("/draw", "").await.body["order_root"].is_null();
     Wait::DEFAULT.every_ms(20).until("the draw", drawn).await;
     let joined = late.join(&doors).await;
-    assert_eq!(joined.body["number"], VISITORS, "behind the whole lobby");
+    assert_eq!(joined.body["number"], VISITOR_COUNT, "behind the whole lobby");
     doors.caught_up(&joined.as_of()).await;
 
     let draw = doors.query("/draw", "").await.body;
@@ -71,10 +71,10 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
 
     let mut arguments = vec![opening];
     arguments.extend(order.iter().take(5).flat_map(|ticket| ["--ticket".to_owned(), ticket.to_string()]));
-    let (succeeded, printed) = verify(arguments.clone()).await;
+    let (succeeded, printed) = run_verify_draw(arguments.clone()).await;
     assert!(succeeded && printed.matches("ok    the proofs of ticket").count() == 5, "{printed}");
     let (succeeded, printed) =
-        verify(vec![arguments[0].clone(), "--ticket".to_owned(), late.ticket.to_string()]).await;
+        run_verify_draw(vec![arguments[0].clone(), "--ticket".to_owned(), late.ticket.to_string()]).await;
     assert!(!succeeded, "who came late was not drawn: {printed}");
 
     let changed = dir.path().join("draw.json");
@@ -82,7 +82,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     forged["seed"] = Value::from("00".repeat(32));
     std::fs::write(&changed, forged.to_string()).unwrap();
     let (succeeded, printed) =
-        verify(vec![arguments[0].clone(), "--draw".to_owned(), changed.display().to_string()]).await;
+        run_verify_draw(vec![arguments[0].clone(), "--draw".to_owned(), changed.display().to_string()]).await;
     assert!(!succeeded && printed.contains("FAIL  the seed opens the commitment"), "{printed}");
     usher.stop().await;
 }

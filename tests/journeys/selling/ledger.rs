@@ -17,7 +17,7 @@ use crate::support::servers::Deployment;
 use crate::support::shop::WebhookReceiver;
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
-const TABLES: [&str; 9] = [
+const ANALYTICS_TABLES: [&str; 9] = [
     "sales_v1",
     "holds_v2",
     "sell_through_v2",
@@ -31,18 +31,18 @@ const TABLES: [&str; 9] = [
 
 /// The HTTP API of one opening.
 #[derive(Clone)]
-struct Api {
+struct OpeningApi {
     client: reqwest::Client,
-    command: String,
-    query: String,
+    command_url: String,
+    query_url: String,
     opening: String,
 }
 
-impl Api {
+impl OpeningApi {
     /// Sends a `route` like `PUT /holds/1`, retrying after a 503.
     async fn send(&self, key: &str, route: &str, body: Value) -> (u16, Value) {
         let (method, path) = route.split_once(' ').unwrap();
-        let base = if method == "GET" { &self.query } else { &self.command };
+        let base = if method == "GET" { &self.query_url } else { &self.command_url };
         let (url, id) = (format!("{base}/v1/openings/{}{path}", self.opening), Uuid::new_v4().to_string());
         until(route, async || {
             let request = self.client.request(method.parse().unwrap(), &url).header("idempotency-key", &id);
@@ -62,7 +62,7 @@ impl Api {
     }
 }
 
-async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
+async fn read_sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
     let pool = sqlx::PgPool::connect(url).await.unwrap();
     let (partition, position) = as_of.split_once('.').unwrap();
     let caught_up = format!(
@@ -74,7 +74,7 @@ async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
     };
     until("the SQL views", is_there).await;
     let mut tables = Vec::new();
-    for table in TABLES {
+    for table in ANALYTICS_TABLES {
         let query = format!("SELECT to_jsonb(rows) FROM analytics.{table} AS rows WHERE opening = $1");
         tables.push(
             sqlx::query_scalar(sqlx::AssertSqlSafe(query)).bind(opening).fetch_all(&pool).await.unwrap(),
@@ -94,7 +94,12 @@ async fn assert_sources_agree(
     let histories = seeds.iter().map(|seed| {
         let opening = format!("seed-{seed}");
         RandomSale::run(
-            Api { client: reqwest::Client::new(), command: command.url(), query: query.url(), opening },
+            OpeningApi {
+                client: reqwest::Client::new(),
+                command_url: command.url(),
+                query_url: query.url(),
+                opening,
+            },
             *seed,
         )
     });
@@ -114,51 +119,56 @@ async fn assert_sources_agree(
             text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
         };
         let postgres = environment.iter().find(|(name, _)| name == "USHER_POSTGRES__URL");
-        let get = async |path| api.get(&format!("/{path}?after={}", history.as_of)).await;
-        let is_last = |(_, data): &(String, Value)| data["title"] == history::LAST_TITLE;
+        let get = async |path| api.get(&format!("/{path}?after={}", history.final_log_position)).await;
+        let is_last = |(_, data): &(String, Value)| data["title"] == history::FINAL_SHOWING_TITLE;
         let sources = FigureSources {
             sales: get("sales").await,
             report: get("report").await,
             bookings: get("bookings").await,
             holds: get("holds").await,
-            compare_refunds: get("refunds").await,
+            refunds: get("refunds").await,
             audit: serde_json::from_slice(&std::fs::read(&report).unwrap()).unwrap(),
-            exports: TABLES.map(table).to_vec(),
+            exports: ANALYTICS_TABLES.map(table).to_vec(),
             sql: match postgres {
-                Some((_, url)) => Some(sql_views(url, &api.opening, &history.as_of).await),
+                Some((_, url)) => Some(read_sql_views(url, &api.opening, &history.final_log_position).await),
                 None => None,
             },
             webhooks: until("webhooks", async || {
-                Some(shop.payloads(&api.opening)).filter(|all| all.iter().any(is_last))
+                Some(shop.received_payloads(&api.opening)).filter(|all| all.iter().any(is_last))
             })
             .await,
         };
         disagreements.extend(
             sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
         );
-        accepted.extend(history.accepted);
+        accepted.extend(history.accepted_commands);
     }
     assert!(disagreements.is_empty(), "{}", disagreements.join("\n"));
-    let missing: Vec<_> = history::COMMANDS.iter().filter(|(name, _)| !accepted.contains(name)).collect();
+    let missing: Vec<_> =
+        history::WEIGHTED_COMMANDS.iter().filter(|(name, _)| !accepted.contains(name)).collect();
     assert!(missing.is_empty(), "never accepted: {missing:?}");
 }
 
-fn with_shop(mut environment: Vec<(String, String)>, shop: &WebhookReceiver) -> Vec<(String, String)> {
-    environment.extend([shop.setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]);
+fn with_shop_settings(
+    mut environment: Vec<(String, String)>,
+    shop: &WebhookReceiver,
+) -> Vec<(String, String)> {
+    environment
+        .extend([shop.receiver_setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]);
     environment
 }
 
-async fn check_on_serve(seeds: &[u64]) {
+async fn assert_sources_agree_on_serve(seeds: &[u64]) {
     let (dir, shop) = (tempfile::tempdir().unwrap(), WebhookReceiver::start().await);
-    let environment = with_shop(environment(&dir), &shop);
+    let environment = with_shop_settings(environment(&dir), &shop);
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     assert_sources_agree(&usher, &usher, &shop, &environment, seeds).await;
 }
 
-async fn check_on_postgres(seeds: &[u64]) {
+async fn assert_sources_agree_on_postgres(seeds: &[u64]) {
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
-    deployment.environment = with_shop(deployment.environment, &shop);
+    deployment.environment = with_shop_settings(deployment.environment, &shop);
     let roles = RoleProcesses::start(&deployment, 1).await;
     assert_sources_agree(&roles.commands[0], &roles.query, &shop, &deployment.environment, seeds).await;
 }
@@ -166,18 +176,18 @@ async fn check_on_postgres(seeds: &[u64]) {
 #[tokio::test]
 async fn all_reports_agree_on_seats_and_money_in_a_single_process() {
     let _permit = machine::light_permit().await;
-    check_on_serve(&[0, 1, 2, 3]).await;
+    assert_sources_agree_on_serve(&[0, 1, 2, 3]).await;
 }
 
 #[tokio::test]
 async fn all_reports_agree_on_seats_and_money_with_postgres() {
     let _permit = machine::light_permit().await;
-    check_on_postgres(&[4, 5, 6, 7]).await;
+    assert_sources_agree_on_postgres(&[4, 5, 6, 7]).await;
 }
 
 #[tokio::test]
 #[ignore = "a trial: more histories"]
 async fn all_reports_agree_after_many_random_histories() {
     let _permit = machine::exclusive_permit().await;
-    check_on_postgres(&Vec::from_iter(100..124)).await;
+    assert_sources_agree_on_postgres(&Vec::from_iter(100..124)).await;
 }

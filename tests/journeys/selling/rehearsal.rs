@@ -15,17 +15,17 @@ use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
-const OPENING: &str = "rehearsal-of-a-journey";
+const OPENING_ID: &str = "rehearsal-of-a-journey";
 /// A timeout that allows for the largest rehearsal on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(900);
+const REHEARSAL_TIMEOUT: Duration = Duration::from_secs(900);
 
-fn report(dir: &tempfile::TempDir) -> Value {
+fn read_report(dir: &tempfile::TempDir) -> Value {
     let text = std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("the report is written");
     serde_json::from_str(&text).unwrap()
 }
 
 /// The parts of a report that explain a failure.
-fn outcome(report: &Value) -> String {
+fn failure_summary(report: &Value) -> String {
     format!(
         "unfinished: {}\nends: {:#}\nverdict: {:#}",
         report["unfinished"], report["ends"], report["verdict"]
@@ -58,7 +58,7 @@ async fn the_documented_rehearsal_starts_its_own_usher_and_passes() {
     let lines = format!("cd {}\n{lines}", dir.path().display());
     let output = tokio::task::block_in_place(|| run_shell(&lines, &[]));
     assert!(output.contains("Verdict: every rule held"), "{output}");
-    let report = report(&dir);
+    let report = read_report(&dir);
     assert_all_rules_held(&report, 400);
     assert_eq!(report["verdict"]["totals"]["most_in_window"], 120, "the window was full");
     let page = std::fs::read_to_string(dir.path().join("rehearsal.html")).unwrap();
@@ -81,18 +81,18 @@ async fn rehearse_and_kill_owner(
         (format!("{},{}", roles.commands[0].url(), roles.commands[1].url()), roles.query.url());
     let json = dir.path().join("rehearsal.json").display().to_string();
     let at =
-        ["rehearse", "--commands", &commands, "--queries", &query, "--opening", OPENING, "--json", &json];
+        ["rehearse", "--commands", &commands, "--queries", &query, "--opening", OPENING_ID, "--json", &json];
     let words: Vec<&str> = at.into_iter().chain(mix.split_whitespace()).collect();
     let mut rehearsal = Process::start(&words, &deployment.environment);
-    let killed = wait_for_entries(&roles.api_client(OPENING), &mut rehearsal, killed_at).await;
-    let owner = roles.owner(OPENING).await;
+    let killed = wait_for_entries(&roles.api_client(OPENING_ID), &mut rehearsal, killed_at).await;
+    let owner = roles.owner_index(OPENING_ID).await;
     roles.commands[owner].kill();
-    let ended = rehearsal.exited_within(TIMEOUT).await;
-    let written = dir.path().join("rehearsal.json").exists().then(|| outcome(&report(&dir)));
+    let ended = rehearsal.exited_within(REHEARSAL_TIMEOUT).await;
+    let written = dir.path().join("rehearsal.json").exists().then(|| failure_summary(&read_report(&dir)));
     let written = written.as_deref().unwrap_or("no report was written");
     let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
-    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.log());
-    (report(&dir), killed)
+    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.output_file());
+    (read_report(&dir), killed)
 }
 
 async fn deployment_with_merchant() -> Deployment {
@@ -150,7 +150,7 @@ async fn wait_until_idle(doors: &ApiClient) -> Value {
         let status = doors.query("", "").await.body;
         if status["inside"] == 0 && status["seats"]["held"] == 0 { Ok(status) } else { Err(status) }
     };
-    Wait::up_to(TIMEOUT).every_ms(200).until("all visits and holds to end", released).await
+    Wait::up_to(REHEARSAL_TIMEOUT).every_ms(200).until("all visits and holds to end", released).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -176,14 +176,14 @@ async fn run_contended_sale(visitors: u64, seats: u64) {
     );
     let (report, killed) = rehearse_and_kill_owner(&deployment, &mut roles, &mix, visitors / 10).await;
     let verdict = &report["verdict"];
-    let outcome = outcome(&report);
+    let outcome = failure_summary(&report);
     assert_eq!(verdict["held"], true, "a rule was broken\n{outcome}");
     assert_eq!(verdict["totals"]["joined"], visitors, "not every visitor joined\n{outcome}");
     assert_eq!(report["unfinished"], 0, "the rehearsal ended before its visitors\n{outcome}");
     let entered = verdict["totals"]["entered"].as_u64().unwrap();
     assert!(entered > killed + visitors / 5, "too few entered after the kill at {killed}\n{outcome}");
 
-    let doors = roles.api_client(OPENING);
+    let doors = roles.api_client(OPENING_ID);
     let status = wait_until_idle(&doors).await;
     let events = log::valid_events(&log::read_all(&roles.log, PARTITIONS).await);
     let count = |is: fn(&Event) -> bool| events.iter().filter(|event| is(event)).count();
@@ -223,11 +223,15 @@ async fn a_rehearsal_needs_the_log_for_a_verdict_and_an_operator_key_to_start() 
         ["--visitors", "20", "--over", "4", "--visit", "1", "--no-show", "0", "--no-pay", "0", "--away", "0"];
     let arguments = [&["rehearse", "--url", &url][..], &small[..]].concat();
     let mut played = Process::start(&arguments, &[key]);
-    assert_eq!(played.exited().await, Some(3), "{}", played.log());
-    assert!(played.log().contains("Verdict: NOT GIVEN, as the log cannot be reached"), "{}", played.log());
+    assert_eq!(played.exited().await, Some(3), "{}", played.output_file());
+    assert!(
+        played.output_file().contains("Verdict: NOT GIVEN, as the log cannot be reached"),
+        "{}",
+        played.output_file()
+    );
     let mut refused = Process::start(&arguments, &[]);
     assert_eq!(refused.exited().await, Some(2));
-    assert!(refused.log().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.log());
+    assert!(refused.output_file().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.output_file());
 }
 
 /// Waits until at least `min_entered` visitors have entered the seat window, and returns the count.
@@ -236,8 +240,12 @@ async fn wait_for_entries(doors: &ApiClient, rehearsal: &mut Process, min_entere
         let status = doors.query("", "").await.body;
         let count = |what: &str| status[what].as_u64().unwrap_or(0);
         let entered = count("inside") + count("done") + count("left");
-        assert!(entered >= min_entered || rehearsal.is_running(), "it ended too early: {}", rehearsal.log());
+        assert!(
+            entered >= min_entered || rehearsal.is_running(),
+            "it ended too early: {}",
+            rehearsal.output_file()
+        );
         if entered >= min_entered { Ok(entered) } else { Err(status) }
     };
-    Wait::up_to(TIMEOUT).until("visitors to enter", check).await
+    Wait::up_to(REHEARSAL_TIMEOUT).until("visitors to enter", check).await
 }

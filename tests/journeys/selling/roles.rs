@@ -27,9 +27,9 @@ async fn assert_query_rejects_wrong_partition_count(deployment: &Deployment) {
     let mut environment = deployment.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
-    assert_eq!(query.exited().await, Some(1), "{}", query.log());
+    assert_eq!(query.exited().await, Some(1), "{}", query.output_file());
     let expected_error = "built from a log with 4 partitions, but 5 are configured";
-    assert!(query.log().contains(expected_error), "{}", query.log());
+    assert!(query.output_file().contains(expected_error), "{}", query.output_file());
 }
 
 /// A proxy routes every `GET` to `query`, so its OpenAPI document must also describe the command routes.
@@ -84,7 +84,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
     let mut gaps = Vec::new();
     for round in 0..10 {
         load.wait_for_progress(100, Duration::from_secs(60)).await;
-        let owner = roles.owner("journey").await;
+        let owner = roles.owner_index("journey").await;
         let killed = Instant::now();
         roles.commands[owner].kill();
         // In every other round only a takeover by the survivor can acknowledge the join.
@@ -120,7 +120,7 @@ async fn paused_former_owner_acknowledges_nothing_that_is_not_in_the_log() {
     client.schedule(3_000, 200).await;
     let load = VisitorLoad::start(&client, 16, 3_000);
     load.wait_for_progress(200, Duration::from_secs(60)).await;
-    let owner = roles.owner("journey").await;
+    let owner = roles.owner_index("journey").await;
     roles.commands[owner].signal("STOP");
     let stopped = Instant::now();
     let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..client.clone() };

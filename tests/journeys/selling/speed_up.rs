@@ -9,11 +9,11 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
 
 use crate::support::machine;
 
-const CAPACITY: u32 = 200;
-const REAL_VISITORS: usize = 600;
+const SEAT_WINDOW_CAPACITY: u32 = 200;
+const REAL_VISITOR_COUNT: usize = 600;
 /// Enough scripted visitors that the real ones are minutes from admission.
-const SCRIPTED_VISITORS: usize = 1_500;
-const CONNECTIONS: usize = 32;
+const BOT_COUNT: usize = 1_500;
+const CONCURRENT_REQUESTS: usize = 32;
 /// Half of the opening's `enter_within_s`.
 const ADMISSION_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -22,13 +22,13 @@ async fn join_visitors(client: &ApiClient, count: usize) -> Vec<Visitor> {
     let join =
         async |visitor: Visitor| (visitor.join(client).await.body["number"].as_u64().unwrap(), visitor);
     let joins = stream::repeat_with(Visitor::new).take(count).map(join);
-    let mut joined: Vec<_> = joins.buffer_unordered(CONNECTIONS).collect().await;
+    let mut joined: Vec<_> = joins.buffer_unordered(CONCURRENT_REQUESTS).collect().await;
     joined.sort_by_key(|(number, _)| *number);
     joined.into_iter().map(|(_, visitor)| visitor).collect()
 }
 
 /// Sends a heartbeat in the form that the pages of release 0.3.0 use.
-async fn heartbeat(client: &ApiClient, fan: &Visitor) -> Value {
+async fn send_heartbeat(client: &ApiClient, fan: &Visitor) -> Value {
     let path = format!("/tickets/{}/presence?quiet=true", fan.ticket);
     let response = client.command(Method::POST, &path, &fan.secret, None).await;
     assert_eq!(response.status, 200, "{response:?}");
@@ -45,7 +45,7 @@ async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order()
     let mut usher = Process::start(&["serve"], &settings);
     usher.ready().await;
     let client = ApiClient::new(vec![usher.url()], usher.url(), "gala");
-    client.schedule_in(0, 1, CAPACITY).await;
+    client.schedule_in(0, 1, SEAT_WINDOW_CAPACITY).await;
     let policy = client.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
     assert_eq!(policy.status, 200, "{policy:?}");
     let script = client.behind_proxy("203.0.113.7");
@@ -53,21 +53,21 @@ async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order()
     let first = Visitor::new();
     first.join(&script).await;
     first.enter(&script).await;
-    join_visitors(&script, SCRIPTED_VISITORS).await;
-    let fans = join_visitors(&client, REAL_VISITORS).await;
-    let heartbeats = stream::iter(&fans).map(|fan| heartbeat(&client, fan));
-    let responses: Vec<Value> = heartbeats.buffered(CONNECTIONS).collect().await;
+    join_visitors(&script, BOT_COUNT).await;
+    let fans = join_visitors(&client, REAL_VISITOR_COUNT).await;
+    let heartbeats = stream::iter(&fans).map(|fan| send_heartbeat(&client, fan));
+    let responses: Vec<Value> = heartbeats.buffered(CONCURRENT_REQUESTS).collect().await;
 
     let report = client.command(Method::POST, "/source-reports", OPERATOR_KEY, Some(json!({}))).await;
     let removal =
         format!("/sources/{}/tickets?reason=script", report.body["sources"][0]["source"].as_str().unwrap());
     let removed = client.command(Method::DELETE, &removal, OPERATOR_KEY, None).await;
-    assert_eq!(removed.body["removed"], SCRIPTED_VISITORS + 1, "{removed:?}");
+    assert_eq!(removed.body["removed"], BOT_COUNT + 1, "{removed:?}");
     usher.kill_and_restart();
     usher.ready().await;
 
-    for wave in fans.chunks(CAPACITY as usize) {
-        let admitted = async || heartbeat(&client, wave.last().unwrap()).await["state"] == "admitted";
+    for wave in fans.chunks(SEAT_WINDOW_CAPACITY as usize) {
+        let admitted = async || send_heartbeat(&client, wave.last().unwrap()).await["state"] == "admitted";
         Wait::up_to(ADMISSION_TIMEOUT).until("free slots to be offered", admitted).await;
         let visit = async |fan: &Visitor| {
             for (method, status) in [(Method::PUT, 201), (Method::DELETE, 200)] {
@@ -77,7 +77,7 @@ async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order()
                 assert_eq!(response.status, status, "{response:?}");
             }
         };
-        stream::iter(wave).for_each_concurrent(CONNECTIONS, visit).await;
+        stream::iter(wave).for_each_concurrent(CONCURRENT_REQUESTS, visit).await;
     }
     // A page that receives `quiet` stops polling, and would have missed its admission.
     assert_eq!(responses.iter().find(|response| response.get("quiet").is_some()), None);

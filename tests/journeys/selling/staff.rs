@@ -50,15 +50,15 @@ async fn start_serve(dir: &tempfile::TempDir) -> Process {
     usher
 }
 
-fn hall() -> Value {
+fn hall_plan() -> Value {
     let seats: Vec<Value> =
         (1..=30).map(|at| json!({"seat_guid": format!("A{at}"), "category": "R석"})).collect();
     json!({"name": "Hall", "categories": [{"name": "R석"}], "zones": [{"rows": [{"seats": seats}]}]})
 }
 
-fn draft(title: &str) -> Value {
+fn draft_opening(title: &str) -> Value {
     json!({
-        "title": title, "plans": {"hall": hall()},
+        "title": title, "plans": {"hall": hall_plan()},
         "policy": {"capacity": 7, "max_seats": 1, "join": "claim", "booking_names_seats": true},
         "showings": [{"showing": "late", "title": "Late", "starts_at": "2099-01-01T20:00:00Z", "plan": "hall"}],
     })
@@ -125,7 +125,7 @@ async fn key_actions_are_attributed_and_revocation_survives_a_log_copy() {
         }
         let listed = &send_expecting(200, &usher, &chief, "GET keys", NO_BODY).await["keys"][1];
         assert_eq!([&listed["made"]["by"], &listed["withdrawn"]["by"]], ["operator", "operator-1"]);
-        assert!(listed.get("sha256").is_none() && !usher.log().contains(&till));
+        assert!(listed.get("sha256").is_none() && !usher.output_file().contains(&till));
     }
 }
 
@@ -137,7 +137,7 @@ async fn keys_webhooks_and_vitals_work_on_the_role_that_each_method_is_routed_to
     let RoleProcesses { commands, projector, query, .. } = &RoleProcesses::start(&deployment, 1).await;
     let command = &commands[0];
     // Only this extra projector is configured with the webhook receiver and its secret.
-    deployment.environment.push(shop.setting());
+    deployment.environment.push(shop.receiver_setting());
     let _webhook_projector = Process::start(&["projector"], &deployment.environment);
 
     let reader = create_key("reader", command).await;
@@ -173,7 +173,8 @@ async fn utf16_settings_plan_and_price_files_are_accepted() {
     std::fs::write(&settings, to_utf16(&format!("[auth]\r\nmerchant_key = \"{shop}\"\r\n"))).unwrap();
     let usher = Process::start(&["serve", "--config", settings.path().to_str().unwrap()], &environment(&dir));
     usher.ready().await;
-    let [plan, prices] = [&hall().to_string(), "R석\t27.000"].map(|text| STANDARD.encode(to_utf16(text)));
+    let [plan, prices] =
+        [&hall_plan().to_string(), "R석\t27.000"].map(|text| STANDARD.encode(to_utf16(text)));
     let mut files = json!({"plan": plan, "prices": prices, "currency": "KRW"});
     send_expecting(403, &usher, shop, "POST plan-checks", &files).await;
     let fault = &send_expecting(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["faults"][0];
@@ -193,7 +194,7 @@ async fn rehearsals_run_one_at_a_time_and_leave_no_openings_or_files() {
     settings.push(("TMPDIR".to_owned(), scratch.path().display().to_string()));
     let usher = Process::start(&["serve"], &settings);
     usher.ready().await;
-    let body = |title, seconds| json!({"opening": draft(title), "visitors": 100, "seconds": seconds});
+    let body = |title, seconds| json!({"opening": draft_opening(title), "visitors": 100, "seconds": seconds});
     let mut long = send(&usher, OPERATOR_KEY, "POST rehearsals", &body("Long", 600)).await;
     send_expecting(409, &usher, OPERATOR_KEY, "POST rehearsals", &body("Another", 5)).await;
     let mut output = String::new();
@@ -247,8 +248,8 @@ async fn invalid_staff_requests_return_the_expected_problem_types() {
         ("DELETE keys/%00", Value::Null, 404, "not-found"),
         ("POST plan-checks", json!({"plan": "{}"}), 422, "invalid"),
         ("POST rehearsals", json!({"opening": []}), 422, "invalid"),
-        ("POST rehearsals", json!({"opening": draft("A"), "visitors": 5_001}), 422, "invalid"),
-        ("POST rehearsals", json!({"opening": draft("A"), "seconds": 0}), 422, "invalid"),
+        ("POST rehearsals", json!({"opening": draft_opening("A"), "visitors": 5_001}), 422, "invalid"),
+        ("POST rehearsals", json!({"opening": draft_opening("A"), "seconds": 0}), 422, "invalid"),
     ] {
         let response_body = send_expecting(status, &usher, OPERATOR_KEY, route, &body).await;
         assert_eq!(response_body["type"], format!("urn:usher:problem:{problem}"));

@@ -37,7 +37,7 @@ impl SseClient {
     }
 
     /// Returns the name and data of the next event.
-    async fn next(&mut self) -> (String, Value) {
+    async fn next_event(&mut self) -> (String, Value) {
         loop {
             while let Some((event, rest)) = self.buffer.split_once("\n\n") {
                 let field = |name| event.lines().find_map(|line| line.strip_prefix(name)).map(str::to_owned);
@@ -58,7 +58,7 @@ impl SseClient {
     async fn wait_for_event(&mut self, event_name: &str, condition: impl Fn(&Value) -> bool) -> Value {
         let waiting = async {
             loop {
-                let (name, data) = self.next().await;
+                let (name, data) = self.next_event().await;
                 if name == event_name && condition(&data) {
                     return data;
                 }

@@ -31,7 +31,7 @@ async fn all_webhooks_arrive_in_order_when_serve_is_killed_repeatedly() {
         ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
     ];
     let mut environment = settings.map(|(name, value)| (name.to_owned(), value)).to_vec();
-    environment.push(shop.setting());
+    environment.push(shop.receiver_setting());
     let mut usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     let client = ApiClient::new(vec![usher.url()], usher.url(), "journey");
@@ -65,7 +65,7 @@ async fn all_webhooks_arrive_in_order_when_serve_is_killed_repeatedly() {
 async fn all_webhooks_arrive_in_order_when_projectors_are_killed_repeatedly() {
     let _permit = machine::heavy_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
-    deployment.environment.push(shop.setting());
+    deployment.environment.push(shop.receiver_setting());
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     let mut other = Process::start(&["projector"], &deployment.environment);
     other.ready().await;
@@ -89,7 +89,9 @@ async fn all_webhooks_arrive_in_order_when_projectors_are_killed_repeatedly() {
 async fn operator_can_list_and_redrive_dead_letters() {
     let _permit = machine::light_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
-    deployment.environment.extend([shop.setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);
+    deployment
+        .environment
+        .extend([shop.receiver_setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);
     let roles = RoleProcesses::start(&deployment, 1).await;
     shop.response_status.store(400, Ordering::Relaxed);
     crate::support::roles::assert_full_purchase_flow(&roles.api_client("journey")).await;
@@ -103,7 +105,11 @@ async fn operator_can_list_and_redrive_dead_letters() {
     let dead = Wait::up_to(DELIVERY_TIMEOUT).until("two dead letters", dead).await;
     assert_eq!((&dead[0]["type"], &dead[1]["type"]), (&json!("seats.held"), &json!("booking.confirmed")));
     assert_eq!(dead[0]["fault"], "answered 400 Bad Request");
-    assert!(roles.projector.log().contains("dead-lettered a webhook"), "{}", roles.projector.log());
+    assert!(
+        roles.projector.output_file().contains("dead-lettered a webhook"),
+        "{}",
+        roles.projector.output_file()
+    );
 
     shop.response_status.store(200, Ordering::Relaxed);
     let post = reqwest::Method::POST;

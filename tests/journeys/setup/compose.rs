@@ -63,7 +63,7 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
         Process::start(&arguments, &settings(name))
     };
     let mut migrate = start("migrate");
-    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
+    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
     let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
     let mut caddyfile = read_compose_file("Caddyfile");
     for (name, role) in &roles {
@@ -78,7 +78,12 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
     until("the sample opening", async || status("/v1/openings/concert").await == 200).await;
     assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
     let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));
-    let target = SmokeTarget { queries: url, commands: url, log: "kafka", environment: &settings("command") };
+    let target = SmokeTarget {
+        query_url: url,
+        command_url: url,
+        log_location: "kafka",
+        environment: &settings("command"),
+    };
     // Saving creates and revokes API keys, which every role must learn of.
     smoke.assert_passes(target, &["--save", saved.to_str().unwrap()]).await;
     let output =

@@ -12,9 +12,9 @@ use crate::support::machine;
 
 const START_TIMEOUT: Duration = Duration::from_secs(300);
 
-struct Demo(Process);
+struct DemoProcess(Process);
 
-impl Demo {
+impl DemoProcess {
     fn start(port: u16, settings: &[(String, String)]) -> Self {
         let script = concat!(env!("CARGO_MANIFEST_DIR"), "/compose/demo");
         let binary = ("USHER_BINARY".to_owned(), binary().to_owned());
@@ -26,12 +26,18 @@ impl Demo {
     /// Waits for the demo's summary, and returns the value after `label`.
     async fn printed_value(&mut self, label: &str) -> String {
         let started = async || {
-            let started = self.0.log().contains("Ctrl-C stops");
+            let started = self.0.output_file().contains("Ctrl-C stops");
             assert!(started || self.0.is_running(), "the demo did not start");
             started
         };
         Wait::up_to(START_TIMEOUT).every_ms(100).until("the demo to start", started).await;
-        self.0.log().lines().find_map(|line| line.trim().strip_prefix(label)).unwrap().trim().to_owned()
+        self.0
+            .output_file()
+            .lines()
+            .find_map(|line| line.trim().strip_prefix(label))
+            .unwrap()
+            .trim()
+            .to_owned()
     }
 
     /// Returns the process ids of the roles and servers.
@@ -40,7 +46,7 @@ impl Demo {
             &format!(". {}; $USHER_STACK status", self.printed_value("settings").await),
             &[],
         );
-        let listed = self.0.log() + &servers;
+        let listed = self.0.output_file() + &servers;
         listed.lines().filter_map(|line| Some(line.split_once(", process ")?.1.to_owned())).collect()
     }
 
@@ -55,7 +61,7 @@ impl Demo {
     }
 }
 
-impl Drop for Demo {
+impl Drop for DemoProcess {
     /// Sends SIGTERM, because `Process` would send SIGKILL and leave the servers running.
     fn drop(&mut self) {
         if self.0.is_running() {
@@ -72,7 +78,7 @@ impl Drop for Demo {
 async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
     let _permit = machine::light_permit().await;
     let (smoke, port) = (SmokeTest::new(), free_port());
-    let mut demo = Demo::start(port, &[smoke.receiver_setting()]);
+    let mut demo = DemoProcess::start(port, &[smoke.receiver_setting()]);
     for page in ["waiting room", "console", "API"] {
         assert_eq!(reqwest::get(demo.printed_value(page).await).await.unwrap().status(), 200, "{page}");
     }
@@ -84,7 +90,12 @@ async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
     let url = &format!("http://127.0.0.1:{port}");
     smoke
         .assert_passes(
-            SmokeTarget { queries: url, commands: url, log: "kafka", environment: &environment },
+            SmokeTarget {
+                query_url: url,
+                command_url: url,
+                log_location: "kafka",
+                environment: &environment,
+            },
             &[],
         )
         .await;
@@ -101,11 +112,11 @@ async fn demo_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
 async fn demo_reports_a_crashed_role_and_stops_everything_else() {
     let _permit = machine::light_permit().await;
     let port = free_port();
-    let mut demo = Demo::start(port, &[]);
+    let mut demo = DemoProcess::start(port, &[]);
     let (processes, projector) = (demo.process_ids().await, demo.printed_value("projector").await);
     send_signal(projector.rsplit(' ').next().unwrap(), "KILL");
     assert_eq!(demo.0.exited().await, Some(1));
-    assert!(demo.0.log().contains("projector exited with code 137"));
+    assert!(demo.0.output_file().contains("projector exited with code 137"));
     demo.assert_cleaned_up(port, &processes).await;
 }
 
@@ -113,7 +124,7 @@ async fn demo_reports_a_crashed_role_and_stops_everything_else() {
 async fn demo_reports_a_port_in_use_before_starting_anything() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = taken.local_addr().unwrap().port();
-    let mut demo = Demo::start(port, &[]);
+    let mut demo = DemoProcess::start(port, &[]);
     assert_eq!(demo.0.exited().await, Some(1));
-    assert!(demo.0.log().starts_with(&format!("demo: port {port} is in use")));
+    assert!(demo.0.output_file().starts_with(&format!("demo: port {port} is in use")));
 }

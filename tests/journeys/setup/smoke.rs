@@ -13,10 +13,10 @@ const WEBHOOK_SECRET: &str = "whsec_c21va2UtdGVzdC13ZWJob29rLXNlY3JldA==";
 /// The deployment under test.
 #[derive(Clone, Copy)]
 pub(crate) struct SmokeTarget<'a> {
-    pub(crate) queries: &'a str,
-    pub(crate) commands: &'a str,
+    pub(crate) query_url: &'a str,
+    pub(crate) command_url: &'a str,
     /// The log's location, as `usher audit --log` takes it.
-    pub(crate) log: &'a str,
+    pub(crate) log_location: &'a str,
     /// The deployment's settings, including both API keys.
     pub(crate) environment: &'a [(String, String)],
 }
@@ -52,7 +52,7 @@ impl SmokeTest {
     async fn run(&self, target: SmokeTarget<'_>, options: &[&str]) -> Output {
         let mut command = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/smoke.py"));
         command
-            .args(["--url", target.queries, "--commands", target.commands, "--log", target.log])
+            .args(["--url", target.query_url, "--commands", target.command_url, "--log", target.log_location])
             .args(["--usher", binary(), "--webhook-port", &self.webhook_port.to_string()])
             .args(options)
             .env_clear()
@@ -78,7 +78,8 @@ async fn serve_passes_the_smoke_test_and_only_its_own_data_passes_verification()
         let usher = Process::start(&["serve"], &environment);
         usher.ready().await;
         let (url, log) = (&usher.url(), dir.path().to_str().unwrap());
-        let target = SmokeTarget { queries: url, commands: url, log, environment: &environment };
+        let target =
+            SmokeTarget { query_url: url, command_url: url, log_location: log, environment: &environment };
         match failure {
             None => smoke.assert_passes(target, &[option, saved]).await,
             Some(cause) => {

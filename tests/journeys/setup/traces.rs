@@ -22,13 +22,13 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
 /// A mock OTLP/HTTP collector that stores each span with its service name.
-struct Collector {
+struct MockTraceCollector {
     spans: Mutex<Vec<(String, Span)>>,
     endpoint: String,
 }
 
 async fn receive_spans(
-    State(collector): State<Arc<Collector>>,
+    State(collector): State<Arc<MockTraceCollector>>,
     body: Bytes,
 ) -> impl axum::response::IntoResponse {
     let request = ExportTraceServiceRequest::decode(body).expect("it is OTLP");
@@ -45,7 +45,7 @@ async fn receive_spans(
     (StatusCode::OK, [(header::CONTENT_TYPE, "application/x-protobuf")])
 }
 
-impl Collector {
+impl MockTraceCollector {
     async fn start() -> Arc<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let endpoint = format!("http://{}", listener.local_addr().unwrap());
@@ -70,7 +70,7 @@ impl Collector {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     let _permit = machine::light_permit().await;
-    let collector = Collector::start().await;
+    let collector = MockTraceCollector::start().await;
     let mut deployment = Deployment::new().await;
     deployment.configure(&[
         ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
@@ -105,13 +105,13 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     );
 
     let line = format!("trace_id={}", command.simple());
-    assert!(roles.commands[0].log().contains(&line), "log lines name the trace");
+    assert!(roles.commands[0].output_file().contains(&line), "log lines name the trace");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn traceparent_is_honoured_with_an_api_key_and_ignored_for_visitors() {
     let _permit = machine::light_permit().await;
-    let collector = Collector::start().await;
+    let collector = MockTraceCollector::start().await;
     let mut deployment = Deployment::new().await;
     deployment.configure(&[
         ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
@@ -156,6 +156,7 @@ async fn an_unreachable_trace_collector_does_not_block_commands_or_shutdown() {
     let api = roles.api_client("premiere-2026");
     api.schedule(40, 10).await;
     assert_eq!(Visitor::new().join(&api).await.status, 201);
-    until("the failed export", async || roles.commands[0].log().contains("trace export failed")).await;
+    until("the failed export", async || roles.commands[0].output_file().contains("trace export failed"))
+        .await;
     roles.commands[0].stop().await;
 }

@@ -39,19 +39,19 @@ impl CertificateAuthority {
 
     /// Returns the path of a file in the authority's directory: `authority.pem` or, for an issued
     /// certificate, `NAME.pem`, `NAME.key` or `NAME.both.pem` (key and certificate).
-    pub(crate) fn file(&self, name: &str) -> String {
+    pub(crate) fn file_path(&self, name: &str) -> String {
         self.dir.path().join(name).display().to_string()
     }
 
     /// Issues a certificate with the common name `name` that is valid for `hosts`.
-    pub(crate) fn sign(&self, name: &str, hosts: &[&str]) {
+    pub(crate) fn issue_certificate(&self, name: &str, hosts: &[&str]) {
         let hosts: Vec<String> = hosts.iter().map(|&host| host.to_owned()).collect();
         let mut params = CertificateParams::new(hosts).unwrap();
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate().unwrap();
         let certificate = params.signed_by(&key, &self.issuer).unwrap().pem();
         let write =
-            |suffix: &str, text: &str| fs::write(self.file(&format!("{name}{suffix}")), text).unwrap();
+            |suffix: &str, text: &str| fs::write(self.file_path(&format!("{name}{suffix}")), text).unwrap();
         write(".pem", &certificate);
         write(".key", &key.serialize_pem());
         write(".both.pem", &format!("{}{certificate}", key.serialize_pem()));

@@ -21,8 +21,8 @@ pub(crate) enum AcknowledgedCommand {
 /// A continuous stream of simulated visitors that runs until it is stopped.
 pub(crate) struct VisitorLoad {
     stop: Arc<AtomicBool>,
-    acknowledged: Arc<Mutex<Vec<AcknowledgedCommand>>>,
-    pub(crate) count: Arc<AtomicU64>,
+    acknowledged_commands: Arc<Mutex<Vec<AcknowledgedCommand>>>,
+    pub(crate) acknowledged_count: Arc<AtomicU64>,
     workers: Vec<tokio::task::JoinHandle<()>>,
 }
 
@@ -45,13 +45,13 @@ impl VisitorLoad {
             })
         };
         let workers = (0..workers).map(worker).collect();
-        Self { stop, acknowledged, count, workers }
+        Self { stop, acknowledged_commands: acknowledged, acknowledged_count: count, workers }
     }
 
     /// Waits until `more` further commands are acknowledged, and returns the time that took.
     pub(crate) async fn wait_for_progress(&self, more: u64, timeout: Duration) -> Duration {
-        let (started, from) = (Instant::now(), self.count.load(Ordering::Relaxed));
-        let done = async || self.count.load(Ordering::Relaxed) >= from + more;
+        let (started, from) = (Instant::now(), self.acknowledged_count.load(Ordering::Relaxed));
+        let done = async || self.acknowledged_count.load(Ordering::Relaxed) >= from + more;
         Wait::up_to(timeout).every_ms(20).until("acknowledgements", done).await;
         started.elapsed()
     }
@@ -62,7 +62,7 @@ impl VisitorLoad {
             worker.abort();
             drop(worker.await);
         }
-        Arc::try_unwrap(self.acknowledged).unwrap().into_inner().unwrap()
+        Arc::try_unwrap(self.acknowledged_commands).unwrap().into_inner().unwrap()
     }
 
     /// Lets the current visitors finish, and returns all acknowledged commands.
@@ -71,7 +71,7 @@ impl VisitorLoad {
         for worker in self.workers {
             worker.await.expect("a visitor got definite answers");
         }
-        Arc::try_unwrap(self.acknowledged).unwrap().into_inner().unwrap()
+        Arc::try_unwrap(self.acknowledged_commands).unwrap().into_inner().unwrap()
     }
 }
 

@@ -27,9 +27,9 @@ fn running_tests() -> MutexGuard<'static, Vec<CpuDemand>> {
 }
 
 /// Permission for a test to run, released on drop.
-pub(crate) struct Permit(CpuDemand);
+pub(crate) struct TestPermit(CpuDemand);
 
-impl Drop for Permit {
+impl Drop for TestPermit {
     fn drop(&mut self) {
         let mut running = running_tests();
         if let Some(index) = running.iter().position(|demand| *demand == self.0) {
@@ -50,14 +50,14 @@ fn can_start(running: &[CpuDemand], demand: CpuDemand) -> bool {
 
 /// Waits for a permit. The order is not FIFO: a test that fits starts even if a more demanding one is
 /// waiting.
-async fn acquire(demand: CpuDemand) -> Permit {
+async fn acquire_permit(demand: CpuDemand) -> TestPermit {
     loop {
         let released = PERMIT_RELEASED.notified();
         {
             let mut running = running_tests();
             if can_start(&running, demand) {
                 running.push(demand);
-                return Permit(demand);
+                return TestPermit(demand);
             }
         }
         released.await;
@@ -65,16 +65,16 @@ async fn acquire(demand: CpuDemand) -> Permit {
 }
 
 /// Acquires a permit for a test that mainly waits.
-pub(crate) async fn light_permit() -> Permit {
-    acquire(CpuDemand::Light).await
+pub(crate) async fn light_permit() -> TestPermit {
+    acquire_permit(CpuDemand::Light).await
 }
 
 /// Acquires a permit for a test that keeps the CPUs busy for much of its run.
-pub(crate) async fn heavy_permit() -> Permit {
-    acquire(CpuDemand::Heavy).await
+pub(crate) async fn heavy_permit() -> TestPermit {
+    acquire_permit(CpuDemand::Heavy).await
 }
 
 /// Acquires the whole machine. This serialises the test run, so only the long-running trial tests may use it.
-pub(crate) async fn exclusive_permit() -> Permit {
-    acquire(CpuDemand::Exclusive).await
+pub(crate) async fn exclusive_permit() -> TestPermit {
+    acquire_permit(CpuDemand::Exclusive).await
 }

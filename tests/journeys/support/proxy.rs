@@ -7,7 +7,7 @@ use usher_testing::{Process, Wait, free_port};
 /// A running Caddy process, killed on drop.
 pub(crate) struct Proxy {
     process: Process,
-    _home: tempfile::TempDir,
+    _home_dir: tempfile::TempDir,
 }
 
 impl Proxy {
@@ -24,7 +24,7 @@ impl Proxy {
         command.envs(["HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"].map(|name| (name, home.path())));
         let process = Process::spawn(command, port);
         Wait::DEFAULT.every_ms(20).until("Caddy to start", async || process.is_listening()).await;
-        Self { process, _home: home }
+        Self { process, _home_dir: home }
     }
 
     pub(crate) fn url(&self) -> String {

@@ -27,7 +27,7 @@ struct RawRecord {
     headers: Vec<(String, String)>,
 }
 
-fn config(deployment: &Deployment) -> ClientConfig {
+fn kafka_client_config(deployment: &Deployment) -> ClientConfig {
     let mut config = ClientConfig::new();
     config
         .set("bootstrap.servers", &deployment.brokers)
@@ -38,7 +38,7 @@ fn config(deployment: &Deployment) -> ClientConfig {
 
 /// Writes the records of the deployment's log to `file`.
 pub(crate) fn save(deployment: &Deployment, file: &Path) {
-    let consumer: BaseConsumer = config(deployment).create().unwrap();
+    let consumer: BaseConsumer = kafka_client_config(deployment).create().unwrap();
     let mut lines = String::new();
     for partition in 0..i32::try_from(PARTITIONS).unwrap() {
         let (first, end) = consumer.fetch_watermarks(&deployment.topic, partition, KAFKA_TIMEOUT).unwrap();
@@ -76,7 +76,8 @@ fn next_message(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
 /// Creates the deployment's topics and appends the records in `file` to its log.
 pub(crate) async fn restore(deployment: &Deployment, file: &Path) {
     succeeds(&["migrate"], &environment_without_postgres(deployment)).await;
-    let producer: ThreadedProducer<DefaultProducerContext> = config(deployment).create().unwrap();
+    let producer: ThreadedProducer<DefaultProducerContext> =
+        kafka_client_config(deployment).create().unwrap();
     for line in fs::read_to_string(file).unwrap().lines() {
         let record: RawRecord = serde_json::from_str(line).unwrap();
         let mut headers = OwnedHeaders::new();

@@ -32,7 +32,7 @@ impl RoleProcesses {
     /// Migrates, starts the roles from `binary`, and waits until they are ready.
     pub(crate) async fn start_binary(binary: &str, deployment: &Deployment, commands: usize) -> Self {
         let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
-        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
         let start = |role: &str| Process::start_other(binary, &[role], &deployment.environment);
         let commands: Vec<Process> = (0..commands).map(|_| start("command")).collect();
         let (projector, query) = (start("projector"), start("query"));
@@ -52,7 +52,7 @@ impl RoleProcesses {
     }
 
     /// Returns the index of the `command` instance that last took over the opening's partition.
-    pub(crate) async fn owner(&self, opening: &str) -> usize {
+    pub(crate) async fn owner_index(&self, opening: &str) -> usize {
         let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
         let end = self.log.end(partition).await.unwrap();
         let (mut reader, mut offset, mut owner) = (self.log.read(partition, 0), 0, None);

@@ -27,7 +27,7 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 const THINK_TIME: Duration = Duration::from_millis(250);
 /// Visitors per opening at any time. With a capacity of one, somebody is always waiting.
 const VISITORS_PER_OPENING: usize = 2;
-const SEATS: usize = 1_000;
+const SEATS_PER_OPENING: usize = 1_000;
 
 /// One opening for each partition, in the partitions' order. They are not scheduled yet.
 pub(crate) fn opening_per_partition(
@@ -61,7 +61,7 @@ pub(crate) async fn fill_lobbies(
 }
 
 /// Returns the newest takeover event of each partition.
-pub(crate) async fn owners(roles: &RoleProcesses, deployment: &Deployment) -> Vec<WriterClaimed> {
+pub(crate) async fn latest_takeovers(roles: &RoleProcesses, deployment: &Deployment) -> Vec<WriterClaimed> {
     let partitions = log::read_all(&roles.log, deployment.partitions()).await;
     let newest = |records| {
         let mut events = log::valid_events(std::slice::from_ref(records)).into_iter();
@@ -77,25 +77,25 @@ pub(crate) async fn owners(roles: &RoleProcesses, deployment: &Deployment) -> Ve
 #[derive(Default)]
 pub(crate) struct SaleOutcome {
     /// Acknowledged commands by partition.
-    acknowledged: BTreeMap<usize, Vec<AcknowledgedCommand>>,
+    acknowledged_by_partition: BTreeMap<usize, Vec<AcknowledgedCommand>>,
     receipts: Vec<String>,
     /// The longest time from a command's first attempt to its definite response, and the command.
-    pub(crate) slowest: (Duration, String),
+    pub(crate) slowest_command: (Duration, String),
     /// Number of retried requests by cause.
-    pub(crate) retries: BTreeMap<String, u64>,
+    pub(crate) retries_by_cause: BTreeMap<String, u64>,
 }
 
 #[derive(Default)]
 struct SaleState {
     /// The URLs of the instances that the load balancer uses.
-    instances: Mutex<Vec<String>>,
+    instance_urls: Mutex<Vec<String>>,
     outcome: Mutex<SaleOutcome>,
     is_ending: AtomicBool,
 }
 
 /// A sale that runs until [`Sale::end`].
 pub(crate) struct Sale {
-    shared: Arc<SaleState>,
+    state: Arc<SaleState>,
     /// Each buyer's task, with its number of bookings.
     buyers: Vec<(JoinHandle<()>, Arc<AtomicUsize>)>,
 }
@@ -103,12 +103,12 @@ pub(crate) struct Sale {
 impl Sale {
     /// Schedules the openings and starts selling through `roles.commands`.
     pub(crate) async fn start(roles: &RoleProcesses, deployment: &Deployment) -> Self {
-        let mut sale = Self { shared: Arc::default(), buyers: Vec::new() };
+        let mut sale = Self { state: Arc::default(), buyers: Vec::new() };
         sale.route_to(&roles.commands);
         for (partition, api) in opening_per_partition(roles, deployment, "sale").into_iter().enumerate() {
-            api.schedule_in(0, SEATS, 1).await;
+            api.schedule_in(0, SEATS_PER_OPENING, 1).await;
             for first_seat in 0..VISITORS_PER_OPENING {
-                let buyer = Buyer { partition, doors: api.clone(), shared: Arc::clone(&sale.shared) };
+                let buyer = Buyer { partition, api: api.clone(), sale_state: Arc::clone(&sale.state) };
                 let bookings = Arc::new(AtomicUsize::new(0));
                 sale.buyers.push((tokio::spawn(buyer.run(first_seat, Arc::clone(&bookings))), bookings));
             }
@@ -118,7 +118,7 @@ impl Sale {
 
     /// Sends all further requests to `instances`.
     pub(crate) fn route_to<'a>(&self, instances: impl IntoIterator<Item = &'a Process>) {
-        *self.shared.instances.lock().unwrap() = instances.into_iter().map(Process::url).collect();
+        *self.state.instance_urls.lock().unwrap() = instances.into_iter().map(Process::url).collect();
     }
 
     /// Waits until every buyer has booked `more` times. Each purchase shifts a buyer's requests by one
@@ -139,16 +139,16 @@ impl Sale {
     /// Lets the visitors finish. Nothing acknowledged may be lost, nobody may have missed a turn, and the
     /// audit must accept the log and every receipt.
     pub(crate) async fn end(self, roles: &RoleProcesses, deployment: &Deployment) -> SaleOutcome {
-        self.shared.is_ending.store(true, Ordering::Relaxed);
+        self.state.is_ending.store(true, Ordering::Relaxed);
         for (task, _) in self.buyers {
             task.await.expect("every visitor books");
         }
-        let outcome = std::mem::take(&mut *self.shared.outcome.lock().unwrap());
+        let outcome = std::mem::take(&mut *self.state.outcome.lock().unwrap());
         for (partition, records) in
             log::read_all(&roles.log, deployment.partitions()).await.into_iter().enumerate()
         {
             let events = log::valid_events(&[records]);
-            log::assert_nothing_lost(&events, &outcome.acknowledged[&partition]);
+            log::assert_nothing_lost(&events, &outcome.acknowledged_by_partition[&partition]);
             let missed = events.iter().find(|event| matches!(event, Event::AdmissionsExpired(_)));
             assert!(missed.is_none(), "somebody missed a turn: {missed:?}");
         }
@@ -159,8 +159,8 @@ impl Sale {
         println!(
             "{} purchases; slowest command {:.2?}; retries {:?}",
             outcome.receipts.len(),
-            outcome.slowest,
-            outcome.retries
+            outcome.slowest_command,
+            outcome.retries_by_cause
         );
         outcome
     }
@@ -169,14 +169,14 @@ impl Sale {
 /// Runs one visitor after another in one opening.
 struct Buyer {
     partition: usize,
-    doors: ApiClient,
-    shared: Arc<SaleState>,
+    api: ApiClient,
+    sale_state: Arc<SaleState>,
 }
 
 impl Buyer {
     async fn run(self, first_seat: usize, bookings: Arc<AtomicUsize>) {
-        for (purchase, seat) in (first_seat..SEATS).step_by(VISITORS_PER_OPENING).enumerate() {
-            if self.shared.is_ending.load(Ordering::Relaxed) {
+        for (purchase, seat) in (first_seat..SEATS_PER_OPENING).step_by(VISITORS_PER_OPENING).enumerate() {
+            if self.sale_state.is_ending.load(Ordering::Relaxed) {
                 return;
             }
             self.buy(purchase + first_seat, format!("S{seat}")).await;
@@ -191,7 +191,14 @@ impl Buyer {
             self.send(first + step, method, path, &visitor, body).await.body
         };
         let record = |command| {
-            self.shared.outcome.lock().unwrap().acknowledged.entry(self.partition).or_default().push(command)
+            self.sale_state
+                .outcome
+                .lock()
+                .unwrap()
+                .acknowledged_by_partition
+                .entry(self.partition)
+                .or_default()
+                .push(command)
         };
         let ticket = format!("/tickets/{}", visitor.ticket);
         send(0, Method::PUT, &ticket, json!({})).await;
@@ -206,7 +213,12 @@ impl Buyer {
             tokio::time::sleep(THINK_TIME).await;
         }
         let receipt = send(3, Method::POST, &format!("{ticket}/receipt"), json!({})).await;
-        self.shared.outcome.lock().unwrap().receipts.push(receipt["receipt"].as_str().unwrap().to_owned());
+        self.sale_state
+            .outcome
+            .lock()
+            .unwrap()
+            .receipts
+            .push(receipt["receipt"].as_str().unwrap().to_owned());
         send(4, Method::PUT, &format!("{ticket}/entry"), json!({})).await;
         send(5, Method::PUT, &format!("/holds/{hold}"), json!({"showing": "evening", "seats": [seat]})).await;
         record(AcknowledgedCommand::Held { hold, seat: seat.clone() });
@@ -228,11 +240,11 @@ impl Buyer {
     ) -> ApiResponse {
         let (started, mut attempts) = (Instant::now(), Vec::new());
         loop {
-            let instances = self.shared.instances.lock().unwrap().clone();
+            let instances = self.sale_state.instance_urls.lock().unwrap().clone();
             let base = &instances[(instance + attempts.len()) % instances.len()];
             let response =
-                self.doors.once(base, method.clone(), path, &visitor.secret, Some(body.clone())).await;
-            let command = format!("{method} {}{path} at {base}, after {attempts:?}", self.doors.opening);
+                self.api.once(base, method.clone(), path, &visitor.secret, Some(body.clone())).await;
+            let command = format!("{method} {}{path} at {base}, after {attempts:?}", self.api.opening);
             let (cause, retry_after) = match response {
                 Some(response) if response.status == 503 => {
                     (response.body["type"].to_string(), response.retry_after)
@@ -240,7 +252,7 @@ impl Buyer {
                 None => ("no response".to_owned(), None),
                 Some(response) => {
                     assert!(matches!(response.status, 200 | 201), "{command}: {response:?}");
-                    let slowest = &mut self.shared.outcome.lock().unwrap().slowest;
+                    let slowest = &mut self.sale_state.outcome.lock().unwrap().slowest_command;
                     if started.elapsed() > slowest.0 {
                         *slowest =
                             (started.elapsed(), format!("{command}, until {}", jiff::Timestamp::now()));
@@ -249,7 +261,7 @@ impl Buyer {
                 }
             };
             assert!(started.elapsed() < WAIT_TIMEOUT, "{command}: {cause}");
-            *self.shared.outcome.lock().unwrap().retries.entry(cause.clone()).or_default() += 1;
+            *self.sale_state.outcome.lock().unwrap().retries_by_cause.entry(cause.clone()).or_default() += 1;
             attempts.push(cause);
             tokio::time::sleep(retry_after.map_or(THINK_TIME, Duration::from_secs)).await;
         }

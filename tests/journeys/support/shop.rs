@@ -59,7 +59,7 @@ impl WebhookReceiver {
     }
 
     /// Returns the environment variable that makes usher send webhooks to this receiver.
-    pub(crate) fn setting(&self) -> (String, String) {
+    pub(crate) fn receiver_setting(&self) -> (String, String) {
         let receiver =
             format!("[{{name = \"shop\", url = \"{}\", secrets = [\"{SIGNING_SECRET}\"]}}]", self.url);
         ("USHER_WEBHOOKS__RECEIVERS".to_owned(), receiver)
@@ -78,7 +78,7 @@ impl WebhookReceiver {
     }
 
     /// Returns the type and data of each accepted webhook for `opening`, without duplicates.
-    pub(crate) fn payloads(&self, opening: &str) -> Vec<(String, Value)> {
+    pub(crate) fn received_payloads(&self, opening: &str) -> Vec<(String, Value)> {
         let (mut seen, received) = (HashSet::new(), self.received.lock().unwrap());
         let of_opening = received
             .iter()

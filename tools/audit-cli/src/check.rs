@@ -22,7 +22,7 @@ use super::views::{ViewComparison, ViewSnapshot};
 use super::{AuditError, EXIT_VIOLATION, LogOptions, evidence};
 
 /// Maximum number of example violations printed per rule.
-const MAX_EXAMPLES: usize = 5;
+const MAX_EXAMPLES_PER_RULE: usize = 5;
 /// How long to wait for the log to reach the position that the views report.
 const LOG_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -81,7 +81,7 @@ fn rule_findings(validator: &LogValidator) -> Vec<RuleFinding> {
     let mut examples: BTreeMap<Rule, Vec<String>> = BTreeMap::new();
     for violation in validator.referee.violations() {
         let examples = examples.entry(violation.broken.rule()).or_default();
-        if examples.len() < MAX_EXAMPLES {
+        if examples.len() < MAX_EXAMPLES_PER_RULE {
             examples.push(violation.to_string());
         }
     }
@@ -97,7 +97,7 @@ fn rule_findings(validator: &LogValidator) -> Vec<RuleFinding> {
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let (source, only) = (&options.source, options.opening.as_ref());
     let (read, screens, compared) = if let (Some(url), Some(opening)) = (&options.views, only) {
-        let (read, screens) = compared(config, source, url, opening).await?;
+        let (read, screens) = compare_views_with_log(config, source, url, opening).await?;
         (read, screens, evidence::EvidenceResults::default())
     } else {
         let (read, compared) = evidence::read(config, source, only, &options.evidence, |_| {}).await?;
@@ -107,7 +107,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     if let Some(opening) =
         options.opening.as_ref().filter(|_| openings == 0 && read.validator.referee.violation_count() == 0)
     {
-        return Err(reading::no_records(&read.location, opening));
+        return Err(reading::no_records_error(&read.location, opening));
     }
     if let Some(as_of) = source.as_of.as_ref().filter(|_| openings == 0) {
         return Err(AuditError::Asked(format!("{} has no opening before --as-of {as_of}", read.location)));
@@ -119,7 +119,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
             && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
             && compared.differences().next().is_none(),
         log: read.location.clone(),
-        as_of: as_of(&read),
+        as_of: format_position_reached(&read),
         openings,
         records: read.validator.records,
         void: read.validator.void,
@@ -139,7 +139,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
 }
 
 /// Reads the log, fetches the views, reads on to the views' position, and compares the two.
-async fn compared(
+async fn compare_views_with_log(
     config: &Config,
     source: &LogOptions,
     url: &str,
@@ -167,12 +167,12 @@ async fn compared(
     Ok((opened.finish()?, Some(screens.compare(&history))))
 }
 
-fn as_of(read: &ReadResult) -> String {
+fn format_position_reached(read: &ReadResult) -> String {
     let written = read.positions.iter().filter(|(_, position)| *position > 0);
     AsOf::several(written.copied().collect()).to_string()
 }
 
-fn duplicate_text(
+fn duplicate_showings_text(
     DuplicateShowings { external_id, showings, double_bookings }: &DuplicateShowings,
 ) -> String {
     let showings: Vec<String> = showings.iter().map(ToString::to_string).collect();
@@ -182,7 +182,8 @@ fn duplicate_text(
     }
     let seats = count_with_noun(double_bookings.len(), "seat was", "seats were");
     let mut text = format!("  BROKEN  {shared}; {seats} booked twice\n");
-    for DoubleBooking { seat, since, showings: [first, second] } in double_bookings.iter().take(MAX_EXAMPLES)
+    for DoubleBooking { seat, since, showings: [first, second] } in
+        double_bookings.iter().take(MAX_EXAMPLES_PER_RULE)
     {
         text +=
             &format!("            seat {seat} was booked in {second} at {since}, while booked in {first}\n");
@@ -196,7 +197,9 @@ fn result_line(says: &str, failures: u64, examples: &[String]) -> String {
         0 => format!("  held    {says}\n"),
         times => format!("  BROKEN  {says} ({})\n", count_with_noun(times, "violation", "violations")),
     };
-    text.extend(examples.iter().take(MAX_EXAMPLES).map(|example| format!("            {example}\n")));
+    text.extend(
+        examples.iter().take(MAX_EXAMPLES_PER_RULE).map(|example| format!("            {example}\n")),
+    );
     text
 }
 
@@ -267,7 +270,7 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
     text.extend(
         found.rules.iter().map(|finding| result_line(finding.says, finding.broken, &finding.examples)),
     );
-    text.extend(found.duplicates.iter().map(duplicate_text));
+    text.extend(found.duplicates.iter().map(duplicate_showings_text));
     if let Some(screens) = &found.screens {
         let (seats, tickets) = (
             count_with_noun(screens.seats, "seat", "seats"),

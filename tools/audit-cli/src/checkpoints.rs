@@ -47,7 +47,7 @@ pub(super) enum CheckpointError {
     #[error("{0}, line {1}: not a published head: {2}")]
     InvalidHead(PathBuf, usize, serde_json::Error),
     #[error("{0}: {1}")]
-    Checkpoint(PathBuf, String),
+    InvalidCheckpoint(PathBuf, String),
     #[error("{0} has no checkpoint: pass the directory that `usher audit watch --publish` writes")]
     NoCheckpoint(PathBuf),
     #[error("a checkpoint cannot be signed: {0}")]
@@ -59,7 +59,7 @@ pub(super) enum CheckpointError {
 /// The stored hashes of an append-only Merkle tree.
 #[derive(Debug, Default)]
 struct MerkleTree {
-    leaves: u64,
+    leaf_count: u64,
     hashes: Vec<Hash>,
 }
 
@@ -72,10 +72,10 @@ impl HashReader for MerkleTree {
 }
 
 impl MerkleTree {
-    fn add(&mut self, leaf: &str) -> Result<(), tlog_tiles::Error> {
-        let hashes = stored_hashes(self.leaves, leaf.as_bytes(), self)?;
+    fn add_leaf(&mut self, leaf: &str) -> Result<(), tlog_tiles::Error> {
+        let hashes = stored_hashes(self.leaf_count, leaf.as_bytes(), self)?;
         self.hashes.extend(hashes);
-        self.leaves += 1;
+        self.leaf_count += 1;
         Ok(())
     }
 }
@@ -84,13 +84,13 @@ impl MerkleTree {
 #[derive(Debug)]
 pub(super) struct VerifiedCheckpoint {
     /// The name of the log that the checkpoint is for.
-    pub(super) origin: String,
+    pub(super) log_name: String,
     /// Number of heads that the checkpoint covers.
-    pub(super) size: usize,
+    pub(super) head_count: usize,
     /// The names of the given witnesses that cosigned the checkpoint.
     pub(super) witnesses: Vec<String>,
     /// The signer names of signatures that could not be verified, because their keys were not given.
-    pub(super) unverified: Vec<String>,
+    pub(super) unverified_signers: Vec<String>,
 }
 
 /// The chain heads published in a directory, and their Merkle tree.
@@ -99,7 +99,7 @@ pub(super) struct PublishedTree {
     pub(super) heads: Vec<ChainHead>,
     tree: MerkleTree,
     /// The length of the heads file up to its last complete line.
-    complete_bytes: u64,
+    complete_lines_bytes: u64,
 }
 
 impl PublishedTree {
@@ -118,9 +118,9 @@ impl PublishedTree {
             published.heads.push(head);
             published
                 .tree
-                .add(leaf)
-                .map_err(|error| CheckpointError::Checkpoint(file.clone(), error.to_string()))?;
-            published.complete_bytes += line.len() as u64;
+                .add_leaf(leaf)
+                .map_err(|error| CheckpointError::InvalidCheckpoint(file.clone(), error.to_string()))?;
+            published.complete_lines_bytes += line.len() as u64;
         }
         Ok(published)
     }
@@ -144,7 +144,7 @@ impl PublishedTree {
         keys: &str,
         witnesses: &[WitnessKey],
     ) -> Result<VerifiedCheckpoint, CheckpointError> {
-        let invalid = |why: &str| CheckpointError::Checkpoint(file.to_owned(), why.to_owned());
+        let invalid = |why: &str| CheckpointError::InvalidCheckpoint(file.to_owned(), why.to_owned());
         let note = Note::from_bytes(text).map_err(|_| invalid("not a checkpoint"))?;
         let mut known: Vec<Box<dyn Verifier>> = Vec::new();
         for key in keys.lines().filter(|line| !line.trim().is_empty()) {
@@ -164,7 +164,7 @@ impl PublishedTree {
             others.retain(|other| (other.name(), other.id()) != (witness.name(), witness.key_id()));
         }
         let checkpoint = Checkpoint::from_bytes(note.text()).map_err(|_| invalid("not a checkpoint"))?;
-        if checkpoint.size() > self.tree.leaves {
+        if checkpoint.size() > self.tree.leaf_count {
             return Err(invalid("it covers more heads than are published"));
         }
         let root = tree_hash(checkpoint.size(), &self.tree).map_err(|error| invalid(&error.to_string()))?;
@@ -172,10 +172,10 @@ impl PublishedTree {
             return Err(invalid("the published heads are not those that were signed"));
         }
         Ok(VerifiedCheckpoint {
-            origin: checkpoint.origin().to_owned(),
-            size: usize::try_from(checkpoint.size()).unwrap_or(usize::MAX),
+            log_name: checkpoint.origin().to_owned(),
+            head_count: usize::try_from(checkpoint.size()).unwrap_or(usize::MAX),
             witnesses: cosigned,
-            unverified: others.iter().map(|other| other.name().to_owned()).collect(),
+            unverified_signers: others.iter().map(|other| other.name().to_owned()).collect(),
         })
     }
 
@@ -204,14 +204,14 @@ impl PublishedTree {
 /// Signs and publishes checkpoints of the audited log.
 pub(super) struct CheckpointPublisher {
     folder: PathBuf,
-    origin: String,
+    log_name: String,
     signer: StandardSigner,
-    published: PublishedTree,
+    published_tree: PublishedTree,
     /// The sequence number of each opening's last published head.
     last_published_seq: BTreeMap<OpeningId, u64>,
     witness: Option<Witness>,
     /// Whether the witness has yet to cosign the last checkpoint.
-    is_unwitnessed: bool,
+    needs_cosignature: bool,
 }
 
 /// A third party that cosigns a checkpoint if it is consistent with the earlier ones.
@@ -219,7 +219,7 @@ struct Witness {
     url: String,
     fetcher: Fetcher,
     /// The tree size of the last checkpoint that the witness cosigned.
-    known_size: u64,
+    known_tree_size: u64,
 }
 
 impl CheckpointPublisher {
@@ -260,25 +260,25 @@ impl CheckpointPublisher {
             newest.insert(head.opening.clone(), head.seq);
         }
         let witness =
-            witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, known_size: 0 })).transpose();
+            witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, known_tree_size: 0 })).transpose();
         let witness = witness.map_err(|error: rustls::Error| signing_error(&error.to_string()))?;
         // Resend the last checkpoint, because the witness may be new or may have been down when it was
         // published.
         let is_unwitnessed = witness.is_some() && !newest.is_empty();
         Ok(Self {
             folder,
-            origin: name.to_owned(),
+            log_name: name.to_owned(),
             signer,
-            published,
+            published_tree: published,
             last_published_seq: newest,
             witness,
-            is_unwitnessed,
+            needs_cosignature: is_unwitnessed,
         })
     }
 
     /// Returns all heads published so far.
     pub(super) fn heads(&self) -> impl Iterator<Item = ChainHead> {
-        self.published.heads.iter().cloned()
+        self.published_tree.heads.iter().cloned()
     }
 
     /// Publishes the heads of the chains that have advanced. Returns whether a checkpoint was published.
@@ -289,24 +289,24 @@ impl CheckpointPublisher {
         let has_advanced =
             |head: &ChainHead| self.last_published_seq.get(&head.opening).is_none_or(|seq| *seq < head.seq);
         let mut new: Vec<ChainHead> = heads.filter(has_advanced).collect();
-        if new.is_empty() && !self.is_unwitnessed {
+        if new.is_empty() && !self.needs_cosignature {
             return Ok(false);
         }
         new.sort_by(|a, b| a.opening.cmp(&b.opening));
-        self.append(new)?;
-        self.is_unwitnessed = self.witness.is_some();
+        self.append_heads(new)?;
+        self.needs_cosignature = self.witness.is_some();
         let note = self.sign_checkpoint()?;
         self.write_checkpoint(&note)?;
         let witnessed = match &mut self.witness {
-            Some(witness) => witness.cosign(&self.published.tree, note).await?,
+            Some(witness) => witness.cosign(&self.published_tree.tree, note).await?,
             None => return Ok(true),
         };
         self.write_checkpoint(&witnessed)?;
-        self.is_unwitnessed = false;
+        self.needs_cosignature = false;
         Ok(true)
     }
 
-    fn append(&mut self, heads: Vec<ChainHead>) -> Result<(), CheckpointError> {
+    fn append_heads(&mut self, heads: Vec<ChainHead>) -> Result<(), CheckpointError> {
         let path = self.folder.join(HEADS_FILE);
         let failed = |error| CheckpointError::File(path.clone(), error);
         let mut lines = String::new();
@@ -319,24 +319,27 @@ impl CheckpointPublisher {
         let mut file =
             OpenOptions::new().create(true).write(true).truncate(false).open(&path).map_err(failed)?;
         // Truncate any incomplete line that an interrupted write left behind.
-        file.set_len(self.published.complete_bytes).map_err(failed)?;
+        file.set_len(self.published_tree.complete_lines_bytes).map_err(failed)?;
         std::io::Seek::seek(&mut file, std::io::SeekFrom::End(0)).map_err(failed)?;
         file.write_all(lines.as_bytes()).and_then(|()| file.sync_all()).map_err(failed)?;
         for (head, leaf) in heads.into_iter().zip(lines.lines()) {
-            self.published.tree.add(leaf).map_err(|error| CheckpointError::Signing(error.to_string()))?;
+            self.published_tree
+                .tree
+                .add_leaf(leaf)
+                .map_err(|error| CheckpointError::Signing(error.to_string()))?;
             self.last_published_seq.insert(head.opening.clone(), head.seq);
-            self.published.heads.push(head);
+            self.published_tree.heads.push(head);
         }
-        self.published.complete_bytes += lines.len() as u64;
+        self.published_tree.complete_lines_bytes += lines.len() as u64;
         Ok(())
     }
 
     fn sign_checkpoint(&self) -> Result<Note, CheckpointError> {
-        let tree = &self.published.tree;
+        let tree = &self.published_tree.tree;
         let signing_error = |error: &dyn std::fmt::Display| CheckpointError::Signing(error.to_string());
-        let root = tree_hash(tree.leaves, tree).map_err(|error| signing_error(&error))?;
-        let checkpoint =
-            Checkpoint::new(&self.origin, tree.leaves, root, "").map_err(|error| signing_error(&error))?;
+        let root = tree_hash(tree.leaf_count, tree).map_err(|error| signing_error(&error))?;
+        let checkpoint = Checkpoint::new(&self.log_name, tree.leaf_count, root, "")
+            .map_err(|error| signing_error(&error))?;
         let mut note = Note::new(&checkpoint.to_bytes(), &[]).map_err(|error| signing_error(&error))?;
         note.add_sigs(&[&self.signer]).map_err(|error| signing_error(&error))?;
         Ok(note)
@@ -361,9 +364,9 @@ impl Witness {
     async fn cosign(&mut self, tree: &MerkleTree, note: Note) -> Result<Note, CheckpointError> {
         let failed = |why: String| CheckpointError::Witness(self.url.clone(), why);
         for _ in 0..2 {
-            let mut body = format!("old {}\n", self.known_size);
-            if self.known_size > 0 {
-                let proof = prove_tree(tree.leaves, self.known_size, tree)
+            let mut body = format!("old {}\n", self.known_tree_size);
+            if self.known_tree_size > 0 {
+                let proof = prove_tree(tree.leaf_count, self.known_tree_size, tree)
                     .map_err(|error| failed(error.to_string()))?;
                 proof.iter().for_each(|hash| body += &format!("{hash}\n"));
             }
@@ -377,14 +380,16 @@ impl Witness {
             let response_text = String::from_utf8_lossy(&response_text).into_owned();
             match status {
                 StatusCode::OK => {
-                    self.known_size = tree.leaves;
+                    self.known_tree_size = tree.leaf_count;
                     let signed = [&note.to_bytes()[..], response_text.as_bytes()].concat();
                     return Note::from_bytes(&signed)
                         .map_err(|_| failed("its response is not a signature".to_owned()));
                 }
                 // A 409 response states the tree size that the witness knows. Retry from that size.
                 StatusCode::CONFLICT => match response_text.trim().parse() {
-                    Ok(size) if size <= tree.leaves && size != self.known_size => self.known_size = size,
+                    Ok(size) if size <= tree.leaf_count && size != self.known_tree_size => {
+                        self.known_tree_size = size
+                    }
                     _ => {
                         return Err(failed(format!(
                             "it has witnessed a different log: {}",

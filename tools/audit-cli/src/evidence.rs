@@ -82,19 +82,19 @@ impl CheckedCheckpoints {
                 Err(why) => found.differences.push(why.to_string()),
             }
         }
-        found.signed = signed.iter().map(|checkpoint| checkpoint.size).max().unwrap_or(0);
+        found.signed = signed.iter().map(|checkpoint| checkpoint.head_count).max().unwrap_or(0);
         for name in witnesses.iter().map(Verifier::name) {
             let cosigned =
                 signed.iter().filter(|checkpoint| checkpoint.witnesses.iter().any(|it| it == name));
-            match cosigned.map(|checkpoint| checkpoint.size).max() {
+            match cosigned.map(|checkpoint| checkpoint.head_count).max() {
                 Some(size) => found.signed = found.signed.min(size),
                 None => found.differences.push(format!("no checkpoint is cosigned with the key of {name}")),
             }
         }
         for checkpoint in signed {
-            found.origins.insert(checkpoint.origin);
+            found.origins.insert(checkpoint.log_name);
             found.witnesses.extend(checkpoint.witnesses);
-            found.unverified.extend(checkpoint.unverified);
+            found.unverified.extend(checkpoint.unverified_signers);
         }
         Ok((found, published.heads))
     }
@@ -133,7 +133,7 @@ pub(super) async fn read(
     options: &Options,
     mut each: impl FnMut(&RecordClass<'_>),
 ) -> Result<(ReadResult, EvidenceResults), AuditError> {
-    let extracted = reading::extract_at(config, source)?.map(|extract| extract.header.opening);
+    let extracted = reading::open_if_extract(config, source)?.map(|extract| extract.header.opening);
     let only = only.or(extracted.as_ref());
     let applies = |head: &ChainHead| {
         only.is_none_or(|only| *only == head.opening)
@@ -200,21 +200,23 @@ mod tests {
     use super::*;
 
     // Published by `usher audit watch`, and cosigned by litewitness 0.6.1.
-    const HEADS: &str = r#"{"opening":"concert","partition":12,"position":2,"seq":1,"chain":"a53c11e8a4c19d248bbebe04e862b5a992bacd1a5eb60b7f23c9c1e8123a626b"}
+    const SAMPLE_HEADS_FILE: &str = r#"{"opening":"concert","partition":12,"position":2,"seq":1,"chain":"a53c11e8a4c19d248bbebe04e862b5a992bacd1a5eb60b7f23c9c1e8123a626b"}
 "#;
-    const KEYS: &str = "usher+2485bb97+AQPzOn5lHILgd9QJ0pJzMVAGBpkrrwcmxGLsaXFlwB3R";
-    const CHECKPOINT: &str = "usher
+    const SAMPLE_KEYS_FILE: &str = "usher+2485bb97+AQPzOn5lHILgd9QJ0pJzMVAGBpkrrwcmxGLsaXFlwB3R";
+    const COSIGNED_CHECKPOINT: &str = "usher
 1
 SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
 
 — usher JIW7l947rST7DNq9od30tvTS5niQofu8dqzUvRZNoyqvbzXGcJYquNuSgcztWqLVTMhCf62egoYfnbTdwaJ0h6Zn1Ac=
 — witness.example maHNBwAAAABrL1LapKt9GyxiHjNyI7M7HVo50vTQKAv8X8c57kjXV81zaQ5gtZHtLBvCTt+1IQfSCO0cHdYhtaqgS+MyBFvDxcK8DA==
 ";
-    const WITNESS: &str = "witness.example+99a1cd07+BBYyxJn4p8Bcte1nj3miybePKpLGSyQWqV5JGDjvcO4U";
+    const WITNESS_PUBLIC_KEY: &str = "witness.example+99a1cd07+BBYyxJn4p8Bcte1nj3miybePKpLGSyQWqV5JGDjvcO4U";
 
-    fn read(checkpoint: &str, witnesses: &[&str]) -> CheckedCheckpoints {
+    fn check_checkpoint(checkpoint: &str, witnesses: &[&str]) -> CheckedCheckpoints {
         let folder = tempfile::tempdir().unwrap();
-        for (name, text) in [("heads.jsonl", HEADS), ("keys", KEYS), ("checkpoint", checkpoint)] {
+        for (name, text) in
+            [("heads.jsonl", SAMPLE_HEADS_FILE), ("keys", SAMPLE_KEYS_FILE), ("checkpoint", checkpoint)]
+        {
             std::fs::write(folder.path().join(name), text).unwrap();
         }
         let witnesses: Vec<WitnessKey> = witnesses.iter().map(|key| key.parse().unwrap()).collect();
@@ -224,14 +226,16 @@ SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
     #[test]
     fn a_cosignature_counts_only_if_the_witnesss_own_key_verifies_it() {
         let name = BTreeSet::from(["witness.example".to_owned()]);
-        let verified = read(CHECKPOINT, &[WITNESS]);
+        let verified = check_checkpoint(COSIGNED_CHECKPOINT, &[WITNESS_PUBLIC_KEY]);
         assert_eq!((verified.signed, &verified.witnesses, verified.differences), (1, &name, vec![]));
-        let unchecked = read(CHECKPOINT, &[]);
+        let unchecked = check_checkpoint(COSIGNED_CHECKPOINT, &[]);
         assert_eq!((unchecked.witnesses, unchecked.unverified), (BTreeSet::new(), name));
-        let backdated = read(&CHECKPOINT.replace("AAABrL1La", "AAABrL1Ka"), &[WITNESS]);
+        let backdated =
+            check_checkpoint(&COSIGNED_CHECKPOINT.replace("AAABrL1La", "AAABrL1Ka"), &[WITNESS_PUBLIC_KEY]);
         assert!(backdated.differences[0].ends_with("the cosignature of witness.example is invalid"));
-        let stripped = read(CHECKPOINT.split("— witness").next().unwrap(), &[WITNESS]);
+        let stripped =
+            check_checkpoint(COSIGNED_CHECKPOINT.split("— witness").next().unwrap(), &[WITNESS_PUBLIC_KEY]);
         assert_eq!(stripped.differences, ["no checkpoint is cosigned with the key of witness.example"]);
-        assert!(WITNESS.replace("witness", "other").parse::<WitnessKey>().is_err());
+        assert!(WITNESS_PUBLIC_KEY.replace("witness", "other").parse::<WitnessKey>().is_err());
     }
 }

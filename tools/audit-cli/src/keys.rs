@@ -22,7 +22,7 @@ pub struct Options {
 }
 
 pub(super) async fn run(config: &Config, Options { source, json }: Options) -> Result<ExitCode, AuditError> {
-    if let Some(extract) = reading::extract_at(config, &source)? {
+    if let Some(extract) = reading::open_if_extract(config, &source)? {
         if super::write_json(&Vec::<KeyChange>::new(), json.as_deref())? {
             return Ok(ExitCode::SUCCESS);
         }

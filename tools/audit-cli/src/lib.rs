@@ -173,7 +173,7 @@ pub fn exit_code(result: Result<ExitCode, AuditError>) -> ExitCode {
 
 /// Reads the log and returns the history of one opening.
 pub async fn read_history(config: &Config, options: &OpeningOptions) -> Result<History, AuditError> {
-    reading::history(config, options).await.map(|(history, _)| history)
+    reading::read_opening_history(config, options).await.map(|(history, _)| history)
 }
 
 /// Writes `value` as JSON to `file`, if one is given. Returns true if it went to standard output, in which

@@ -47,7 +47,7 @@ pub(super) fn log_location(config: &Config, source: &LogOptions) -> Location {
 }
 
 /// The extract that `--log` names, if it names one.
-pub(super) fn extract_at(config: &Config, source: &LogOptions) -> Result<Option<Extract>, AuditError> {
+pub(super) fn open_if_extract(config: &Config, source: &LogOptions) -> Result<Option<Extract>, AuditError> {
     LogStorage::from_location(config, &log_location(config, source))
         .and_then(|origin| origin.extract())
         .map_err(AuditError::log)
@@ -59,15 +59,15 @@ pub(super) struct LogReader {
     pub(super) location: String,
     pub(super) positions: Vec<(Partition, Offset)>,
     /// The log's partition count.
-    pub(super) partitions: u32,
+    pub(super) partition_count: u32,
     pub(super) excluded_records: Vec<(Partition, Offset)>,
     only_opening: Option<OpeningId>,
     /// The extract's trailer, which says where it ends, if the log is an extract.
     extract_trailer: Option<Trailer>,
-    reading: RecordReader,
+    record_reader: RecordReader,
     /// The end of the log (`Ok`) or a read error that followed the last batch, to be returned by the next
     /// call.
-    interruption: Option<Result<(), AuditError>>,
+    pending_end_or_error: Option<Result<(), AuditError>>,
 }
 
 impl LogReader {
@@ -127,18 +127,18 @@ impl LogReader {
             validator: judge,
             location: place.to_string(),
             positions,
-            partitions,
+            partition_count: partitions,
             excluded_records: pass_over,
             only_opening: only,
             extract_trailer: extracted,
-            reading,
-            interruption: None,
+            record_reader: reading,
+            pending_end_or_error: None,
         })
     }
 
     /// Returns the raw record source, for a caller that does not validate the records.
     pub(super) fn source(&mut self) -> &mut dyn usher_log::copy::Source {
-        self.reading.source()
+        self.record_reader.source()
     }
 
     /// Adds a published head for the log to match. A receipt issued after an extract was made has a later
@@ -157,12 +157,12 @@ impl LogReader {
         as_of: Option<&AsOf>,
         each: &mut impl FnMut(&RecordClass<'_>),
     ) -> Result<bool, AuditError> {
-        if let Some(interruption) = self.interruption.take() {
+        if let Some(interruption) = self.pending_end_or_error.take() {
             return interruption.map(|()| false);
         }
         let batches = self.read_ahead(as_of).await;
         if batches.is_empty()
-            && let Some(interruption) = self.interruption.take()
+            && let Some(interruption) = self.pending_end_or_error.take()
         {
             return interruption.map(|()| false);
         }
@@ -187,10 +187,10 @@ impl LogReader {
     async fn read_ahead(&mut self, as_of: Option<&AsOf>) -> BTreeMap<Partition, Vec<StoredRecord>> {
         let (mut batches, mut size) = (BTreeMap::<_, Vec<_>>::new(), 0);
         while size < BATCH_BYTES {
-            let Appended { partition, mut records } = match self.reading.source().more().await {
+            let Appended { partition, mut records } = match self.record_reader.source().more().await {
                 Ok(Some(appended)) => appended,
                 other => {
-                    self.interruption = Some(other.map(drop).map_err(AuditError::log));
+                    self.pending_end_or_error = Some(other.map(drop).map_err(AuditError::log));
                     break;
                 }
             };
@@ -211,12 +211,12 @@ impl LogReader {
 
     /// Whether everything before `position` was read.
     pub(super) fn has_reached(&self, partition: Partition, position: Offset) -> bool {
-        self.positions.iter().any(|(of, end)| *of == partition && reaches(*end, position))
+        self.positions.iter().any(|(of, end)| *of == partition && covers_position(*end, position))
     }
 
     /// Stops reading and returns the result.
     pub(super) fn finish(self) -> Result<ReadResult, AuditError> {
-        let Self { validator: judge, location: place, positions, mut reading, .. } = self;
+        let Self { validator: judge, location: place, positions, record_reader: mut reading, .. } = self;
         let is_cut = match &mut reading {
             RecordReader::File(source) => source.is_truncated().map_err(AuditError::log)?,
             RecordReader::Log(_) | RecordReader::Extract(_) => false,
@@ -226,12 +226,12 @@ impl LogReader {
 
     /// Returns whether a read error may be temporary, which is so for Kafka but not for files.
     pub(super) fn is_retryable(&self) -> bool {
-        matches!(self.reading, RecordReader::Log(_))
+        matches!(self.record_reader, RecordReader::Log(_))
     }
 
     /// Returns the amount read so far and the total.
     pub(super) fn progress(&mut self) -> (u64, u64) {
-        self.reading.source().so_far()
+        self.record_reader.source().so_far()
     }
 }
 
@@ -251,7 +251,7 @@ pub(super) async fn read(
     progress_bar.finish();
     if let Some(as_of) = &source.as_of {
         let ends = &reader.positions;
-        let behind = ends.iter().find(|(partition, end)| !reaches(*end, as_of.position(*partition)));
+        let behind = ends.iter().find(|(partition, end)| !covers_position(*end, as_of.position(*partition)));
         if let Some((partition, end)) = behind {
             return Err(AuditError::Log(format!(
                 "the log ends at {partition}.{end}, before --as-of {as_of}"
@@ -263,7 +263,7 @@ pub(super) async fn read(
 
 /// Returns whether reading up to `end` covers `position`. It may be one further, where Kafka wrote a control
 /// record.
-fn reaches(end: Offset, position: Offset) -> bool {
+fn covers_position(end: Offset, position: Offset) -> bool {
     end + 1 >= position
 }
 
@@ -277,19 +277,19 @@ pub(super) fn apply_to_history(history: &mut History, class: &RecordClass<'_>) {
 }
 
 /// Reads the log and builds the history of one opening.
-pub(super) async fn history(
+pub(super) async fn read_opening_history(
     config: &Config,
     of: &OpeningOptions,
 ) -> Result<(History, ReadResult), AuditError> {
     let (mut history, reader) = (History::default(), LogReader::new(config, &of.source, Some(&of.opening))?);
     let read = read(reader, &of.source, |class| apply_to_history(&mut history, class)).await?;
     if history.records == 0 {
-        return Err(no_records(&read.location, &of.opening));
+        return Err(no_records_error(&read.location, &of.opening));
     }
     Ok((history, read))
 }
 
-pub(super) fn no_records(place: &str, opening: &OpeningId) -> AuditError {
+pub(super) fn no_records_error(place: &str, opening: &OpeningId) -> AuditError {
     AuditError::Asked(format!("{place} has no records of opening `{opening}`"))
 }
 

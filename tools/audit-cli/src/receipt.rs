@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::Args;
 use secrecy::SecretString;
 use usher_audit::formatting::{count_with_noun, format_count};
-use usher_backup::inventory::RECEIPT_KEY;
+use usher_backup::inventory::RECEIPT_KEY_FILE;
 use usher_backup::logs::Location;
 use usher_backup::{log_copy, logs};
 use usher_config::Config;
@@ -37,7 +37,7 @@ pub(super) fn local_receipt_keys(
     source: &LogOptions,
 ) -> Result<Vec<(String, SecretString)>, AuditError> {
     let generated = match reading::log_location(config, source) {
-        Location::Directory(dir) => std::fs::read_to_string(dir.join(RECEIPT_KEY)).ok(),
+        Location::Directory(dir) => std::fs::read_to_string(dir.join(RECEIPT_KEY_FILE)).ok(),
         Location::File(_) | Location::Kafka(_) => None,
     };
     let generated = generated.map(|secret| SecretString::from(secret.trim().to_owned()));

@@ -22,7 +22,7 @@ use super::{AuditError, LogOptions};
 #[derive(Default)]
 pub(super) struct ReceiptChecker {
     openings: BTreeMap<OpeningId, OpeningReceipts>,
-    skipped: usize,
+    skipped_receipt_count: usize,
 }
 
 #[derive(Default)]
@@ -72,7 +72,7 @@ impl ReceiptChecker {
                 Some(head) => {
                     loaded.openings.entry(head.opening.clone()).or_default().receipts.push((head, receipt))
                 }
-                None => loaded.skipped += 1,
+                None => loaded.skipped_receipt_count += 1,
             }
         }
         if lines.is_empty() {
@@ -100,7 +100,8 @@ impl ReceiptChecker {
     pub(super) fn finish(self, checker: &RuleChecker) -> CheckedReceipts {
         let changes: Vec<_> =
             checker.violations().iter().filter(|it| it.broken.rule() == Rule::Unchanged).collect();
-        let mut checked = CheckedReceipts { receipts: 0, skipped: self.skipped, differences: Vec::new() };
+        let mut checked =
+            CheckedReceipts { receipts: 0, skipped: self.skipped_receipt_count, differences: Vec::new() };
         for (id, mut opening) in self.openings {
             opening.compare_up_to(Offset::MAX);
             checked.receipts += opening.receipts.len();
@@ -121,11 +122,11 @@ impl OpeningReceipts {
     fn compare_up_to(&mut self, position: Offset) {
         let due =
             self.receipts[self.differences.len()..].iter().take_while(|(head, _)| head.position <= position);
-        self.differences.extend(due.map(|(_, receipt)| difference(receipt, &self.history)));
+        self.differences.extend(due.map(|(_, receipt)| describe_receipt_mismatch(receipt, &self.history)));
     }
 }
 
-fn difference(receipt: &Receipt, history: &History) -> Option<String> {
+fn describe_receipt_mismatch(receipt: &Receipt, history: &History) -> Option<String> {
     let Some(visitor) = history.find(&receipt.ticket).map(|at| &history.visitors[at as usize]) else {
         return Some("it had not joined according to the log".to_owned());
     };

@@ -38,7 +38,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
     let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
     if history.records == 0 {
-        return Err(reading::no_records(&read.location, opening));
+        return Err(reading::no_records_error(&read.location, opening));
     }
     // The report shows a log that differs from the evidence, but must not cite evidence that is itself invalid.
     let is_changed = read.validator.referee.violations_of_rule(Rule::Unchanged) > 0;

@@ -45,7 +45,7 @@ impl MultiOpeningOptions {
         mut each: impl FnMut(&TableSource) -> Result<(), AuditError>,
     ) -> Result<(), AuditError> {
         let first = LogReader::new(config, &self.source, None)?;
-        let (place, partitions) = (first.location.clone(), first.partitions);
+        let (place, partitions) = (first.location.clone(), first.partition_count);
         // Determine the available partitions, because an extract has only one.
         let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
         drop(first);
@@ -68,7 +68,7 @@ impl MultiOpeningOptions {
                 reading::read(reader, &self.source, note).await?;
             }
             if let Some(missing) = named.into_iter().find(|id| !found.contains_key(id)) {
-                return Err(reading::no_records(&place, missing));
+                return Err(reading::no_records_error(&place, missing));
             }
             is_empty &= found.is_empty();
             found.into_values().try_for_each(|opening| each(&opening))?;

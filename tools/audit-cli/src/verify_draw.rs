@@ -51,7 +51,7 @@ impl VerifyDraw {
             Err(error) => Err(InputError::Runtime(error)),
         };
         match read {
-            Ok(DrawDocuments { draw: published, cohort, proofs, saved }) => {
+            Ok(DrawDocuments { draw: published, cohort, proofs, saved_draws: saved }) => {
                 let mut checks =
                     draw::run_checks(&PublishedDraw { draw: &published, cohort: &cohort, proofs: &proofs });
                 for (file, saved) in self.saved.iter().zip(&saved) {
@@ -83,7 +83,7 @@ impl VerifyDraw {
             let saved_copy = self.load_document(&fetcher, Some(file), "").await?;
             saved.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
         }
-        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved })
+        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved_draws: saved })
     }
 
     /// Loads a document from `file` if given, or else from `path` under the opening's URL.
@@ -125,7 +125,7 @@ struct DrawDocuments {
     draw: Draw,
     cohort: Vec<u8>,
     proofs: Vec<Proof>,
-    saved: Vec<Draw>,
+    saved_draws: Vec<Draw>,
 }
 
 fn parse_json<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, InputError> {

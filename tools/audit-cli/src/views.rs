@@ -58,9 +58,9 @@ struct TicketResponse {
 /// The query API's responses for one opening. Each response is as of its own log position.
 pub(super) struct ViewSnapshot {
     fetcher: Fetcher,
-    opening: String,
+    opening_url: String,
     status: StatusResponse,
-    maps: Vec<SeatMapResponse>,
+    seat_maps: Vec<SeatMapResponse>,
     tickets: Vec<(u32, TicketResponse)>,
 }
 
@@ -69,12 +69,15 @@ impl ViewSnapshot {
     pub(super) async fn fetch(url: &str, opening: &str, history: &History) -> Result<Self, AuditError> {
         let fetcher = Fetcher::new().map_err(AuditError::bad_request)?;
         let opening = format!("{}/v1/openings/{opening}", url.trim_end_matches('/'));
-        let status = get(&fetcher, &opening).await?;
+        let status = fetch_json(&fetcher, &opening).await?;
         let mut maps = Vec::new();
         for shown in &history.halls.showings {
-            maps.push(get(&fetcher, &format!("{opening}/showings/{}/seats", shown.showing.showing)).await?);
+            maps.push(
+                fetch_json(&fetcher, &format!("{opening}/showings/{}/seats", shown.showing.showing)).await?,
+            );
         }
-        let mut screens = Self { fetcher, opening, status, maps, tickets: Vec::new() };
+        let mut screens =
+            Self { fetcher, opening_url: opening, status, seat_maps: maps, tickets: Vec::new() };
         screens.fetch_tickets(history).await?;
         Ok(screens)
     }
@@ -82,15 +85,16 @@ impl ViewSnapshot {
     async fn fetch_tickets(&mut self, history: &History) -> Result<(), AuditError> {
         let step = history.visitors.len().div_ceil(MAX_SAMPLED_TICKETS).max(1);
         for (at, visitor) in (0_u32..).zip(&history.visitors).step_by(step) {
-            let url = format!("{}/tickets/{}", self.opening, visitor.ticket);
-            self.tickets.push((at, get(&self.fetcher, &url).await?));
+            let url = format!("{}/tickets/{}", self.opening_url, visitor.ticket);
+            self.tickets.push((at, fetch_json(&self.fetcher, &url).await?));
         }
         Ok(())
     }
 
     /// Returns the highest log position among the responses.
     pub(super) fn newest_position(&self, partition: Partition) -> Offset {
-        let all = self.maps.iter().map(|map| &map.as_of).chain(self.tickets.iter().map(|(_, it)| &it.as_of));
+        let all =
+            self.seat_maps.iter().map(|map| &map.as_of).chain(self.tickets.iter().map(|(_, it)| &it.as_of));
         all.chain([&self.status.as_of]).map(|as_of| as_of.position(partition)).max().unwrap_or(0)
     }
 
@@ -115,7 +119,7 @@ impl ViewSnapshot {
                 add_difference(format!("{shown} are shown as {state}, and {logged} are"));
             }
         }
-        for (showing, map) in (0_u32..).zip(&self.maps) {
+        for (showing, map) in (0_u32..).zip(&self.seat_maps) {
             let Some(shown) = history.halls.showing_at(showing) else { continue };
             let logged_states = history.seats_at(showing, at(&map.as_of));
             if map.seats.len() != logged_states.len() {
@@ -151,7 +155,7 @@ impl ViewSnapshot {
     }
 }
 
-async fn get<T: DeserializeOwned>(fetcher: &Fetcher, url: &str) -> Result<T, AuditError> {
+async fn fetch_json<T: DeserializeOwned>(fetcher: &Fetcher, url: &str) -> Result<T, AuditError> {
     let body = fetcher.get(url, MAX_RESPONSE_BYTES, REQUEST_TIMEOUT).await;
     let body = body.map_err(|error| AuditError::Asked(format!("{url}: {error}")))?;
     serde_json::from_slice(&body)

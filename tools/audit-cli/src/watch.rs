@@ -52,9 +52,9 @@ pub struct Options {
 struct PublishSchedule {
     publisher: CheckpointPublisher,
     interval: Duration,
-    next_at: Instant,
+    next_publish_at: Instant,
     /// Whether the last attempt to publish failed.
-    failed: bool,
+    last_attempt_failed: bool,
 }
 
 impl PublishSchedule {
@@ -71,24 +71,24 @@ impl PublishSchedule {
         Ok(Some(Self {
             publisher: publisher.map_err(AuditError::bad_request)?,
             interval: every,
-            next_at: next,
-            failed: false,
+            next_publish_at: next,
+            last_attempt_failed: false,
         }))
     }
 
     /// Publishes a checkpoint if the interval has passed. Call this only when the whole log has been read.
     async fn publish_if_due(&mut self, validator: &LogValidator) {
-        if Instant::now() < self.next_at {
+        if Instant::now() < self.next_publish_at {
             return;
         }
-        self.next_at = Instant::now() + self.interval;
+        self.next_publish_at = Instant::now() + self.interval;
         let published = self.publisher.publish(validator.heads()).await;
         if let Err(fault) = &published
-            && !self.failed
+            && !self.last_attempt_failed
         {
             warn!(%fault, "failed to publish or witness a checkpoint; retrying with the next one");
         }
-        self.failed = published.is_err();
+        self.last_attempt_failed = published.is_err();
     }
 }
 
@@ -129,11 +129,11 @@ struct LogFollower<'a> {
     source: &'a LogOptions,
     reader: LogReader,
     /// The inode and path of the log's file, unless it is in Kafka.
-    file: Option<(u64, PathBuf)>,
+    file_inode_and_path: Option<(u64, PathBuf)>,
     /// Number of consecutive reads that found no new records.
-    idle_reads: u32,
+    consecutive_idle_reads: u32,
     /// Number of violations already reported, by rule.
-    reported: BTreeMap<Rule, u64>,
+    reported_violation_counts: BTreeMap<Rule, u64>,
     has_violations: bool,
 }
 
@@ -145,7 +145,7 @@ impl<'a> LogFollower<'a> {
         heads: impl Iterator<Item = ChainHead>,
     ) -> Result<Self, AuditError> {
         let file = match reading::log_location(config, source) {
-            Location::Directory(dir) => Some(dir.join(inventory::LOG)),
+            Location::Directory(dir) => Some(dir.join(inventory::LOG_FILE)),
             Location::File(file) => Some(file),
             Location::Kafka(_) => None,
         };
@@ -156,32 +156,33 @@ impl<'a> LogFollower<'a> {
             config,
             source,
             reader: opened,
-            file,
-            idle_reads: 0,
-            reported: BTreeMap::new(),
+            file_inode_and_path: file,
+            consecutive_idle_reads: 0,
+            reported_violation_counts: BTreeMap::new(),
             has_violations: false,
         })
     }
 
     /// Returns whether the log has become shorter than what was read, or its file was replaced.
-    fn is_replaced(&mut self) -> bool {
+    fn was_log_replaced(&mut self) -> bool {
         let (read, all) = self.reader.progress();
-        match &self.file {
+        match &self.file_inode_and_path {
             Some((inode, file)) => file.metadata().is_ok_and(|now| now.ino() != *inode || now.len() < read),
             // Wait for the second idle read, because only that one refreshes Kafka's end offsets.
-            None => self.idle_reads > 1 && all < read,
+            None => self.consecutive_idle_reads > 1 && all < read,
         }
     }
 
     /// Validates the next records. Returns false if there are none.
-    async fn advance(&mut self) -> Result<bool, AuditError> {
-        if self.is_replaced() {
+    async fn validate_new_records(&mut self) -> Result<bool, AuditError> {
+        if self.was_log_replaced() {
             warn!("the log was replaced or shortened; checking it again against what was read before");
             let reopened = Self::open(self.config, self.source, self.reader.validator.heads())?;
             *self = Self { has_violations: self.has_violations, ..reopened };
         }
         let has_more = self.reader.validate_next_batch(None, &mut |_| {}).await?;
-        self.idle_reads = if has_more { 0 } else { self.idle_reads.saturating_add(1) };
+        self.consecutive_idle_reads =
+            if has_more { 0 } else { self.consecutive_idle_reads.saturating_add(1) };
         if !has_more {
             // Every published head predates this read, so one that was not reached is missing from the log.
             self.reader.validator.finish();
@@ -189,7 +190,7 @@ impl<'a> LogFollower<'a> {
         self.has_violations |= self.reader.validator.referee.violation_count() > 0;
         let (read, all) = self.reader.progress();
         metrics::set_audit_lag(all.saturating_sub(read));
-        report_new_violations(&self.reader, &mut self.reported);
+        report_new_violations(&self.reader, &mut self.reported_violation_counts);
         Ok(has_more)
     }
 }
@@ -202,7 +203,7 @@ async fn watch(
 ) -> Result<(), AuditError> {
     let mut is_unreadable = false;
     loop {
-        let has_more = match follower.advance().await {
+        let has_more = match follower.validate_new_records().await {
             Ok(has_more) => has_more,
             Err(AuditError::Log(why)) if follower.reader.is_retryable() => {
                 if !std::mem::replace(&mut is_unreadable, true) {

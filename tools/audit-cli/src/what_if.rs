@@ -44,7 +44,7 @@ struct OutcomeComparison {
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
-    let (history, _) = reading::history(config, &options.of).await?;
+    let (history, _) = reading::read_opening_history(config, &options.of).await?;
     let rules = RuleOverrides {
         capacity: options.capacity,
         admissions_per_minute: options.rate,

@@ -42,7 +42,7 @@ struct ExplainTarget {
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let Options { of, what, at, lang } = options;
     let language = lang.into();
-    let (history, _) = reading::history(config, &of).await?;
+    let (history, _) = reading::read_opening_history(config, &of).await?;
     let clock = &of.time_zone;
     let at = at.map(|at| clock.parse(&at, history.began_at())).transpose().map_err(AuditError::Asked)?;
     let explainer = Explainer { history: &history, clock }.in_language(language);

@@ -13,7 +13,7 @@ use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
 use usher_runtime::{RoleError, connect, other_error};
 
-use crate::log_copy::Home;
+use crate::log_copy::StateStore;
 
 /// How long to wait for Kafka to acknowledge a record. It is long because no visitor waits for a copy.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(120);
@@ -74,7 +74,7 @@ impl Cluster {
         ensure_topics(&self.kafka).await.map(drop).map_err(other_error)
     }
 
-    pub(crate) fn home(&self) -> Option<Home<'_>> {
-        Some(Home::Database(self.pool.as_ref()?, self.partitions()))
+    pub(crate) fn home(&self) -> Option<StateStore<'_>> {
+        Some(StateStore::Database(self.pool.as_ref()?, self.partitions()))
     }
 }

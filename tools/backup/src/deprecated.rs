@@ -10,6 +10,18 @@ pub(crate) mod extract {
 }
 
 pub(crate) mod inventory {
+    #[deprecated(note = "renamed to `LOG_FILE`")]
+    pub const LOG: &str = crate::inventory::LOG_FILE;
+    #[deprecated(note = "renamed to `DRAW_KEY_FILE`")]
+    pub const DRAW_KEY: &str = crate::inventory::DRAW_KEY_FILE;
+    #[deprecated(note = "renamed to `PASS_KEY_FILE`")]
+    pub const PASS_KEY: &str = crate::inventory::PASS_KEY_FILE;
+    #[deprecated(note = "renamed to `RECEIPT_KEY_FILE`")]
+    pub const RECEIPT_KEY: &str = crate::inventory::RECEIPT_KEY_FILE;
+    #[deprecated(note = "renamed to `OPERATOR_HASH_FILE`")]
+    pub const OPERATOR_HASH: &str = crate::inventory::OPERATOR_HASH_FILE;
+    #[deprecated(note = "renamed to `STATE_ITEMS`")]
+    pub const STATE: &[crate::inventory::StateItem] = crate::inventory::STATE_ITEMS;
     #[deprecated(note = "renamed to `StateItem`")]
     pub type Item = crate::inventory::StateItem;
     #[deprecated(note = "renamed to `StateKind`")]

@@ -39,7 +39,7 @@ const TRAILER_TAG: u8 = b'T';
 const MAX_ITEM_BYTES: usize = MAX_RECORD_BYTES + 256 * 1024;
 /// Maximum number of omitted records in one run. It keeps the time to read an extract proportional to its
 /// size.
-const MAX_RUN_RECORDS: u64 = 65_536;
+const MAX_OMITTED_RUN_RECORDS: u64 = 65_536;
 
 /// The first item of an extract, which identifies its opening and holds the public receipt keys.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -87,9 +87,9 @@ pub struct Trailer {
 /// A run of omitted records with consecutive offsets and consecutive `n` in one tenure.
 #[derive(Debug, Clone, Copy, Default)]
 struct OmittedRun {
-    offset: Offset,
+    first_offset: Offset,
     tenure: u64,
-    n: u64,
+    first_fencing_counter: u64,
     count: u64,
 }
 

@@ -3,11 +3,11 @@
 
 pub use crate::deprecated::inventory::*;
 
-pub const LOG: &str = "log.usher";
-pub const DRAW_KEY: &str = "draw.key";
-pub const PASS_KEY: &str = "pass.key";
-pub const RECEIPT_KEY: &str = "receipt.key";
-pub const OPERATOR_HASH: &str = "operator.sha256";
+pub const LOG_FILE: &str = "log.usher";
+pub const DRAW_KEY_FILE: &str = "draw.key";
+pub const PASS_KEY_FILE: &str = "pass.key";
+pub const RECEIPT_KEY_FILE: &str = "receipt.key";
+pub const OPERATOR_HASH_FILE: &str = "operator.sha256";
 
 /// How a piece of state is read and restored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,16 +30,16 @@ pub struct StateItem {
     pub tables: &'static [&'static str],
 }
 
-pub const STATE: &[StateItem] = &[
+pub const STATE_ITEMS: &[StateItem] = &[
     StateItem {
         kind: StateKind::KeyRegister,
         file: usher_keys::REGISTER_FILE,
         tables: &["usher_staff.keys"],
     },
-    StateItem { kind: StateKind::GeneratedKey, file: DRAW_KEY, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: PASS_KEY, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: RECEIPT_KEY, tables: &[] },
-    StateItem { kind: StateKind::GeneratedKey, file: OPERATOR_HASH, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: DRAW_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: PASS_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: RECEIPT_KEY_FILE, tables: &[] },
+    StateItem { kind: StateKind::GeneratedKey, file: OPERATOR_HASH_FILE, tables: &[] },
     StateItem { kind: StateKind::SubjectKeys, file: "subjects", tables: &["usher_subjects.keys"] },
     StateItem {
         kind: StateKind::Outbox,
@@ -58,5 +58,5 @@ const CACHE_FILES: [&str; 3] = ["log.index", "snapshots", usher_keys::LOCK_FILE]
 
 /// Returns every file name that usher uses in a data directory.
 pub fn files() -> impl Iterator<Item = &'static str> {
-    STATE.iter().map(|item| item.file).chain([LOG]).chain(CACHE_FILES)
+    STATE_ITEMS.iter().map(|item| item.file).chain([LOG_FILE]).chain(CACHE_FILES)
 }

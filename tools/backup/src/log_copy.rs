@@ -27,7 +27,7 @@ pub use self::error::Error;
 use self::plan::CopyPlan;
 use self::side::CopyEndpoint;
 use self::state::BackupState;
-pub(crate) use self::state::Home;
+pub(crate) use self::state::StateStore;
 pub use crate::deprecated::log_copy::*;
 use crate::inventory::StateKind;
 use crate::logs::{Location, LogStorage, RecordReader};
@@ -77,14 +77,14 @@ pub async fn run_command(
     let interrupted = || other_error("interrupted: the copy is incomplete; run the same command again");
     let copied = stop.run_until_cancelled(CopySession::start(&config, &options)).await;
     let mut session = copied.ok_or_else(interrupted)?.map_err(other_error)?;
-    summary::print_position(&session.copier, &session.plan);
+    summary::print_copy_position(&session.copier, &session.plan);
     summary::print_contents(&session.plan);
-    summary::warn_of_gaps(&session.plan);
+    summary::warn_of_missing_data(&session.plan);
     summary::warn_of_lost_draw_key(&config, &session.plan);
     if options.follow {
         info!("the copy is up to date; following new records");
         session.follow(&stop).await.map_err(other_error)?;
-        summary::print_position(&session.copier, &session.plan);
+        summary::print_copy_position(&session.copier, &session.plan);
     }
     session.finish().map_err(other_error)
 }
@@ -99,7 +99,7 @@ pub async fn stored_register(config: &Config, location: &Location) -> Result<Key
     }
     let (mut side, mut state) = (CopyEndpoint::new(config, location)?, BackupState::default());
     if side.state_store().is_none() {
-        side.inspect(true)?;
+        side.scan_file(true)?;
     }
     side.read_state(&mut state, |kind| kind == StateKind::KeyRegister).await?;
     Ok(state.register)
@@ -125,8 +125,9 @@ impl CopySession {
         rustix::process::umask(Mode::from_raw_mode(0o077));
         // A new file has the extension `.partial` until it is verified, so that an incomplete copy is not
         // mistaken for a backup.
-        let (is_new, partitions, mut rename) = (plan.to.is_new(), plan.manifest.partitions, None);
-        let target = match &mut plan.to.origin {
+        let (is_new, partitions, mut rename) =
+            (plan.to.is_missing_or_empty_file(), plan.manifest.partitions, None);
+        let target = match &mut plan.to.storage {
             LogStorage::Cluster(cluster) => Target::Log(cluster.log()?),
             LogStorage::File(path, _) => {
                 let name = std::path::absolute(&path).map_err(Error::io(path))?;
@@ -134,21 +135,23 @@ impl CopySession {
                 fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
                 if is_new {
                     path.add_extension("partial");
-                    discard_leftover(path).map_err(Error::io(path))?;
+                    discard_partial_file(path).map_err(Error::io(path))?;
                     rename = Some((name, dir));
                 }
                 Target::File(Arc::new(EmbeddedLog::open_partial(path, partitions)?))
             }
         };
-        let since: Vec<_> = (0..partitions).map(|partition| plan.before.end(partition)).collect();
+        let since: Vec<_> = (0..partitions).map(|partition| plan.tally_before_copy.end(partition)).collect();
         let mut copier = Copier::new(target.clone(), &since).await?;
         if !options.state_only {
-            copier.copy(&mut plan.from.bounded_source(&plan.before, &plan.ends)?).await?;
-            verify(&plan).await?;
+            copier
+                .copy(&mut plan.from.bounded_source(&plan.tally_before_copy, &plan.source_end_offsets)?)
+                .await?;
+            verify_copy(&plan).await?;
         }
         let mut session = Self { plan, target, copier };
         session.write_state().await?;
-        if let (LogStorage::File(path, _), Some((name, dir))) = (&mut session.plan.to.origin, rename) {
+        if let (LogStorage::File(path, _), Some((name, dir))) = (&mut session.plan.to.storage, rename) {
             fs::rename(&path, &name)
                 .and_then(|()| fs::File::open(dir)?.sync_all())
                 .map_err(Error::io(&name))?;
@@ -179,7 +182,7 @@ impl CopySession {
     }
 
     async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
-        let mut reading = RecordReader::new(&self.plan.from.origin, self.plan.ends.clone())?;
+        let mut reading = RecordReader::new(&self.plan.from.storage, self.plan.source_end_offsets.clone())?;
         loop {
             // After the stop signal, copy once more to pick up the last second's records.
             let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
@@ -199,7 +202,7 @@ impl CopySession {
             self.plan.restores_outbox |=
                 self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
             state.merge(&self.plan.state)?;
-            if is_last || !state.is_same(&self.plan.state) {
+            if is_last || !state.has_same_contents(&self.plan.state) {
                 self.plan.state = state;
                 self.write_state().await?;
             }
@@ -211,7 +214,7 @@ impl CopySession {
 
     /// Trims a backup's preallocated space, so that any truncation is detectable.
     fn finish(self) -> Result<(), Error> {
-        match (&self.plan.to.origin, &self.target) {
+        match (&self.plan.to.storage, &self.target) {
             (LogStorage::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
             _ => Ok(()),
         }
@@ -219,14 +222,16 @@ impl CopySession {
 }
 
 /// Truncates the partial file of an interrupted copy. Fails if that copy is still running.
-fn discard_leftover(path: &std::path::Path) -> std::io::Result<()> {
+fn discard_partial_file(path: &std::path::Path) -> std::io::Result<()> {
     let file = fs::File::options().append(true).create(true).open(path)?;
     file.try_lock().map_err(|_| std::io::Error::other("another copy is writing it"))?;
     file.set_len(0)
 }
 
 /// Rereads the destination and compares it with the tally of the source.
-async fn verify(CopyPlan { to, before, expected, .. }: &CopyPlan) -> Result<(), Error> {
+async fn verify_copy(
+    CopyPlan { to, tally_before_copy: before, expected, .. }: &CopyPlan,
+) -> Result<(), Error> {
     let mut actual = before.clone();
     actual.read(to.reader_after(before)?.source()).await?;
     let differing = expected

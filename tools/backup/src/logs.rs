@@ -64,7 +64,7 @@ impl LogStorage {
     pub fn from_location(config: &Config, location: &Location) -> Result<Self, RoleError> {
         Ok(match location {
             Location::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
-            Location::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
+            Location::Directory(dir) => Self::File(dir.join(crate::inventory::LOG_FILE), Some(dir.clone())),
             Location::File(file) => Self::File(file.clone(), None),
         })
     }

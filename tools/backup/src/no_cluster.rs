@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 use usher_log::{Log, Partition};
 use usher_runtime::RoleError;
 
-use crate::log_copy::Home;
+use crate::log_copy::StateStore;
 
 pub enum Cluster {}
 
@@ -38,7 +38,7 @@ impl Cluster {
         match *self {}
     }
 
-    pub(crate) fn home(&self) -> Option<Home<'_>> {
+    pub(crate) fn home(&self) -> Option<StateStore<'_>> {
         match *self {}
     }
 }

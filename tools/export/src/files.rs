@@ -40,14 +40,14 @@ fn file_error(path: &Path, error: impl std::fmt::Display) -> AuditError {
 }
 
 struct PartialFile {
-    temporary: PathBuf,
+    temporary_path: PathBuf,
     path: PathBuf,
-    rows: u64,
+    row_count: u64,
 }
 
 pub(super) struct ExportFiles<'a> {
     options: &'a Options,
-    parts: Vec<PartialFile>,
+    partial_files: Vec<PartialFile>,
     writers: Vec<Box<dyn TableWriter>>,
     /// The log position that the export has reached in each partition.
     positions: BTreeMap<u32, u64>,
@@ -55,7 +55,7 @@ pub(super) struct ExportFiles<'a> {
 
 impl<'a> ExportFiles<'a> {
     pub(super) fn new(options: &'a Options) -> Self {
-        Self { options, parts: Vec::new(), writers: Vec::new(), positions: BTreeMap::new() }
+        Self { options, partial_files: Vec::new(), writers: Vec::new(), positions: BTreeMap::new() }
     }
 
     /// Adds an opening's rows to each table.
@@ -64,26 +64,31 @@ impl<'a> ExportFiles<'a> {
         let position = self.positions.entry(history.partition).or_default();
         *position = (history.last.0.offset + 1).max(*position);
         for (nth, table) in opening.tables().enumerate() {
-            if nth == self.parts.len() {
-                self.create(&table)?;
+            if nth == self.partial_files.len() {
+                self.create_table_file(&table)?;
             }
-            let PartialFile { temporary, rows, .. } = &mut self.parts[nth];
+            let PartialFile { temporary_path: temporary, row_count: rows, .. } = &mut self.partial_files[nth];
             let appended = self.writers[nth].append(&mut table.rows.inspect(|_| *rows += 1));
             appended.map_err(|error| file_error(temporary, error))?;
         }
         Ok(())
     }
 
-    fn create(&mut self, table: &Table<'_>) -> Result<(), AuditError> {
+    fn create_table_file(&mut self, table: &Table<'_>) -> Result<(), AuditError> {
         let (out, name) = (&self.options.out, file_name(table.name, self.options.format));
         std::fs::create_dir_all(out).map_err(|error| file_error(out, error))?;
         let temporary = out.join(format!(".{name}.part"));
-        self.parts.push(PartialFile { temporary: temporary.clone(), path: out.join(name), rows: 0 });
-        self.writers.push(self.writer(table, &temporary).map_err(|error| file_error(&temporary, error))?);
+        self.partial_files.push(PartialFile {
+            temporary_path: temporary.clone(),
+            path: out.join(name),
+            row_count: 0,
+        });
+        self.writers
+            .push(self.open_table_writer(table, &temporary).map_err(|error| file_error(&temporary, error))?);
         Ok(())
     }
 
-    fn writer(&self, table: &Table<'_>, path: &Path) -> WriteResult<Box<dyn TableWriter>> {
+    fn open_table_writer(&self, table: &Table<'_>, path: &Path) -> WriteResult<Box<dyn TableWriter>> {
         let out = BufWriter::new(File::create(path)?);
         Ok(match self.options.format {
             #[cfg(feature = "parquet-xlsx")]
@@ -102,24 +107,24 @@ impl<'a> ExportFiles<'a> {
     /// Completes the files and gives them their final names. Returns a list of them with their row counts.
     pub(super) fn finish(mut self) -> Result<String, AuditError> {
         let as_of = AsOf::several(std::mem::take(&mut self.positions).into_iter().collect()).to_string();
-        for (writer, part) in self.writers.drain(..).zip(&self.parts) {
-            writer.finish(&as_of).map_err(|error| file_error(&part.temporary, error))?;
+        for (writer, part) in self.writers.drain(..).zip(&self.partial_files) {
+            writer.finish(&as_of).map_err(|error| file_error(&part.temporary_path, error))?;
         }
         let mut listed = String::new();
-        for PartialFile { temporary, path, rows } in &self.parts {
+        for PartialFile { temporary_path: temporary, path, row_count: rows } in &self.partial_files {
             std::fs::rename(temporary, path).map_err(|error| file_error(path, error))?;
             listed += &format!("{:>10} rows  {}\n", format_count(*rows), path.display());
         }
-        self.parts.clear();
+        self.partial_files.clear();
         Ok(listed)
     }
 }
 
 impl Drop for ExportFiles<'_> {
     fn drop(&mut self) {
-        for part in &self.parts {
+        for part in &self.partial_files {
             // Ignore cleanup errors, so that the original failure is the one reported.
-            drop(std::fs::remove_file(&part.temporary));
+            drop(std::fs::remove_file(&part.temporary_path));
         }
     }
 }

@@ -20,20 +20,20 @@ fn cell_json(cell: Cell) -> Value {
 }
 
 pub(super) struct JsonLinesWriter<W> {
-    names: Vec<&'static str>,
+    column_names: Vec<&'static str>,
     out: W,
 }
 
 impl<W> JsonLinesWriter<W> {
     pub(super) fn new(table: &Table<'_>, out: W) -> Self {
-        Self { names: table.columns.iter().map(|(name, _)| *name).collect(), out }
+        Self { column_names: table.columns.iter().map(|(name, _)| *name).collect(), out }
     }
 }
 
 impl<W: Write + Send> TableWriter for JsonLinesWriter<W> {
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         for row in rows {
-            let names = self.names.iter().map(|name| (*name).to_owned());
+            let names = self.column_names.iter().map(|name| (*name).to_owned());
             let object: Map<String, Value> = names.zip(row.into_iter().map(cell_json)).collect();
             serde_json::to_writer(&mut self.out, &object)?;
             self.out.write_all(b"\n")?;

@@ -109,7 +109,7 @@ fn write_column(
 }
 
 pub(super) struct ParquetWriter<W: Write> {
-    kinds: Vec<ColumnType>,
+    column_types: Vec<ColumnType>,
     file: SerializedFileWriter<W>,
 }
 
@@ -120,7 +120,7 @@ impl<W: Write + Send> ParquetWriter<W> {
         let schema = Arc::new(Type::group_type_builder(table.name).with_fields(fields?).build()?);
         let properties = WriterProperties::builder().set_compression(Compression::ZSTD(ZstdLevel::default()));
         let file = SerializedFileWriter::new(out, schema, Arc::new(properties.build()))?;
-        Ok(Self { kinds: table.columns.iter().map(|(_, kind)| *kind).collect(), file })
+        Ok(Self { column_types: table.columns.iter().map(|(_, kind)| *kind).collect(), file })
     }
 }
 
@@ -128,12 +128,12 @@ impl<W: Write + Send> TableWriter for ParquetWriter<W> {
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         let mut rows = rows.peekable();
         while rows.peek().is_some() {
-            let mut by_column: Vec<Vec<Cell>> = vec![Vec::new(); self.kinds.len()];
+            let mut by_column: Vec<Vec<Cell>> = vec![Vec::new(); self.column_types.len()];
             for row in rows.by_ref().take(ROW_GROUP_ROWS) {
                 by_column.iter_mut().zip(row).for_each(|(column, cell)| column.push(cell));
             }
             let mut group = self.file.next_row_group()?;
-            for (kind, cells) in self.kinds.iter().zip(&by_column) {
+            for (kind, cells) in self.column_types.iter().zip(&by_column) {
                 if let Some(mut column) = group.next_column()? {
                     write_column(&mut column, *kind, cells)?;
                     column.close()?;

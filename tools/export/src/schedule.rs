@@ -39,7 +39,7 @@ pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
     let mut ticks = interval_at(Instant::now() + first, every);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     while stop.run_until_cancelled(ticks.tick()).await.is_some() {
-        let exported = stop.run_until_cancelled(export_changed(&config)).await;
+        let exported = stop.run_until_cancelled(export_changed_openings(&config)).await;
         match exported {
             Some(Ok(openings)) => info!(openings, folder = config.export.dir, "exported"),
             Some(Err(AuditError::Asked(why) | AuditError::Log(why))) => {
@@ -51,7 +51,7 @@ pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
 }
 
 /// Exports each opening that has changed since the last run, and returns how many there were.
-async fn export_changed(config: &Config) -> Result<usize, AuditError> {
+async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
     let folder = Path::new(&config.export.dir);
     std::fs::create_dir_all(folder).map_err(AuditError::bad_request)?;
     let file = folder.join(POSITIONS_FILE);

@@ -12,11 +12,11 @@ use crate::files::{TableWriter, WriteResult};
 const MAX_SHEET_ROWS: u32 = 1_048_576;
 
 pub(super) struct XlsxWriter<W> {
-    name: &'static str,
+    table_name: &'static str,
     columns: Vec<(&'static str, ColumnType)>,
-    clock: TimeFormatter,
-    book: Workbook,
-    sheets: usize,
+    time_formatter: TimeFormatter,
+    workbook: Workbook,
+    sheet_count: usize,
     /// The index of the next row in the last sheet.
     next_row: u32,
     out: W,
@@ -25,17 +25,25 @@ pub(super) struct XlsxWriter<W> {
 impl<W> XlsxWriter<W> {
     pub(super) fn new(table: &Table<'_>, clock: TimeFormatter, out: W) -> WriteResult<Self> {
         let (name, columns) = (table.name, table.columns.clone());
-        let mut writer = Self { name, columns, clock, book: Workbook::new(), sheets: 0, next_row: 0, out };
+        let mut writer = Self {
+            table_name: name,
+            columns,
+            time_formatter: clock,
+            workbook: Workbook::new(),
+            sheet_count: 0,
+            next_row: 0,
+            out,
+        };
         writer.add_sheet()?;
         Ok(writer)
     }
 
     fn add_sheet(&mut self) -> WriteResult {
-        (self.sheets, self.next_row) = (self.sheets + 1, 1);
-        let suffix = if self.sheets == 1 { String::new() } else { format!(" ({})", self.sheets) };
+        (self.sheet_count, self.next_row) = (self.sheet_count + 1, 1);
+        let suffix = if self.sheet_count == 1 { String::new() } else { format!(" ({})", self.sheet_count) };
         // In constant memory mode, rows are streamed to a temporary file.
-        let sheet = self.book.add_worksheet_with_constant_memory()?;
-        sheet.set_name(format!("{}{suffix}", self.name))?.set_freeze_panes(1, 0)?;
+        let sheet = self.workbook.add_worksheet_with_constant_memory()?;
+        sheet.set_name(format!("{}{suffix}", self.table_name))?.set_freeze_panes(1, 0)?;
         let bold = Format::new().set_bold();
         for (column, (name, kind)) in (0_u16..).zip(&self.columns) {
             sheet.set_column_width(column, if *kind == ColumnType::Time { 23 } else { 13 })?;
@@ -53,7 +61,7 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
             if self.next_row == MAX_SHEET_ROWS {
                 self.add_sheet()?;
             }
-            let (sheet, at) = (self.book.worksheet_from_index(self.sheets - 1)?, self.next_row);
+            let (sheet, at) = (self.workbook.worksheet_from_index(self.sheet_count - 1)?, self.next_row);
             for (column, cell) in (0_u16..).zip(row) {
                 match cell {
                     Cell::None => continue,
@@ -63,7 +71,11 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
                     Cell::Text(text) => sheet.write_string(at, column, text)?,
                     Cell::List(all) => sheet.write_string(at, column, all.join(" "))?,
                     Cell::Time(when) => {
-                        let when = format!("{}T{}", self.clock.day(when), self.clock.time_with_millis(when));
+                        let when = format!(
+                            "{}T{}",
+                            self.time_formatter.day(when),
+                            self.time_formatter.time_with_millis(when)
+                        );
                         match ExcelDateTime::parse_from_str(&when) {
                             Ok(when) => sheet.write_datetime_with_format(at, column, when, &time)?,
                             // Spreadsheets have no dates before 1900.
@@ -78,7 +90,7 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
     }
 
     fn finish(self: Box<Self>, _: &str) -> WriteResult {
-        let Self { mut book, mut out, .. } = *self;
+        let Self { workbook: mut book, mut out, .. } = *self;
         book.save_to_writer(&mut out)?;
         Ok(out.flush()?)
     }
@@ -101,7 +113,7 @@ mod tests {
         let mut writer = XlsxWriter::new(&table, TimeFormatter::default(), Vec::<u8>::new()).unwrap();
         writer.next_row = MAX_SHEET_ROWS - 1;
         writer.append(&mut rows).unwrap();
-        let names: Vec<String> = writer.book.worksheets().iter().map(|sheet| sheet.name()).collect();
+        let names: Vec<String> = writer.workbook.worksheets().iter().map(|sheet| sheet.name()).collect();
         assert_eq!((names, writer.next_row), (vec!["some".to_owned(), "some (2)".to_owned()], 2));
     }
 }

@@ -13,7 +13,7 @@ pub(super) struct DrawnSeat<'a> {
     pub(super) x: f64,
     pub(super) y: f64,
     pub(super) kind: Option<SeatKind>,
-    pub(super) blocked: Option<&'a str>,
+    pub(super) blocked_reason: Option<&'a str>,
     /// When the seat goes on sale, if not immediately.
     pub(super) opens_at: Option<Timestamp>,
     pub(super) price: Option<&'a Money>,
@@ -28,7 +28,7 @@ impl<'a> DrawnSeat<'a> {
             x: zone.position.x + row.position.x + seat.position.x,
             y: zone.position.y + row.position.y + seat.position.y,
             kind: details.kinds.get(&seat.seat_guid).copied(),
-            blocked: details.blocked.get(&seat.seat_guid).map(String::as_str),
+            blocked_reason: details.blocked.get(&seat.seat_guid).map(String::as_str),
             opens_at: details.opens_at.get(&seat.seat_guid).map(|OpensAt(at)| *at),
             price: price.or_else(|| details.category_prices.get(&seat.category)),
         }

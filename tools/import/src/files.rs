@@ -215,7 +215,7 @@ impl ImportResult {
                 && !plan.details.category_prices.contains_key(&seat.category)
         });
         let unpriced = unpriced.map(|seat| seat.category.clone()).collect();
-        let prices::ParsedPrices { lines: prices, ignored: ignored_lines, errors: faults, .. } = read;
+        let prices::ParsedPrices { lines: prices, ignored_lines, errors: faults, .. } = read;
         Self {
             seats: plan.seating.seats().count(),
             plan: Some(plan),
@@ -244,7 +244,7 @@ fn read_plan(bytes: &[u8], mapping: &HallMapping) -> Result<(Plan, IgnoredParts)
             Err(ImportError::new(Cause::Unsupported, &[&"JSON (array)"]))
         }
         Ok(DecodedFile::Text(sheet)) => Ok(sheet),
-        Ok(DecodedFile::Legacy) => Sheet::from_legacy_encoding(bytes),
+        Ok(DecodedFile::LegacyEncoding) => Sheet::from_legacy_encoding(bytes),
         Err(error) => Err(error),
     };
     halls::read(&sheet.map_err(|error| vec![error])?, mapping)

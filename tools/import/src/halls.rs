@@ -70,13 +70,13 @@ struct SeatEntry {
 #[derive(Default)]
 struct ParsedSeats {
     entries: Vec<SeatEntry>,
-    front: Option<Front>,
-    ignored: IgnoredParts,
+    stage_side: Option<Front>,
+    ignored_parts: IgnoredParts,
     errors: Vec<ImportError>,
 }
 
 impl ParsedSeats {
-    fn add(&mut self, line: usize, entry: Result<SeatEntry, ImportError>) {
+    fn add_seat_or_error(&mut self, line: usize, entry: Result<SeatEntry, ImportError>) {
         match entry {
             Ok(entry) if self.entries.len() <= MAX_SEATS => self.entries.push(SeatEntry { line, ..entry }),
             Err(error) if self.errors.len() < MAX_ERRORS => self.errors.push(error.at_line(line)),
@@ -86,7 +86,7 @@ impl ParsedSeats {
 
     /// Adds `misfits` as errors unless there are parse errors, because unreadable seats would make their
     /// neighbours look out of place.
-    fn add_misfit_errors(&mut self, misfits: Vec<ImportError>) {
+    fn add_suspect_seat_errors(&mut self, misfits: Vec<ImportError>) {
         if self.errors.is_empty() {
             self.errors.extend(misfits.into_iter().take(MAX_ERRORS));
         }
@@ -95,7 +95,7 @@ impl ParsedSeats {
 
 pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
     let found = find_seats(sheet, mapping).map_err(|fault| vec![fault])?;
-    let ParsedSeats { mut entries, front, ignored, errors: faults } = found;
+    let ParsedSeats { mut entries, stage_side: front, ignored_parts: ignored, errors: faults } = found;
     if entries.len() > MAX_SEATS {
         return Err(vec![ImportError::new(
             Cause::TooManySeats,
@@ -110,7 +110,7 @@ pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignore
     }
     unify_spelling(&mut entries);
     let ids = assign_seat_ids(&entries)?;
-    layout::check_order(&entries, &ids).map_err(|fault| vec![fault])?;
+    layout::check_seat_order(&entries, &ids).map_err(|fault| vec![fault])?;
     let mut details = SeatDetails::default();
     for (entry, id) in entries.iter().zip(&ids) {
         details.kinds.extend(entry.kind.map(|kind| (id.clone(), kind)));

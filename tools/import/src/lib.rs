@@ -28,7 +28,7 @@ use usher_text::terminal::{fail, print};
 use self::cause::Cause;
 use self::files::{ImportError, ImportResult, InputFile};
 use self::prices::{PriceHints, TableMapping};
-use self::sheet::MB;
+use self::sheet::BYTES_PER_MB;
 
 /// Maximum input file size. It exceeds the JSON of the largest valid plan.
 const MAX_FILE_MB: usize = 128;
@@ -164,7 +164,7 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
 }
 
 fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
-    let (max_bytes, mut bytes) = (MAX_FILE_MB * MB, Vec::new());
+    let (max_bytes, mut bytes) = (MAX_FILE_MB * BYTES_PER_MB, Vec::new());
     let read = std::fs::File::open(file)
         .and_then(|opened| opened.take(max_bytes as u64 + 1).read_to_end(&mut bytes));
     match read {

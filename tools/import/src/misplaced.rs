@@ -9,28 +9,28 @@ use usher_events::plan::PlanError;
 
 use crate::cause::Cause;
 
-const DETAIL_FIELDS: [&str; 7] =
+const SEAT_DETAIL_FIELDS: [&str; 7] =
     ["kinds", "blocked", "category_prices", "seat_prices", "ticket_types", "opens_at", "prices"];
 
-type Fields = BTreeMap<String, IgnoredAny>;
+type JsonFieldNames = BTreeMap<String, IgnoredAny>;
 
 #[derive(Deserialize)]
 struct WrappedPlan {
-    seating: Fields,
+    seating: JsonFieldNames,
 }
 
 /// Returns an error for each misplaced field. Text that is not a JSON object gives none, because the plan
 /// parser reports it.
 pub(super) fn find_errors(json: &str) -> Vec<PlanError> {
-    let outer: Fields = serde_json::from_str(json).unwrap_or_default();
+    let outer: JsonFieldNames = serde_json::from_str(json).unwrap_or_default();
     let (prefix, seating, beside) = match serde_json::from_str(json) {
         Ok(WrappedPlan { seating }) => ("seating.", seating, outer),
         Err(_) if outer.contains_key("seating") => return Vec::new(),
-        Err(_) => ("", outer, Fields::new()),
+        Err(_) => ("", outer, JsonFieldNames::new()),
     };
     let inside =
-        ["details", "front"].iter().chain(&DETAIL_FIELDS).filter(|field| seating.contains_key(**field));
-    let beside = DETAIL_FIELDS.iter().filter(|field| beside.contains_key(**field));
+        ["details", "front"].iter().chain(&SEAT_DETAIL_FIELDS).filter(|field| seating.contains_key(**field));
+    let beside = SEAT_DETAIL_FIELDS.iter().filter(|field| beside.contains_key(**field));
     let paths = inside.map(|field| format!("{prefix}{field}")).chain(beside.map(|field| (*field).to_owned()));
     let problem = Cause::Misplaced.message(&[]);
     paths.map(|path| PlanError { path, problem: problem.clone() }).collect()

@@ -135,7 +135,7 @@ impl PlanNames {
         Self(names)
     }
 
-    fn has(&self, name: &str) -> bool {
+    fn contains_name(&self, name: &str) -> bool {
         !name.is_empty() && self.0.contains_key(&normalize_name(name))
     }
 
@@ -167,27 +167,27 @@ pub(super) struct ParsedPrices {
     /// The table's ticket types, the default first.
     ticket_types: Vec<String>,
     /// The line numbers of titles, totals and footnotes.
-    pub(super) ignored: Vec<usize>,
+    pub(super) ignored_lines: Vec<usize>,
     pub(super) errors: Vec<ImportError>,
 }
 
 impl ParsedPrices {
-    fn failed(error: ImportError) -> Self {
+    fn from_error(error: ImportError) -> Self {
         Self { errors: vec![error], ..Self::default() }
     }
 }
 
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
     let reader = PriceReader {
-        names: PlanNames::from_plan(plan),
+        plan_names: PlanNames::from_plan(plan),
         hints,
         mapping,
-        plan_currency: currencies(plan).first().copied(),
+        plan_currency: plan_currencies(plan).first().copied(),
     };
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
         Ok(DecodedFile::Text(sheet)) => reader.read(&sheet),
         // The file is not Unicode, so choose the encoding under which it best matches the plan's names.
-        Ok(DecodedFile::Legacy) => {
+        Ok(DecodedFile::LegacyEncoding) => {
             // Never try Windows-1252 on Korean text: its headings would lose their unit without causing an
             // error.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
@@ -200,7 +200,7 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
             }
             read
         }
-        Err(error) => ParsedPrices::failed(error),
+        Err(error) => ParsedPrices::from_error(error),
     }
 }
 
@@ -211,7 +211,7 @@ fn is_korean(bytes: &[u8]) -> bool {
     !has_errors && text.split(|c| !is_hangul(c)).any(|word| word == "원" || word.chars().count() > 1)
 }
 
-fn currencies(plan: &Plan) -> BTreeSet<&str> {
+fn plan_currencies(plan: &Plan) -> BTreeSet<&str> {
     let details = &plan.details;
     let of_types = details.ticket_types.iter().flat_map(|one| one.category_prices.values());
     let prices = details.category_prices.values().chain(details.seat_prices.values()).chain(of_types);

@@ -10,8 +10,8 @@ use usher_text::text_file;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 
-pub(crate) const MB: usize = 1024 * 1024;
-const MAX_FILE_BYTES: usize = 16 * MB;
+pub(crate) const BYTES_PER_MB: usize = 1024 * 1024;
+const MAX_FILE_BYTES: usize = 16 * BYTES_PER_MB;
 /// Maximum number of table rows: one for each seat, and as many again for categories.
 const MAX_ROWS: usize = 2 * MAX_SEATS;
 const MAX_CELLS: usize = 3_000_000;
@@ -61,7 +61,7 @@ impl Row {
 pub(crate) enum DecodedFile {
     Text(Sheet),
     /// Text that is not Unicode. Excel saves plain CSV in the Windows system's code page.
-    Legacy,
+    LegacyEncoding,
 }
 
 /// Decodes a table file. From a workbook it reads the only sheet, or the one that is `chosen` in the request
@@ -78,7 +78,7 @@ pub(crate) fn open(
         return Err(ImportError::new(Cause::OldWorkbook, &[]));
     }
     if bytes.len() > MAX_FILE_BYTES {
-        return Err(ImportError::new(Cause::FileTooLarge, &[&(MAX_FILE_BYTES / MB)]));
+        return Err(ImportError::new(Cause::FileTooLarge, &[&(MAX_FILE_BYTES / BYTES_PER_MB)]));
     }
     if bytes.starts_with(b"PK\x03\x04") {
         return workbook::read(bytes, chosen, field)
@@ -86,7 +86,7 @@ pub(crate) fn open(
     }
     let text = match text_file::decode(bytes.to_vec()) {
         Ok(text) => text,
-        Err(text_file::NOT_UTF_8_MESSAGE) => return Ok(DecodedFile::Legacy),
+        Err(text_file::NOT_UTF_8_MESSAGE) => return Ok(DecodedFile::LegacyEncoding),
         Err(_) => return Err(ImportError::new(Cause::UnknownEncoding, &[])),
     };
     let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
@@ -109,7 +109,7 @@ pub(crate) fn is_hangul(c: char) -> bool {
     ('가'..='힣').contains(&c)
 }
 
-fn too_large(max_columns: usize) -> ImportError {
+fn table_too_large_error(max_columns: usize) -> ImportError {
     ImportError::new(Cause::TableTooLarge, &[&MAX_ROWS, &max_columns])
 }
 
@@ -166,21 +166,21 @@ impl Sheet {
         // Check the cell count before parsing, because a parsed empty cell takes eight times its size in the
         // file.
         if self.text.bytes().filter(|byte| SEPARATORS.contains(byte)).nth(MAX_CELLS).is_some() {
-            return Err(too_large(max_columns));
+            return Err(table_too_large_error(max_columns));
         }
         let score = |separator: &u8| {
-            let split = || self.split(*separator).take(SAMPLE_ROWS).filter(|row| row.len() > 1);
+            let split = || self.split_into_rows(*separator).take(SAMPLE_ROWS).filter(|row| row.len() > 1);
             (split().filter(&fit).count(), split().count())
         };
         let separator = self.separators.iter().copied().max_by_key(score).unwrap_or(b',');
-        let rows: Vec<Row> = self.split(separator).take(MAX_ROWS + 1).collect();
+        let rows: Vec<Row> = self.split_into_rows(separator).take(MAX_ROWS + 1).collect();
         if rows.len() > MAX_ROWS || rows.iter().any(|row| row.width() > max_columns) {
-            return Err(too_large(max_columns));
+            return Err(table_too_large_error(max_columns));
         }
         Ok((separator, rows))
     }
 
-    fn split(&self, separator: u8) -> impl Iterator<Item = Row> {
+    fn split_into_rows(&self, separator: u8) -> impl Iterator<Item = Row> {
         let bytes = self.text.as_bytes();
         let mut reader = csv::ReaderBuilder::new();
         reader.delimiter(separator).has_headers(false).flexible(true).trim(csv::Trim::All);

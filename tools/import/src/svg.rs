@@ -58,7 +58,7 @@ fn is_unprintable(c: char) -> bool {
 
 fn draw_seat(plan: &Plan, row: &str, drawn: &DrawnSeat<'_>) -> Markup {
     let (x, y, colour) = (drawn.x, drawn.y, category_colour(plan, &drawn.seat.category));
-    let fill = if drawn.blocked.is_some() { "none" } else { colour.as_str() };
+    let fill = if drawn.blocked_reason.is_some() { "none" } else { colour.as_str() };
     let (label, side) = (html! { title { (seat_title(row, drawn)) } }, SEAT_RADIUS * 2.0);
     html! {
         // Draw special seats as squares, so that they differ in more than colour.
@@ -118,7 +118,7 @@ fn seat_title(row: &str, drawn: &DrawnSeat<'_>) -> String {
     if let Some(at) = drawn.opens_at {
         let _ = write!(title, ", on sale from {at}");
     }
-    if let Some(reason) = drawn.blocked {
+    if let Some(reason) = drawn.blocked_reason {
         let _ = write!(title, ", blocked: {reason}");
     }
     title

@@ -11,9 +11,9 @@ use super::drawing::{DrawnSeat, category_indexes, kind_name};
 /// The widest row that is drawn with its gaps, in characters.
 const MAX_ROW_CHARS: usize = 150;
 /// The letter for a seat without a category, or whose category comes after the first 26.
-const OTHER_LETTER: char = 'o';
+const FALLBACK_SEAT_LETTER: char = 'o';
 const BLOCKED_LETTER: char = 'x';
-const LATER_SALE_LETTER: char = 't';
+const NOT_YET_ON_SALE_LETTER: char = 't';
 
 /// Draws the hall with one line per row, followed by a legend.
 pub(super) fn draw(plan: &Plan) -> String {
@@ -92,11 +92,11 @@ fn draw_row(
 }
 
 fn seat_letter(plan: &Plan, drawn: &DrawnSeat<'_>) -> (char, String) {
-    if drawn.blocked.is_some() {
+    if drawn.blocked_reason.is_some() {
         return (BLOCKED_LETTER, "blocked".to_owned());
     }
     if let Some(at) = drawn.opens_at {
-        return (LATER_SALE_LETTER, format!("sold from {at} on"));
+        return (NOT_YET_ON_SALE_LETTER, format!("sold from {at} on"));
     }
     match drawn.kind {
         Some(kind @ SeatKind::Wheelchair) => ('w', kind_name(kind).to_owned()),
@@ -105,7 +105,7 @@ fn seat_letter(plan: &Plan, drawn: &DrawnSeat<'_>) -> (char, String) {
         Some(kind @ SeatKind::House) => ('h', kind_name(kind).to_owned()),
         None => {
             let at = category_indexes(plan).get(drawn.seat.category.as_str()).copied();
-            let letter = at.and_then(|at| ('A'..='Z').nth(at)).unwrap_or(OTHER_LETTER);
+            let letter = at.and_then(|at| ('A'..='Z').nth(at)).unwrap_or(FALLBACK_SEAT_LETTER);
             let name = &drawn.seat.category;
             let name = if name.is_empty() { "no category" } else { name };
             // Seats of one category with different prices get separate legend entries.

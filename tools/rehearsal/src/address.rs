@@ -15,7 +15,7 @@ pub(super) struct Address {
 
 impl Address {
     pub(super) fn parse(text: &str) -> Result<Self, RehearsalError> {
-        let invalid = |why| Err(RehearsalError::Address(text.to_owned(), why));
+        let invalid = |why| Err(RehearsalError::InvalidAddress(text.to_owned(), why));
         let Ok(uri) = text.trim_end_matches('/').parse::<Uri>() else {
             return invalid("is not a URL like http://127.0.0.1:8080");
         };

@@ -35,7 +35,7 @@ pub(super) struct PendingRequest {
     pub(super) visitor: Option<u32>,
     pub(super) request: ApiRequest,
     /// When the visitor wanted to send the request.
-    pub(super) due: Instant,
+    pub(super) due_at: Instant,
 }
 
 /// The outcome and timing of a request.
@@ -47,7 +47,7 @@ pub(super) struct CompletedRequest {
     /// Time from when the request was due until its response was complete.
     pub(super) latency: Duration,
     /// The part of the latency that was spent waiting for a connection.
-    pub(super) queued: Duration,
+    pub(super) connection_wait: Duration,
     connection_index: usize,
 }
 
@@ -55,8 +55,8 @@ pub(super) struct CompletedRequest {
 #[derive(Debug)]
 struct AddressPool {
     address: Address,
-    idle: Vec<usize>,
-    waiting: VecDeque<PendingRequest>,
+    idle_connections: Vec<usize>,
+    waiting_requests: VecDeque<PendingRequest>,
 }
 
 /// The connections to all `command` and `query_address` instances.
@@ -64,9 +64,9 @@ struct AddressPool {
 pub(super) struct ConnectionPool {
     pools: Vec<AddressPool>,
     /// The indexes in `pools` of the instances that accept commands.
-    commands: Vec<usize>,
-    queries: Vec<usize>,
-    workers: Vec<(usize, mpsc::Sender<PendingRequest>)>,
+    command_pool_indexes: Vec<usize>,
+    query_pool_indexes: Vec<usize>,
+    connection_tasks: Vec<(usize, mpsc::Sender<PendingRequest>)>,
 }
 
 impl ConnectionPool {
@@ -83,8 +83,8 @@ impl ConnectionPool {
             known.unwrap_or_else(|| {
                 pools.push(AddressPool {
                     address: address.clone(),
-                    idle: Vec::new(),
-                    waiting: VecDeque::new(),
+                    idle_connections: Vec::new(),
+                    waiting_requests: VecDeque::new(),
                 });
                 pools.len() - 1
             })
@@ -98,36 +98,45 @@ impl ConnectionPool {
             let at = line % pools.len().max(1);
             let (jobs, job_receiver) = mpsc::channel(1);
             tokio::spawn(run_connection(line, pools[at].address.clone(), job_receiver, done.clone()));
-            pools[at].idle.push(line);
+            pools[at].idle_connections.push(line);
             lines.push((at, jobs));
         }
-        (Self { pools, commands, queries, workers: lines }, completed)
+        (
+            Self {
+                pools,
+                command_pool_indexes: commands,
+                query_pool_indexes: queries,
+                connection_tasks: lines,
+            },
+            completed,
+        )
     }
 
     /// Sends a request as soon as a connection is free. `turn` selects one of several instances.
     pub(super) fn send(&mut self, job: PendingRequest, turn: usize) {
-        let pools = if job.request.kind.is_query() { &self.queries } else { &self.commands };
+        let pools =
+            if job.request.kind.is_query() { &self.query_pool_indexes } else { &self.command_pool_indexes };
         let Some(&at) = pools.get(turn % pools.len().max(1)) else { return };
-        self.pools[at].waiting.push_back(job);
+        self.pools[at].waiting_requests.push_back(job);
         self.dispatch_waiting(at);
     }
 
     /// Marks a completed request's connection as free, and sends the next waiting request.
     pub(super) fn release(&mut self, done: &CompletedRequest) {
-        let (at, _) = self.workers[done.connection_index];
-        self.pools[at].idle.push(done.connection_index);
+        let (at, _) = self.connection_tasks[done.connection_index];
+        self.pools[at].idle_connections.push(done.connection_index);
         self.dispatch_waiting(at);
     }
 
     fn dispatch_waiting(&mut self, at: usize) {
         let pool = &mut self.pools[at];
-        while let Some(line) = pool.idle.pop() {
-            let Some(job) = pool.waiting.pop_front() else {
-                pool.idle.push(line);
+        while let Some(line) = pool.idle_connections.pop() {
+            let Some(job) = pool.waiting_requests.pop_front() else {
+                pool.idle_connections.push(line);
                 return;
             };
             // The send cannot block: a connection handles one request at a time, and this one is idle.
-            if self.workers[line].1.try_send(job).is_err() {
+            if self.connection_tasks[line].1.try_send(job).is_err() {
                 tracing::error!(target: LOG_TARGET, line, "a connection task has exited");
             }
         }
@@ -135,7 +144,7 @@ impl ConnectionPool {
 
     /// Returns the address of a `query_address` instance, selected by `turn`.
     pub(super) fn query_address(&self, turn: usize) -> Option<&Address> {
-        let at = self.queries.get(turn % self.queries.len().max(1))?;
+        let at = self.query_pool_indexes.get(turn % self.query_pool_indexes.len().max(1))?;
         Some(&self.pools[*at].address)
     }
 }
@@ -149,9 +158,9 @@ async fn run_connection(
     done: mpsc::Sender<CompletedRequest>,
 ) {
     let mut connection = None;
-    while let Some(PendingRequest { visitor, request: api_request, due }) = jobs.recv().await {
+    while let Some(PendingRequest { visitor, request: api_request, due_at: due }) = jobs.recv().await {
         let (kind, queued) = (api_request.kind, due.elapsed());
-        let outcome = match exchange(&mut connection, &address, api_request).await {
+        let outcome = match send_and_receive(&mut connection, &address, api_request).await {
             Ok(outcome) => outcome,
             Err(cause) => {
                 connection = None;
@@ -164,7 +173,7 @@ async fn run_connection(
                 kind,
                 outcome,
                 latency: due.elapsed(),
-                queued,
+                connection_wait: queued,
                 connection_index: line,
             })
             .await
@@ -194,10 +203,10 @@ pub(super) async fn send_once(
     address: &Address,
     api_request: ApiRequest,
 ) -> Result<RequestOutcome, NoResponse> {
-    exchange(&mut None, address, api_request).await
+    send_and_receive(&mut None, address, api_request).await
 }
 
-async fn exchange(
+async fn send_and_receive(
     open: &mut Option<Connection>,
     address: &Address,
     api_request: ApiRequest,
@@ -212,16 +221,17 @@ async fn exchange(
         Some(connection) => connection,
         None => open.insert(connect(address).await?),
     };
-    let ApiRequest { drop_connection: cut, choice, rank_of, keep_body, .. } = api_request;
+    let ApiRequest { drop_connection: cut, seat_choice: choice, ticket_to_rank: rank_of, keep_body, .. } =
+        api_request;
     let mut request = build_http_request(api_request)?;
     request.headers_mut().insert(header::HOST, address.host_header.clone());
     let response_future = connection.send_request(request);
     if cut {
         drop(tokio::time::timeout(DROP_CONNECTION_AFTER, response_future).await);
-        return Err(NoResponse::Cut);
+        return Err(NoResponse::DroppedOnPurpose);
     }
     let full_response = async {
-        let response = response_future.await.map_err(|_| NoResponse::Broken)?;
+        let response = response_future.await.map_err(|_| NoResponse::ConnectionBroken)?;
         read_response(response).await
     };
     let (head, body) =
@@ -234,7 +244,7 @@ pub(super) fn build_http_request(api_request: ApiRequest) -> Result<Request<Full
         api_request;
     let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
     *request.method_mut() = method;
-    *request.uri_mut() = path.parse().map_err(|_| NoResponse::Broken)?;
+    *request.uri_mut() = path.parse().map_err(|_| NoResponse::ConnectionBroken)?;
     if !hyper::body::Body::is_end_stream(request.body()) {
         request
             .headers_mut()
@@ -259,7 +269,7 @@ async fn read_response(
     let body = http_body_util::Limited::new(body, MAX_RESPONSE_BYTES)
         .collect()
         .await
-        .map_err(|_| NoResponse::Broken)?;
+        .map_err(|_| NoResponse::ConnectionBroken)?;
     Ok((head, body.to_bytes()))
 }
 

@@ -24,7 +24,7 @@ use super::timings::Timings;
 use super::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
 /// Approximate number of visitors whose wait estimates are recorded.
-const SAMPLED_ESTIMATES: u32 = 2_000;
+const ESTIMATE_SAMPLE_SIZE: u32 = 2_000;
 /// Maximum number of stream events waiting to be processed.
 const EVENT_CHANNEL_CAPACITY: usize = 4_096;
 /// Maximum number of responses processed in one batch.
@@ -33,12 +33,12 @@ const MAX_RESPONSE_BATCH: usize = 256;
 /// The statistics and acknowledgements collected during a run.
 #[derive(Debug)]
 pub(super) struct CrowdResult {
-    pub(super) tally: RunStats,
+    pub(super) stats: RunStats,
     pub(super) ledger: ResponseLedger,
-    pub(super) ends: BTreeMap<VisitorOutcome, u64>,
+    pub(super) outcome_counts: BTreeMap<VisitorOutcome, u64>,
     /// Number of visitors who had not finished when the time limit was reached.
-    pub(super) unfinished: u64,
-    pub(super) took: Duration,
+    pub(super) unfinished_count: u64,
+    pub(super) duration: Duration,
     /// The highest number of concurrent event stream listeners.
     pub(super) peak_listeners: usize,
 }
@@ -54,8 +54,8 @@ pub(super) struct RunEnvironment<'a> {
 
 /// All simulated visitors of a run, with their timers and connections.
 pub(super) struct Crowd<'a> {
-    script: &'a RequestFactory,
-    began: Instant,
+    request_factory: &'a RequestFactory,
+    started_at: Instant,
     visitors: Vec<Visitor>,
     /// When each visitor next wakes, or `NO_WAKE_TIME` if they are awaiting a response or have finished.
     wake_times: Vec<u64>,
@@ -65,11 +65,11 @@ pub(super) struct Crowd<'a> {
     peak_listeners: usize,
     max_listeners: usize,
     event_sender: mpsc::Sender<(u32, StreamEvent)>,
-    tally: RunStats,
+    stats: RunStats,
     ledger: ResponseLedger,
-    ends: BTreeMap<VisitorOutcome, u64>,
-    finished: usize,
-    sellout: SelloutDetector,
+    outcome_counts: BTreeMap<VisitorOutcome, u64>,
+    finished_count: usize,
+    sellout_detector: SelloutDetector,
     timings: Option<&'a mut Timings>,
 }
 
@@ -80,7 +80,7 @@ const NO_WAKE_TIME: u64 = u64::MAX;
 pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
     let habits = VisitorSettings {
         repeat_percent: options.mix.repeat,
-        estimate_sample_step: options.visitors / SAMPLED_ESTIMATES + 1,
+        estimate_sample_step: options.visitors / ESTIMATE_SAMPLE_SIZE + 1,
     };
     let visitor = |index| {
         if index >= options.visitors {
@@ -105,8 +105,8 @@ impl<'a> Crowd<'a> {
     ) -> Result<(Self, mpsc::Receiver<(u32, StreamEvent)>), RehearsalError> {
         let (event_sender, stream_event) = mpsc::channel(EVENT_CHANNEL_CAPACITY);
         let crowd = Self {
-            script,
-            began,
+            request_factory: script,
+            started_at: began,
             wake_times: vec![NO_WAKE_TIME; visitors.len()],
             timers: BinaryHeap::with_capacity(visitors.len() + visitors.len() / 4),
             visitors,
@@ -115,11 +115,11 @@ impl<'a> Crowd<'a> {
             peak_listeners: 0,
             max_listeners: 0,
             event_sender,
-            tally: RunStats::new()?,
+            stats: RunStats::new()?,
             ledger: ResponseLedger::default(),
-            ends: BTreeMap::new(),
-            finished: 0,
-            sellout: SelloutDetector::default(),
+            outcome_counts: BTreeMap::new(),
+            finished_count: 0,
+            sellout_detector: SelloutDetector::default(),
             timings: None,
         };
         Ok((crowd, stream_event))
@@ -127,7 +127,11 @@ impl<'a> Crowd<'a> {
 
     /// Enables event streams, and stops waiting visitors once the sale is over, as set in `options`.
     pub(super) fn with_options(self, options: &Options) -> Self {
-        Self { max_listeners: options.listeners as usize, sellout: SelloutDetector::new(options), ..self }
+        Self {
+            max_listeners: options.listeners as usize,
+            sellout_detector: SelloutDetector::new(options),
+            ..self
+        }
     }
 
     /// Records every request in `timings`.
@@ -135,8 +139,8 @@ impl<'a> Crowd<'a> {
         Self { timings: Some(timings), ..self }
     }
 
-    fn now(&self) -> u64 {
-        u64::try_from(self.began.elapsed().as_millis()).unwrap_or(NO_WAKE_TIME)
+    fn elapsed_ms(&self) -> u64 {
+        u64::try_from(self.started_at.elapsed().as_millis()).unwrap_or(NO_WAKE_TIME)
     }
 
     /// Runs until all visitors have finished, the time limit is reached, or the run is stopped.
@@ -151,29 +155,29 @@ impl<'a> Crowd<'a> {
         }
         let RunEnvironment { max_duration, stop, mut progress, memory_mib } = environment;
         let mut second = 0;
-        let deadline = self.began + max_duration;
+        let deadline = self.started_at + max_duration;
         let mut batch = Vec::with_capacity(MAX_RESPONSE_BATCH);
-        while self.finished < self.visitors.len() && !stop.is_cancelled() && Instant::now() < deadline {
+        while self.finished_count < self.visitors.len() && !stop.is_cancelled() && Instant::now() < deadline {
             self.wake_all_due();
             let next_second = u64::from(second + 1) * 1_000;
-            if self.now() >= next_second {
+            if self.elapsed_ms() >= next_second {
                 second += 1;
-                self.tally.finish_second(second, memory_mib());
+                self.stats.finish_second(second, memory_mib());
                 if let Some(progress) = &mut progress {
-                    progress.show(second, &self.tally, self.finished);
+                    progress.show(second, &self.stats, self.finished_count);
                 }
                 self.connections.send(
                     PendingRequest {
                         visitor: None,
-                        request: self.script.status_request(),
-                        due: Instant::now(),
+                        request: self.request_factory.status_request(),
+                        due_at: Instant::now(),
                     },
                     0,
                 );
                 continue;
             }
             let next = self.timers.peek().map_or(next_second, |Reverse((at, _))| (*at).min(next_second));
-            let wake = self.began + Duration::from_millis(next);
+            let wake = self.started_at + Duration::from_millis(next);
             tokio::select! {
                 count = responses.recv_many(&mut batch, MAX_RESPONSE_BATCH) => {
                     if count == 0 { break; }
@@ -187,17 +191,17 @@ impl<'a> Crowd<'a> {
         self.listeners.values().for_each(AbortHandle::abort);
         let fans = self.visitors.iter().filter(|visitor| !visitor.is_script());
         CrowdResult {
-            unfinished: fans.filter(|fan| fan.end().is_none()).count() as u64,
-            tally: self.tally,
+            unfinished_count: fans.filter(|fan| fan.outcome().is_none()).count() as u64,
+            stats: self.stats,
             ledger: self.ledger,
-            ends: self.ends,
-            took: self.began.elapsed(),
+            outcome_counts: self.outcome_counts,
+            duration: self.started_at.elapsed(),
             peak_listeners: self.peak_listeners,
         }
     }
 
     fn wake_all_due(&mut self) {
-        let now = self.now();
+        let now = self.elapsed_ms();
         while let Some(Reverse((at, index))) = self.timers.peek().copied()
             && at <= now
         {
@@ -205,7 +209,7 @@ impl<'a> Crowd<'a> {
             let index = index as usize;
             // Skip stale timers: a visitor who received something meanwhile has a different wake time.
             if self.wake_times[index] == at {
-                self.tally.late.record(Duration::from_millis(now - at));
+                self.stats.wake_delays.record(Duration::from_millis(now - at));
                 self.wake_at(index, at);
             }
         }
@@ -213,29 +217,30 @@ impl<'a> Crowd<'a> {
 
     /// Lets a visitor who is not awaiting a response take their next step.
     fn wake(&mut self, index: usize) {
-        self.wake_due(index, self.now(), Instant::now());
+        self.step_visitor(index, self.elapsed_ms(), Instant::now());
     }
 
     /// Wakes a visitor as of `due_ms`, so that the load generator's own delay counts towards the request's
     /// latency.
     fn wake_at(&mut self, index: usize, due_ms: u64) {
-        self.wake_due(index, due_ms, self.began + Duration::from_millis(due_ms));
+        self.step_visitor(index, due_ms, self.started_at + Duration::from_millis(due_ms));
     }
 
-    fn wake_due(&mut self, index: usize, now: u64, due: Instant) {
+    fn step_visitor(&mut self, index: usize, now: u64, due: Instant) {
         let visitor = &mut self.visitors[index];
-        if self.sellout.is_final() {
+        if self.sellout_detector.is_final() {
             visitor.stop_waiting();
         }
         match visitor.step(now) {
             NextAction::Send(kind) => {
                 self.wake_times[index] = NO_WAKE_TIME;
-                let request = self.script.visitor_request(visitor, kind);
+                let request = self.request_factory.visitor_request(visitor, kind);
                 let turn = index + visitor.failed_attempts as usize;
                 if let Some(timings) = &mut self.timings {
                     timings.record_sent(visitor.index, kind, due);
                 }
-                self.connections.send(PendingRequest { visitor: Some(visitor.index), request, due }, turn);
+                self.connections
+                    .send(PendingRequest { visitor: Some(visitor.index), request, due_at: due }, turn);
             }
             NextAction::SleepUntil(at) => {
                 let at = at.max(now + 1);
@@ -245,9 +250,9 @@ impl<'a> Crowd<'a> {
             }
             NextAction::Finished => {
                 self.wake_times[index] = NO_WAKE_TIME;
-                self.finished += 1;
-                if let Some(end) = visitor.end().filter(|_| !visitor.is_script()) {
-                    *self.ends.entry(end).or_default() += 1;
+                self.finished_count += 1;
+                if let Some(end) = visitor.outcome().filter(|_| !visitor.is_script()) {
+                    *self.outcome_counts.entry(end).or_default() += 1;
                 }
             }
         }
@@ -262,11 +267,11 @@ impl<'a> Crowd<'a> {
             }
             return;
         };
-        self.tally.record(&done);
+        self.stats.record(&done);
         if let (Some(timings), RequestOutcome::Response { status, .. }) = (&mut self.timings, &done.outcome) {
             timings.record_response(index, done.kind, *status, Instant::now());
         }
-        let now = self.now();
+        let now = self.elapsed_ms();
         self.visitors[index as usize].handle_outcome(now, done.kind, &done.outcome, &mut self.ledger);
         self.wake(index as usize);
     }
@@ -276,11 +281,11 @@ impl<'a> Crowd<'a> {
         let status =
             response.body.as_ref().and_then(|body| serde_json::from_slice::<OpeningStatus>(body).ok());
         let Some(status) = status else { return };
-        let now = self.now();
-        self.tally.gauges = status.gauges;
-        self.sellout.observe(now, status);
+        let now = self.elapsed_ms();
+        self.stats.gauges = status.gauges;
+        self.sellout_detector.observe_status(now, status);
         let fans = self.visitors.partition_point(|visitor| !visitor.is_script());
-        let first = if self.sellout.is_final() { 0 } else { fans };
+        let first = if self.sellout_detector.is_final() { 0 } else { fans };
         for index in first..self.visitors.len() {
             if self.wake_times[index] != NO_WAKE_TIME {
                 self.visitors[index].handle_status(now, response);
@@ -295,8 +300,12 @@ impl<'a> Crowd<'a> {
         let listening = self.listeners.contains_key(&visitor.index);
         if visitor.wants_event_stream() && !listening && self.listeners.len() < self.max_listeners {
             let Some(address) = self.connections.query_address(index) else { return };
-            let listening =
-                listen(visitor.index, address.clone(), self.script.updates_path(), self.event_sender.clone());
+            let listening = listen(
+                visitor.index,
+                address.clone(),
+                self.request_factory.updates_path(),
+                self.event_sender.clone(),
+            );
             self.listeners.insert(visitor.index, tokio::spawn(listening).abort_handle());
             self.peak_listeners = self.peak_listeners.max(self.listeners.len());
         } else if listening && !visitor.wants_event_stream() {
@@ -312,13 +321,13 @@ impl<'a> Crowd<'a> {
         if !self.listeners.contains_key(&index) {
             return;
         }
-        let (at, now) = (index as usize, self.now());
+        let (at, now) = (index as usize, self.elapsed_ms());
         let visitor = &mut self.visitors[at];
         match stream_event {
             StreamEvent::Connected => visitor.receives_events = true,
             StreamEvent::Disconnected => visitor.receives_events = false,
             StreamEvent::Status(response) => {
-                self.tally.events += 1;
+                self.stats.stream_event_count += 1;
                 visitor.handle_status(now, &response);
             }
         }

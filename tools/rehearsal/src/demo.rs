@@ -21,7 +21,7 @@ use crate::request::{ApiRequest, RequestKind, RequestOutcome, ResponseData, occu
 use crate::request_factory::RequestFactory;
 use crate::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
-const TICK: Duration = Duration::from_secs(1);
+const TICK_INTERVAL: Duration = Duration::from_secs(1);
 /// Maximum number of requests per visitor and tick. Without it, a visitor whose responses disagree, as they
 /// can when a view lags, would loop forever.
 const MAX_REQUESTS_PER_TICK: usize = 6;
@@ -57,52 +57,53 @@ pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
                 return;
             }
             let arrivals = limits::arrival_count(&status, last_activity.elapsed(), &mut crowd.rng);
-            crowd.script.showings = status.showings();
+            crowd.request_factory.showings = status.showings();
             visitors.extend((0..arrivals).map(|_| crowd.new_visitor()));
             for visitor in &mut visitors {
                 visitor.handle_status(crowd.now_ms(), &response);
-                crowd.advance(visitor).await;
+                crowd.send_due_requests(visitor).await;
             }
-            visitors.retain(|visitor| visitor.end().is_none());
+            visitors.retain(|visitor| visitor.outcome().is_none());
         }
-        tokio::time::sleep(TICK).await;
+        tokio::time::sleep(TICK_INTERVAL).await;
     }
 }
 
 /// The state shared by the simulated visitors of one opening.
 struct DemoCrowd<'a> {
     client: &'a Client,
-    script: RequestFactory,
+    request_factory: RequestFactory,
     rng: SeededRng,
-    began: Instant,
-    next_visitor: u32,
+    started_at: Instant,
+    next_visitor_index: u32,
     /// The log position of the last simulated command. Queries wait for it, so that limits are checked on
     /// current data.
-    as_of: Option<Box<str>>,
+    last_command_position: Option<Box<str>>,
     /// Per showing, the visitors who have a booking, oldest first.
-    buyers: HashMap<String, VecDeque<u32>>,
+    buyers_by_showing: HashMap<String, VecDeque<u32>>,
 }
 
 impl<'a> DemoCrowd<'a> {
     fn new(client: &'a Client, opening: OpeningId) -> Self {
         Self {
             client,
-            script: RequestFactory::new(opening, Vec::new(), None, 0.0).with_payment_prefix("simulated"),
+            request_factory: RequestFactory::new(opening, Vec::new(), None, 0.0)
+                .with_payment_prefix("simulated"),
             rng: SeededRng::new(rand::random(), 0),
-            began: Instant::now(),
-            next_visitor: 1,
-            as_of: None,
-            buyers: HashMap::new(),
+            started_at: Instant::now(),
+            next_visitor_index: 1,
+            last_command_position: None,
+            buyers_by_showing: HashMap::new(),
         }
     }
 
     fn now_ms(&self) -> u64 {
-        u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX)
+        u64::try_from(self.started_at.elapsed().as_millis()).unwrap_or(u64::MAX)
     }
 
     fn new_visitor(&mut self) -> Visitor {
-        let index = self.next_visitor;
-        self.next_visitor += 1;
+        let index = self.next_visitor_index;
+        self.next_visitor_index += 1;
         let mut rng = SeededRng::new(rand::random(), index);
         let mut visitor = Visitor::new(
             index,
@@ -117,7 +118,7 @@ impl<'a> DemoCrowd<'a> {
 
     /// Fetches the opening's status. Returns `None` while the views are unavailable.
     async fn status(&mut self) -> Option<(Status, ResponseData)> {
-        let request = self.with_read_your_writes(self.script.status_request());
+        let request = self.with_read_your_writes(self.request_factory.status_request());
         let RequestOutcome::Response { status: 200, response } = self.send(0, request).await else {
             return None;
         };
@@ -125,11 +126,11 @@ impl<'a> DemoCrowd<'a> {
     }
 
     /// Lets a visitor send every request that is due.
-    async fn advance(&mut self, visitor: &mut Visitor) {
+    async fn send_due_requests(&mut self, visitor: &mut Visitor) {
         let now = self.now_ms();
         for _ in 0..MAX_REQUESTS_PER_TICK {
             let NextAction::Send(kind) = visitor.step(now) else { break };
-            let request = self.script.visitor_request(visitor, kind);
+            let request = self.request_factory.visitor_request(visitor, kind);
             let outcome = match kind {
                 RequestKind::SeatMap => self.choose_seats(visitor, request).await,
                 _ => self.send(visitor.index, request).await,
@@ -137,9 +138,9 @@ impl<'a> DemoCrowd<'a> {
             // Discard the acknowledgements, because a demo is not audited.
             visitor.handle_outcome(now, kind, &outcome, &mut ResponseLedger::default());
         }
-        if visitor.end() == Some(VisitorOutcome::Booked) {
-            let showing = self.script.showing(visitor).to_owned();
-            self.buyers.entry(showing).or_default().push_back(visitor.index);
+        if visitor.outcome() == Some(VisitorOutcome::Booked) {
+            let showing = self.request_factory.showing(visitor).to_owned();
+            self.buyers_by_showing.entry(showing).or_default().push_back(visitor.index);
         }
     }
 
@@ -149,21 +150,21 @@ impl<'a> DemoCrowd<'a> {
         let mut outcome = self.send(visitor.index, self.with_read_your_writes(request)).await;
         let RequestOutcome::Response { response, .. } = &mut outcome else { return outcome };
         let hall = response.body.as_deref().and_then(|map| occupancy(map).ok()).unwrap_or_default();
-        if !limits::may_take(hall, response.chosen.len()) {
+        if !limits::may_hold_seats(hall, response.chosen.len()) {
             response.chosen.clear();
         }
         if limits::needs_cancellation(hall)
-            && let Some(buyers) = self.buyers.get_mut(self.script.showing(visitor))
+            && let Some(buyers) = self.buyers_by_showing.get_mut(self.request_factory.showing(visitor))
             && let Some(buyer) = buyers.pop_front()
         {
-            self.send(buyer, self.script.cancel_request(buyer)).await;
+            self.send(buyer, self.request_factory.cancel_request(buyer)).await;
         }
         outcome
     }
 
     /// Makes a query keep its raw body, and wait for the simulation's own last command.
     fn with_read_your_writes(&self, mut request: ApiRequest) -> ApiRequest {
-        if let Some(as_of) = &self.as_of {
+        if let Some(as_of) = &self.last_command_position {
             request.path = format!("{}?after={as_of}", request.path);
         }
         ApiRequest { keep_body: true, ..request }
@@ -176,7 +177,7 @@ impl<'a> DemoCrowd<'a> {
             && let RequestOutcome::Response { response: ResponseData { as_of: Some(as_of), .. }, .. } =
                 &outcome
         {
-            self.as_of = Some(as_of.clone());
+            self.last_command_position = Some(as_of.clone());
         }
         outcome
     }

@@ -8,29 +8,29 @@ use std::process::ExitStatus;
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum RehearsalError {
     #[error("--opening: {0}")]
-    OpeningId(#[from] usher_events::ids::InvalidId),
+    InvalidOpeningId(#[from] usher_events::ids::InvalidId),
     #[error("`{0}`: {1}")]
-    Address(String, &'static str),
+    InvalidAddress(String, &'static str),
     #[error("there is no address")]
     NoAddress,
     #[error("an operator key is required to schedule the opening: set USHER_AUTH__OPERATOR_KEY")]
     NoOperatorKey,
     #[error("{0}: {1}")]
-    Host(&'static str, Box<dyn Error + Send + Sync>),
+    LocalServer(&'static str, Box<dyn Error + Send + Sync>),
     #[error("usher serve ended ({status}): {output}")]
-    HostExited { status: ExitStatus, output: String },
+    LocalServerExited { status: ExitStatus, output: String },
     #[error("usher serve has ended: {output}")]
-    HostGone { output: String },
+    LocalServerGone { output: String },
     #[error("usher serve is not ready: {output}")]
-    HostNotReady { output: String },
+    LocalServerNotReady { output: String },
     #[error("usher serve does not stop")]
-    HostDoesNotStop,
+    LocalServerStopTimeout,
     #[error("an operator request failed with {status}: {body}")]
     RequestFailed { status: u16, body: String },
     #[error("an operator request has an unknown outcome: {0}")]
     UnknownOutcome(String),
     #[error("the source report cannot be read: {0}")]
-    SourceReport(serde_json::Error),
+    InvalidSourceReport(serde_json::Error),
     #[error(transparent)]
     Histogram(#[from] hdrhistogram::CreationError),
     #[error(transparent)]
@@ -45,7 +45,7 @@ pub(crate) enum RehearsalError {
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum LogError {
     #[error(transparent)]
-    Stop(#[from] RehearsalError),
+    StopServer(#[from] RehearsalError),
     #[error(transparent)]
     Open(#[from] usher_log::embedded::OpenError),
     #[error(transparent)]
@@ -59,7 +59,7 @@ pub(crate) enum LogError {
     #[error("as the log cannot be reached: set USHER_KAFKA__BROKERS, or rehearse without an address")]
     NoBrokers,
     #[error("as the log could not be read: {0}")]
-    Topic(Box<Self>),
+    ReadTopic(Box<Self>),
     #[error("as the topic `{0}` has nothing of this opening: is it the right one?")]
     WrongTopic(String),
 }

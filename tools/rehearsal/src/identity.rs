@@ -31,19 +31,19 @@ pub(super) enum VisitorGroup {
 /// behaviour.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct GroupAssignment {
-    signed_in: u32,
-    fans: u32,
+    signed_in_count: u32,
+    fan_count: u32,
 }
 
 impl GroupAssignment {
     pub(super) fn new(options: &Options) -> Self {
-        Self { signed_in: options.signed_in.min(options.visitors), fans: options.visitors }
+        Self { signed_in_count: options.signed_in.min(options.visitors), fan_count: options.visitors }
     }
 
     pub(super) fn group_of(self, visitor: u32) -> VisitorGroup {
-        if visitor < self.signed_in {
+        if visitor < self.signed_in_count {
             VisitorGroup::SignedInFans
-        } else if visitor < self.fans {
+        } else if visitor < self.fan_count {
             VisitorGroup::Fans
         } else {
             VisitorGroup::Script
@@ -54,7 +54,7 @@ impl GroupAssignment {
         address(match self.group_of(visitor) {
             VisitorGroup::Fans => visitor,
             VisitorGroup::SignedInFans => 0,
-            VisitorGroup::Script => self.fans,
+            VisitorGroup::Script => self.fan_count,
         })
     }
 }

@@ -16,7 +16,7 @@ const MAX_STORED_INCONSISTENCIES: usize = 1_000;
 pub(super) enum Acknowledgement {
     Joined,
     /// The visitor was given this queue number.
-    Numbered(u32),
+    NumberAssigned(u32),
     Entered,
     Held {
         seats: Box<[Box<str>]>,
@@ -68,25 +68,32 @@ pub(super) struct WaitEstimate {
     pub(super) visitor: u32,
     /// When the estimate was received, in milliseconds since the start of the run.
     pub(super) received_ms: u64,
-    pub(super) expected: Timestamp,
-    pub(super) early: Timestamp,
-    pub(super) late: Timestamp,
+    pub(super) expected_at: Timestamp,
+    pub(super) earliest_at: Timestamp,
+    pub(super) latest_at: Timestamp,
     /// The estimated probability of getting a seat.
-    pub(super) chance: Option<f64>,
+    pub(super) seat_probability: Option<f64>,
 }
 
 impl WaitEstimate {
     pub(super) fn from_eta(visitor: u32, received_ms: u64, eta: Eta, chance: Option<f64>) -> Self {
-        Self { visitor, received_ms, expected: eta.expected, early: eta.early, late: eta.late, chance }
+        Self {
+            visitor,
+            received_ms,
+            expected_at: eta.expected,
+            earliest_at: eta.early,
+            latest_at: eta.late,
+            seat_probability: chance,
+        }
     }
 }
 
 /// The acknowledgements, estimates and inconsistencies of all visitors.
 #[derive(Debug, Default)]
 pub(super) struct ResponseLedger {
-    pub(super) acknowledged: Vec<(u32, Acknowledgement)>,
+    pub(super) acknowledgements: Vec<(u32, Acknowledgement)>,
     /// The visitors who joined before the draw.
-    pub(super) in_lobby: Vec<u32>,
+    pub(super) lobby_visitors: Vec<u32>,
     pub(super) estimates: Vec<WaitEstimate>,
     /// When each visitor learned of their admission, in milliseconds since the start of the run.
     pub(super) admissions_seen: Vec<(u32, u64)>,
@@ -98,7 +105,7 @@ pub(super) struct ResponseLedger {
 
 impl ResponseLedger {
     pub(super) fn record(&mut self, visitor: u32, acknowledgement: Acknowledgement) {
-        self.acknowledged.push((visitor, acknowledgement));
+        self.acknowledgements.push((visitor, acknowledgement));
     }
 
     pub(super) fn record_admission_seen(&mut self, visitor: u32, now: u64) {

@@ -42,7 +42,7 @@ use connections::ConnectionPool;
 use crowd::{Crowd, CrowdResult, RunEnvironment};
 use error::{LogError, RehearsalError};
 use identity::{ClaimIssuer, GroupAssignment};
-use local_server::{LocalServer, cpu_s, memory_mib};
+use local_server::{LocalServer, cpu_seconds, memory_mib};
 pub use options::Options;
 use progress::Progress;
 use report::{EstimateAccuracy, GroupResults, Report, RequestStats, ResourceUsage, RunParameters, Verdict};
@@ -105,25 +105,25 @@ fn write_report(report: &Report, options: &Options) -> Result<(), RehearsalError
     let write = |file: &Path, text: String| {
         std::fs::write(file, text).map_err(|error| RehearsalError::File(file.to_owned(), error))
     };
-    let text = || report::text(report);
+    let text = || report::render_text(report);
     let only_json = options.json.as_deref() == Some(Path::new("-"));
     usher_text::terminal::print(&if only_json { json()? + "\n" } else { text()? });
     if let Some(file) = options.json.as_deref().filter(|_| !only_json) {
         write(file, json()?)?;
     }
     match &options.html {
-        Some(file) => write(file, report::html(report)),
+        Some(file) => write(file, report::render_html(report)),
         None => Ok(()),
     }
 }
 
 /// The usher instances that a rehearsal runs against, and their API keys.
 struct TargetDeployment {
-    host: Option<LocalServer>,
-    commands: Vec<Address>,
-    queries: Vec<Address>,
-    operator: SecretString,
-    merchant: Option<SecretString>,
+    local_server: Option<LocalServer>,
+    command_addresses: Vec<Address>,
+    query_addresses: Vec<Address>,
+    operator_key: SecretString,
+    merchant_key: Option<SecretString>,
 }
 
 impl TargetDeployment {
@@ -142,14 +142,26 @@ impl TargetDeployment {
         if commands.is_empty() {
             let host = LocalServer::start(file, issuer).await?;
             let at = vec![host.address.clone()];
-            let (operator, merchant) = (host.operator.clone(), Some(host.merchant.clone()));
-            return Ok(Self { host: Some(host), commands: at.clone(), queries: at, operator, merchant });
+            let (operator, merchant) = (host.operator_key.clone(), Some(host.merchant_key.clone()));
+            return Ok(Self {
+                local_server: Some(host),
+                command_addresses: at.clone(),
+                query_addresses: at,
+                operator_key: operator,
+                merchant_key: merchant,
+            });
         }
         let set = |key: &SecretString| Some(key.clone()).filter(|key| !key.expose_secret().is_empty());
         let Some(operator) = set(&config.auth.operator_key) else {
             return Err(RehearsalError::NoOperatorKey);
         };
-        Ok(Self { host: None, commands, queries, operator, merchant: set(&config.auth.merchant_key) })
+        Ok(Self {
+            local_server: None,
+            command_addresses: commands,
+            query_addresses: queries,
+            operator_key: operator,
+            merchant_key: set(&config.auth.merchant_key),
+        })
     }
 }
 
@@ -169,24 +181,24 @@ async fn rehearse(
     let mut deployment = TargetDeployment::open(config, file, options, issuer.as_ref()).await?;
     let target = TargetOpening::new(
         opening.clone(),
-        deployment.commands.clone(),
-        deployment.queries.clone(),
-        deployment.operator.clone(),
+        deployment.command_addresses.clone(),
+        deployment.query_addresses.clone(),
+        deployment.operator_key.clone(),
     );
     let script = RequestFactory::new(
         opening.clone(),
         target_opening::showing_ids(options),
-        deployment.merchant.as_ref(),
+        deployment.merchant_key.as_ref(),
         options.mix.cut,
     )
-    .with_identities(options.needs_addresses().then(|| GroupAssignment::new(options)), issuer);
-    target.schedule(options, deployment.merchant.is_some()).await?;
-    let at = deployment.commands.first().filter(|_| deployment.host.is_none());
+    .with_identities(options.needs_forwarded_addresses().then(|| GroupAssignment::new(options)), issuer);
+    target.schedule(options, deployment.merchant_key.is_some()).await?;
+    let at = deployment.command_addresses.first().filter(|_| deployment.local_server.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
-    let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant.is_some());
+    let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant_key.is_some());
     // An instance that the rehearsal started itself always trusts the simulated addresses, so only others
     // need this check.
-    if deployment.host.is_none()
+    if deployment.local_server.is_none()
         && options.max_per_source().is_some()
         && !target.trusts_forwarded_addresses(&script).await?
     {
@@ -202,14 +214,17 @@ async fn rehearse(
         options.visitors,
         options.rate(),
         options.capacity(),
-        options.expected_ms() / 1_000 + 30,
+        options.expected_duration_ms() / 1_000 + 30,
     ));
 
     let (began, began_ms) = (Instant::now(), Timestamp::now().0);
-    let (connections, responses) =
-        ConnectionPool::open(&deployment.commands, &deployment.queries, options.connections as usize);
+    let (connections, responses) = ConnectionPool::open(
+        &deployment.command_addresses,
+        &deployment.query_addresses,
+        options.connections as usize,
+    );
     let (crowd, stream_events) = Crowd::new(&script, crowd::visitors(options), connections, began)?;
-    let usher = deployment.host.as_ref().and_then(LocalServer::process_id);
+    let usher = deployment.local_server.as_ref().and_then(LocalServer::process_id);
     let memory = || usher.and_then(memory_mib).map(|(now, _)| now);
     let environment = RunEnvironment {
         max_duration: options.time_limit(),
@@ -219,7 +234,7 @@ async fn rehearse(
     };
     let mut result = crowd.with_options(options).run(responses, stream_events, environment).await;
     let load = resource_usage(&result, usher);
-    rehearsed.took_s = result.took.as_secs_f64();
+    rehearsed.took_s = result.duration.as_secs_f64();
     progress.finish();
     if let Err(why) = target.close().await {
         progress.print_message(&format!("the opening was not closed: {why}"));
@@ -240,27 +255,27 @@ async fn rehearse(
         usher: env!("CARGO_PKG_VERSION"),
         rehearsed,
         verdict,
-        ends: std::mem::take(&mut result.ends),
-        unfinished: result.unfinished,
+        ends: std::mem::take(&mut result.outcome_counts),
+        unfinished: result.unfinished_count,
         shares: GroupResults::from_ledger(options, &result.ledger),
         requests: RequestStats::from_result(&result),
         admitted_to_known: turns.map(|(known, _)| known),
         admitted_to_entered: turns.map(|(_, entered)| entered),
         estimates: EstimateAccuracy::from_log(&verifier, &result.ledger, began_ms),
         load,
-        seconds: std::mem::take(&mut result.tally.seconds),
+        seconds: std::mem::take(&mut result.stats.stats_per_second),
     })
 }
 
 fn resource_usage(result: &CrowdResult, usher: Option<u32>) -> ResourceUsage {
     let own = std::process::id();
     ResourceUsage {
-        waited_for_connection: result.tally.queued.summary(),
-        late: result.tally.late.summary(),
+        waited_for_connection: result.stats.connection_waits.summary(),
+        late: result.stats.wake_delays.summary(),
         own_memory_mib: memory_mib(own).map(|(_, peak)| peak),
-        own_processor_s: cpu_s(own),
+        own_processor_s: cpu_seconds(own),
         usher_memory_mib: usher.and_then(memory_mib).map(|(_, peak)| peak),
-        usher_processor_s: usher.and_then(cpu_s),
+        usher_processor_s: usher.and_then(cpu_seconds),
     }
 }
 
@@ -273,7 +288,7 @@ async fn read_log(
 ) -> Result<String, LogError> {
     let partitions = config.log.partitions;
     let partition = partition_of(verifier.opening(), partitions);
-    if let Some(host) = &mut deployment.host {
+    if let Some(host) = &mut deployment.local_server {
         host.stop().await?;
         let log = EmbeddedLog::open(&host.log_path(), partitions)?;
         verifier.read(&log, partition).await?;
@@ -284,7 +299,7 @@ async fn read_log(
     }
     let log = usher_runtime::connect::kafka_log(config)?;
     let topic = &config.kafka.topic;
-    verifier.read(&*log, partition).await.map_err(|error| LogError::Topic(Box::new(error)))?;
+    verifier.read(&*log, partition).await.map_err(|error| LogError::ReadTopic(Box::new(error)))?;
     if verifier.totals().joined == 0 {
         return Err(LogError::WrongTopic(topic.clone()));
     }

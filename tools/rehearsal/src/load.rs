@@ -53,18 +53,18 @@ pub struct LoadResult {
     /// The timing of every request.
     pub timings: Vec<Timing>,
     opening: OpeningId,
-    visitors: u32,
-    script: RequestFactory,
+    visitor_count: u32,
+    request_factory: RequestFactory,
     ledger: ResponseLedger,
 }
 
 impl Load {
     /// Sends the load. Fails if a URL is invalid.
     pub async fn run(&self) -> Result<LoadResult, String> {
-        self.play().await.map_err(|error| error.to_string())
+        self.send_load().await.map_err(|error| error.to_string())
     }
 
-    async fn play(&self) -> Result<LoadResult, RehearsalError> {
+    async fn send_load(&self) -> Result<LoadResult, RehearsalError> {
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
         let connections = self.connections * (commands.len() + 1);
         let (lines, responses) =
@@ -84,7 +84,7 @@ impl Load {
         let ledger = crowd.with_timings(&mut timings).run(responses, events, environment).await.ledger;
         timer.abort();
         let (opening, timings) = (self.opening.clone(), timings.finish(Instant::now()));
-        Ok(LoadResult { timings, opening, visitors: self.visitors, script, ledger })
+        Ok(LoadResult { timings, opening, visitor_count: self.visitors, request_factory: script, ledger })
     }
 
     fn visitor(&self, index: u32) -> Visitor {
@@ -109,19 +109,19 @@ impl LoadResult {
             matches!(acknowledgement, Acknowledgement::Booked { .. })
         };
         self.ledger
-            .acknowledged
+            .acknowledgements
             .iter()
             .filter(is_booking)
-            .map(|(visitor, _)| self.script.booking_id(*visitor))
+            .map(|(visitor, _)| self.request_factory.booking_id(*visitor))
     }
 
     /// Checks the opening's partition as a rehearsal does, and returns how many joins the opening has.
     ///
     /// Fails if an acknowledged command is missing from the log, or if a rule was violated.
     pub async fn verify(&self, log: &dyn Log, partition: Partition) -> Result<u64, String> {
-        let mut verifier = LogVerifier::new(self.opening.clone(), &self.script, self.visitors);
+        let mut verifier = LogVerifier::new(self.opening.clone(), &self.request_factory, self.visitor_count);
         verifier.read(log, partition).await.map_err(|error| error.to_string())?;
-        let findings = verifier.findings(&self.script, &self.ledger);
+        let findings = verifier.findings(&self.request_factory, &self.ledger);
         match findings.into_iter().find(|(_, finding)| finding.broken > 0) {
             Some((rule, finding)) => {
                 let examples = finding.examples.join("; ");

@@ -24,8 +24,8 @@ pub(super) struct LocalServer {
     dir: TempDir,
     child: Child,
     pub(super) address: Address,
-    pub(super) operator: SecretString,
-    pub(super) merchant: SecretString,
+    pub(super) operator_key: SecretString,
+    pub(super) merchant_key: SecretString,
 }
 
 impl LocalServer {
@@ -73,7 +73,7 @@ impl LocalServer {
             .kill_on_drop(true);
         let child = command.spawn().map_err(with_context("usher serve"))?;
         let address = Address::parse(&format!("http://{listen}"))?;
-        let mut server = Self { dir, child, address, operator, merchant };
+        let mut server = Self { dir, child, address, operator_key: operator, merchant_key: merchant };
         server.wait_until_ready().await?;
         Ok(server)
     }
@@ -82,7 +82,7 @@ impl LocalServer {
         let begun = Instant::now();
         loop {
             if let Ok(Some(status)) = self.child.try_wait() {
-                return Err(RehearsalError::HostExited { status, output: self.log_tail() });
+                return Err(RehearsalError::LocalServerExited { status, output: self.log_tail() });
             }
             let request = super::request_factory::basic_request(
                 super::request::RequestKind::Status,
@@ -95,7 +95,7 @@ impl LocalServer {
                 return Ok(());
             }
             if begun.elapsed() > STARTUP_TIMEOUT {
-                return Err(RehearsalError::HostNotReady { output: self.log_tail() });
+                return Err(RehearsalError::LocalServerNotReady { output: self.log_tail() });
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
@@ -123,14 +123,14 @@ impl LocalServer {
     pub(super) async fn stop(&mut self) -> Result<(), RehearsalError> {
         let pid =
             self.child.id().and_then(|pid| i32::try_from(pid).ok()).and_then(rustix::process::Pid::from_raw);
-        let Some(pid) = pid else { return Err(RehearsalError::HostGone { output: self.log_tail() }) };
+        let Some(pid) = pid else { return Err(RehearsalError::LocalServerGone { output: self.log_tail() }) };
         rustix::process::kill_process(pid, rustix::process::Signal::TERM)
             .map_err(with_context("usher serve"))?;
         match tokio::time::timeout(SHUTDOWN_TIMEOUT, self.child.wait()).await {
             Ok(Ok(status)) if status.success() => Ok(()),
-            Ok(Ok(status)) => Err(RehearsalError::HostExited { status, output: self.log_tail() }),
+            Ok(Ok(status)) => Err(RehearsalError::LocalServerExited { status, output: self.log_tail() }),
             Ok(Err(error)) => Err(with_context("usher serve")(error)),
-            Err(_) => Err(RehearsalError::HostDoesNotStop),
+            Err(_) => Err(RehearsalError::LocalServerStopTimeout),
         }
     }
 }
@@ -138,7 +138,7 @@ impl LocalServer {
 fn with_context<E: std::error::Error + Send + Sync + 'static>(
     what: &'static str,
 ) -> impl Fn(E) -> RehearsalError {
-    move |error| RehearsalError::Host(what, Box::new(error))
+    move |error| RehearsalError::LocalServer(what, Box::new(error))
 }
 
 /// Returns a process's current and peak resident memory in MiB, if `/proc` provides them.
@@ -158,7 +158,7 @@ pub(super) fn memory_mib(process: u32) -> Option<(f64, f64)> {
 }
 
 /// Returns the CPU seconds that a process has used, if `/proc` provides them.
-pub(super) fn cpu_s(process: u32) -> Option<f64> {
+pub(super) fn cpu_seconds(process: u32) -> Option<f64> {
     let stat = std::fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
     let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
     let ticks: f64 = fields.get(11)?.parse::<f64>().ok()? + fields.get(12)?.parse::<f64>().ok()?;

@@ -130,7 +130,7 @@ fn parse_percent(text: &str) -> Result<f64, PercentError> {
 }
 
 /// The lowest default admission rate, per minute.
-const MIN_DEFAULT_RATE: u32 = 600;
+const MIN_DEFAULT_ADMISSIONS_PER_MINUTE: u32 = 600;
 /// Maximum number of seats in one generated hall.
 pub(super) const MAX_HALL_SEATS: u32 = 1_000;
 /// Maximum random delay of returned seats in a rehearsal, in seconds.
@@ -148,21 +148,21 @@ impl Options {
 
     /// Returns whether joins should carry `X-Forwarded-For`. It is omitted unless needed, because a
     /// deployment warns about unknown proxies.
-    pub(super) fn needs_addresses(&self) -> bool {
+    pub(super) fn needs_forwarded_addresses(&self) -> bool {
         self.max_per_source().is_some() || self.script > 0 || self.signed_in > 0
     }
 
     /// Returns when the lobby closes, in milliseconds since the start of the rehearsal.
-    pub(super) fn opens_ms(&self) -> u64 {
+    pub(super) fn opens_after_ms(&self) -> u64 {
         u64::from(self.over) * 500
     }
 
-    pub(super) fn expected_s(&self) -> u32 {
-        u32::try_from(self.expected_ms() / 1_000).unwrap_or(u32::MAX)
+    pub(super) fn expected_duration_s(&self) -> u32 {
+        u32::try_from(self.expected_duration_ms() / 1_000).unwrap_or(u32::MAX)
     }
 
     pub(super) fn enter_within_s(&self) -> u32 {
-        (self.expected_s() / 4).clamp(10, 60)
+        (self.expected_duration_s() / 4).clamp(10, 60)
     }
 
     pub(super) fn stay_for_s(&self) -> u32 {
@@ -176,7 +176,7 @@ impl Options {
 
     /// Returns the admission rate per minute.
     pub(super) fn rate(&self) -> u32 {
-        self.rate.unwrap_or((self.visitors / 4).max(MIN_DEFAULT_RATE))
+        self.rate.unwrap_or((self.visitors / 4).max(MIN_DEFAULT_ADMISSIONS_PER_MINUTE))
     }
 
     pub(super) fn time_limit(&self) -> Duration {
@@ -207,9 +207,9 @@ impl Options {
     }
 
     /// Returns the expected duration: the lobby, plus the time to admit all visitors at the admission rate.
-    pub(super) fn expected_ms(&self) -> u64 {
+    pub(super) fn expected_duration_ms(&self) -> u64 {
         let admitting = u64::from(self.visitors) * 60_000 / u64::from(self.rate());
-        self.opens_ms() + admitting
+        self.opens_after_ms() + admitting
     }
 }
 
@@ -236,7 +236,7 @@ mod tests {
         assert_eq!((few.visitors, few.rate(), few.capacity(), few.seats()), (1_000, 600, 160, 500));
         let many = options("--visitors 100000").unwrap();
         assert_eq!((many.rate(), many.capacity(), many.seats()), (25_000, 6_666, 50_000));
-        assert_eq!(many.expected_ms(), 30_000 + 240_000);
+        assert_eq!(many.expected_duration_ms(), 30_000 + 240_000);
     }
 
     #[test]

@@ -5,7 +5,7 @@ use super::options::{BehaviourMix, Options};
 
 /// The splitmix64 increment, derived from the golden ratio. It also separates the random streams of different
 /// visitors.
-const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
+const SPLITMIX64_INCREMENT: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// A splitmix64 random number generator. It is random enough for simulated behaviour, and its output never
 /// changes with a dependency's version.
@@ -14,13 +14,13 @@ pub(super) struct SeededRng(u64);
 
 impl SeededRng {
     pub(super) fn new(seed: u64, visitor: u32) -> Self {
-        let mut rng = Self(seed ^ u64::from(visitor).wrapping_mul(GOLDEN_GAMMA).rotate_left(17));
+        let mut rng = Self(seed ^ u64::from(visitor).wrapping_mul(SPLITMIX64_INCREMENT).rotate_left(17));
         rng.next_u64();
         rng
     }
 
     fn next_u64(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(GOLDEN_GAMMA);
+        self.0 = self.0.wrapping_add(SPLITMIX64_INCREMENT);
         let mut bits = self.0;
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -59,47 +59,47 @@ pub(super) enum VisitEnding {
     /// The visitor releases the seats and leaves.
     Releases,
     /// The visitor closes the page, so that the hold and the visit expire.
-    Vanishes,
+    AbandonsHold,
 }
 
 /// A period in which a visitor sends no heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Absence {
-    pub(super) after_ms: u64,
-    pub(super) for_ms: u64,
+    pub(super) starts_after_ms: u64,
+    pub(super) duration_ms: u64,
 }
 
 /// The planned behaviour of one simulated visitor. Times are relative to their join unless stated otherwise.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct VisitorPlan {
     /// The arrival time, relative to the start of the rehearsal.
-    pub(super) arrives_ms: u64,
-    pub(super) listens: bool,
-    pub(super) reloads_ms: Option<u64>,
-    pub(super) away: Option<Absence>,
-    pub(super) leaves_ms: Option<u64>,
+    pub(super) arrives_at_ms: u64,
+    pub(super) uses_event_stream: bool,
+    pub(super) reloads_after_ms: Option<u64>,
+    pub(super) absence: Option<Absence>,
+    pub(super) leaves_after_ms: Option<u64>,
     /// Whether the visitor misses their first admission.
     pub(super) no_show: bool,
     /// How long after the missed admission the visitor returns, if they do.
-    pub(super) no_show_back_ms: Option<u64>,
+    pub(super) no_show_returns_after_ms: Option<u64>,
     /// Whether the visitor closes the page as soon as the join is acknowledged.
     pub(super) only_joins: bool,
     /// Delay between learning of the admission and entering.
-    pub(super) hesitates_ms: u64,
+    pub(super) entry_delay_ms: u64,
     /// Time spent choosing seats.
-    pub(super) chooses_ms: u64,
+    pub(super) seat_choice_ms: u64,
     /// Time between holding seats and paying.
-    pub(super) pays_ms: u64,
-    pub(super) extends: bool,
-    pub(super) seats: u8,
+    pub(super) payment_delay_ms: u64,
+    pub(super) extends_hold: bool,
+    pub(super) seat_count: u8,
     /// Selects the showing that the visitor tries first, modulo the number of showings.
-    pub(super) showing: u32,
+    pub(super) first_showing_index: u32,
     pub(super) ending: VisitEnding,
     /// Whether this is one of the bot's tickets. It takes the last seats even if they are too few, and
     /// abandons a rate-limited join.
     pub(super) is_script: bool,
     /// When to join again after a refusal, relative to the start of the rehearsal.
-    pub(super) retries_ms: Option<u64>,
+    pub(super) rejoins_at_ms: Option<u64>,
 }
 
 impl VisitorPlan {
@@ -108,7 +108,7 @@ impl VisitorPlan {
         let BehaviourMix { listen, reload, away, leave, no_show, no_pay, pay_late, .. } = options.mix;
         let mut rng = SeededRng::new(options.seed, visitor);
         let wave_ms = u64::from(options.over) * 1_000;
-        let waits_ms = options.expected_ms();
+        let waits_ms = options.expected_duration_ms();
         let arrives_ms = arrival_time_ms(rng.next_fraction(), wave_ms);
         let visit_ms = u64::from(options.visit) * 1_000;
         let chooses_ms = rng.jittered(visit_ms * 2 / 5);
@@ -120,32 +120,32 @@ impl VisitorPlan {
         let away_after = sometimes(away, waits_ms);
         let leaves_ms = sometimes(leave, waits_ms);
         let for_ms = rng.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
-        let away = away_after.map(|after_ms| Absence { after_ms, for_ms });
+        let away = away_after.map(|after_ms| Absence { starts_after_ms: after_ms, duration_ms: for_ms });
         let no_show = rng.chance(no_show);
         let back = rng.chance(50.0).then(|| rng.between(2_000, (waits_ms / 2).clamp(5_000, 90_000)));
         let ending = match rng.chance(no_pay) {
             false => VisitEnding::Pays,
             true if rng.chance(50.0) => VisitEnding::Releases,
-            true => VisitEnding::Vanishes,
+            true => VisitEnding::AbandonsHold,
         };
         let plan = Self {
-            arrives_ms,
-            listens: rng.chance(listen),
-            reloads_ms,
-            away,
-            leaves_ms,
+            arrives_at_ms: arrives_ms,
+            uses_event_stream: rng.chance(listen),
+            reloads_after_ms: reloads_ms,
+            absence: away,
+            leaves_after_ms: leaves_ms,
             no_show,
-            no_show_back_ms: back.filter(|_| no_show),
+            no_show_returns_after_ms: back.filter(|_| no_show),
             only_joins: false,
-            hesitates_ms: rng.between(300, 3_000),
-            chooses_ms,
-            pays_ms,
-            extends: rng.chance(5.0),
-            seats: options.max_seats().min(party_size(&mut rng)),
-            showing: first_showing(&mut rng),
+            entry_delay_ms: rng.between(300, 3_000),
+            seat_choice_ms: chooses_ms,
+            payment_delay_ms: pays_ms,
+            extends_hold: rng.chance(5.0),
+            seat_count: options.max_seats().min(party_size(&mut rng)),
+            first_showing_index: first_showing(&mut rng),
             ending,
             is_script: false,
-            retries_ms: None,
+            rejoins_at_ms: None,
         };
         (plan, rng)
     }
@@ -155,23 +155,23 @@ impl VisitorPlan {
     pub(super) fn for_script(ticket: u32, options: &Options) -> (Self, SeededRng) {
         let mut rng = SeededRng::new(options.seed, ticket);
         let plan = Self {
-            arrives_ms: 0,
-            listens: false,
-            reloads_ms: None,
-            away: None,
-            leaves_ms: None,
+            arrives_at_ms: 0,
+            uses_event_stream: false,
+            reloads_after_ms: None,
+            absence: None,
+            leaves_after_ms: None,
             no_show: false,
-            no_show_back_ms: None,
+            no_show_returns_after_ms: None,
             only_joins: false,
-            hesitates_ms: 0,
-            chooses_ms: 0,
-            pays_ms: 0,
-            extends: false,
-            seats: options.max_seats(),
-            showing: first_showing(&mut rng),
+            entry_delay_ms: 0,
+            seat_choice_ms: 0,
+            payment_delay_ms: 0,
+            extends_hold: false,
+            seat_count: options.max_seats(),
+            first_showing_index: first_showing(&mut rng),
             ending: VisitEnding::Pays,
             is_script: true,
-            retries_ms: Some(options.opens_ms()),
+            rejoins_at_ms: Some(options.opens_after_ms()),
         };
         (plan, rng)
     }
@@ -179,33 +179,33 @@ impl VisitorPlan {
     /// Returns the plan of a demo visitor, who joins at once and never leaves a slot unused.
     pub(super) fn for_demo(rng: &mut SeededRng) -> Self {
         Self {
-            arrives_ms: 0,
-            listens: false,
-            reloads_ms: None,
-            away: None,
-            leaves_ms: rng.chance(5.0).then(|| rng.between(3_000, 30_000)),
+            arrives_at_ms: 0,
+            uses_event_stream: false,
+            reloads_after_ms: None,
+            absence: None,
+            leaves_after_ms: rng.chance(5.0).then(|| rng.between(3_000, 30_000)),
             no_show: false,
-            no_show_back_ms: None,
+            no_show_returns_after_ms: None,
             only_joins: false,
-            hesitates_ms: rng.between(300, 2_000),
-            chooses_ms: rng.jittered(4_000),
-            pays_ms: rng.jittered(8_000),
-            extends: false,
-            seats: party_size(rng),
-            showing: first_showing(rng),
+            entry_delay_ms: rng.between(300, 2_000),
+            seat_choice_ms: rng.jittered(4_000),
+            payment_delay_ms: rng.jittered(8_000),
+            extends_hold: false,
+            seat_count: party_size(rng),
+            first_showing_index: first_showing(rng),
             ending: if rng.chance(25.0) { VisitEnding::Releases } else { VisitEnding::Pays },
             is_script: false,
-            retries_ms: None,
+            rejoins_at_ms: None,
         }
     }
 
     /// The plan of a benchmark's visitor, who waits for their turn, chooses for up to `choose_within_ms`, and pays.
     pub(super) fn for_load(arrives_ms: u64, choose_within_ms: u64, rng: &mut SeededRng) -> Self {
         Self {
-            arrives_ms,
-            leaves_ms: None,
-            chooses_ms: rng.below(choose_within_ms),
-            pays_ms: rng.jittered(2_000),
+            arrives_at_ms: arrives_ms,
+            leaves_after_ms: None,
+            seat_choice_ms: rng.below(choose_within_ms),
+            payment_delay_ms: rng.jittered(2_000),
             ending: VisitEnding::Pays,
             ..Self::for_demo(rng)
         }
@@ -266,14 +266,14 @@ mod tests {
     fn adding_visitors_does_not_change_existing_arrival_times() {
         let rate = "--rate 600 --visitors";
         let (few, many) = (plans(&options(&format!("{rate} 50"))), plans(&options(&format!("{rate} 500"))));
-        assert!(few.iter().zip(&many).all(|(few, many)| few.arrives_ms == many.arrives_ms));
+        assert!(few.iter().zip(&many).all(|(few, many)| few.arrives_at_ms == many.arrives_at_ms));
     }
 
     #[test]
     fn half_of_the_visitors_arrive_before_opening_time_mostly_shortly_before() {
         let plans = plans(&options("--visitors 20000 --over 60"));
         let within =
-            |from: u64, to: u64| plans.iter().filter(|plan| (from..to).contains(&plan.arrives_ms)).count();
+            |from: u64, to: u64| plans.iter().filter(|plan| (from..to).contains(&plan.arrives_at_ms)).count();
         assert!((9_700..10_300).contains(&within(0, 30_000)), "{}", within(0, 30_000));
         assert!(within(20_000, 30_000) > 4 * within(0, 10_000));
         assert_eq!(within(0, 60_001), 20_000);
@@ -289,11 +289,11 @@ mod tests {
         };
         let near = |share: f64, percent: f64| (share - percent).abs() < 1.0;
         assert!(near(share(|plan| plan.no_show), 5.0));
-        assert!(near(share(|plan| plan.no_show_back_ms.is_some()), 2.5));
-        assert!(near(share(|plan| plan.listens), 10.0));
-        assert!(near(share(|plan| plan.leaves_ms.is_some()), 3.0));
+        assert!(near(share(|plan| plan.no_show_returns_after_ms.is_some()), 2.5));
+        assert!(near(share(|plan| plan.uses_event_stream), 10.0));
+        assert!(near(share(|plan| plan.leaves_after_ms.is_some()), 3.0));
         assert!(near(share(|plan| plan.ending != VisitEnding::Pays), 20.0));
-        assert!(near(share(|plan| plan.pays_ms > 30_000), 6.0));
-        assert!(near(share(|plan| plan.away.is_some()), 0.0));
+        assert!(near(share(|plan| plan.payment_delay_ms > 30_000), 6.0));
+        assert!(near(share(|plan| plan.absence.is_some()), 0.0));
     }
 }

@@ -9,12 +9,12 @@ use serde_json::json;
 use super::tally::RunStats;
 
 /// Seconds between progress lines when standard error is not a terminal.
-const LINE_EVERY_S: u32 = 10;
+const PROGRESS_LINE_INTERVAL_S: u32 = 10;
 
 /// The progress display of a rehearsal.
 pub(super) struct Progress {
     bar: Option<ProgressBar>,
-    visitors: usize,
+    visitor_count: usize,
     /// Whether to print machine-readable JSON Lines.
     json_lines: bool,
 }
@@ -28,7 +28,7 @@ impl Progress {
             bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
             bar
         });
-        Self { bar, visitors, json_lines }
+        Self { bar, visitor_count: visitors, json_lines }
     }
 
     /// Updates the display. Call this once per second.
@@ -37,7 +37,7 @@ impl Progress {
         let now = last.gauges;
         if self.json_lines {
             let figures = json!({
-                "second": second, "visitors": self.visitors, "through": finished, "booked": now.seats.booked,
+                "second": second, "visitors": self.visitor_count, "through": finished, "booked": now.seats.booked,
                 "waiting": now.lobby + now.waiting, "inside": now.admitted + now.inside,
             });
             return print_json_line("progress", &figures);
@@ -54,16 +54,16 @@ impl Progress {
         if let Some(bar) = &self.bar {
             bar.set_position(finished as u64);
             bar.set_message(text);
-        } else if second.is_multiple_of(LINE_EVERY_S) {
-            say(&format!("{second} s: {finished} of {} through; {text}", self.visitors));
+        } else if second.is_multiple_of(PROGRESS_LINE_INTERVAL_S) {
+            print_to_stderr(&format!("{second} s: {finished} of {} through; {text}", self.visitor_count));
         }
     }
 
     /// Prints a message above the progress bar.
     pub(super) fn print_message(&self, text: &str) {
         match &self.bar {
-            Some(bar) => bar.suspend(|| say(text)),
-            None => say(text),
+            Some(bar) => bar.suspend(|| print_to_stderr(text)),
+            None => print_to_stderr(text),
         }
     }
 
@@ -80,6 +80,6 @@ pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
 }
 
 #[allow(clippy::print_stderr, reason = "the report goes to standard output, how far it is does not")]
-fn say(text: &str) {
+fn print_to_stderr(text: &str) {
     eprintln!("{text}");
 }

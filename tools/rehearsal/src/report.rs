@@ -7,10 +7,10 @@ mod text;
 
 use std::collections::BTreeMap;
 
-pub(super) use html::html;
+pub(super) use html::render_html;
 use serde::Serialize;
 pub(super) use shares::GroupResults;
-pub(super) use text::text;
+pub(super) use text::render_text;
 use usher_audit::rule_checker::AuditTotals;
 
 use super::crowd::CrowdResult;
@@ -193,8 +193,8 @@ impl Verdict {
             source,
             records: verifier.validator.records,
             void: verifier.validator.void,
-            strangers: verifier.foreign_tickets,
-            acknowledged: ledger.acknowledged.len() as u64,
+            strangers: verifier.foreign_ticket_count,
+            acknowledged: ledger.acknowledgements.len() as u64,
             totals: verifier.totals(),
             rules: findings.into_iter().map(rule).collect(),
         }
@@ -207,7 +207,7 @@ impl Verdict {
             records: 0,
             void: 0,
             strangers: 0,
-            acknowledged: ledger.acknowledged.len() as u64,
+            acknowledged: ledger.acknowledgements.len() as u64,
             totals: AuditTotals::default(),
             rules: Vec::new(),
         }
@@ -216,8 +216,8 @@ impl Verdict {
 
 impl RequestStats {
     pub(super) fn from_result(result: &CrowdResult) -> Self {
-        let tally = &result.tally;
-        let seconds = result.took.as_secs_f64().max(0.001);
+        let tally = &result.stats;
+        let seconds = result.duration.as_secs_f64().max(0.001);
         #[allow(clippy::cast_precision_loss, reason = "far fewer than 2^52")]
         let per_s = |count: u64| count as f64 / seconds;
         let by_kind = |kind: RequestKind| {
@@ -232,16 +232,16 @@ impl RequestStats {
         let mut refusals: Vec<RefusalCount> = tally.refusals.iter().map(refusal).collect();
         refusals.sort_by_key(|refusal| std::cmp::Reverse(refusal.count));
         Self {
-            answers: tally.responses,
-            commands: tally.commands,
-            per_s: per_s(tally.responses),
-            most_per_s: tally.seconds.iter().map(|second| second.answers).max().unwrap_or(0),
-            events: tally.events,
-            unanswered: tally.failures,
+            answers: tally.response_count,
+            commands: tally.command_count,
+            per_s: per_s(tally.response_count),
+            most_per_s: tally.stats_per_second.iter().map(|second| second.answers).max().unwrap_or(0),
+            events: tally.stream_event_count,
+            unanswered: tally.failure_count,
             most_listeners: result.peak_listeners,
             by_kind: RequestKind::ALL.into_iter().filter_map(by_kind).collect(),
             refusals,
-            lost: tally.lost.clone(),
+            lost: tally.unanswered_by_cause.clone(),
         }
     }
 }
@@ -283,15 +283,17 @@ pub(super) fn admission_delays(
     let took = |ms: i64| std::time::Duration::from_millis(u64::try_from(ms).unwrap_or(0));
     for (visitor, at) in &ledger.admissions_seen {
         let at = began_ms + i64::try_from(*at).unwrap_or(i64::MAX);
-        let before =
-            verifier.logged_visitors[*visitor as usize].admitted.iter().rfind(|admitted| admitted.0 <= at);
+        let before = verifier.logged_visitors[*visitor as usize]
+            .admission_times
+            .iter()
+            .rfind(|admitted| admitted.0 <= at);
         if let Some(admitted) = before {
             known.record(took(at - admitted.0));
         }
     }
     for seen in &verifier.logged_visitors {
-        let Some(at) = seen.entered else { continue };
-        if let Some(admitted) = seen.admitted.iter().rfind(|admitted| **admitted <= at) {
+        let Some(at) = seen.entered_at else { continue };
+        if let Some(admitted) = seen.admission_times.iter().rfind(|admitted| **admitted <= at) {
             entered.record(took(at.ms_since(*admitted)));
         }
     }
@@ -304,7 +306,8 @@ impl EstimateAccuracy {
         let turn = |estimate: &WaitEstimate| {
             let seen = &verifier.logged_visitors[estimate.visitor as usize];
             let received_at = began_ms + i64::try_from(estimate.received_ms).ok()?;
-            let turn = seen.admitted.iter().find(|at| at.0 >= received_at).filter(|_| !seen.was_away)?;
+            let turn =
+                seen.admission_times.iter().find(|at| at.0 >= received_at).filter(|_| !seen.was_away)?;
             Some((received_at, *turn))
         };
         let turns: Vec<_> = ledger.estimates.iter().filter_map(|one| Some((one, turn(one)?))).collect();
@@ -326,8 +329,9 @@ impl EstimateAccuracy {
         let chances = (0..=10).filter_map(|in_ten| {
             #[allow(clippy::cast_precision_loss, reason = "at most ten")]
             let is_in_bucket = |chance: f64| (chance * 10.0 - in_ten as f64).abs() < 0.5;
-            let found = turns.iter().filter(|(one, _)| one.chance.is_some_and(is_in_bucket));
-            let found: Vec<bool> = found.map(|(_, (_, turn))| verifier.seats.free_at(*turn) > 0).collect();
+            let found = turns.iter().filter(|(one, _)| one.seat_probability.is_some_and(is_in_bucket));
+            let found: Vec<bool> =
+                found.map(|(_, (_, turn))| verifier.free_seat_history.free_at(*turn) > 0).collect();
             ChanceAccuracy::from_outcomes(in_ten, &found)
         });
         let chances = chances.collect();
@@ -357,9 +361,9 @@ impl EstimateOutcome {
         #[allow(clippy::cast_precision_loss, reason = "a week in milliseconds")]
         let seconds = |ms: i64| ms as f64 / 1_000.0;
         // Allow 500 ms of tolerance, because the log has whole milliseconds and a batch is admitted at once.
-        let within = (estimate.early.0 - 500..=estimate.late.0 + 500).contains(&turn);
+        let within = (estimate.earliest_at.0 - 500..=estimate.latest_at.0 + 500).contains(&turn);
         Self {
-            estimated_s: seconds(estimate.expected.0 - received_at),
+            estimated_s: seconds(estimate.expected_at.0 - received_at),
             actual_s: seconds(turn - received_at),
             is_within_bounds: within,
         }

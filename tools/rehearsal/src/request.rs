@@ -93,9 +93,9 @@ pub(super) struct ApiRequest {
     /// Whether to drop the connection before the response arrives, to simulate a network failure.
     pub(super) drop_connection: bool,
     /// Which free seats to choose from the seat map in the response.
-    pub(super) choice: Option<SeatChoice>,
+    pub(super) seat_choice: Option<SeatChoice>,
     /// The ticket whose rank is to be estimated from the draw in the response.
-    pub(super) rank_of: Option<Ticket>,
+    pub(super) ticket_to_rank: Option<Ticket>,
     /// Whether to keep the raw response body.
     pub(super) keep_body: bool,
 }
@@ -106,7 +106,7 @@ pub(super) struct SeatChoice {
     pub(super) hall_fraction: f64,
     pub(super) count: usize,
     /// Whether fewer seats are acceptable if not enough are free.
-    pub(super) or_fewer: bool,
+    pub(super) accepts_fewer: bool,
 }
 
 /// The result of sending a request.
@@ -125,20 +125,20 @@ pub(super) enum RequestOutcome {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum NoResponse {
     /// The rehearsal dropped the connection on purpose.
-    Cut,
+    DroppedOnPurpose,
     /// The connection could not be established.
     NoConnection,
     /// The connection failed during the request.
-    Broken,
+    ConnectionBroken,
     TimedOut,
 }
 
 impl NoResponse {
     pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Cut => "connection cut on purpose",
+            Self::DroppedOnPurpose => "connection cut on purpose",
             Self::NoConnection => "no connection",
-            Self::Broken => "connection broken",
+            Self::ConnectionBroken => "connection broken",
             Self::TimedOut => "no answer in time",
         }
     }
@@ -247,7 +247,7 @@ pub(super) fn choose_seats(map: &[u8], choice: SeatChoice) -> Result<Vec<Box<str
     let map: SeatMap<'_> = serde_json::from_slice(map)?;
     let free: Vec<&str> =
         map.seats.iter().filter(|seat| seat.state == "free").map(|seat| &*seat.seat).collect();
-    let count = if choice.or_fewer { choice.count.min(free.len()) } else { choice.count };
+    let count = if choice.accepts_fewer { choice.count.min(free.len()) } else { choice.count };
     if free.len() < count {
         return Ok(Vec::new());
     }
@@ -265,12 +265,12 @@ pub(super) fn choose_seats(map: &[u8], choice: SeatChoice) -> Result<Vec<Box<str
 mod tests {
     use super::*;
 
-    const MAP: &[u8] = br#"{"showing": "a", "version": 3, "as_of": "0.1", "seats": [
+    const SAMPLE_SEAT_MAP: &[u8] = br#"{"showing": "a", "version": 3, "as_of": "0.1", "seats": [
         {"seat": "A1", "state": "free"}, {"seat": "A2", "state": "held"},
         {"seat": "A3", "state": "free"}, {"seat": "A4", "state": "free"}]}"#;
 
-    fn chosen(part: f64, count: usize) -> Vec<String> {
-        choose_seats(MAP, SeatChoice { hall_fraction: part, count, or_fewer: false })
+    fn chosen_seats(part: f64, count: usize) -> Vec<String> {
+        choose_seats(SAMPLE_SEAT_MAP, SeatChoice { hall_fraction: part, count, accepts_fewer: false })
             .unwrap()
             .iter()
             .map(ToString::to_string)
@@ -279,12 +279,14 @@ mod tests {
 
     #[test]
     fn only_free_seats_are_chosen_and_none_when_there_are_too_few() {
-        assert_eq!(chosen(0.0, 2), ["A1", "A3"]);
-        assert_eq!(chosen(0.99, 2), ["A3", "A4"]);
-        assert_eq!(chosen(0.5, 3), ["A1", "A3", "A4"]);
-        assert_eq!(chosen(0.5, 4), [""; 0]);
+        assert_eq!(chosen_seats(0.0, 2), ["A1", "A3"]);
+        assert_eq!(chosen_seats(0.99, 2), ["A3", "A4"]);
+        assert_eq!(chosen_seats(0.5, 3), ["A1", "A3", "A4"]);
+        assert_eq!(chosen_seats(0.5, 4), [""; 0]);
         assert_eq!(
-            choose_seats(MAP, SeatChoice { hall_fraction: 0.5, count: 4, or_fewer: true }).unwrap().len(),
+            choose_seats(SAMPLE_SEAT_MAP, SeatChoice { hall_fraction: 0.5, count: 4, accepts_fewer: true })
+                .unwrap()
+                .len(),
             3
         );
     }

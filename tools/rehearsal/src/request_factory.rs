@@ -25,13 +25,13 @@ pub(super) struct RequestFactory {
     pub(super) showings: Vec<String>,
     /// The merchant's `Authorization` header for confirming bookings. With `None`, visitors confirm their
     /// own.
-    merchant: Option<HeaderValue>,
-    drop_percent: f64,
+    merchant_authorization: Option<HeaderValue>,
+    dropped_connection_percent: f64,
     /// The prefix of payment references.
     payment_prefix: &'static str,
     /// Assigns the visitors' addresses. With `None`, joins carry no address.
-    groups: Option<GroupAssignment>,
-    issuer: Option<ClaimIssuer>,
+    group_assignment: Option<GroupAssignment>,
+    claim_issuer: Option<ClaimIssuer>,
 }
 
 impl RequestFactory {
@@ -46,11 +46,11 @@ impl RequestFactory {
             opening,
             salt: rand::random(),
             showings,
-            merchant,
-            drop_percent: cut,
+            merchant_authorization: merchant,
+            dropped_connection_percent: cut,
             payment_prefix: "rehearsal",
-            groups: None,
-            issuer: None,
+            group_assignment: None,
+            claim_issuer: None,
         }
     }
 
@@ -65,12 +65,13 @@ impl RequestFactory {
         groups: Option<GroupAssignment>,
         issuer: Option<ClaimIssuer>,
     ) -> Self {
-        Self { groups, issuer, ..self }
+        Self { group_assignment: groups, claim_issuer: issuer, ..self }
     }
 
     fn claim(&self, visitor: u32) -> Option<String> {
-        let issuer = self.issuer.as_ref()?;
-        (self.groups?.group_of(visitor) == VisitorGroup::SignedInFans).then(|| issuer.claim(visitor))
+        let issuer = self.claim_issuer.as_ref()?;
+        (self.group_assignment?.group_of(visitor) == VisitorGroup::SignedInFans)
+            .then(|| issuer.claim(visitor))
     }
 
     fn derive_bytes(&self, visitor: u32, purpose: &str) -> [u8; 32] {
@@ -111,7 +112,8 @@ impl RequestFactory {
     pub(super) fn visitor_request(&self, visitor: &mut Visitor, kind: RequestKind) -> ApiRequest {
         let visitor_index = visitor.index;
         let ticket_path = |rest: &str| format!("/tickets/{}{rest}", self.ticket(visitor_index));
-        let after = || visitor.after.as_deref().map(|after| format!("?after={after}")).unwrap_or_default();
+        let after =
+            || visitor.min_log_position.as_deref().map(|after| format!("?after={after}")).unwrap_or_default();
         let mut body = None;
         let (method, path) = match kind {
             RequestKind::Join => {
@@ -151,23 +153,26 @@ impl RequestFactory {
         };
         let (path, body) =
             (format!("/v1/openings/{}{path}", self.opening), body.map(|body| body.to_string()));
-        let authorization = match (kind, &self.merchant) {
+        let authorization = match (kind, &self.merchant_authorization) {
             (RequestKind::Booking, Some(merchant)) => Some(merchant.clone()),
             (RequestKind::Join, _) => None,
             (kind, _) if kind.is_query() => None,
             _ => self.authorization(visitor_index),
         };
-        let choice = (kind == RequestKind::SeatMap).then(|| visitor.choice());
+        let choice = (kind == RequestKind::SeatMap).then(|| visitor.random_seat_choice());
         let rank_of = (kind == RequestKind::Draw && visitor.needs_rank()).then(|| self.ticket(visitor_index));
-        let from =
-            self.groups.filter(|_| kind == RequestKind::Join).map(|groups| groups.address(visitor_index));
-        let cut = kind.is_command() && !visitor.is_script() && visitor.rng.chance(self.drop_percent);
+        let from = self
+            .group_assignment
+            .filter(|_| kind == RequestKind::Join)
+            .map(|groups| groups.address(visitor_index));
+        let cut =
+            kind.is_command() && !visitor.is_script() && visitor.rng.chance(self.dropped_connection_percent);
         ApiRequest {
             authorization,
             forwarded_for: from,
             body,
-            choice,
-            rank_of,
+            seat_choice: choice,
+            ticket_to_rank: rank_of,
             drop_connection: cut,
             ..basic_request(kind, method, path)
         }
@@ -222,8 +227,8 @@ pub(super) fn basic_request(kind: RequestKind, method: Method, path: String) -> 
         forwarded_for: None,
         body: None,
         drop_connection: false,
-        choice: None,
-        rank_of: None,
+        seat_choice: None,
+        ticket_to_rank: None,
         keep_body: false,
     }
 }

@@ -9,17 +9,17 @@ use usher_events::time::Timestamp;
 
 #[derive(Debug, Default)]
 pub(super) struct FreeSeatHistory {
-    total: usize,
-    taken: HashSet<(ShowingId, SeatId)>,
+    total_seats: usize,
+    taken_seats: HashSet<(ShowingId, SeatId)>,
     /// The number of free seats after each change.
-    free: Vec<(Timestamp, usize)>,
+    free_counts: Vec<(Timestamp, usize)>,
 }
 
 impl FreeSeatHistory {
     pub(super) fn apply(&mut self, event: &Event, at: Timestamp) {
         if let Event::OpeningScheduled(event) = event {
             let plans = event.showings.iter().filter_map(|showing| event.plans.get(&showing.plan));
-            self.total += plans.map(|plan| plan.seating.seats().count()).sum::<usize>();
+            self.total_seats += plans.map(|plan| plan.seating.seats().count()).sum::<usize>();
         }
         let changes = event.seats();
         if changes.is_empty() {
@@ -29,17 +29,17 @@ impl FreeSeatHistory {
             for seat in seats {
                 let seat = (showing.clone(), seat.clone());
                 if state == SeatState::Free {
-                    self.taken.remove(&seat);
+                    self.taken_seats.remove(&seat);
                 } else {
-                    self.taken.insert(seat);
+                    self.taken_seats.insert(seat);
                 }
             }
         }
-        self.free.push((at, self.total.saturating_sub(self.taken.len())));
+        self.free_counts.push((at, self.total_seats.saturating_sub(self.taken_seats.len())));
     }
 
     pub(super) fn free_at(&self, at: Timestamp) -> usize {
-        let later = self.free.partition_point(|(changed, _)| *changed <= at);
-        later.checked_sub(1).map_or(self.total, |last| self.free[last].1)
+        let later = self.free_counts.partition_point(|(changed, _)| *changed <= at);
+        later.checked_sub(1).map_or(self.total_seats, |last| self.free_counts[last].1)
     }
 }

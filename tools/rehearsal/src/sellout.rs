@@ -20,9 +20,9 @@ pub(super) struct OpeningStatus {
 pub(super) struct SelloutDetector {
     /// Whether admissions stop when seats run out. Otherwise everybody is admitted, and finds no seats
     /// inside.
-    stops_queue: bool,
-    seats: u64,
-    longest_return_ms: u64,
+    stops_admitting_when_sold_out: bool,
+    total_seats: u64,
+    max_seat_return_ms: u64,
     idle_since_ms: Option<u64>,
     is_final: bool,
 }
@@ -33,24 +33,28 @@ impl SelloutDetector {
             .return_within_s()
             .map_or(0, |within_s| options.enter_within_s() + options.stay_for_s() + within_s + 1);
         Self {
-            stops_queue: options.draft.as_ref().is_some_and(|draft| draft.policy.only_while_seats_last),
-            seats: options.seats().into(),
-            longest_return_ms: u64::from(longest_return_s) * 1_000,
+            stops_admitting_when_sold_out: options
+                .draft
+                .as_ref()
+                .is_some_and(|draft| draft.policy.only_while_seats_last),
+            total_seats: options.seats().into(),
+            max_seat_return_ms: u64::from(longest_return_s) * 1_000,
             idle_since_ms: None,
             is_final: false,
         }
     }
 
-    pub(super) fn observe(&mut self, now_ms: u64, status: OpeningStatus) {
+    pub(super) fn observe_status(&mut self, now_ms: u64, status: OpeningStatus) {
         let QueueGauges { admitted, inside, seats, .. } = status.gauges;
-        if !self.stops_queue || !status.sold_out || admitted + inside > 0 || seats.held > 0 {
+        if !self.stops_admitting_when_sold_out || !status.sold_out || admitted + inside > 0 || seats.held > 0
+        {
             self.idle_since_ms = None;
             return;
         }
         let quiet_ms = now_ms - *self.idle_since_ms.get_or_insert(now_ms);
         // The status counts seats that will soon return to sale as blocked, like permanently blocked ones.
-        let has_blocked = seats.free + seats.booked < self.seats;
-        self.is_final |= !has_blocked || quiet_ms >= self.longest_return_ms;
+        let has_blocked = seats.free + seats.booked < self.total_seats;
+        self.is_final |= !has_blocked || quiet_ms >= self.max_seat_return_ms;
     }
 
     /// Whether nobody in the queue will be admitted any more.
@@ -68,16 +72,16 @@ mod tests {
     fn a_sale_is_over_once_no_seat_can_return() {
         let is_final = |statuses: &[(u64, u64, u64)]| {
             let mut sellout = SelloutDetector {
-                stops_queue: true,
-                seats: 10,
-                longest_return_ms: 40,
+                stops_admitting_when_sold_out: true,
+                total_seats: 10,
+                max_seat_return_ms: 40,
                 idle_since_ms: None,
                 is_final: false,
             };
             for &(at_ms, held, booked) in statuses {
                 let gauges =
                     QueueGauges { seats: SeatGauges { free: 0, held, booked }, ..QueueGauges::default() };
-                sellout.observe(at_ms, OpeningStatus { sold_out: true, gauges });
+                sellout.observe_status(at_ms, OpeningStatus { sold_out: true, gauges });
             }
             sellout.is_final()
         };

@@ -34,7 +34,7 @@ impl LatencyHistogram {
     }
 
     pub(super) fn quantile_ms(&self, quantile: f64) -> f64 {
-        millis(self.0.value_at_quantile(quantile))
+        micros_to_millis(self.0.value_at_quantile(quantile))
     }
 
     pub(super) fn summary(&self) -> Quantiles {
@@ -46,13 +46,13 @@ impl LatencyHistogram {
             p50_ms: self.quantile_ms(0.50),
             p95_ms: self.quantile_ms(0.95),
             p99_ms: self.quantile_ms(0.99),
-            max_ms: millis(self.0.max()),
+            max_ms: micros_to_millis(self.0.max()),
         }
     }
 }
 
 #[allow(clippy::cast_precision_loss, reason = "minutes in microseconds")]
-fn millis(us: u64) -> f64 {
+fn micros_to_millis(us: u64) -> f64 {
     us as f64 / 1_000.0
 }
 
@@ -111,19 +111,19 @@ pub(super) struct SecondStats {
 /// All counters and latency histograms of a rehearsal.
 #[derive(Debug)]
 pub(super) struct RunStats {
-    by_kind: HashMap<RequestKind, LatencyHistogram>,
+    latencies_by_kind: HashMap<RequestKind, LatencyHistogram>,
     /// Time that requests waited for a free connection in the load generator.
-    pub(super) queued: LatencyHistogram,
+    pub(super) connection_waits: LatencyHistogram,
     /// How late the load generator woke its visitors.
-    pub(super) late: LatencyHistogram,
+    pub(super) wake_delays: LatencyHistogram,
     pub(super) refusals: BTreeMap<(String, u16), u64>,
-    pub(super) lost: BTreeMap<&'static str, u64>,
-    pub(super) seconds: Vec<SecondStats>,
+    pub(super) unanswered_by_cause: BTreeMap<&'static str, u64>,
+    pub(super) stats_per_second: Vec<SecondStats>,
     pub(super) gauges: QueueGauges,
-    pub(super) responses: u64,
-    pub(super) commands: u64,
-    pub(super) failures: u64,
-    pub(super) events: u64,
+    pub(super) response_count: u64,
+    pub(super) command_count: u64,
+    pub(super) failure_count: u64,
+    pub(super) stream_event_count: u64,
     current_second: SecondStats,
     current_latencies: LatencyHistogram,
 }
@@ -132,17 +132,17 @@ impl RunStats {
     pub(super) fn new() -> Result<Self, RehearsalError> {
         let by_kind = RequestKind::ALL.into_iter().map(|kind| Ok((kind, LatencyHistogram::new(3)?)));
         Ok(Self {
-            by_kind: by_kind.collect::<Result<_, RehearsalError>>()?,
-            queued: LatencyHistogram::new(3)?,
-            late: LatencyHistogram::new(3)?,
+            latencies_by_kind: by_kind.collect::<Result<_, RehearsalError>>()?,
+            connection_waits: LatencyHistogram::new(3)?,
+            wake_delays: LatencyHistogram::new(3)?,
             refusals: BTreeMap::new(),
-            lost: BTreeMap::new(),
-            seconds: Vec::new(),
+            unanswered_by_cause: BTreeMap::new(),
+            stats_per_second: Vec::new(),
             gauges: QueueGauges::default(),
-            responses: 0,
-            commands: 0,
-            failures: 0,
-            events: 0,
+            response_count: 0,
+            command_count: 0,
+            failure_count: 0,
+            stream_event_count: 0,
             current_second: SecondStats::default(),
             current_latencies: LatencyHistogram::new(2)?,
         })
@@ -152,10 +152,10 @@ impl RunStats {
     pub(super) fn record(&mut self, completed: &CompletedRequest) {
         let refused = match &completed.outcome {
             RequestOutcome::NoResponse(lost) => {
-                *self.lost.entry(lost.name()).or_default() += 1;
-                let planned = *lost == super::request::NoResponse::Cut;
+                *self.unanswered_by_cause.entry(lost.name()).or_default() += 1;
+                let planned = *lost == super::request::NoResponse::DroppedOnPurpose;
                 self.current_second.failures += u32::from(!planned);
-                self.failures += u64::from(!planned);
+                self.failure_count += u64::from(!planned);
                 return;
             }
             RequestOutcome::Response { status, response } => {
@@ -163,7 +163,7 @@ impl RunStats {
             }
             RequestOutcome::RetryLater { status, problem, .. } => {
                 self.current_second.failures += 1;
-                self.failures += 1;
+                self.failure_count += 1;
                 Some((&**problem, *status))
             }
         };
@@ -171,35 +171,42 @@ impl RunStats {
             let reason = if self.refusals.len() < MAX_REFUSAL_REASONS { reason } else { "others" };
             *self.refusals.entry((reason.to_owned(), status)).or_default() += 1;
         }
-        self.responses += 1;
+        self.response_count += 1;
         self.current_second.answers += 1;
         if completed.kind.is_command() {
-            self.commands += 1;
+            self.command_count += 1;
             self.current_second.commands += 1;
         }
-        if let Some(times) = self.by_kind.get_mut(&completed.kind) {
+        if let Some(times) = self.latencies_by_kind.get_mut(&completed.kind) {
             times.record(completed.latency);
         }
         self.current_latencies.record(completed.latency);
-        self.queued.record(completed.queued);
+        self.connection_waits.record(completed.connection_wait);
     }
 
     /// Stores the current second's statistics and starts a new second.
     pub(super) fn finish_second(&mut self, at_s: u32, memory_mib: Option<f64>) {
         let Quantiles { p50_ms, p99_ms, .. } = self.current_latencies.summary();
         let gauges = self.gauges;
-        self.seconds.push(SecondStats { at_s, p50_ms, p99_ms, gauges, memory_mib, ..self.current_second });
+        self.stats_per_second.push(SecondStats {
+            at_s,
+            p50_ms,
+            p99_ms,
+            gauges,
+            memory_mib,
+            ..self.current_second
+        });
         self.current_second = SecondStats::default();
         self.current_latencies.0.reset();
     }
 
     /// Returns the latency percentiles of one kind of request, or `None` if there were none.
     pub(super) fn latencies_of(&self, kind: RequestKind) -> Option<Quantiles> {
-        self.by_kind.get(&kind).map(LatencyHistogram::summary).filter(|times| times.count > 0)
+        self.latencies_by_kind.get(&kind).map(LatencyHistogram::summary).filter(|times| times.count > 0)
     }
 
     /// Returns the statistics of the last completed second.
     pub(super) fn last_second(&self) -> SecondStats {
-        self.seconds.last().copied().unwrap_or_default()
+        self.stats_per_second.last().copied().unwrap_or_default()
     }
 }

@@ -24,9 +24,9 @@ const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 /// The rehearsed opening, with the addresses and the operator key needed to manage it.
 pub(super) struct TargetOpening {
     pub(super) opening: OpeningId,
-    commands: Vec<Address>,
-    queries: Vec<Address>,
-    operator: SecretString,
+    command_addresses: Vec<Address>,
+    query_addresses: Vec<Address>,
+    operator_key: SecretString,
 }
 
 pub(super) fn showing_ids(options: &Options) -> Vec<String> {
@@ -45,7 +45,7 @@ pub(super) fn policy(options: &Options, merchant: bool) -> Value {
         "enter_within_s": options.enter_within_s(),
         "stay_for_s": options.stay_for_s(),
         "hold_for_s": options.hold_for_s(),
-        "away_after_s": (options.expected_s() / 2).clamp(10, 120),
+        "away_after_s": (options.expected_duration_s() / 2).clamp(10, 120),
         "max_seats": options.max_seats(),
         "payment": if merchant { "merchant" } else { "none" },
     });
@@ -70,7 +70,7 @@ fn seating_plan(seats: u32) -> Value {
 
 fn schedule_body(options: &Options, merchant: bool) -> Value {
     let now = Timestamp::now();
-    let opens_at = now + Duration::from_millis(options.opens_ms());
+    let opens_at = now + Duration::from_millis(options.opens_after_ms());
     let closes_at = opens_at.plus_s(options.over + (options.at_most + 10) * 60);
     if let Some(draft) = &options.draft {
         return draft.rehearsal_body(opens_at, closes_at, &policy(options, merchant));
@@ -106,12 +106,12 @@ impl TargetOpening {
         queries: Vec<Address>,
         operator: SecretString,
     ) -> Self {
-        Self { opening, commands, queries, operator }
+        Self { opening, command_addresses: commands, query_addresses: queries, operator_key: operator }
     }
 
     fn operator_request(&self, method: Method, path: &str, body: &Value) -> ApiRequest {
         ApiRequest {
-            authorization: bearer(self.operator.expose_secret()),
+            authorization: bearer(self.operator_key.expose_secret()),
             body: Some(body.to_string()),
             keep_body: true,
             ..basic_request(RequestKind::Join, method, format!("/v1/openings/{}{path}", self.opening))
@@ -122,7 +122,7 @@ impl TargetOpening {
     pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), RehearsalError> {
         let body = schedule_body(options, merchant);
         let response = self
-            .send_expecting_success(&self.commands, || self.operator_request(Method::PUT, "", &body))
+            .send_expecting_success(&self.command_addresses, || self.operator_request(Method::PUT, "", &body))
             .await?;
         let after = response.as_of.unwrap_or_default();
         let path = format!("/v1/openings/{}?after={after}", self.opening);
@@ -130,7 +130,7 @@ impl TargetOpening {
             keep_body: true,
             ..basic_request(RequestKind::Status, Method::GET, path.clone())
         };
-        self.send_expecting_success(&self.queries, query).await.map(drop)
+        self.send_expecting_success(&self.query_addresses, query).await.map(drop)
     }
 
     /// Returns whether usher trusts the addresses in `X-Forwarded-For`. It joins two tickets from different
@@ -143,17 +143,17 @@ impl TargetOpening {
         for probe in 0..2 {
             let (join, leave) = script.probe_requests(probe, address(u32::MAX - probe));
             // With a limit of one, the second join is refused if both count as the same source.
-            if self.send_with_retries(&self.commands, || join.clone()).await?.0 < 300 {
+            if self.send_with_retries(&self.command_addresses, || join.clone()).await?.0 < 300 {
                 leaves.push(leave);
             }
         }
-        let report = self.send_expecting_success(&self.commands, || {
+        let report = self.send_expecting_success(&self.command_addresses, || {
             self.operator_request(Method::POST, "/source-reports", &json!({}))
         });
         let report: Value = serde_json::from_slice(&report.await?.body.unwrap_or_default())
-            .map_err(RehearsalError::SourceReport)?;
+            .map_err(RehearsalError::InvalidSourceReport)?;
         for leave in leaves {
-            self.send_expecting_success(&self.commands, || leave.clone()).await?;
+            self.send_expecting_success(&self.command_addresses, || leave.clone()).await?;
         }
         Ok(report["sources"].as_array().is_some_and(|sources| sources.len() > 1))
     }
@@ -163,7 +163,7 @@ impl TargetOpening {
             (Some(Uuid::new_v4()), json!({"max_per_source": null, "max_per_source_after_draw": null}));
         let make_request =
             || ApiRequest { idempotency_key: id, ..self.operator_request(Method::PATCH, "/policy", &patch) };
-        self.send_expecting_success(&self.commands, make_request).await.map(drop)
+        self.send_expecting_success(&self.command_addresses, make_request).await.map(drop)
     }
 
     /// Closes the opening, so that no real visitor joins it by accident.
@@ -173,7 +173,7 @@ impl TargetOpening {
             idempotency_key: id,
             ..self.operator_request(Method::POST, "/close", &json!({}))
         };
-        self.send_expecting_success(&self.commands, make_request).await.map(drop)
+        self.send_expecting_success(&self.command_addresses, make_request).await.map(drop)
     }
 
     /// Sends a request with retries, and fails unless the status is 2xx.

@@ -22,9 +22,9 @@ pub struct Timing {
 
 #[derive(Debug)]
 pub(super) struct Timings {
-    pending: HashMap<(u32, RequestKind), Instant>,
-    finished: Vec<Timing>,
-    joins_left: u32,
+    pending_requests: HashMap<(u32, RequestKind), Instant>,
+    completed_timings: Vec<Timing>,
+    unanswered_join_count: u32,
     /// Cancelled once every join has received its response.
     pub(super) all_joined: CancellationToken,
 }
@@ -32,19 +32,24 @@ pub(super) struct Timings {
 impl Timings {
     pub(super) fn new(visitors: u32) -> Self {
         let all_joined = CancellationToken::new();
-        Self { pending: HashMap::new(), finished: Vec::new(), joins_left: visitors, all_joined }
+        Self {
+            pending_requests: HashMap::new(),
+            completed_timings: Vec::new(),
+            unanswered_join_count: visitors,
+            all_joined,
+        }
     }
 
     pub(super) fn record_sent(&mut self, visitor: u32, kind: RequestKind, due: Instant) {
-        self.pending.entry((visitor, kind)).or_insert(due);
+        self.pending_requests.entry((visitor, kind)).or_insert(due);
     }
 
     pub(super) fn record_response(&mut self, visitor: u32, kind: RequestKind, status: u16, now: Instant) {
-        let Some(due) = self.pending.remove(&(visitor, kind)) else { return };
-        self.finished.push(Timing { kind, due, took: now - due, status: Some(status) });
+        let Some(due) = self.pending_requests.remove(&(visitor, kind)) else { return };
+        self.completed_timings.push(Timing { kind, due, took: now - due, status: Some(status) });
         if kind == RequestKind::Join {
-            self.joins_left = self.joins_left.saturating_sub(1);
-            if self.joins_left == 0 {
+            self.unanswered_join_count = self.unanswered_join_count.saturating_sub(1);
+            if self.unanswered_join_count == 0 {
                 self.all_joined.cancel();
             }
         }
@@ -54,8 +59,8 @@ impl Timings {
     /// the slowest.
     pub(super) fn finish(mut self, now: Instant) -> Vec<Timing> {
         let unanswered = |((_, kind), due)| Timing { kind, due, took: now - due, status: None };
-        self.finished.extend(self.pending.into_iter().map(unanswered));
-        self.finished
+        self.completed_timings.extend(self.pending_requests.into_iter().map(unanswered));
+        self.completed_timings
     }
 }
 

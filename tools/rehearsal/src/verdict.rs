@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 use usher_audit::rule_checker::{self as audit, AuditTotals};
-use usher_audit::validation::{self, RecordClass as Found};
+use usher_audit::validation::{self, RecordClass};
 use usher_events::event::Event;
 use usher_events::ids::{HoldId, OpeningId, SeatId, Ticket};
 use usher_events::ledger::{Cause, entries};
@@ -22,7 +22,7 @@ use super::seats::FreeSeatHistory;
 /// How long to wait for the next records from the log.
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum number of example violations reported per rule.
-const MAX_EXAMPLES: usize = 5;
+const MAX_EXAMPLES_PER_RULE: usize = 5;
 
 /// A guarantee that a rehearsal verifies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
@@ -88,9 +88,9 @@ pub(super) struct RuleFinding {
 }
 
 impl RuleFinding {
-    fn add(&mut self, example: impl FnOnce() -> String) {
+    fn add_violation(&mut self, example: impl FnOnce() -> String) {
         self.broken += 1;
-        if self.examples.len() < MAX_EXAMPLES {
+        if self.examples.len() < MAX_EXAMPLES_PER_RULE {
             self.examples.push(example());
         }
     }
@@ -99,31 +99,31 @@ impl RuleFinding {
 /// What the log records about one simulated visitor.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LoggedVisitor {
-    joined: u32,
-    left: bool,
-    entries: u32,
+    join_count: u32,
+    has_left: bool,
+    entry_count: u32,
     /// The queue numbers that the log gives the visitor, from a join after the draw or from admissions.
     numbers: Vec<u32>,
-    pub(super) admitted: Vec<Timestamp>,
-    pub(super) entered: Option<Timestamp>,
+    pub(super) admission_times: Vec<Timestamp>,
+    pub(super) entered_at: Option<Timestamp>,
     /// Whether the visitor was ever marked away. Wait estimates apply only to visitors who stay present.
     pub(super) was_away: bool,
-    held: u32,
+    hold_count: u32,
     held_seats: Vec<SeatId>,
-    booked: u32,
+    booking_count: u32,
     booked_seats: Vec<SeatId>,
 }
 
 /// Validates one opening's log, and collects what it records about each simulated visitor.
 pub(super) struct LogVerifier {
     opening: OpeningId,
-    visitors: HashMap<Ticket, u32>,
+    visitor_index_by_ticket: HashMap<Ticket, u32>,
     pub(super) validator: validation::LogValidator,
     pub(super) logged_visitors: Vec<LoggedVisitor>,
     ended_holds: HashSet<HoldId>,
-    pub(super) seats: FreeSeatHistory,
+    pub(super) free_seat_history: FreeSeatHistory,
     /// Number of tickets that belong to no simulated visitor.
-    pub(super) foreign_tickets: u64,
+    pub(super) foreign_ticket_count: u64,
 }
 
 impl LogVerifier {
@@ -131,11 +131,11 @@ impl LogVerifier {
         Self {
             validator: validation::LogValidator::new(Some(opening.clone()), Vec::new()),
             opening,
-            visitors: (0..visitors).map(|visitor| (script.ticket(visitor), visitor)).collect(),
+            visitor_index_by_ticket: (0..visitors).map(|visitor| (script.ticket(visitor), visitor)).collect(),
             logged_visitors: vec![LoggedVisitor::default(); visitors as usize],
             ended_holds: HashSet::new(),
-            seats: FreeSeatHistory::default(),
-            foreign_tickets: 0,
+            free_seat_history: FreeSeatHistory::default(),
+            foreign_ticket_count: 0,
         }
     }
 
@@ -159,15 +159,15 @@ impl LogVerifier {
     /// Validates and applies the partition's next record.
     pub(super) fn apply(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), LogError> {
         let seen = self.validator.validate(partition, stored)?;
-        if let Found::Counted(valid_record) = seen {
-            self.seats.apply(&valid_record.event, valid_record.event.at());
+        if let RecordClass::Counted(valid_record) = seen {
+            self.free_seat_history.apply(&valid_record.event, valid_record.event.at());
             self.track_visitors(&valid_record.event);
         }
         Ok(())
     }
 
     fn visitor_mut(&mut self, ticket: &Ticket) -> Option<&mut LoggedVisitor> {
-        let visitor = *self.visitors.get(ticket)?;
+        let visitor = *self.visitor_index_by_ticket.get(ticket)?;
         self.logged_visitors.get_mut(visitor as usize)
     }
 
@@ -175,15 +175,15 @@ impl LogVerifier {
         match event {
             Event::VisitorJoined(event) => match self.visitor_mut(&event.ticket) {
                 Some(logged) => {
-                    logged.joined += 1;
+                    logged.join_count += 1;
                     logged.numbers.extend(event.number);
                 }
-                None => self.foreign_tickets += 1,
+                None => self.foreign_ticket_count += 1,
             },
             Event::VisitorsAdmitted(event) => {
                 for admitted in &event.admitted {
                     if let Some(logged) = self.visitor_mut(&admitted.ticket) {
-                        logged.admitted.push(event.at);
+                        logged.admission_times.push(event.at);
                         logged.numbers.push(admitted.number);
                     }
                 }
@@ -195,13 +195,13 @@ impl LogVerifier {
             }
             Event::VisitorEntered(event) => {
                 if let Some(logged) = self.visitor_mut(&event.ticket) {
-                    logged.entries += 1;
-                    logged.entered = Some(event.at);
+                    logged.entry_count += 1;
+                    logged.entered_at = Some(event.at);
                 }
             }
             Event::VisitorLeft(event) => {
                 if let Some(logged) = self.visitor_mut(&event.ticket) {
-                    logged.left = true;
+                    logged.has_left = true;
                 }
             }
             Event::TicketMoved(_)
@@ -222,10 +222,10 @@ impl LogVerifier {
             }
             let Some(logged) = entry.ticket.and_then(|ticket| self.visitor_mut(&ticket)) else { continue };
             if entry.cause == Cause::Held {
-                logged.held += 1;
+                logged.hold_count += 1;
                 logged.held_seats = entry.seats.to_vec();
             } else if matches!(entry.cause, Cause::Booked { .. }) {
-                logged.booked += 1;
+                logged.booking_count += 1;
                 logged.booked_seats = entry.seats.to_vec();
             }
         }
@@ -255,11 +255,11 @@ impl LogVerifier {
     ) -> BTreeMap<Rule, RuleFinding> {
         let mut findings: BTreeMap<Rule, RuleFinding> =
             Rule::ALL.into_iter().map(|rule| (rule, RuleFinding::default())).collect();
-        let mut add = |rule, example: String| findings.entry(rule).or_default().add(|| example);
+        let mut add = |rule, example: String| findings.entry(rule).or_default().add_violation(|| example);
         for violation in self.validator.referee.violations() {
             add(Rule::from_audit_rule(violation.broken.rule()), violation.to_string());
         }
-        for (visitor, what) in &ledger.acknowledged {
+        for (visitor, what) in &ledger.acknowledgements {
             let logged = &self.logged_visitors[*visitor as usize];
             if let Err((rule, why)) = self.check_acknowledgement(script, *visitor, logged, what) {
                 add(rule, format!("ticket {}: {why}", script.ticket(*visitor)));
@@ -269,9 +269,11 @@ impl LogVerifier {
             add(inconsistency.rule(), format!("ticket {}: {inconsistency}", script.ticket(*visitor)));
         }
         for (visitor, logged) in (0..).zip(&self.logged_visitors) {
-            for (what, times) in
-                [("joined", logged.joined), ("held seats", logged.held), ("booked", logged.booked)]
-            {
+            for (what, times) in [
+                ("joined", logged.join_count),
+                ("held seats", logged.hold_count),
+                ("booked", logged.booking_count),
+            ] {
                 if times > 1 {
                     add(Rule::Once, format!("ticket {}: {what} {times} times", script.ticket(visitor)));
                 }
@@ -310,21 +312,22 @@ impl LogVerifier {
             false => Err((Rule::Durable, format!("was told `{acknowledged}`, and the log has it not"))),
         };
         match acknowledgement {
-            Acknowledgement::Joined => durable(logged.joined > 0, "joined"),
-            Acknowledgement::Entered => durable(logged.entries > 0, "entered"),
-            Acknowledgement::Left => durable(logged.left, "left"),
+            Acknowledgement::Joined => durable(logged.join_count > 0, "joined"),
+            Acknowledgement::Entered => durable(logged.entry_count > 0, "entered"),
+            Acknowledgement::Left => durable(logged.has_left, "left"),
             Acknowledgement::Held { seats } => durable(same(seats, &logged.held_seats), "held"),
             Acknowledgement::Booked { seats } => durable(same(seats, &logged.booked_seats), "booked"),
             Acknowledgement::Released => {
                 durable(self.ended_holds.contains(&HoldId(script.hold_id(visitor))), "released")
             }
-            Acknowledgement::Numbered(number) => match logged.numbers.iter().find(|in_log| *in_log != number)
-            {
-                None => Ok(()),
-                Some(in_log) => {
-                    Err((Rule::Kept, format!("was told number {number}, and the log says {in_log}")))
+            Acknowledgement::NumberAssigned(number) => {
+                match logged.numbers.iter().find(|in_log| *in_log != number) {
+                    None => Ok(()),
+                    Some(in_log) => {
+                        Err((Rule::Kept, format!("was told number {number}, and the log says {in_log}")))
+                    }
                 }
-            },
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ const MAX_SEAT_ATTEMPTS: u8 = 5;
 /// Maximum number of showings in which a visitor looks for seats.
 const MAX_SHOWING_ATTEMPTS: u8 = 3;
 /// The delay before a request is retried.
-const BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(15));
+const RETRY_BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(15));
 
 /// The next action of a visitor: send a request, sleep, or nothing more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) enum NextAction {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Phase {
+enum VisitorPhase {
     Arriving,
     Queueing,
     Silent { until: u64 },
@@ -71,18 +71,18 @@ pub(super) struct Visitor {
     plan: VisitorPlan,
     pub(super) rng: SeededRng,
     settings: VisitorSettings,
-    phase: Phase,
-    joined_ms: u64,
+    phase: VisitorPhase,
+    joined_at_ms: u64,
     pub(super) number: Option<u32>,
     page: PageState,
     /// The log position that queries for this visitor must reflect.
-    pub(super) after: Option<Box<str>>,
+    pub(super) min_log_position: Option<Box<str>>,
     /// A command to send again, and when: either its outcome is unknown, or it is repeated on purpose.
     pending_command: Option<(RequestKind, u64)>,
     is_repeating: bool,
     pub(super) failed_attempts: u32,
-    missed: bool,
-    extended: bool,
+    missed_admission: bool,
+    has_extended_hold: bool,
     seat_tries: u8,
     showing_tries: u8,
     pub(super) seats: Vec<Box<str>>,
@@ -97,16 +97,16 @@ impl Visitor {
             plan,
             rng,
             settings,
-            phase: Phase::Arriving,
-            joined_ms: 0,
+            phase: VisitorPhase::Arriving,
+            joined_at_ms: 0,
             number: None,
             page: PageState::default(),
-            after: None,
+            min_log_position: None,
             pending_command: None,
             is_repeating: false,
             failed_attempts: 0,
-            missed: false,
-            extended: false,
+            missed_admission: false,
+            has_extended_hold: false,
             seat_tries: 0,
             showing_tries: 0,
             seats: Vec::new(),
@@ -115,29 +115,30 @@ impl Visitor {
     }
 
     /// Returns the visitor's outcome, if they have finished.
-    pub(super) fn end(&self) -> Option<VisitorOutcome> {
+    pub(super) fn outcome(&self) -> Option<VisitorOutcome> {
         match self.phase {
-            Phase::Finished(end) if self.pending_command.is_none() => Some(end),
+            VisitorPhase::Finished(end) if self.pending_command.is_none() => Some(end),
             _ => None,
         }
     }
 
     /// Returns whether the visitor should currently have an event stream open.
     pub(super) fn wants_event_stream(&self) -> bool {
-        self.plan.listens && matches!(self.phase, Phase::Queueing | Phase::Admitted { .. })
+        self.plan.uses_event_stream
+            && matches!(self.phase, VisitorPhase::Queueing | VisitorPhase::Admitted { .. })
     }
 
     /// Returns the index of the showing that the visitor is trying, out of `showings`.
     pub(super) fn showing(&self, showings: u32) -> u32 {
-        self.plan.showing.wrapping_add(u32::from(self.showing_tries)) % showings.max(1)
+        self.plan.first_showing_index.wrapping_add(u32::from(self.showing_tries)) % showings.max(1)
     }
 
     /// Returns a random seat choice for the next attempt.
-    pub(super) fn choice(&mut self) -> SeatChoice {
+    pub(super) fn random_seat_choice(&mut self) -> SeatChoice {
         SeatChoice {
             hall_fraction: self.rng.next_fraction(),
-            count: self.plan.seats.into(),
-            or_fewer: self.plan.is_script,
+            count: self.plan.seat_count.into(),
+            accepts_fewer: self.plan.is_script,
         }
     }
 
@@ -147,8 +148,10 @@ impl Visitor {
 
     /// Makes a waiting visitor close the page, because no seat will become available.
     pub(super) fn stop_waiting(&mut self) {
-        if matches!(self.phase, Phase::Queueing | Phase::Silent { .. }) && self.pending_command.is_none() {
-            self.phase = Phase::Finished(VisitorOutcome::SoldOut);
+        if matches!(self.phase, VisitorPhase::Queueing | VisitorPhase::Silent { .. })
+            && self.pending_command.is_none()
+        {
+            self.phase = VisitorPhase::Finished(VisitorOutcome::SoldOut);
         }
     }
 
@@ -159,34 +162,34 @@ impl Visitor {
         }
         let due = |at: u64, kind| if at <= now { NextAction::Send(kind) } else { NextAction::SleepUntil(at) };
         match self.phase {
-            Phase::Arriving => due(self.plan.arrives_ms, RequestKind::Join),
-            Phase::Queueing => self.next_queue_action(now),
-            Phase::Silent { until } if until > now => NextAction::SleepUntil(until),
-            Phase::Silent { .. } => {
-                self.phase = Phase::Queueing;
+            VisitorPhase::Arriving => due(self.plan.arrives_at_ms, RequestKind::Join),
+            VisitorPhase::Queueing => self.next_queue_action(now),
+            VisitorPhase::Silent { until } if until > now => NextAction::SleepUntil(until),
+            VisitorPhase::Silent { .. } => {
+                self.phase = VisitorPhase::Queueing;
                 self.page.schedule(RequestKind::Presence, now);
                 self.page.schedule(RequestKind::Status, now);
                 self.next_queue_action(now)
             }
-            Phase::Admitted { enter_at } => due(enter_at, RequestKind::Entry),
-            Phase::Choosing { until } => due(until, RequestKind::SeatMap),
-            Phase::Holding => NextAction::Send(RequestKind::Hold),
-            Phase::Paying { until } if until > now => NextAction::SleepUntil(until),
-            Phase::Paying { .. } => self.pay(),
-            Phase::Leaving(_) => NextAction::Send(RequestKind::LeaveWindow),
-            Phase::Finished(_) => NextAction::Finished,
+            VisitorPhase::Admitted { enter_at } => due(enter_at, RequestKind::Entry),
+            VisitorPhase::Choosing { until } => due(until, RequestKind::SeatMap),
+            VisitorPhase::Holding => NextAction::Send(RequestKind::Hold),
+            VisitorPhase::Paying { until } if until > now => NextAction::SleepUntil(until),
+            VisitorPhase::Paying { .. } => self.next_payment_action(),
+            VisitorPhase::Leaving(_) => NextAction::Send(RequestKind::LeaveWindow),
+            VisitorPhase::Finished(_) => NextAction::Finished,
         }
     }
 
-    fn pay(&mut self) -> NextAction {
-        if self.plan.extends && !self.extended {
+    fn next_payment_action(&mut self) -> NextAction {
+        if self.plan.extends_hold && !self.has_extended_hold {
             return NextAction::Send(RequestKind::Extension);
         }
         match self.plan.ending {
             super::plan::VisitEnding::Pays => NextAction::Send(RequestKind::Booking),
             super::plan::VisitEnding::Releases => NextAction::Send(RequestKind::Release),
-            super::plan::VisitEnding::Vanishes => {
-                self.phase = Phase::Finished(VisitorOutcome::Vanished);
+            super::plan::VisitEnding::AbandonsHold => {
+                self.phase = VisitorPhase::Finished(VisitorOutcome::Vanished);
                 NextAction::Finished
             }
         }
@@ -203,9 +206,10 @@ impl Visitor {
         match outcome {
             RequestOutcome::NoResponse(_) => self.schedule_retry(now, kind, 0),
             RequestOutcome::RetryLater { status: 429, .. }
-                if self.plan.is_script && self.phase == Phase::Arriving =>
+                if self.plan.is_script && self.phase == VisitorPhase::Arriving =>
             {
-                (self.phase, self.pending_command) = (Phase::Finished(VisitorOutcome::TurnedAway), None);
+                (self.phase, self.pending_command) =
+                    (VisitorPhase::Finished(VisitorOutcome::TurnedAway), None);
             }
             RequestOutcome::RetryLater { retry_after_ms, .. } => {
                 self.schedule_retry(now, kind, *retry_after_ms)
@@ -237,11 +241,11 @@ impl Visitor {
 
     /// Schedules a retry with exponential backoff. A command keeps its id until it gets a response.
     fn schedule_retry(&mut self, now: u64, kind: RequestKind, at_least_ms: u64) {
-        let backoff_ms = BACKOFF.delay(self.failed_attempts).as_millis() as u64;
+        let backoff_ms = RETRY_BACKOFF.delay(self.failed_attempts).as_millis() as u64;
         self.failed_attempts = self.failed_attempts.saturating_add(1);
         let at = now + self.rng.jittered(at_least_ms.max(backoff_ms)).max(at_least_ms);
         match kind {
-            RequestKind::SeatMap => self.phase = Phase::Choosing { until: at },
+            RequestKind::SeatMap => self.phase = VisitorPhase::Choosing { until: at },
             _ if kind.is_command() => self.pending_command = Some((kind, at)),
             _ => self.page.schedule(kind, at),
         }
@@ -257,17 +261,17 @@ impl Visitor {
     ) {
         if response.reason() == "unknown-ticket" {
             ledger.record_inconsistency(self.index, Inconsistency::TicketForgotten { kind });
-            self.phase = Phase::Finished(VisitorOutcome::Astray);
+            self.phase = VisitorPhase::Finished(VisitorOutcome::Astray);
             return;
         }
         match (kind, succeeded) {
             (RequestKind::Join, true) => self.handle_joined(now, response, ledger),
-            (RequestKind::Join, false) => match self.plan.retries_ms.take() {
-                Some(at) => self.plan.arrives_ms = at,
-                None => self.phase = Phase::Finished(VisitorOutcome::TurnedAway),
+            (RequestKind::Join, false) => match self.plan.rejoins_at_ms.take() {
+                Some(at) => self.plan.arrives_at_ms = at,
+                None => self.phase = VisitorPhase::Finished(VisitorOutcome::TurnedAway),
             },
             (RequestKind::Status, true) => self.handle_polled_status(now, response),
-            (RequestKind::Place, true) => self.handle_place(now, response, ledger),
+            (RequestKind::Place, true) => self.handle_place_response(now, response, ledger),
             (RequestKind::Status | RequestKind::Place, false) => {
                 self.schedule_retry(now, kind, VIEW_LAG_RETRY_MS)
             }
@@ -276,13 +280,13 @@ impl Visitor {
             (RequestKind::Proof | RequestKind::Receipt, _) => self.page.cancel(kind),
             (RequestKind::Leave, true) if response.ticket_state() == Some(TicketState::Spent) => {
                 // The ticket was already spent by missed admissions, so the log has no event for leaving.
-                self.phase = Phase::Finished(VisitorOutcome::Spent);
+                self.phase = VisitorPhase::Finished(VisitorOutcome::Spent);
             }
             (RequestKind::Leave, _) => {
                 if succeeded {
                     ledger.record(self.index, Acknowledgement::Left);
                 }
-                self.phase = Phase::Finished(VisitorOutcome::LeftLine);
+                self.phase = VisitorPhase::Finished(VisitorOutcome::LeftLine);
             }
             _ => self.handle_seat_window_response(now, kind, succeeded, response, ledger),
         }
@@ -297,63 +301,63 @@ impl Visitor {
         response: &ResponseData,
         ledger: &mut ResponseLedger,
     ) {
-        let leaving = Phase::Leaving(VisitorOutcome::GaveBack);
+        let leaving = VisitorPhase::Leaving(VisitorOutcome::GaveBack);
         self.phase = match (kind, succeeded) {
             (RequestKind::Entry, true) => {
                 ledger.record(self.index, Acknowledgement::Entered);
-                Phase::Choosing { until: now + self.plan.chooses_ms }
+                VisitorPhase::Choosing { until: now + self.plan.seat_choice_ms }
             }
             (RequestKind::Entry, false) => match response.reason() {
                 "not-your-turn" => {
                     self.page.schedule(RequestKind::Place, now);
                     self.page.schedule(RequestKind::Presence, now);
-                    Phase::Queueing
+                    VisitorPhase::Queueing
                 }
-                "wrong-state" => Phase::Finished(VisitorOutcome::TurnedAway),
-                _ => Phase::Finished(VisitorOutcome::Spent),
+                "wrong-state" => VisitorPhase::Finished(VisitorOutcome::TurnedAway),
+                _ => VisitorPhase::Finished(VisitorOutcome::Spent),
             },
             (RequestKind::SeatMap, true) if !response.chosen.is_empty() => {
                 self.seats.clone_from(&response.chosen);
-                Phase::Holding
+                VisitorPhase::Holding
             }
             (RequestKind::SeatMap, _) if self.showing_tries + 1 < MAX_SHOWING_ATTEMPTS => {
                 self.showing_tries += 1;
-                Phase::Choosing { until: now + self.rng.jittered(1_000) }
+                VisitorPhase::Choosing { until: now + self.rng.jittered(1_000) }
             }
-            (RequestKind::SeatMap, _) => Phase::Leaving(VisitorOutcome::SoldOut),
+            (RequestKind::SeatMap, _) => VisitorPhase::Leaving(VisitorOutcome::SoldOut),
             (RequestKind::Hold, true) => {
                 ledger.record(self.index, Acknowledgement::Held { seats: self.seats.clone().into() });
-                Phase::Paying { until: now + self.plan.pays_ms }
+                VisitorPhase::Paying { until: now + self.plan.payment_delay_ms }
             }
             (RequestKind::Hold, false)
                 if matches!(response.reason(), "seats-taken" | "place-rule")
                     && self.seat_tries + 1 < MAX_SEAT_ATTEMPTS =>
             {
                 self.seat_tries += 1;
-                Phase::Choosing { until: now + self.rng.jittered(1_000) }
+                VisitorPhase::Choosing { until: now + self.rng.jittered(1_000) }
             }
             (RequestKind::Hold, false) => match response.reason() {
-                "seats-taken" | "place-rule" | "sale-over" => Phase::Leaving(VisitorOutcome::SoldOut),
-                "wrong-state" => Phase::Leaving(VisitorOutcome::TurnedAway),
-                _ => Phase::Finished(VisitorOutcome::Spent),
+                "seats-taken" | "place-rule" | "sale-over" => VisitorPhase::Leaving(VisitorOutcome::SoldOut),
+                "wrong-state" => VisitorPhase::Leaving(VisitorOutcome::TurnedAway),
+                _ => VisitorPhase::Finished(VisitorOutcome::Spent),
             },
             (RequestKind::Extension, _) => {
-                self.extended = true;
-                Phase::Paying { until: now + self.rng.jittered(2_000) }
+                self.has_extended_hold = true;
+                VisitorPhase::Paying { until: now + self.rng.jittered(2_000) }
             }
             (RequestKind::Booking, true) => {
                 ledger.record(self.index, Acknowledgement::Booked { seats: self.seats.clone().into() });
-                Phase::Finished(VisitorOutcome::Booked)
+                VisitorPhase::Finished(VisitorOutcome::Booked)
             }
             (RequestKind::Booking, false) => match response.reason() {
-                "refund-due" => Phase::Finished(VisitorOutcome::Refunded),
+                "refund-due" => VisitorPhase::Finished(VisitorOutcome::Refunded),
                 // Without a payment, an expired hold leads to no refund.
-                "hold-over" => Phase::Finished(VisitorOutcome::Spent),
+                "hold-over" => VisitorPhase::Finished(VisitorOutcome::Spent),
                 "unknown-hold" => {
                     ledger.record_inconsistency(self.index, Inconsistency::HoldForgotten);
-                    Phase::Finished(VisitorOutcome::Astray)
+                    VisitorPhase::Finished(VisitorOutcome::Astray)
                 }
-                _ => Phase::Finished(VisitorOutcome::Astray),
+                _ => VisitorPhase::Finished(VisitorOutcome::Astray),
             },
             (RequestKind::Release, true) => {
                 ledger.record(self.index, Acknowledgement::Released);
@@ -361,8 +365,8 @@ impl Visitor {
             }
             (RequestKind::Release, false) => leaving,
             (RequestKind::LeaveWindow, _) => match self.phase {
-                Phase::Leaving(end) => Phase::Finished(end),
-                _ => Phase::Finished(VisitorOutcome::GaveBack),
+                VisitorPhase::Leaving(end) => VisitorPhase::Finished(end),
+                _ => VisitorPhase::Finished(VisitorOutcome::GaveBack),
             },
             _ => self.phase,
         };

@@ -125,7 +125,7 @@ mod tests {
     use super::super::Config;
 
     /// A secret that is valid as any kind of key: long enough, and with only characters that all accept.
-    const SECRET: &str = "s3cretAs3cretBs3cretCs3cretDs3cretEs3cretFw";
+    const TEST_SECRET: &str = "s3cretAs3cretBs3cretCs3cretDs3cretEs3cretFw";
     /// A secret that could be parsed as a number.
     const NUMERIC_SECRET: &str = "31337313373";
 
@@ -158,7 +158,7 @@ mod tests {
         let receiver = |secrets: &str| {
             format!("[{{name = \"shop\", url = \"https://shop.example\", secrets = {secrets}}}]")
         };
-        let secret = format!("\"whsec_{SECRET}\"");
+        let secret = format!("\"whsec_{TEST_SECRET}\"");
         for (section, key, value, named) in [
             (
                 "webhooks",
@@ -192,11 +192,26 @@ mod tests {
                 format!("[{{name = {secret}, url = \"https://a\", secrets = [\"shop\"]}}]"),
                 "webhooks.receivers: number 1",
             ),
-            ("draw", "keys", format!("\"{SECRET}\""), "draw.keys: a list is needed"),
-            ("draw", "keys", format!("[\"{SECRET}\"]"), "draw.keys.0: a table is needed"),
-            ("draw", "keys", format!("{{first = \"{SECRET}\"}}"), "draw.keys: a list is needed, not a table"),
-            ("draw", "keys", format!("[{{{SECRET} = \"first\"}}]"), "there is no setting `draw.keys.0....`"),
-            ("draw", "keys", format!("[{{id = \"{SECRET}\", secret = \"first\"}}]"), "draw.keys: number 1"),
+            ("draw", "keys", format!("\"{TEST_SECRET}\""), "draw.keys: a list is needed"),
+            ("draw", "keys", format!("[\"{TEST_SECRET}\"]"), "draw.keys.0: a table is needed"),
+            (
+                "draw",
+                "keys",
+                format!("{{first = \"{TEST_SECRET}\"}}"),
+                "draw.keys: a list is needed, not a table",
+            ),
+            (
+                "draw",
+                "keys",
+                format!("[{{{TEST_SECRET} = \"first\"}}]"),
+                "there is no setting `draw.keys.0....`",
+            ),
+            (
+                "draw",
+                "keys",
+                format!("[{{id = \"{TEST_SECRET}\", secret = \"first\"}}]"),
+                "draw.keys: number 1",
+            ),
             (
                 "draw",
                 "keys",
@@ -206,14 +221,19 @@ mod tests {
             (
                 "pass",
                 "keys",
-                format!("[{{id = \"first\", secret = [\"{SECRET}\"]}}]"),
+                format!("[{{id = \"first\", secret = [\"{TEST_SECRET}\"]}}]"),
                 "pass.keys.0.secret: a text is needed, not a list",
             ),
-            ("pass", "keys", format!("[{{id = \"{SECRET}\", secret = \"first\"}}]"), "pass.keys: number 1"),
+            (
+                "pass",
+                "keys",
+                format!("[{{id = \"{TEST_SECRET}\", secret = \"first\"}}]"),
+                "pass.keys: number 1",
+            ),
             (
                 "auth",
                 "operator_key",
-                format!("[\"{SECRET}\"]"),
+                format!("[\"{TEST_SECRET}\"]"),
                 "auth.operator_key: a text is needed, not a list",
             ),
             (
@@ -225,29 +245,37 @@ mod tests {
             (
                 "auth",
                 "keys",
-                format!("[{{name = \"a\", kind = \"{SECRET}\"}}]"),
+                format!("[{{name = \"a\", kind = \"{TEST_SECRET}\"}}]"),
                 "auth.keys.0.kind: one of operator, merchant",
             ),
             (
                 "auth",
                 "keys",
-                format!("[{{name = \"a\", kind = \"operator\", sha256 = \"{SECRET}\"}}]"),
+                format!("[{{name = \"a\", kind = \"operator\", sha256 = \"{TEST_SECRET}\"}}]"),
                 "auth.keys.0.sha256: ",
             ),
             (
                 "auth",
                 "keys",
-                format!("[{{name = \"{SECRET}\", kind = \"operator\", sha256 = \"{}\"}}]", "0".repeat(64)),
+                format!(
+                    "[{{name = \"{TEST_SECRET}\", kind = \"operator\", sha256 = \"{}\"}}]",
+                    "0".repeat(64)
+                ),
                 "auth.keys: number 1",
             ),
             (
                 "log",
                 "partitions",
-                format!("\"{SECRET}\""),
+                format!("\"{TEST_SECRET}\""),
                 "log.partitions: a non-negative whole number is needed",
             ),
-            ("trace", "format", format!("\"{SECRET}\""), "trace.format: one of text, json"),
-            ("postgres", "url", format!("{{password = \"{SECRET}\"}}"), "postgres.url: a text is needed"),
+            ("trace", "format", format!("\"{TEST_SECRET}\""), "trace.format: one of text, json"),
+            (
+                "postgres",
+                "url",
+                format!("{{password = \"{TEST_SECRET}\"}}"),
+                "postgres.url: a text is needed",
+            ),
         ] {
             assert_mentions_without_leaking(
                 &load_error(&format!("[{section}]\n{key} = {value}\n"), &[]),
@@ -258,9 +286,11 @@ mod tests {
 
     #[test]
     fn a_toml_syntax_error_does_not_quote_the_file() {
-        for line in
-            [format!("operator_key = {SECRET}"), format!("operator_key = \"{SECRET}"), SECRET.to_owned()]
-        {
+        for line in [
+            format!("operator_key = {TEST_SECRET}"),
+            format!("operator_key = \"{TEST_SECRET}"),
+            TEST_SECRET.to_owned(),
+        ] {
             assert_mentions_without_leaking(
                 &load_error(&format!("[auth]\n{line}\n"), &[]),
                 "line 2, column ",
@@ -270,8 +300,8 @@ mod tests {
 
     #[test]
     fn a_secret_in_a_malformed_variable_does_not_appear_in_the_error() {
-        let not_closed = format!("[{{id = \"first\", secret = \"{SECRET}}}]");
-        let variables = [("USHER_PASS__KEYS", &*not_closed), ("USHER_DRAW__KEYS", SECRET)];
+        let not_closed = format!("[{{id = \"first\", secret = \"{TEST_SECRET}}}]");
+        let variables = [("USHER_PASS__KEYS", &*not_closed), ("USHER_DRAW__KEYS", TEST_SECRET)];
         for (variable, named) in variables.iter().zip(["pass.keys: a list", "draw.keys: a list"]) {
             assert_mentions_without_leaking(&load_error("", &[*variable]), named);
         }

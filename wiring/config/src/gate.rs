@@ -7,7 +7,7 @@ use usher_command::http::gate::{SiteConfig, check_origin};
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Gate {
-    #[garde(custom(validate_room_url(&self.sites)))]
+    #[garde(custom(validate_waiting_room_url(&self.sites)))]
     pub room_url: String,
     #[garde(length(max = 100), custom(validate_sites))]
     pub sites: Vec<SiteConfig>,
@@ -21,7 +21,7 @@ impl Gate {
     }
 }
 
-fn validate_room_url(sites: &[SiteConfig]) -> impl FnOnce(&str, &()) -> garde::Result {
+fn validate_waiting_room_url(sites: &[SiteConfig]) -> impl FnOnce(&str, &()) -> garde::Result {
     move |url, ()| match sites {
         [] => Ok(()),
         _ => check_origin("room_url", url).map_err(|error| garde::Error::new(error.to_string())),

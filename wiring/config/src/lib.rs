@@ -241,7 +241,7 @@ pub struct SigningKey {
 pub struct Claims {
     #[garde(range(min = 1, max = 3_650))]
     pub keep_days: u32,
-    #[garde(length(max = 100), custom(distinct_issuers))]
+    #[garde(length(max = 100), custom(validate_issuers))]
     pub issuers: Vec<usher_command::claims::IssuerConfig>,
 }
 
@@ -259,7 +259,7 @@ pub struct Limits {
     pub exempt_networks: Vec<String>,
 }
 
-fn distinct_issuers(issuers: &[usher_command::claims::IssuerConfig], (): &()) -> garde::Result {
+fn validate_issuers(issuers: &[usher_command::claims::IssuerConfig], (): &()) -> garde::Result {
     for (at, one) in issuers.iter().enumerate() {
         if one.issuer.is_empty() || one.jwks.is_empty() {
             return Err(garde::Error::new("an issuer needs a name and a `jwks`"));
@@ -323,7 +323,7 @@ fn defaults() -> Value {
 }
 
 /// Returns the defaults, overridden by `file` if there is one.
-fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
+fn defaults_and_file(file: Option<&Path>) -> Result<Figment, ConfigError> {
     let defaults = Figment::from(Toml::string(DEFAULTS));
     let Some(file) = file else { return Ok(defaults) };
     Ok(defaults.merge(file::SettingsFile::read(file)?))
@@ -332,12 +332,12 @@ fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
 impl Config {
     /// Reads the defaults, then `file` if there is one, then the environment.
     pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
-        Self::from_layers(environment::merge_environment(layers(file)?, &defaults()))
+        Self::from_layers(environment::merge_environment(defaults_and_file(file)?, &defaults()))
     }
 
     /// Reads the defaults and then `file`, ignoring the environment.
     pub fn load_without_environment(file: &Path) -> Result<Self, ConfigError> {
-        Self::from_layers(layers(Some(file))?)
+        Self::from_layers(defaults_and_file(Some(file))?)
     }
 
     /// Builds the settings, fetches their referenced secrets, and starts refreshing those in the background.

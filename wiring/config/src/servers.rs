@@ -7,7 +7,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Deserializer};
 
 /// Checks that a name is valid as a Kafka topic, and in a Redis key next to a hash tag.
-fn validate_plain_name(name: &str, _: &()) -> garde::Result {
+fn validate_topic_or_prefix_name(name: &str, _: &()) -> garde::Result {
     let allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
     if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
         return Ok(());
@@ -46,11 +46,11 @@ pub struct Kafka {
     pub region: String,
     #[garde(custom(reject_reserved_options))]
     pub options: KafkaOptions,
-    #[garde(custom(validate_plain_name))]
+    #[garde(custom(validate_topic_or_prefix_name))]
     pub topic: String,
-    #[garde(custom(validate_plain_name))]
+    #[garde(custom(validate_topic_or_prefix_name))]
     pub dead_letter_topic: String,
-    #[garde(custom(validate_plain_name))]
+    #[garde(custom(validate_topic_or_prefix_name))]
     pub group: String,
     #[garde(range(min = 0, max = 9))]
     pub replication: i32,
@@ -156,7 +156,7 @@ pub struct Redis {
     pub certificate_file: String,
     #[garde(skip)]
     pub key_file: SecretString,
-    #[garde(custom(validate_plain_name))]
+    #[garde(custom(validate_topic_or_prefix_name))]
     pub prefix: String,
 }
 

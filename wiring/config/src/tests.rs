@@ -1,7 +1,7 @@
 use super::*;
 
 #[allow(clippy::result_large_err, reason = "the error is figment's")]
-fn load_with(variables: &[(&str, &str)]) -> Result<Config, String> {
+fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
     let mut loaded = Err(String::new());
     figment::Jail::expect_with(|jail| {
         for (key, value) in variables {
@@ -15,12 +15,13 @@ fn load_with(variables: &[(&str, &str)]) -> Result<Config, String> {
 
 #[test]
 fn the_defaults_are_valid() {
-    assert_eq!(load_with(&[]).unwrap().log.partitions, 16);
+    assert_eq!(load_with_variables(&[]).unwrap().log.partitions, 16);
 }
 
 #[test]
 fn the_environment_overrides_the_defaults() {
-    let config = load_with(&[("USHER_LOG__PARTITIONS", "4"), ("USHER_HTTP__LISTEN", "127.0.0.1:9000")]);
+    let config =
+        load_with_variables(&[("USHER_LOG__PARTITIONS", "4"), ("USHER_HTTP__LISTEN", "127.0.0.1:9000")]);
     let config = config.unwrap();
     assert_eq!(config.log.partitions, 4);
     assert_eq!(config.http.listen, "127.0.0.1:9000");
@@ -28,10 +29,10 @@ fn the_environment_overrides_the_defaults() {
 
 #[test]
 fn an_unknown_setting_is_reported_with_the_valid_ones() {
-    let error = load_with(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
+    let error = load_with_variables(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `http.listne` in `USHER_` environment"), "{error}");
     assert!(error.contains("valid settings: listen, advertise"), "{error}");
-    let error = load_with(&[("USHER_HTPP__LISTEN", "x")]).unwrap_err();
+    let error = load_with_variables(&[("USHER_HTPP__LISTEN", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `htpp`"), "{error}");
 }
 
@@ -68,43 +69,46 @@ fn a_file_overrides_the_defaults_and_the_environment_the_file() {
 
 #[test]
 fn an_out_of_range_value_is_reported_with_its_setting() {
-    let error = load_with(&[("USHER_LOG__PARTITIONS", "0")]).unwrap_err();
+    let error = load_with_variables(&[("USHER_LOG__PARTITIONS", "0")]).unwrap_err();
     assert_eq!(error, "log.partitions: lower than 1");
 }
 
 #[test]
 fn the_kafka_message_timeout_must_be_below_the_command_timeout() {
-    assert!(load_with(&[]).unwrap().check_timeouts().is_ok());
-    let late = load_with(&[("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "8000")]).unwrap();
+    assert!(load_with_variables(&[]).unwrap().check_timeouts().is_ok());
+    let late = load_with_variables(&[("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "8000")]).unwrap();
     let error_text = late.check_timeouts().unwrap_err().to_string();
     assert!(error_text.contains("8000 is not below writer.patience_ms (8000)"), "{error_text}");
     let both = [("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "12000"), ("USHER_WRITER__PATIENCE_MS", "14000")];
-    assert!(load_with(&both).unwrap().check_timeouts().is_ok());
+    assert!(load_with_variables(&both).unwrap().check_timeouts().is_ok());
 }
 
 #[test]
 fn an_invalid_redis_prefix_or_kafka_topic_is_rejected() {
-    let error = load_with(&[("USHER_REDIS__PREFIX", "a{b}"), ("USHER_KAFKA__TOPIC", "")]).unwrap_err();
+    let error =
+        load_with_variables(&[("USHER_REDIS__PREFIX", "a{b}"), ("USHER_KAFKA__TOPIC", "")]).unwrap_err();
     assert!(error.contains("redis.prefix: must be") && error.contains("kafka.topic: must be"), "{error}");
 }
 
 #[test]
 fn the_test_stacks_environment_variables_are_ignored() {
-    assert!(load_with(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
+    assert!(load_with_variables(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
 }
 
 #[test]
 fn webhook_receivers_can_be_set_in_the_environment() {
     let receivers = "[{name = \"shop\", url = \"https://shop.example\", secrets = [\"whsec_a-secret\"]}]";
-    let config = load_with(&[("USHER_WEBHOOKS__RECEIVERS", receivers)]).unwrap();
+    let config = load_with_variables(&[("USHER_WEBHOOKS__RECEIVERS", receivers)]).unwrap();
     assert_eq!(config.webhooks.receivers[0].url, "https://shop.example");
     assert!(!format!("{config:?}").contains("a-secret"));
-    let error = load_with(&[("USHER_WEBHOOKS__RECEIVERS", "[{name = \"shop\", types = [\"seat.sold\"]}]")]);
+    let error =
+        load_with_variables(&[("USHER_WEBHOOKS__RECEIVERS", "[{name = \"shop\", types = [\"seat.sold\"]}]")]);
     assert!(error.unwrap_err().contains("seats.held"));
 }
 
 #[test]
 fn secrets_do_not_show_when_the_settings_are_printed() {
-    let config = load_with(&[("USHER_AUTH__OPERATOR_KEY", "an-operator-key-of-32-characters")]).unwrap();
+    let config =
+        load_with_variables(&[("USHER_AUTH__OPERATOR_KEY", "an-operator-key-of-32-characters")]).unwrap();
     assert!(!format!("{config:?}").contains("an-operator-key"));
 }

@@ -19,7 +19,7 @@ pub const REGISTER_FILE: &str = "keys.json";
 pub const LOCK_FILE: &str = "keys.lock";
 /// The Postgres error code `undefined_table`.
 #[cfg(feature = "servers")]
-const NO_TABLE: &str = "42P01";
+const UNDEFINED_TABLE_CODE: &str = "42P01";
 
 #[derive(Clone)]
 pub enum KeyStore {
@@ -82,13 +82,17 @@ impl KeyStore {
     /// Reads the key register. Returns `None` for a new store, which has no information about revocations.
     pub async fn read(&self) -> Result<Option<KeyRegister>, KeyRegisterError> {
         let json: Option<String> = match self {
-            Self::Directory(dir) => read_file(dir)?,
+            Self::Directory(dir) => read_register_file(dir)?,
             #[cfg(feature = "servers")]
             Self::Database(database) => {
                 let reading = sqlx::query_scalar("SELECT register::text FROM usher_staff.keys");
                 match reading.fetch_optional(database).await {
                     // The table may not exist yet, because backups run before migrations.
-                    Err(sqlx::Error::Database(error)) if error.code().as_deref() == Some(NO_TABLE) => None,
+                    Err(sqlx::Error::Database(error))
+                        if error.code().as_deref() == Some(UNDEFINED_TABLE_CODE) =>
+                    {
+                        None
+                    }
                     read => read?,
                 }
             }
@@ -112,7 +116,7 @@ impl KeyStore {
                 // Lock the file, because `usher signing-keys` may write while `serve` is running.
                 let lock = File::create(dir.join(LOCK_FILE)).map_err(to_register_error)?;
                 lock.lock().map_err(to_register_error)?;
-                let json = read_file(dir).map_err(to_register_error)?;
+                let json = read_register_file(dir).map_err(to_register_error)?;
                 let (register, json) = changed(
                     serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(to_register_error)?,
                 )?;
@@ -162,7 +166,7 @@ impl KeyStore {
     }
 }
 
-fn read_file(dir: &Path) -> io::Result<Option<String>> {
+fn read_register_file(dir: &Path) -> io::Result<Option<String>> {
     match std::fs::read_to_string(dir.join(REGISTER_FILE)) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         read => read.map(Some),

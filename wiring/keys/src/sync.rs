@@ -24,7 +24,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 const STORE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for a change to reach the log: enough for another instance to poll the store and append
 /// it.
-const LOG_TIMEOUT: Duration = Duration::from_secs(6);
+const LOG_FLUSH_TIMEOUT: Duration = Duration::from_secs(6);
 /// The first event format with key changes.
 const KEY_EVENT_FORMAT: u32 = 3;
 
@@ -64,7 +64,7 @@ impl LogWriterContext {
 pub struct Registrar {
     pub keys: Keys,
     pub store: KeyStore,
-    writing: Option<LogWriterContext>,
+    log_writer: Option<LogWriterContext>,
     state: Mutex<RegisterState>,
 }
 
@@ -72,14 +72,14 @@ pub struct Registrar {
 struct RegisterState {
     register: KeyRegister,
     /// Whether the register has been merged with a source that has every revocation.
-    is_complete: bool,
+    has_all_revocations: bool,
 }
 
 impl Registrar {
     /// Creates a registrar, and suspends `keys` until the revocations are loaded.
     pub fn new(keys: Keys, store: KeyStore, writing: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
-        Arc::new(Self { keys, store, writing, state: Mutex::default() })
+        Arc::new(Self { keys, store, log_writer: writing, state: Mutex::default() })
     }
 
     fn state(&self) -> RegisterState {
@@ -90,15 +90,15 @@ impl Registrar {
     fn merge_and_enforce(&self, other: &KeyRegister, is_complete: bool) {
         let mut known = self.state.lock();
         known.register.add(other.changes());
-        known.is_complete |= is_complete;
+        known.has_all_revocations |= is_complete;
         let register = &known.register;
-        if let Some(LogWriterContext { state, .. }) = &self.writing {
+        if let Some(LogWriterContext { state, .. }) = &self.log_writer {
             state.passes.ring().retain(register.verification_keys(KeyPurpose::Passes));
             if let Some(receipts) = &state.receipts {
                 receipts.ring().retain(register.verification_keys(KeyPurpose::Receipts));
             }
         }
-        if known.is_complete {
+        if known.has_all_revocations {
             let created = register.created().into_iter().map(|(key, _)| key);
             self.keys.set_runtime_keys(created, register.revoked().into_keys().collect());
         }
@@ -106,7 +106,7 @@ impl Registrar {
 
     /// Merges and returns the log's key changes, if this role reads the log and has caught up.
     fn merge_from_log(&self) -> Option<LoggedKeys> {
-        let logged = self.writing.as_ref()?.logged_keys()?;
+        let logged = self.log_writer.as_ref()?.logged_keys()?;
         self.merge_and_enforce(&logged.changes.iter().cloned().collect(), logged.is_complete);
         Some(logged)
     }
@@ -116,9 +116,9 @@ impl Registrar {
         let logged = self.merge_from_log();
         let stored = timeout(STORE_TIMEOUT, self.store.read()).await??;
         // A store has no register until one has been merged with the log.
-        let is_complete = if self.writing.is_some() { logged.is_some() } else { stored.is_some() };
+        let is_complete = if self.log_writer.is_some() { logged.is_some() } else { stored.is_some() };
         self.merge_and_enforce(&stored.clone().unwrap_or_default(), is_complete);
-        if let (Some(writing), Some(_)) = (&self.writing, logged)
+        if let (Some(writing), Some(_)) = (&self.log_writer, logged)
             && !matches!(self.store, KeyStore::Nowhere)
         {
             self.merge_and_enforce(&writing.active_keys(), true);
@@ -150,13 +150,13 @@ impl Registrar {
     pub async fn flush(&self) -> Result<(), KeyRegisterError> {
         let can_log =
             |writing: &&LogWriterContext| writing.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
-        let Some(writing) = self.writing.as_ref().filter(can_log) else { return Ok(()) };
+        let Some(writing) = self.log_writer.as_ref().filter(can_log) else { return Ok(()) };
         let wanted = writing.changes_to_log(self.sync().await?);
         let has_all = |keys: &LoggedKeys| {
             keys.is_complete && KeyRegister::from_iter(keys.changes.clone()).includes(&wanted)
         };
         let mut logged = writing.state.writers.logged_keys();
-        match timeout(LOG_TIMEOUT, logged.wait_for(|keys| keys.as_ref().is_some_and(has_all))).await {
+        match timeout(LOG_FLUSH_TIMEOUT, logged.wait_for(|keys| keys.as_ref().is_some_and(has_all))).await {
             Ok(Ok(_)) => Ok(()),
             _ => Err(KeyRegisterError::NotLogged),
         }
@@ -165,7 +165,7 @@ impl Registrar {
     /// Synchronises once, and reports the outcome. A sale goes on without the database, so only
     /// an unread log makes an instance unready.
     pub async fn poll(&self, readiness: &Readiness) -> Result<(), KeyRegisterError> {
-        let mut awaits_log = self.writing.as_ref().is_some_and(|writing| writing.logged_keys().is_none());
+        let mut awaits_log = self.log_writer.as_ref().is_some_and(|writing| writing.logged_keys().is_none());
         let synced = self.sync().await.map(drop);
         // The log may have been read while the store timed out.
         if awaits_log && synced.is_err() {
@@ -173,7 +173,7 @@ impl Registrar {
         }
         let refusing = "API keys get 503 until the revocations are loaded";
         match &synced {
-            _ if self.state().is_complete => readiness.set("keys", Ok(())),
+            _ if self.state().has_all_revocations => readiness.set("keys", Ok(())),
             _ if awaits_log => readiness.set("keys", Err("reading the log".to_owned())),
             Ok(()) => readiness
                 .set_degraded("keys", format!("{refusing}: run `usher migrate` with kafka.brokers set")),
@@ -184,7 +184,7 @@ impl Registrar {
 
     /// Synchronises the register periodically until the future is dropped.
     pub async fn poll_forever(self: Arc<Self>, readiness: Readiness) {
-        let mut logged = self.writing.as_ref().map(|writing| writing.state.writers.logged_keys());
+        let mut logged = self.log_writer.as_ref().map(|writing| writing.state.writers.logged_keys());
         let mut was_failing = false;
         loop {
             let error = self.poll(&readiness).await.err();
@@ -194,7 +194,7 @@ impl Registrar {
                 _ => {}
             }
             was_failing = error.is_some();
-            let interval = if self.state().is_complete { POLL_INTERVAL } else { RETRY_INTERVAL };
+            let interval = if self.state().has_all_revocations { POLL_INTERVAL } else { RETRY_INTERVAL };
             tokio::select! {
                 () = tokio::time::sleep(interval) => {}
                 Some(()) = async { logged.as_mut()?.changed().await.ok() } => {}

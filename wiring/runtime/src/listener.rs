@@ -110,7 +110,7 @@ fn with_api_info(mut openapi: OpenApi) -> OpenApi {
 mod tests {
     use super::*;
 
-    fn defaults() -> Config {
+    fn default_config() -> Config {
         Config::load_without_environment(
             concat!(env!("CARGO_MANIFEST_DIR"), "/../../usher.default.toml").as_ref(),
         )
@@ -119,7 +119,7 @@ mod tests {
 
     #[tokio::test]
     async fn the_listen_backlog_holds_a_burst_of_connections() {
-        let mut config = defaults();
+        let mut config = default_config();
         config.http.listen = "127.0.0.1:0".to_owned();
         let listener = listen(&config, 0).await.unwrap();
         let address = listener.local_addr().unwrap();
@@ -131,7 +131,7 @@ mod tests {
 
     #[tokio::test]
     async fn accepted_connections_inherit_the_tcp_user_timeout() {
-        let mut config = defaults();
+        let mut config = default_config();
         config.http.listen = "127.0.0.1:0".to_owned();
         let listener = listen(&config, 0).await.unwrap();
         let _caller = std::net::TcpStream::connect(listener.local_addr().unwrap()).unwrap();

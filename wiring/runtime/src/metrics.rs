@@ -13,7 +13,7 @@ const LATENCY_BUCKETS_S: [f64; 12] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
 /// The name and description of every counter.
-const COUNTERS: [(&str, &str); 14] = [
+const COUNTER_DESCRIPTIONS: [(&str, &str); 14] = [
     ("usher_booking_view_reads_total", "Reads of halls and seats from the booking view, by kind"),
     ("usher_connections_refused_total", "Connections refused at the open file limit"),
     ("usher_heartbeats_total", "Visitor heartbeats received"),
@@ -34,7 +34,7 @@ const COUNTERS: [(&str, &str); 14] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGES: [(&str, &str); 11] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 11] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
     ("usher_connections", "Open connections"),
@@ -57,7 +57,7 @@ pub fn start() -> Result<PrometheusHandle, RoleError> {
         .set_buckets_for_metric(Matcher::Suffix("_seconds".to_owned()), &LATENCY_BUCKETS_S)
         .map_err(|error| RoleError::Other(error.to_string()))?;
     let handle = builder.install_recorder().map_err(|error| RoleError::Other(error.to_string()))?;
-    describe();
+    describe_metrics();
     let upkeep = handle.clone();
     tokio::spawn(async move {
         let mut ticks = tokio::time::interval(Duration::from_secs(5));
@@ -80,9 +80,9 @@ pub fn set_audit_lag(records: u64) {
     metrics::gauge!("usher_audit_lag").set(records as f64);
 }
 
-fn describe() {
-    COUNTERS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
-    GAUGES.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
+fn describe_metrics() {
+    COUNTER_DESCRIPTIONS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
+    GAUGE_DESCRIPTIONS.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
     let request_help = "Request latency until the response headers, by method, route and status";
     describe_histogram!("usher_http_request_seconds", Unit::Seconds, request_help);
 }

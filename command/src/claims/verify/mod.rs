@@ -17,11 +17,11 @@ use usher_events::time::Timestamp;
 use super::key_set::{KeyLookupError, KeySet, KeySetError};
 
 /// The maximum size of an entry claim, in bytes.
-const MAX_BYTES: usize = 4_096;
+const MAX_CLAIM_BYTES: usize = 4_096;
 /// The maximum length of a claim's subject, in bytes.
 const MAX_SUBJECT_BYTES: usize = 256;
 /// The tolerated clock skew between the issuer and usher, in seconds.
-const LEEWAY_S: f64 = 30.0;
+const MAX_CLOCK_SKEW_S: f64 = 30.0;
 
 /// The settings of an issuer that signs entry claims.
 #[derive(Debug, Clone, Deserialize)]
@@ -98,7 +98,7 @@ impl From<KeyLookupError> for ClaimError {
 }
 
 #[derive(Deserialize)]
-struct Header {
+struct TokenHeader {
     alg: String,
     kid: Option<String>,
     crit: Option<IgnoredAny>,
@@ -186,12 +186,12 @@ impl Issuers {
         opening: &OpeningId,
         now: Timestamp,
     ) -> Result<Person, ClaimError> {
-        if claim.len() > MAX_BYTES {
+        if claim.len() > MAX_CLAIM_BYTES {
             return Err(ClaimError::TooLarge);
         }
         let (signed, signature) = claim.rsplit_once('.').ok_or(ClaimError::Malformed)?;
         let (header, payload) = signed.split_once('.').ok_or(ClaimError::Malformed)?;
-        let header: Header = decode_part(header)?;
+        let header: TokenHeader = decode_part(header)?;
         let algorithm = parse_algorithm(&header.alg).ok_or(ClaimError::Algorithm)?;
         if header.crit.is_some() {
             return Err(ClaimError::Malformed);
@@ -212,16 +212,20 @@ impl Issuers {
         if !claims.aud.is_some_and(|aud| aud.contains(audience)) {
             return Err(ClaimError::Audience);
         }
-        check_times((claims.exp, claims.nbf), now)?;
+        check_validity_period((claims.exp, claims.nbf), now)?;
         if claims.sub.is_empty() || claims.sub.len() > MAX_SUBJECT_BYTES {
             return Err(ClaimError::Subject);
         }
-        Ok(Person { issuer: Arc::clone(&issuer.name), subject: claims.sub, groups: names(claims.groups) })
+        Ok(Person {
+            issuer: Arc::clone(&issuer.name),
+            subject: claims.sub,
+            groups: string_list(claims.groups),
+        })
     }
 }
 
 /// Returns the strings in a JSON value that is either one string or a list.
-fn names(value: Value) -> Vec<String> {
+fn string_list(value: Value) -> Vec<String> {
     let values = match value {
         Value::Array(values) => values,
         value => vec![value],
@@ -235,13 +239,13 @@ fn decode_part<T: DeserializeOwned>(text: &str) -> Result<T, ClaimError> {
     serde_json::from_slice(&json).map_err(|_| ClaimError::Malformed)
 }
 
-fn check_times((exp, nbf): (f64, Option<f64>), now: Timestamp) -> Result<(), ClaimError> {
+fn check_validity_period((exp, nbf): (f64, Option<f64>), now: Timestamp) -> Result<(), ClaimError> {
     #[allow(clippy::cast_precision_loss, reason = "times are far below 2^53 ms")]
     let now = now.0 as f64 / 1_000.0;
-    if exp + LEEWAY_S <= now {
+    if exp + MAX_CLOCK_SKEW_S <= now {
         return Err(ClaimError::Expired);
     }
-    if nbf.is_some_and(|nbf| nbf - LEEWAY_S > now) {
+    if nbf.is_some_and(|nbf| nbf - MAX_CLOCK_SKEW_S > now) {
         return Err(ClaimError::NotYetValid);
     }
     Ok(())

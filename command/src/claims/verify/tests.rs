@@ -9,7 +9,7 @@ const NOW_S: i64 = 1_790_000_000;
 const PKCS8_PREFIX: [u8; 16] =
     [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
 
-fn ed25519(seed: u8) -> EncodingKey {
+fn ed25519_key(seed: u8) -> EncodingKey {
     EncodingKey::from_ed_der(&[&PKCS8_PREFIX[..], &[seed; 32]].concat())
 }
 
@@ -21,7 +21,7 @@ fn public_jwk(id: &str, key: &EncodingKey, algorithm: Algorithm) -> Value {
 }
 
 /// An RSA key of 2,048 bits, the same one in all these tests.
-fn rsa() -> EncodingKey {
+fn rsa_key() -> EncodingKey {
     use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
     use aws_lc_rs::rsa::{KeyPair, KeySize};
 
@@ -36,7 +36,7 @@ fn rsa() -> EncodingKey {
 }
 
 /// A key on P-256, the same one in all these tests.
-fn p256() -> EncodingKey {
+fn p256_key() -> EncodingKey {
     use aws_lc_rs::rand::SystemRandom;
     use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair};
 
@@ -48,13 +48,13 @@ fn p256() -> EncodingKey {
 }
 
 /// The issuer `shop` with the keys `e` (Ed25519), `r` (RSA) and `c` (P-256).
-async fn issuers(audience: &str) -> (Issuers, tempfile::TempDir) {
+async fn start_issuers(audience: &str) -> (Issuers, tempfile::TempDir) {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("jwks.json");
     let keys = [
-        public_jwk("e", &ed25519(1), Algorithm::EdDSA),
-        public_jwk("r", &rsa(), Algorithm::RS256),
-        public_jwk("c", &p256(), Algorithm::ES256),
+        public_jwk("e", &ed25519_key(1), Algorithm::EdDSA),
+        public_jwk("r", &rsa_key(), Algorithm::RS256),
+        public_jwk("c", &p256_key(), Algorithm::ES256),
         json!({"kty": "oct", "kid": "h", "k": "c2hhcmVk"}),
     ];
     std::fs::write(&file, json!({ "keys": keys }).to_string()).unwrap();
@@ -63,29 +63,29 @@ async fn issuers(audience: &str) -> (Issuers, tempfile::TempDir) {
     (Issuers::start(vec![config]).await.unwrap(), dir)
 }
 
-fn claims() -> Value {
+fn valid_claims() -> Value {
     json!({"iss": "shop", "aud": "concert", "sub": "kim@example.org", "exp": NOW_S + 60})
 }
 
 fn claims_with(name: &str, value: Value) -> Value {
-    let mut claims = claims();
+    let mut claims = valid_claims();
     claims[name] = value;
     claims
 }
 
 fn claims_without(name: &str) -> Value {
-    let mut claims = claims();
+    let mut claims = valid_claims();
     claims.as_object_mut().unwrap().remove(name);
     claims
 }
 
-fn signed(claims: &Value, algorithm: Algorithm, id: &str, key: &EncodingKey) -> String {
+fn signed_token(claims: &Value, algorithm: Algorithm, id: &str, key: &EncodingKey) -> String {
     let header = Header { kid: Some(id.to_owned()), ..Header::new(algorithm) };
     jsonwebtoken::encode(&header, claims, key).unwrap()
 }
 
 fn signed_with_ed25519(claims: &Value) -> String {
-    signed(claims, Algorithm::EdDSA, "e", &ed25519(1))
+    signed_token(claims, Algorithm::EdDSA, "e", &ed25519_key(1))
 }
 
 async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimError> {
@@ -95,13 +95,16 @@ async fn verify(issuers: &Issuers, claim: &str) -> Result<String, ClaimError> {
 
 #[tokio::test]
 async fn claims_signed_with_each_supported_algorithm_are_accepted() {
-    let (issuers, _dir) = issuers("").await;
-    assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Ok("kim@example.org".to_owned()));
-    let by_rsa = signed(&claims(), Algorithm::RS256, "r", &rsa());
+    let (issuers, _dir) = start_issuers("").await;
+    assert_eq!(
+        verify(&issuers, &signed_with_ed25519(&valid_claims())).await,
+        Ok("kim@example.org".to_owned())
+    );
+    let by_rsa = signed_token(&valid_claims(), Algorithm::RS256, "r", &rsa_key());
     assert_eq!(verify(&issuers, &by_rsa).await, Ok("kim@example.org".to_owned()));
-    let by_p256 = signed(&claims(), Algorithm::ES256, "c", &p256());
+    let by_p256 = signed_token(&valid_claims(), Algorithm::ES256, "c", &p256_key());
     assert_eq!(verify(&issuers, &by_p256).await, Ok("kim@example.org".to_owned()));
-    let by_its_newer_name = signed_with_header(&json!({"alg": "Ed25519", "kid": "e"}), &claims());
+    let by_its_newer_name = signed_with_header(&json!({"alg": "Ed25519", "kid": "e"}), &valid_claims());
     assert_eq!(verify(&issuers, &by_its_newer_name).await, Ok("kim@example.org".to_owned()));
     let several = claims_with("aud", json!(["play", "concert"]));
     assert!(verify(&issuers, &signed_with_ed25519(&several)).await.is_ok());
@@ -109,7 +112,7 @@ async fn claims_signed_with_each_supported_algorithm_are_accepted() {
 
 #[tokio::test]
 async fn issuer_audience_subject_and_validity_period_are_checked() {
-    let (issuers, _dir) = issuers("").await;
+    let (issuers, _dir) = start_issuers("").await;
     let far = "x".repeat(257);
     for (claims, refused) in [
         (claims_with("iss", json!("another")), ClaimError::Issuer),
@@ -141,8 +144,8 @@ async fn issuer_audience_subject_and_validity_period_are_checked() {
 
 #[tokio::test]
 async fn a_configured_audience_replaces_the_opening_id() {
-    let (issuers, _dir) = issuers("tickets.example").await;
-    assert_eq!(verify(&issuers, &signed_with_ed25519(&claims())).await, Err(ClaimError::Audience));
+    let (issuers, _dir) = start_issuers("tickets.example").await;
+    assert_eq!(verify(&issuers, &signed_with_ed25519(&valid_claims())).await, Err(ClaimError::Audience));
     let claims = claims_with("aud", json!("tickets.example"));
     assert!(verify(&issuers, &signed_with_ed25519(&claims)).await.is_ok());
 }
@@ -154,47 +157,50 @@ fn signed_with_header(header: &Value, claims: &Value) -> String {
 
     let text = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
     let message = format!("{}.{}", text(header), text(claims));
-    let signature = jsonwebtoken::crypto::sign(message.as_bytes(), &ed25519(1), Algorithm::EdDSA).unwrap();
+    let signature =
+        jsonwebtoken::crypto::sign(message.as_bytes(), &ed25519_key(1), Algorithm::EdDSA).unwrap();
     format!("{message}.{signature}")
 }
 
 #[tokio::test]
 async fn unsupported_algorithms_and_mismatched_keys_are_rejected() {
-    let (issuers, _dir) = issuers("").await;
-    let none = signed_with_header(&json!({"alg": "none", "kid": "e"}), &claims());
+    let (issuers, _dir) = start_issuers("").await;
+    let none = signed_with_header(&json!({"alg": "none", "kid": "e"}), &valid_claims());
     let (unsigned, _) = none.rsplit_once('.').unwrap();
     // Algorithm confusion: sign with HMAC, using a public key or a published symmetric key as the secret.
     let shared = EncodingKey::from_secret(b"shared");
-    let public = public_jwk("e", &ed25519(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
+    let public = public_jwk("e", &ed25519_key(1), Algorithm::EdDSA)["x"].as_str().unwrap().to_owned();
     let public = EncodingKey::from_secret(public.as_bytes());
     for (claim, refused) in [
         (none.clone(), ClaimError::Algorithm),
         (format!("{unsigned}."), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::HS256, "h", &shared), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::HS256, "e", &public), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::RS512, "r", &rsa()), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::RS256, "e", &rsa()), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::EdDSA, "r", &ed25519(1)), ClaimError::Algorithm),
-        (signed(&claims(), Algorithm::EdDSA, "h", &ed25519(1)), ClaimError::UnknownKey),
-        (signed(&claims(), Algorithm::EdDSA, "z", &ed25519(1)), ClaimError::UnknownKey),
-        (signed_with_header(&json!({"alg": "EdDSA"}), &claims()), ClaimError::UnknownKey),
-        (signed(&claims(), Algorithm::EdDSA, "e", &ed25519(2)), ClaimError::Signature),
+        (signed_token(&valid_claims(), Algorithm::HS256, "h", &shared), ClaimError::Algorithm),
+        (signed_token(&valid_claims(), Algorithm::HS256, "e", &public), ClaimError::Algorithm),
+        (signed_token(&valid_claims(), Algorithm::RS512, "r", &rsa_key()), ClaimError::Algorithm),
+        (signed_token(&valid_claims(), Algorithm::RS256, "e", &rsa_key()), ClaimError::Algorithm),
+        (signed_token(&valid_claims(), Algorithm::EdDSA, "r", &ed25519_key(1)), ClaimError::Algorithm),
+        (signed_token(&valid_claims(), Algorithm::EdDSA, "h", &ed25519_key(1)), ClaimError::UnknownKey),
+        (signed_token(&valid_claims(), Algorithm::EdDSA, "z", &ed25519_key(1)), ClaimError::UnknownKey),
+        (signed_with_header(&json!({"alg": "EdDSA"}), &valid_claims()), ClaimError::UnknownKey),
+        (signed_token(&valid_claims(), Algorithm::EdDSA, "e", &ed25519_key(2)), ClaimError::Signature),
         (
-            signed_with_header(&json!({"alg": "EdDSA", "kid": "e", "crit": ["b64"]}), &claims()),
+            signed_with_header(&json!({"alg": "EdDSA", "kid": "e", "crit": ["b64"]}), &valid_claims()),
             ClaimError::Malformed,
         ),
     ] {
         assert_eq!(verify(&issuers, &claim).await, Err(refused), "{claim}");
     }
     assert!(
-        verify(&issuers, &signed_with_header(&json!({"alg": "EdDSA", "kid": "e"}), &claims())).await.is_ok()
+        verify(&issuers, &signed_with_header(&json!({"alg": "EdDSA", "kid": "e"}), &valid_claims()))
+            .await
+            .is_ok()
     );
 }
 
 #[tokio::test]
 async fn malformed_or_oversized_claims_are_rejected() {
-    let (issuers, _dir) = issuers("").await;
-    let good = signed_with_ed25519(&claims());
+    let (issuers, _dir) = start_issuers("").await;
+    let good = signed_with_ed25519(&valid_claims());
     let huge = signed_with_ed25519(&claims_with("name", json!("x".repeat(4_096))));
     for bad in ["", ".", "..", "a.b.c", &good[1..], &good.replace('.', ""), &format!("{good}.x")] {
         assert_eq!(verify(&issuers, bad).await, Err(ClaimError::Malformed), "{bad}");
@@ -204,8 +210,8 @@ async fn malformed_or_oversized_claims_are_rejected() {
 
 #[tokio::test]
 async fn debug_output_omits_the_persons_subject() {
-    let (issuers, _dir) = issuers("").await;
+    let (issuers, _dir) = start_issuers("").await;
     let opening = OpeningId::new("concert").unwrap();
-    let person = issuers.verify(&signed_with_ed25519(&claims()), &opening, NOW).await.unwrap();
+    let person = issuers.verify(&signed_with_ed25519(&valid_claims()), &opening, NOW).await.unwrap();
     assert!(!format!("{person:?}").contains("kim"));
 }

@@ -24,11 +24,11 @@ use crate::http::holds::{self, HoldBody};
 use crate::http::rate_limit::ClientAddress;
 use crate::http::{SharedState, joining, problems, receipts, response, tickets};
 
-pub(super) const PATH: &str = "/v1/command-batches";
-pub(super) const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
+pub(super) const BATCH_PATH: &str = "/v1/command-batches";
+pub(super) const TRACEPARENT_HEADER: HeaderName = HeaderName::from_static("traceparent");
 /// A request with a larger body is forwarded alone, which keeps batches within [`MAX_BATCH_BYTES`].
 pub(super) const MAX_MEMBER_BYTES: usize = 4 * 1024;
-const MAX_BATCH_BYTES: usize = 2 * MAX_MEMBER_BYTES * super::MAX_BATCH;
+const MAX_BATCH_BYTES: usize = 2 * MAX_MEMBER_BYTES * super::MAX_BATCH_ITEMS;
 
 /// A high-volume visitor command, already parsed and authenticated. Its actor is the visitor with that
 /// ticket.
@@ -85,27 +85,28 @@ impl MemberResponse {
 
 /// The route is not part of the public API, so it has no OpenAPI description.
 pub(in crate::http) fn routes() -> Router<SharedState> {
-    Router::new().route(PATH, post(receive))
+    Router::new().route(BATCH_PATH, post(receive_batch))
 }
 
-async fn receive(State(state): State<SharedState>, request: Request) -> Result<Response, Problem> {
+async fn receive_batch(State(state): State<SharedState>, request: Request) -> Result<Response, Problem> {
     let body = signature::verified_body(state.passes.ring(), request, MAX_BATCH_BYTES).await?;
     let Batch { opening, members } = body::parse(&body)?;
-    let responses = try_join_all(members.into_iter().map(|member| respond(&state, &opening, member))).await?;
+    let responses =
+        try_join_all(members.into_iter().map(|member| respond_to_member(&state, &opening, member))).await?;
     response::json_response(StatusCode::OK, &responses)
 }
 
-async fn respond(
+async fn respond_to_member(
     state: &SharedState,
     opening: &OpeningId,
     member: BatchMember,
 ) -> Result<MemberResponse, Problem> {
     let caller = member.traceparent.and_then(|value| {
-        Caller::from_headers(&HeaderMap::from_iter([(TRACEPARENT, value.try_into().ok()?)]))
+        Caller::from_headers(&HeaderMap::from_iter([(TRACEPARENT_HEADER, value.try_into().ok()?)]))
     });
     let response = match caller {
-        Some(caller) => Box::pin(caller.scope(execute(state, opening, member.command))).await,
-        None => execute(state, opening, member.command).await,
+        Some(caller) => Box::pin(caller.scope(execute_command(state, opening, member.command))).await,
+        None => execute_command(state, opening, member.command).await,
     };
     match response.extensions().get::<ForwardToOwner>() {
         Some(_) => MemberResponse::from_response(problems::owner_changed().into_response()).await,
@@ -114,10 +115,10 @@ async fn respond(
 }
 
 /// Executes a batched command, continuing where its route stopped on the sending instance.
-async fn execute(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
+async fn execute_command(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
     match command {
         VisitorCommand::Join { ticket, client, person } => {
-            match state.join_rates.count(client, Some(opening)) {
+            match state.join_rates.count_join(client, Some(opening)) {
                 (allowance, Ok(())) => {
                     (allowance, joining::join(state, opening, ticket, person.as_ref(), client).await)
                         .into_response()

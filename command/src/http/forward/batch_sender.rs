@@ -20,7 +20,7 @@ use crate::http::problems;
 use crate::writer::Priority;
 
 /// How long a join or receipt request may wait for a batch to fill. Entries and holds never wait.
-const LINGER: Duration = Duration::from_millis(20);
+const MAX_BATCH_DELAY: Duration = Duration::from_millis(20);
 /// How long an instance that rejected a batch gets single requests, before batches are tried again.
 const RETRY_BATCHES_AFTER: Duration = Duration::from_secs(30);
 
@@ -30,7 +30,7 @@ const RETRY_BATCHES_AFTER: Duration = Duration::from_secs(30);
 pub(super) struct Destination {
     pub(super) address: Arc<str>,
     pub(super) opening: OpeningId,
-    pub(super) lane: ChannelKey,
+    pub(super) channel_key: ChannelKey,
 }
 
 /// A batched command's response; `None` if the owner does not accept batches and so has not seen the command.
@@ -44,21 +44,22 @@ struct PendingCommand {
 
 #[derive(Debug)]
 pub(super) struct BatchSender {
-    transport: Arc<Transport>,
+    transport: Arc<BatchTransport>,
     batcher: Arc<Batcher<Destination, PendingCommand>>,
 }
 
 #[derive(Debug)]
-struct Transport {
+struct BatchTransport {
     forwarder: Forwarder,
-    passes: Arc<PassKeys>,
+    pass_keys: Arc<PassKeys>,
     /// When each instance last rejected a batch.
     rejected_at: Mutex<HashMap<Arc<str>, Instant>>,
 }
 
 impl BatchSender {
     pub(super) fn new(forwarder: Forwarder, passes: Arc<PassKeys>) -> Self {
-        let transport = Arc::new(Transport { forwarder, passes, rejected_at: Mutex::default() });
+        let transport =
+            Arc::new(BatchTransport { forwarder, pass_keys: passes, rejected_at: Mutex::default() });
         let sending = Arc::clone(&transport);
         Self { transport, batcher: Batcher::new(move |to, batch| Arc::clone(&sending).send(to, batch)) }
     }
@@ -67,10 +68,10 @@ impl BatchSender {
         if self.transport.recent_rejections().contains_key(&to.address) {
             return Ok(None);
         }
-        let permit = self.transport.forwarder.reserve(to.lane)?;
-        let linger = match to.lane.priority {
+        let permit = self.transport.forwarder.reserve(to.channel_key)?;
+        let linger = match to.channel_key.priority {
             Priority::High => Duration::ZERO,
-            Priority::Low => LINGER,
+            Priority::Low => MAX_BATCH_DELAY,
         };
         let (reply, outcome) = oneshot::channel();
         self.batcher.push(to, PendingCommand { member, reply, permit }, linger);
@@ -78,7 +79,7 @@ impl BatchSender {
     }
 }
 
-impl Transport {
+impl BatchTransport {
     fn recent_rejections(&self) -> MutexGuard<'_, HashMap<Arc<str>, Instant>> {
         let mut rejected_at = self.rejected_at.lock();
         rejected_at.retain(|_, at| at.elapsed() < RETRY_BATCHES_AFTER);
@@ -89,7 +90,8 @@ impl Transport {
         let (members, replies): (Vec<_>, Vec<_>) =
             batch.into_iter().map(|pending| (pending.member, (pending.reply, pending.permit))).unzip();
         let count = members.len();
-        let outcomes = self.exchange(&to, members).await.unwrap_or_else(|problem| vec![Err(problem); count]);
+        let outcomes =
+            self.post_batch(&to, members).await.unwrap_or_else(|problem| vec![Err(problem); count]);
         for ((reply, permit), outcome) in replies.into_iter().zip(outcomes) {
             drop(permit);
             drop(reply.send(outcome));
@@ -97,7 +99,7 @@ impl Transport {
     }
 
     /// Sends a batch to the owner and returns one outcome for each member.
-    async fn exchange(
+    async fn post_batch(
         &self,
         to: &Destination,
         members: Vec<BatchMember>,
@@ -105,10 +107,11 @@ impl Transport {
         let count = members.len();
         let body =
             serde_json::to_vec(&Batch { opening: to.opening.clone(), members }).map_err(Problem::internal)?;
-        let signature = signature::sign(self.passes.ring(), &body);
-        let mut request = client::post_json(batch::PATH, body.into());
-        request.headers_mut().extend(signature.map(|signature| (signature::HEADER, signature)));
-        let response = self.forwarder.send(to.lane, &to.address, request, count * MAX_RESPONSE_BYTES).await?;
+        let signature = signature::sign(self.pass_keys.ring(), &body);
+        let mut request = client::post_json(batch::BATCH_PATH, body.into());
+        request.headers_mut().extend(signature.map(|signature| (signature::SIGNATURE_HEADER, signature)));
+        let response =
+            self.forwarder.send(to.channel_key, &to.address, request, count * MAX_RESPONSE_BYTES).await?;
         match response.status() {
             StatusCode::OK => {}
             status if status.is_client_error() => {
@@ -116,7 +119,7 @@ impl Transport {
                     StatusCode::UNAUTHORIZED => "it has other `pass.keys`; give all instances the same",
                     _ => "it runs another version",
                 };
-                self.forwarder.warn(
+                self.forwarder.warn_throttled(
                     &to.address,
                     cause,
                     "the owner takes no batches; forwarding commands singly",
@@ -131,7 +134,7 @@ impl Transport {
         let responses = responses.into_iter().filter_map(MemberResponse::into_http);
         let outcomes: Vec<BatchOutcome> = responses.map(|response| Ok(Some(response))).collect();
         if outcomes.len() != count {
-            self.forwarder.warn(
+            self.forwarder.warn_throttled(
                 &to.address,
                 "it does not match the batch",
                 "the owner's response is invalid",

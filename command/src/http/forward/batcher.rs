@@ -12,12 +12,12 @@ use futures::future::BoxFuture;
 use parking_lot::Mutex;
 
 /// The maximum number of items in a batch.
-pub(in crate::http) const MAX_BATCH: usize = 256;
+pub(in crate::http) const MAX_BATCH_ITEMS: usize = 256;
 
 /// Collects items of type `T` by destination `K`. Callers bound the number of items.
 pub(super) struct Batcher<K, T> {
     /// A destination has an entry, perhaps an empty one, while its task runs.
-    pending: Mutex<HashMap<K, Vec<T>>>,
+    pending_items: Mutex<HashMap<K, Vec<T>>>,
     send: Box<dyn Fn(K, Vec<T>) -> BoxFuture<'static, ()> + Send + Sync>,
 }
 
@@ -33,7 +33,7 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
         F: Future<Output = ()> + Send + 'static,
     {
         Arc::new(Self {
-            pending: Mutex::default(),
+            pending_items: Mutex::default(),
             send: Box::new(move |key, batch| send(key, batch).boxed()),
         })
     }
@@ -41,14 +41,14 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
     /// Sends `item` at once if its destination is idle or its batch is full, and otherwise within `linger`, which
     /// must be the same for all items of a destination.
     pub(super) fn push(self: &Arc<Self>, key: K, item: T, linger: Duration) {
-        match self.pending.lock().entry(key) {
+        match self.pending_items.lock().entry(key) {
             Entry::Vacant(entry) => {
                 tokio::spawn(Arc::clone(self).drain(entry.key().clone(), linger));
                 entry.insert(vec![item]);
             }
             Entry::Occupied(mut entry) => {
                 entry.get_mut().push(item);
-                if entry.get().len() == MAX_BATCH {
+                if entry.get().len() == MAX_BATCH_ITEMS {
                     tokio::spawn((self.send)(entry.key().clone(), std::mem::take(entry.get_mut())));
                 }
             }
@@ -56,7 +56,7 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
     }
 
     async fn drain(self: Arc<Self>, key: K, linger: Duration) {
-        while let Some(batch) = self.take(key.clone()) {
+        while let Some(batch) = self.take_pending(key.clone()) {
             let is_alone = batch.len() == 1;
             let sending = tokio::spawn((self.send)(key.clone(), batch));
             if linger.is_zero() {
@@ -73,8 +73,8 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
     }
 
     /// Takes a destination's pending items. If there are none, the destination becomes idle.
-    fn take(&self, key: K) -> Option<Vec<T>> {
-        let mut pending = self.pending.lock();
+    fn take_pending(&self, key: K) -> Option<Vec<T>> {
+        let mut pending = self.pending_items.lock();
         let Entry::Occupied(mut entry) = pending.entry(key) else { return None };
         if entry.get().is_empty() {
             entry.remove();
@@ -92,14 +92,14 @@ mod tests {
     use super::*;
 
     const LINGER: Duration = Duration::from_millis(20);
-    const ROUND_TRIP: Duration = Duration::from_millis(3);
+    const ROUND_TRIP_TIME: Duration = Duration::from_millis(3);
 
     /// Creates a batcher and a channel that receives each batch's size after a simulated round trip.
     fn batcher() -> (Arc<Batcher<(), ()>>, mpsc::UnboundedReceiver<usize>) {
         let (sender, sizes) = mpsc::unbounded_channel();
         let batcher = Batcher::new(move |(), batch: Vec<()>| {
             let sender = sender.clone();
-            tokio::time::sleep(ROUND_TRIP).map(move |()| sender.send(batch.len()).unwrap())
+            tokio::time::sleep(ROUND_TRIP_TIME).map(move |()| sender.send(batch.len()).unwrap())
         });
         (batcher, sizes)
     }
@@ -111,7 +111,7 @@ mod tests {
             batcher.push((), (), LINGER);
             assert_eq!(sizes.recv().await, Some(1));
         }
-        assert_eq!(start.elapsed(), 5 * ROUND_TRIP);
+        assert_eq!(start.elapsed(), 5 * ROUND_TRIP_TIME);
     }
 
     #[tokio::test(start_paused = true)]
@@ -130,13 +130,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn full_batches_and_items_with_zero_linger_are_sent_immediately() {
-        for (count, linger) in [(MAX_BATCH, LINGER), (2, Duration::ZERO)] {
+        for (count, linger) in [(MAX_BATCH_ITEMS, LINGER), (2, Duration::ZERO)] {
             let (batcher, mut sizes) = batcher();
             (0..2).for_each(|_| batcher.push((), (), linger));
             assert_eq!(sizes.recv().await, Some(2));
             let start = Instant::now();
             (0..count).for_each(|_| batcher.push((), (), linger));
-            assert_eq!((sizes.recv().await, start.elapsed()), (Some(count), ROUND_TRIP));
+            assert_eq!((sizes.recv().await, start.elapsed()), (Some(count), ROUND_TRIP_TIME));
         }
     }
 }

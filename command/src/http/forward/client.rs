@@ -21,7 +21,7 @@ use crate::writer::{ByPriority, Priority};
 /// The maximum size of the response to one forwarded command, in bytes; far above any real response.
 pub(super) const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The maximum number of forwarded commands in flight per partition and priority.
-const MAX_PENDING: usize = 4_096;
+const MAX_PENDING_COMMANDS: usize = 4_096;
 
 type Http2Client = Client<HttpConnector, Full<Bytes>>;
 
@@ -32,7 +32,7 @@ pub struct Forwarder {
     /// The client for heartbeats and the gate's activity reports.
     shared_client: Http2Client,
     timeout: Duration,
-    throttle: Arc<LogThrottle>,
+    warning_throttle: Arc<LogThrottle>,
 }
 
 /// The connection to a partition's owner for commands of one priority. Each has its own, because a connection
@@ -62,20 +62,25 @@ pub(in crate::http) enum ExchangeError {
 /// Limits warnings to one per second, so that an unreachable owner does not log a line per request.
 #[derive(Debug)]
 struct LogThrottle {
-    started: Instant,
+    started_at: Instant,
     /// The second in which the last warning was logged, counted from 1.
-    last_second: AtomicU64,
-    held_back: AtomicU64,
+    last_logged_second: AtomicU64,
+    suppressed_count: AtomicU64,
 }
 
 impl Forwarder {
     /// Creates a forwarder for a log with `partitions` partitions. It waits at most `timeout` for a complete
     /// response.
     pub fn new(partitions: u32, timeout: Duration) -> Self {
-        let channel = || Channel { client: http2_client(), permits: Arc::new(Semaphore::new(MAX_PENDING)) };
+        let channel =
+            || Channel { client: http2_client(), permits: Arc::new(Semaphore::new(MAX_PENDING_COMMANDS)) };
         let channels = (0..partitions).map(|_| ByPriority::new(channel)).collect();
-        let throttle = LogThrottle { started: Instant::now(), last_second: 0.into(), held_back: 0.into() };
-        Self { channels, shared_client: http2_client(), timeout, throttle: Arc::new(throttle) }
+        let throttle = LogThrottle {
+            started_at: Instant::now(),
+            last_logged_second: 0.into(),
+            suppressed_count: 0.into(),
+        };
+        Self { channels, shared_client: http2_client(), timeout, warning_throttle: Arc::new(throttle) }
     }
 
     fn channel(&self, lane: ChannelKey) -> Result<&Channel, Problem> {
@@ -100,15 +105,15 @@ impl Forwarder {
         match tokio::time::timeout(self.timeout, exchange).await {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(ExchangeError::NotSent(fault))) => {
-                self.warn(address, &fault, "the owner cannot be reached");
+                self.warn_throttled(address, &fault, "the owner cannot be reached");
                 Err(problems::owner_unreachable())
             }
             Ok(Err(ExchangeError::Interrupted(fault))) => {
-                self.warn(address, &fault, "a forwarded command got an incomplete response");
+                self.warn_throttled(address, &fault, "a forwarded command got an incomplete response");
                 Err(problems::outcome_unknown())
             }
             Err(_) => {
-                self.warn(address, "the request timed out", "a forwarded command got no response");
+                self.warn_throttled(address, "the request timed out", "a forwarded command got no response");
                 Err(problems::outcome_unknown())
             }
         }
@@ -130,8 +135,9 @@ impl Forwarder {
     }
 
     /// Logs a failure to communicate with the instance at `address`, at most once a second.
-    pub(in crate::http) fn warn(&self, address: &str, fault: &str, message: &str) {
-        let LogThrottle { started, last_second: last, held_back } = &*self.throttle;
+    pub(in crate::http) fn warn_throttled(&self, address: &str, fault: &str, message: &str) {
+        let LogThrottle { started_at: started, last_logged_second: last, suppressed_count: held_back } =
+            &*self.warning_throttle;
         let second = started.elapsed().as_secs() + 1;
         if last.swap(second, Ordering::Relaxed) == second {
             held_back.fetch_add(1, Ordering::Relaxed);
@@ -154,7 +160,7 @@ pub(in crate::http) enum PostError {
     #[error(transparent)]
     Json(#[from] serde_json::Error),
     #[error("the response does not match the forwarded heartbeats")]
-    Mismatch,
+    ResponseMismatch,
 }
 
 pub(super) fn post_json(path: &'static str, body: Bytes) -> Request<Bytes> {

@@ -27,14 +27,14 @@ use usher_http::peer::Peer;
 use usher_http::problem::{Problem, TYPE_PREFIX};
 
 pub(super) use batch::{VisitorCommand, routes};
-pub(super) use batcher::MAX_BATCH;
+pub(super) use batcher::MAX_BATCH_ITEMS;
 pub use client::Forwarder;
 pub(super) use client::PostError;
 pub(super) use relay::HeartbeatRelay;
 
 use super::{CommandState, problems};
 use crate::writer::{Owner, Priority, Writers};
-use batch::{BatchMember, MAX_MEMBER_BYTES, TRACEPARENT};
+use batch::{BatchMember, MAX_MEMBER_BYTES, TRACEPARENT_HEADER};
 use batch_sender::{BatchSender, Destination};
 use client::{ChannelKey, MAX_RESPONSE_BYTES};
 
@@ -92,7 +92,7 @@ pub(super) struct ForwardingState {
     writers: Writers,
     keys: Keys,
     forwarder: Forwarder,
-    batches: BatchSender,
+    batch_sender: BatchSender,
 }
 
 /// Forwards the request if another instance owns its opening, or takes it over while the command waits here.
@@ -107,7 +107,7 @@ pub(super) async fn forward_to_owner(
 impl ForwardingState {
     pub(super) fn new(state: CommandState, forwarder: Forwarder) -> Self {
         let batches = BatchSender::new(forwarder.clone(), state.passes);
-        Self { writers: state.writers, keys: state.keys, forwarder, batches }
+        Self { writers: state.writers, keys: state.keys, forwarder, batch_sender: batches }
     }
 
     async fn route(&self, request: Request, next: Next) -> Result<Response, Problem> {
@@ -169,9 +169,13 @@ impl ForwardingState {
         let lane = ChannelKey { partition: self.writers.partition_of(opening), priority };
         let sending = async {
             if let Some(command) = command.filter(|_| request.body().len() <= MAX_MEMBER_BYTES) {
-                let to = Destination { address: Arc::clone(&address), opening: opening.clone(), lane };
+                let to = Destination {
+                    address: Arc::clone(&address),
+                    opening: opening.clone(),
+                    channel_key: lane,
+                };
                 let member = BatchMember { command, traceparent: traceparent(request) };
-                if let Some(response) = self.batches.send(to, member).await? {
+                if let Some(response) = self.batch_sender.send(to, member).await? {
                     return Ok(response);
                 }
             }
@@ -185,7 +189,7 @@ impl ForwardingState {
         tokio::select! {
             response = sending => response,
             () = replaced => {
-                self.forwarder.warn(&address, "the owner was replaced", "a forwarded command got no response");
+                self.forwarder.warn_throttled(&address, "the owner was replaced", "a forwarded command got no response");
                 Err(problems::outcome_unknown())
             }
         }
@@ -212,7 +216,7 @@ fn traceparent(request: &Request<Bytes>) -> Option<String> {
     const TRACEPARENT_BYTES: usize = 55;
     let value = request
         .headers()
-        .get(TRACEPARENT)
+        .get(TRACEPARENT_HEADER)
         .filter(|value| usher_trace::is_enabled() && value.len() == TRACEPARENT_BYTES)?;
     value.to_str().ok().map(str::to_owned)
 }

@@ -12,8 +12,8 @@ use usher_http::body;
 use usher_http::key_ring::KeyRing;
 use usher_http::problem::Problem;
 
-pub(super) const HEADER: HeaderName = HeaderName::from_static("usher-batch-signature");
-const PURPOSE: &str = "usher command batch 1";
+pub(super) const SIGNATURE_HEADER: HeaderName = HeaderName::from_static("usher-batch-signature");
+const KEY_DERIVATION_LABEL: &str = "usher command batch 1";
 
 fn mac(key: &[u8; 32], digest: &[u8]) -> Option<Hmac<Sha256>> {
     Some(Hmac::new_from_slice(key).ok()?.chain_update(digest))
@@ -22,7 +22,7 @@ fn mac(key: &[u8; 32], digest: &[u8]) -> Option<Hmac<Sha256>> {
 /// Returns the signature header for `body`, signed with the key ring's first key.
 pub(super) fn sign(keys: &KeyRing, body: &[u8]) -> Option<HeaderValue> {
     let digest = Sha256::digest(body);
-    let tag = mac(keys.derive(PURPOSE).first()?, &digest)?.finalize().into_bytes();
+    let tag = mac(keys.derive(KEY_DERIVATION_LABEL).first()?, &digest)?.finalize().into_bytes();
     format!("{}.{}", const_hex::encode(digest), const_hex::encode(tag)).try_into().ok()
 }
 
@@ -34,8 +34,11 @@ pub(super) async fn verified_body(
 ) -> Result<Bytes, Problem> {
     let refused =
         || Problem::unauthorized("only instances that share this one's `pass.keys` can send batches");
-    let digest =
-        request.headers().get(HEADER).and_then(|header| signed_digest(keys, header)).ok_or_else(refused)?;
+    let digest = request
+        .headers()
+        .get(SIGNATURE_HEADER)
+        .and_then(|header| signed_digest(keys, header))
+        .ok_or_else(refused)?;
     let body = body::read(request.into_body(), max_bytes).await?;
     if Sha256::digest(&body)[..] == digest { Ok(body) } else { Err(refused()) }
 }
@@ -44,5 +47,5 @@ fn signed_digest(keys: &KeyRing, header: &HeaderValue) -> Option<Vec<u8>> {
     let (digest, tag) = header.to_str().ok()?.split_once('.')?;
     let (digest, tag) = (const_hex::decode(digest).ok()?, const_hex::decode(tag).ok()?);
     let is_valid = |key| mac(key, &digest).is_some_and(|mac| mac.verify_slice(&tag).is_ok());
-    keys.derive(PURPOSE).iter().any(is_valid).then_some(digest)
+    keys.derive(KEY_DERIVATION_LABEL).iter().any(is_valid).then_some(digest)
 }

@@ -22,12 +22,12 @@ use crate::writer::Owner;
 
 /// The path of the activity report route between instances. It is safe to expose, because a report grants
 /// nothing that its cookies do not.
-pub(super) const PATH: &str = "/gate/activity";
+pub(super) const REPORT_PATH: &str = "/gate/activity";
 /// The number of cookies that fit within the small request body limit.
 const MAX_COOKIES_PER_REPORT: usize = 200;
 const MAX_CONCURRENT_REPORTS: usize = 16;
 const REPORT_TIMEOUT: Duration = Duration::from_secs(3);
-const SHARDS: usize = 16;
+const SHARD_COUNT: usize = 16;
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct ActivityReport {
@@ -51,17 +51,17 @@ pub(super) struct ActivityResponse {
 /// Unreported session activity and known ended visits. Its size is bounded by the number of authentic,
 /// unexpired cookies.
 #[derive(Default)]
-pub(super) struct ActivityBuffer([Mutex<Shard>; SHARDS]);
+pub(super) struct ActivityBuffer([Mutex<Shard>; SHARD_COUNT]);
 
 #[derive(Default)]
 struct Shard {
-    unreported: HashMap<Ticket, ActiveSession>,
-    ended: HashMap<Ticket, Timestamp>,
+    unreported_sessions: HashMap<Ticket, ActiveSession>,
+    ended_visits: HashMap<Ticket, Timestamp>,
 }
 
 impl ActivityBuffer {
     fn shard(&self, ticket: &Ticket) -> MutexGuard<'_, Shard> {
-        self.0[usize::from(ticket.0[0]) % SHARDS].lock()
+        self.0[usize::from(ticket.0[0]) % SHARD_COUNT].lock()
     }
 
     /// Queues a request for the next report. Returns false if its visit is known to have ended.
@@ -70,16 +70,16 @@ impl ActivityBuffer {
         // Report an ended visit too, in case it was declared ended by an owner that had already been
         // replaced.
         let active = || ActiveSession { cookie: cookie.to_owned(), is_done };
-        shard.unreported.entry(session.ticket).or_insert_with(active).is_done |= is_done;
-        !shard.ended.contains_key(&session.ticket)
+        shard.unreported_sessions.entry(session.ticket).or_insert_with(active).is_done |= is_done;
+        !shard.ended_visits.contains_key(&session.ticket)
     }
 
     /// Takes the unreported activity, and forgets ended visits whose cookies have expired.
-    fn take(&self, now: Timestamp) -> Vec<(Ticket, ActiveSession)> {
+    fn take_unreported(&self, now: Timestamp) -> Vec<(Ticket, ActiveSession)> {
         let take = |shard: &Mutex<Shard>| {
             let mut shard = shard.lock();
-            shard.ended.retain(|_, expires_at| now < *expires_at);
-            std::mem::take(&mut shard.unreported)
+            shard.ended_visits.retain(|_, expires_at| now < *expires_at);
+            std::mem::take(&mut shard.unreported_sessions)
         };
         self.0.iter().flat_map(take).collect()
     }
@@ -89,48 +89,48 @@ impl ActivityBuffer {
 pub(super) fn apply_report(site: &Site, report: &ActivityReport) -> Result<ActivityResponse, Problem> {
     let status = site.owned_room().ok_or_else(problems::owner_changed)?.status();
     let has_ended = |active: &ActiveSession| {
-        let session = site.verify(&active.cookie)?;
-        (!site.touch(&session, active.is_done)?).then_some((session.ticket, session.expires_at))
+        let session = site.verify_session_cookie(&active.cookie)?;
+        (!site.record_activity(&session, active.is_done)?).then_some((session.ticket, session.expires_at))
     };
     Ok(ActivityResponse { status, ended: report.active.iter().filter_map(has_ended).collect() })
 }
 
 /// Reports the activity since the last call, and returns the waiting room's status if its owner responded. A
 /// lost report is not retried, because the visitor's next request is reported again.
-pub(super) async fn report(site: &Site) -> Option<RoomStatus> {
-    let mut active = site.activity.take(Timestamp::now());
+pub(super) async fn report_activity(site: &Site) -> Option<RoomStatus> {
+    let mut active = site.activity.take_unreported(Timestamp::now());
     let mut batches = Vec::new();
     while active.len() > MAX_COOKIES_PER_REPORT {
         batches.push(active.split_off(active.len() - MAX_COOKIES_PER_REPORT));
     }
     batches.push(active);
     let statuses =
-        stream::iter(batches).map(|batch| send(site, batch)).buffer_unordered(MAX_CONCURRENT_REPORTS);
+        stream::iter(batches).map(|batch| send_report(site, batch)).buffer_unordered(MAX_CONCURRENT_REPORTS);
     statuses.fold(None, |earlier, status| async { status.or(earlier) }).await
 }
 
 /// Fetches the waiting room's current status from its owner.
 pub(super) async fn fetch_status(site: &Site) -> Option<RoomStatus> {
-    send(site, Vec::new()).await
+    send_report(site, Vec::new()).await
 }
 
-async fn send(site: &Site, batch: Vec<(Ticket, ActiveSession)>) -> Option<RoomStatus> {
+async fn send_report(site: &Site, batch: Vec<(Ticket, ActiveSession)>) -> Option<RoomStatus> {
     let (tickets, active): (Vec<_>, _) = batch.into_iter().unzip();
     let report = ActivityReport { site: site.config.name.clone(), active };
     let response = match (site.state.writers.owner(&site.config.opening), &site.forwarder) {
         (Owner::Other(address), Some(forwarder)) => {
-            let posted = forwarder.post(&address, PATH, serde_json::to_vec(&report).ok()?.into());
+            let posted = forwarder.post(&address, REPORT_PATH, serde_json::to_vec(&report).ok()?.into());
             let body = tokio::time::timeout(REPORT_TIMEOUT, posted).await;
             let body = body.unwrap_or(Err(PostError::TimedOut));
             let body = body.inspect_err(|fault| {
-                forwarder.warn(&address, &fault.to_string(), "failed to report gate activity")
+                forwarder.warn_throttled(&address, &fault.to_string(), "failed to report gate activity")
             });
             serde_json::from_slice(&body.ok()?).ok()?
         }
         _ => apply_report(site, &report).ok()?,
     };
     for ticket in tickets {
-        let ended = &mut site.activity.shard(&ticket).ended;
+        let ended = &mut site.activity.shard(&ticket).ended_visits;
         match response.ended.get(&ticket) {
             Some(expires_at) => ended.insert(ticket, *expires_at),
             None => ended.remove(&ticket),

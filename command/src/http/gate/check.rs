@@ -10,20 +10,21 @@ use super::entrance;
 use super::pages::{self, Notice};
 use super::site::Site;
 
-const FORWARDED_METHOD: HeaderName = HeaderName::from_static("x-forwarded-method");
-const FORWARDED_URI: HeaderName = HeaderName::from_static("x-forwarded-uri");
-const FETCH_MODE: HeaderName = HeaderName::from_static("sec-fetch-mode");
+const FORWARDED_METHOD_HEADER: HeaderName = HeaderName::from_static("x-forwarded-method");
+const FORWARDED_URI_HEADER: HeaderName = HeaderName::from_static("x-forwarded-uri");
+const FETCH_MODE_HEADER: HeaderName = HeaderName::from_static("sec-fetch-mode");
 /// The header that browsers send with prefetches.
-const SEC_PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
-const REQUESTED_WITH: HeaderName = HeaderName::from_static("x-requested-with");
+const SEC_PURPOSE_HEADER: HeaderName = HeaderName::from_static("sec-purpose");
+const REQUESTED_WITH_HEADER: HeaderName = HeaderName::from_static("x-requested-with");
 
 pub(super) fn header_text(headers: &HeaderMap, name: HeaderName) -> Option<&str> {
     headers.get(name)?.to_str().ok()
 }
 
 fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
-    let is_done = header_text(headers, FORWARDED_URI).is_some_and(|target| site.config.is_done_path(target))
-        && !headers.contains_key(SEC_PURPOSE);
+    let is_done = header_text(headers, FORWARDED_URI_HEADER)
+        .is_some_and(|target| site.config.is_done_path(target))
+        && !headers.contains_key(SEC_PURPOSE_HEADER);
     site.is_inside(headers, is_done)
         || site.config.on_failure == OnFailure::Open && site.known_status().is_none()
 }
@@ -39,13 +40,13 @@ pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
     if is_allowed(site, request.headers()) {
         pages::empty_response(StatusCode::NO_CONTENT)
     } else {
-        denied(site, request)
+        denied_response(site, request)
     }
 }
 
 /// The response to a request without a session.
-pub(super) fn denied(site: &Site, request: &Request) -> Response {
-    let target = header_text(request.headers(), FORWARDED_URI).unwrap_or_default();
+pub(super) fn denied_response(site: &Site, request: &Request) -> Response {
+    let target = header_text(request.headers(), FORWARDED_URI_HEADER).unwrap_or_default();
     let response = match (site.known_status(), is_navigation(request)) {
         (Some(_), true) => entrance::redirect_with_probe_cookie(site, target),
         (None, true) => Ok(pages::notice_page(site, Notice::Unavailable, target)),
@@ -60,9 +61,9 @@ pub(super) fn denied(site: &Site, request: &Request) -> Response {
 /// Whether a browser is loading a page, so that it can follow a redirect without losing anything.
 fn is_navigation(request: &Request) -> bool {
     let headers = request.headers();
-    header_text(headers, FORWARDED_METHOD).unwrap_or(request.method().as_str()) == "GET"
+    header_text(headers, FORWARDED_METHOD_HEADER).unwrap_or(request.method().as_str()) == "GET"
         && header_text(headers, header::ACCEPT).is_some_and(|accepted| accepted.contains("text/html"))
-        && !matches!(header_text(headers, FETCH_MODE), Some("cors" | "no-cors"))
-        && header_text(headers, REQUESTED_WITH) != Some("XMLHttpRequest")
-        && !headers.contains_key(SEC_PURPOSE)
+        && !matches!(header_text(headers, FETCH_MODE_HEADER), Some("cors" | "no-cors"))
+        && header_text(headers, REQUESTED_WITH_HEADER) != Some("XMLHttpRequest")
+        && !headers.contains_key(SEC_PURPOSE_HEADER)
 }

@@ -6,10 +6,10 @@ use serde::Deserialize;
 use usher_events::ids::OpeningId;
 
 /// Leaves room in an opening id for the suffix of a successor.
-const MAX_OPENING_CHARS: usize = 52;
+const MAX_OPENING_ID_CHARS: usize = 52;
 /// The maximum `rollover_after`. A busy waiting room rolls over at twice the threshold, which must stay below
 /// an opening's lifetime limit of tickets.
-const MAX_ROLLOVER_AFTER: u32 = 1_500_000;
+const MAX_ROLLOVER_TICKETS: u32 = 1_500_000;
 /// Where the site's proxy mounts the gate's own pages.
 pub(super) const MOUNT_PATH: &str = "/.usher";
 
@@ -37,27 +37,27 @@ pub struct SiteConfig {
     /// every site.
     pub on_failure: OnFailure,
     /// Visitors return only to these paths and those below them.
-    #[serde(default = "root")]
+    #[serde(default = "default_return_paths")]
     pub return_paths: Vec<String>,
     /// A request for one of these paths, or one below them, ends the visit.
     #[serde(default)]
     pub done_paths: Vec<String>,
     /// How long a visit continues after a request for a done path, so that the page can load.
-    #[serde(default = "number::<10>")]
+    #[serde(default = "default_number::<10>")]
     pub done_grace_s: u32,
     /// A visit ends after this time without a request.
-    #[serde(default = "number::<300>")]
+    #[serde(default = "default_number::<300>")]
     pub idle_timeout_s: u32,
     /// The number of tickets after which a successor replaces the opening.
-    #[serde(default = "number::<1_000_000>")]
+    #[serde(default = "default_number::<1_000_000>")]
     pub rollover_after: u32,
 }
 
-fn root() -> Vec<String> {
+fn default_return_paths() -> Vec<String> {
     vec!["/".to_owned()]
 }
 
-fn number<const N: u32>() -> u32 {
+fn default_number<const N: u32>() -> u32 {
     N
 }
 
@@ -69,7 +69,11 @@ pub struct InvalidSetting {
     expected: &'static str,
 }
 
-fn require(condition: bool, field: &'static str, expected: &'static str) -> Result<(), InvalidSetting> {
+fn require_setting(
+    condition: bool,
+    field: &'static str,
+    expected: &'static str,
+) -> Result<(), InvalidSetting> {
     if condition { Ok(()) } else { Err(InvalidSetting { field, expected }) }
 }
 
@@ -82,28 +86,40 @@ pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting
             && !url.contains('@')
             && url.trim_end_matches('/') == format!("{scheme}://{authority}")
     });
-    require(is_origin, field, "an origin like https://shop.example, without a path (http only for localhost)")
+    require_setting(
+        is_origin,
+        field,
+        "an origin like https://shop.example, without a path (http only for localhost)",
+    )
 }
 
 impl SiteConfig {
     /// Validates the site's settings. Its name and opening must differ from those of the `earlier` sites.
     pub fn check(&self, earlier: &[Self]) -> Result<(), InvalidSetting> {
         let are_paths = |paths: &[String]| paths.iter().all(|path| is_safe_path(path) && !path.contains('?'));
-        require(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
-        require(earlier.iter().all(|site| site.name != self.name), "name", "a name that no other site has")?;
+        require_setting(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
+        require_setting(
+            earlier.iter().all(|site| site.name != self.name),
+            "name",
+            "a name that no other site has",
+        )?;
         check_origin("url", &self.url)?;
         let id = self.opening.as_str();
-        let fits = id.len() <= MAX_OPENING_CHARS && !id.contains("--");
-        require(fits, "opening", "an id of at most 52 characters, without `--`")?;
+        let fits = id.len() <= MAX_OPENING_ID_CHARS && !id.contains("--");
+        require_setting(fits, "opening", "an id of at most 52 characters, without `--`")?;
         let is_own = earlier.iter().all(|site| site.opening != self.opening);
-        require(is_own, "opening", "an opening that no other site uses")?;
+        require_setting(is_own, "opening", "an opening that no other site uses")?;
         let can_return = !self.return_paths.is_empty() && are_paths(&self.return_paths);
-        require(can_return, "return_paths", "one or more paths like /tickets")?;
+        require_setting(can_return, "return_paths", "one or more paths like /tickets")?;
         let can_stay = are_paths(&self.done_paths) && !self.is_done_path("/");
-        require(can_stay, "done_paths", "paths like /checkout/thanks")?;
-        require(self.done_grace_s <= 3_600, "done_grace_s", "0 to 3600")?;
-        require((5..=86_400).contains(&self.idle_timeout_s), "idle_timeout_s", "5 to 86400")?;
-        require((1..=MAX_ROLLOVER_AFTER).contains(&self.rollover_after), "rollover_after", "1 to 1500000")
+        require_setting(can_stay, "done_paths", "paths like /checkout/thanks")?;
+        require_setting(self.done_grace_s <= 3_600, "done_grace_s", "0 to 3600")?;
+        require_setting((5..=86_400).contains(&self.idle_timeout_s), "idle_timeout_s", "5 to 86400")?;
+        require_setting(
+            (1..=MAX_ROLLOVER_TICKETS).contains(&self.rollover_after),
+            "rollover_after",
+            "1 to 1500000",
+        )
     }
 
     /// The site's origin without a trailing slash.
@@ -127,18 +143,18 @@ impl SiteConfig {
     }
 }
 
-fn path_of(target: &str) -> &str {
+fn strip_query(target: &str) -> &str {
     target.split_once('?').map_or(target, |(path, _)| path)
 }
 
 fn is_at_or_below(target: &str, parent: &str) -> bool {
-    let rest = path_of(target).strip_prefix(parent.trim_end_matches('/'));
+    let rest = strip_query(target).strip_prefix(parent.trim_end_matches('/'));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// Whether `target` is safe to append to an origin, and is unchanged by a browser's path normalisation.
 fn is_safe_path(target: &str) -> bool {
-    let path = percent_decode_str(path_of(target)).decode_utf8_lossy();
+    let path = percent_decode_str(strip_query(target)).decode_utf8_lossy();
     target.starts_with('/')
         && target.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')
         && path.split(['/', '\\']).all(|segment| segment != ".." && segment != ".")

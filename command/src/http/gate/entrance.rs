@@ -31,10 +31,10 @@ use super::site::Site;
 
 /// Enough entry attempts to cover the interval between admissions: at least 100 ms, and half a second during
 /// a rollover.
-const ENTRY_ATTEMPTS: u32 = 12;
+const MAX_ENTRY_ATTEMPTS: u32 = 12;
 const ENTRY_RETRY_DELAY: Duration = Duration::from_millis(125);
 /// Parts of the `User-Agent` with which crawlers and link previews identify themselves.
-const CRAWLERS: [&str; 5] = ["bot/", "crawler", "spider", "+http", "facebookexternalhit"];
+const CRAWLER_USER_AGENT_PARTS: [&str; 5] = ["bot/", "crawler", "spider", "+http", "facebookexternalhit"];
 /// The headers copied to API requests, which carry the visitor's address and the request id.
 const FORWARDED_HEADERS: [&str; 4] = ["x-forwarded-for", "forwarded", "via", "x-request-id"];
 
@@ -51,7 +51,7 @@ pub(super) fn redirect_with_probe_cookie(site: &Site, target: &str) -> Result<Re
 
 /// Handles the redirect after a denied navigation. Only a client that returns the probe cookie proceeds, so
 /// one without cookies neither takes a slot nor loops.
-pub(super) async fn start(
+pub(super) async fn start_visit(
     State(site): State<Arc<Site>>,
     Query(ReturnQuery { target }): Query<ReturnQuery>,
     visitor: Parts,
@@ -61,7 +61,7 @@ pub(super) async fn start(
         return pages::redirect(return_url, None);
     }
     let agent = header_text(&visitor.headers, header::USER_AGENT).unwrap_or_default().to_ascii_lowercase();
-    if CRAWLERS.iter().any(|part| agent.contains(part)) {
+    if CRAWLER_USER_AGENT_PARTS.iter().any(|part| agent.contains(part)) {
         return Ok(pages::notice_page(&site, Notice::Unavailable, &target));
     }
     // The probe cookie's value is also the visitor's secret, so a repeated request does not take a second
@@ -79,7 +79,7 @@ pub(super) async fn start(
     let ticket = Ticket::from_secret(&bytes);
     let caller = TicketApiClient {
         site: &site,
-        visitor: &visitor,
+        visitor_request: &visitor,
         opening: &status.opening,
         ticket,
         credential: secret,
@@ -100,7 +100,7 @@ pub(super) struct ExchangeQuery {
 }
 
 /// Exchanges the pass in `Authorization` for a session cookie, and responds with the URL to return to.
-pub(super) async fn exchange(
+pub(super) async fn exchange_pass_for_session(
     State(site): State<Arc<Site>>,
     Query(ExchangeQuery { opening, target }): Query<ExchangeQuery>,
     visitor: Parts,
@@ -113,8 +113,13 @@ pub(super) async fn exchange(
     let ticket = site.state.passes.verify(pass, &opening, Timestamp::now())?.sub;
     // Call the entry route, because the pass shows neither the visit's deadline nor whether it has already
     // ended.
-    let caller =
-        TicketApiClient { site: &site, visitor: &visitor, opening: &opening, ticket, credential: pass };
+    let caller = TicketApiClient {
+        site: &site,
+        visitor_request: &visitor,
+        opening: &opening,
+        ticket,
+        credential: pass,
+    };
     let entry = caller.call(Method::PUT, "/entry").await?;
     if !entry.status().is_success() {
         return Ok(entry);
@@ -127,7 +132,7 @@ pub(super) async fn exchange(
 /// Calls one ticket's API routes in process, on the visitor's behalf.
 struct TicketApiClient<'a> {
     site: &'a Site,
-    visitor: &'a Parts,
+    visitor_request: &'a Parts,
     opening: &'a OpeningId,
     ticket: Ticket,
     credential: &'a str,
@@ -146,7 +151,7 @@ impl TicketApiClient<'_> {
         if !self.call(Method::PUT, "").await?.status().is_success() {
             return Ok(None);
         }
-        for _ in 0..ENTRY_ATTEMPTS {
+        for _ in 0..MAX_ENTRY_ATTEMPTS {
             let entry = self.call(Method::PUT, "/entry").await?;
             match entry.status() {
                 status if status.is_success() => return self.session_from_entry(entry).await.map(Some),
@@ -169,15 +174,15 @@ impl TicketApiClient<'_> {
             .uri(format!("/v1/openings/{}/tickets/{}{suffix}", self.opening, self.ticket))
             .header(header::AUTHORIZATION, format!("Bearer {}", self.credential));
         for name in FORWARDED_HEADERS {
-            for value in self.visitor.headers.get_all(name) {
+            for value in self.visitor_request.headers.get_all(name) {
                 request = request.header(name, value);
             }
         }
-        if let Some(peer) = self.visitor.extensions.get::<ConnectInfo<Peer>>() {
+        if let Some(peer) = self.visitor_request.extensions.get::<ConnectInfo<Peer>>() {
             request = request.extension(*peer);
         }
         let request = request.body(Body::empty()).map_err(Problem::internal)?;
-        let Ok(response) = self.site.api.clone().oneshot(request).await;
+        let Ok(response) = self.site.api_router.clone().oneshot(request).await;
         Ok(response)
     }
 }

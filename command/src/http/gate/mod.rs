@@ -46,10 +46,11 @@ pub fn router(
         Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
     };
     let sites: Arc<[Arc<Site>]> = sites.iter().map(site).collect();
-    let between_instances =
-        Router::new().route(activity::PATH, post(receive_report)).with_state(Arc::clone(&sites));
+    let between_instances = Router::new()
+        .route(activity::REPORT_PATH, post(receive_activity_report))
+        .with_state(Arc::clone(&sites));
     let routes = sites.iter().map(site_routes).fold(between_instances, Router::merge);
-    (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run)).await) })
+    (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run_upkeep)).await) })
 }
 
 /// Builds one site's routes. The paths are literal, so a check need not parse its path and metrics are
@@ -68,15 +69,15 @@ fn site_routes(site: &Arc<Site>) -> Router {
     Router::new()
         .route(&path("auth-request"), handler(check::auth_request))
         .route(&path("forward-auth"), handler(check::forward_auth))
-        .route(&path("denied"), handler(check::denied))
+        .route(&path("denied"), handler(check::denied_response))
         .route(&path("queue"), get(queue))
-        .route(&path("start"), get(entrance::start))
-        .route(&path("enter"), get(entry_page).post(entrance::exchange))
+        .route(&path("start"), get(entrance::start_visit))
+        .route(&path("enter"), get(entry_page).post(entrance::exchange_pass_for_session))
         .route(&path("enter.js"), get(|| ready(pages::entry_script())))
         .with_state(Arc::clone(site))
 }
 
-async fn receive_report(
+async fn receive_activity_report(
     State(sites): State<Arc<[Arc<Site>]>>,
     Json(report): Json<ActivityReport>,
 ) -> Result<axum::Json<ActivityResponse>, Problem> {

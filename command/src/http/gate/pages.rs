@@ -12,18 +12,18 @@ use super::room::RoomStatus;
 use super::site::Site;
 
 pub(super) const NO_STORE: HeaderValue = HeaderValue::from_static("no-store");
-const STYLE: &str = include_str!("page.css");
-const SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
+const PAGE_CSS: &str = include_str!("page.css");
+const ENTRY_SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
     base-uri 'none'; frame-ancestors 'none'";
 const QUERY_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.');
 /// The maximum length of an encoded return path. nginx refuses a response whose headers exceed 4 kB.
-const MAX_RETURN_BYTES: usize = 3_000;
+const MAX_RETURN_PATH_BYTES: usize = 3_000;
 
 /// The allowed return path for `target`, encoded for a query string.
 fn return_parameter(site: &Site, target: &str) -> String {
     let encoded = |target| utf8_percent_encode(site.config.return_path(target), QUERY_ENCODE_SET).to_string();
-    Some(encoded(target)).filter(|path| path.len() <= MAX_RETURN_BYTES).unwrap_or_else(|| encoded(""))
+    Some(encoded(target)).filter(|path| path.len() <= MAX_RETURN_PATH_BYTES).unwrap_or_else(|| encoded(""))
 }
 
 pub(super) fn return_url(site: &Site, target: &str) -> String {
@@ -67,11 +67,11 @@ pub(super) fn notice_page(site: &Site, notice: Notice, target: &str) -> Response
     match notice {
         Notice::CookiesNeeded => {
             let texts = ["Please allow cookies for this site.", "이 사이트의 쿠키를 허용해 주세요."];
-            (StatusCode::FORBIDDEN, page(texts, &url, false)).into_response()
+            (StatusCode::FORBIDDEN, render_page(texts, &url, false)).into_response()
         }
         Notice::Unavailable => {
             let texts = ["This site cannot let you in right now.", "지금은 사이트에 입장할 수 없습니다."];
-            (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, "30")], page(texts, &url, false))
+            (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, "30")], render_page(texts, &url, false))
                 .into_response()
         }
     }
@@ -80,15 +80,15 @@ pub(super) fn notice_page(site: &Site, notice: Notice, target: &str) -> Response
 /// Renders the page that exchanges the pass in its URL fragment for a session. Its text appears only if that
 /// fails.
 pub(super) fn entry_page(site: &Site, target: &str) -> Response {
-    page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
+    render_page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
 }
 
 pub(super) fn entry_script() -> Response {
     let kind = HeaderValue::from_static("text/javascript; charset=utf-8");
-    ([(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, NO_STORE)], SCRIPT).into_response()
+    ([(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, NO_STORE)], ENTRY_SCRIPT).into_response()
 }
 
-fn page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Response {
+fn render_page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Response {
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -97,7 +97,7 @@ fn page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Respon
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";
                 title { "Waiting room · 대기실" }
-                style { (PreEscaped(STYLE)) }
+                style { (PreEscaped(PAGE_CSS)) }
                 @if is_entry { script type="module" src="enter.js" {} }
             }
             body {

@@ -12,7 +12,7 @@ use crate::writer::Writers;
 
 /// Returns 0 for the configured opening, `n` for its successor `{opening}--{n}`, and `None` for an unrelated
 /// opening.
-pub(super) fn generation(first: &OpeningId, opening: &OpeningId) -> Option<u32> {
+pub(super) fn successor_number(first: &OpeningId, opening: &OpeningId) -> Option<u32> {
     match opening.as_str().strip_prefix(first.as_str())? {
         "" => Some(0),
         suffix => suffix.strip_prefix("--")?.parse().ok(),
@@ -31,49 +31,49 @@ pub(super) struct RoomStatus {
 
 /// The openings of a site's waiting room, oldest first.
 #[derive(Debug)]
-pub(super) struct Room {
-    members: Vec<OpeningSummary>,
+pub(super) struct WaitingRoom {
+    openings: Vec<OpeningSummary>,
     current: usize,
 }
 
-impl Room {
+impl WaitingRoom {
     /// Returns the waiting room, or `None` if this instance does not own it or its opening does not exist.
-    pub(super) fn owned(writers: &Writers, first: &OpeningId) -> Option<Self> {
-        let is_member = |opening: &OpeningId| generation(first, opening).is_some();
-        let mut members = writers.presence().summaries(writers.partition_of(first), is_member);
-        members.sort_by_key(|member| generation(first, &member.opening));
-        Self::from_members(members)
+    pub(super) fn load_if_owned(writers: &Writers, first: &OpeningId) -> Option<Self> {
+        let is_member = |opening: &OpeningId| successor_number(first, opening).is_some();
+        let mut members = writers.presence().opening_summaries(writers.partition_of(first), is_member);
+        members.sort_by_key(|member| successor_number(first, &member.opening));
+        Self::from_openings(members)
     }
 
-    pub(super) fn from_members(members: Vec<OpeningSummary>) -> Option<Self> {
+    pub(super) fn from_openings(members: Vec<OpeningSummary>) -> Option<Self> {
         let last = members.len().checked_sub(1)?;
         let current = members.iter().position(accepts_joins).unwrap_or(last);
-        Some(Self { members, current })
+        Some(Self { openings: members, current })
     }
 
-    pub(super) fn members(&self) -> &[OpeningSummary] {
-        &self.members
+    pub(super) fn openings(&self) -> &[OpeningSummary] {
+        &self.openings
     }
 
     /// The opening that new visitors join.
     pub(super) fn current(&self) -> &OpeningSummary {
-        &self.members[self.current]
+        &self.openings[self.current]
     }
 
     /// The current opening's predecessor, while it can still have visitors.
-    pub(super) fn previous(&self) -> Option<&OpeningSummary> {
-        let mut older = self.members[..self.current].iter();
+    pub(super) fn predecessor(&self) -> Option<&OpeningSummary> {
+        let mut older = self.openings[..self.current].iter();
         older.rfind(|member| member.load.state != Closed || member.load.occupied > 0)
     }
 
     /// The current opening's successor, while it is being prepared.
-    pub(super) fn next(&self) -> Option<&OpeningSummary> {
-        self.members[self.current + 1..].iter().find(|member| accepts_joins(member))
+    pub(super) fn successor(&self) -> Option<&OpeningSummary> {
+        self.openings[self.current + 1..].iter().find(|member| accepts_joins(member))
     }
 
     /// The current opening's free slots, excluding those that its predecessor occupies or may still fill.
-    pub(super) fn free_slots(&self) -> u32 {
-        let reserved = match self.previous().map(|previous| previous.load) {
+    pub(super) fn free_capacity(&self) -> u32 {
+        let reserved = match self.predecessor().map(|previous| previous.load) {
             None => 0,
             Some(OpeningLoad { state: Closed, occupied, .. }) => occupied,
             Some(OpeningLoad { waiting: 1.., .. }) => return 0,
@@ -87,18 +87,18 @@ impl Room {
         let current = self.current();
         let OpeningLoad { state, waiting, admissions_per_minute, .. } = current.load;
         // A successor is paused during a rollover, and the gate admits its visitors.
-        let admits = state == Open || state == Paused && self.previous().is_some();
+        let admits = state == Open || state == Paused && self.predecessor().is_some();
         let is_prompt = admissions_per_minute.is_none_or(|rate| waiting.saturating_mul(60) < rate);
         RoomStatus {
             opening: current.opening.clone(),
             is_over: !accepts_joins(current),
-            has_space: admits && is_prompt && waiting < self.free_slots(),
+            has_space: admits && is_prompt && waiting < self.free_capacity(),
         }
     }
 
     /// Returns the first unused successor id that maps to the waiting room's partition.
     pub(super) fn successor_id(&self, writers: &Writers, first: &OpeningId) -> Option<OpeningId> {
-        let last = generation(first, &self.members.last()?.opening)?;
+        let last = successor_number(first, &self.openings.last()?.opening)?;
         let mut ids = (last..u32::MAX).map_while(|n| OpeningId::new(&format!("{first}--{}", n + 1)).ok());
         ids.find(|id| writers.partition_of(id) == writers.partition_of(first))
     }

@@ -21,20 +21,20 @@ pub(super) struct Session {
 
 /// One site's cookie keys. The first one signs.
 pub(super) struct SessionKeys {
-    purpose: String,
+    key_derivation_label: String,
     keys: RwLock<Vec<Hmac<Sha256>>>,
 }
 
 impl SessionKeys {
     pub(super) fn new(site: &str, ring: &KeyRing) -> Self {
-        let keys = Self { purpose: format!("gate session of {site}"), keys: RwLock::default() };
+        let keys = Self { key_derivation_label: format!("gate session of {site}"), keys: RwLock::default() };
         keys.reload(ring);
         keys
     }
 
     /// Derives the cookie keys again from `ring`, to pick up a key rotation.
     pub(super) fn reload(&self, ring: &KeyRing) {
-        let derived = ring.derive(&self.purpose);
+        let derived = ring.derive(&self.key_derivation_label);
         let keys = derived.iter().filter_map(|key| Hmac::new_from_slice(key).ok()).collect();
         *self.keys.write() = keys;
     }
@@ -77,14 +77,14 @@ mod tests {
 
     use super::*;
 
-    fn ring(letters: &str) -> KeyRing {
+    fn key_ring(letters: &str) -> KeyRing {
         let key = |letter: char| (letter.to_string(), format!("{}A", letter.to_string().repeat(42)).into());
         KeyRing::new(letters.chars().map(key).collect()).unwrap()
     }
 
     #[test]
     fn a_cookie_is_rejected_if_altered_expired_for_another_site_or_its_key_is_removed() {
-        let (keys, now) = (SessionKeys::new("shop", &ring("a")), Timestamp(999));
+        let (keys, now) = (SessionKeys::new("shop", &key_ring("a")), Timestamp(999));
         let session = Session {
             opening: "sale".parse().unwrap(),
             ticket: Ticket([7; 32]),
@@ -93,15 +93,15 @@ mod tests {
         let cookie = keys.sign(&session).unwrap();
         assert_eq!(keys.verify(&cookie, now), Some(session.clone()));
         assert_eq!(keys.verify(&cookie, session.expires_at), None);
-        assert_eq!(SessionKeys::new("other", &ring("a")).verify(&cookie, now), None);
+        assert_eq!(SessionKeys::new("other", &key_ring("a")).verify(&cookie, now), None);
         for at in 0..cookie.len() {
             let mut forged = cookie.clone();
             forged.replace_range(at..=at, if &cookie[at..=at] == "2" { "3" } else { "2" });
             assert_eq!([keys.verify(&forged, now), keys.verify(&cookie[..at], now)], [None, None], "{at}");
         }
-        keys.reload(&ring("ba"));
+        keys.reload(&key_ring("ba"));
         assert_eq!(keys.verify(&cookie, now), Some(session));
-        keys.reload(&ring("b"));
+        keys.reload(&key_ring("b"));
         assert_eq!(keys.verify(&cookie, now), None);
     }
 

@@ -12,25 +12,25 @@ use usher_opening::{Command, CommandResult};
 
 use super::activity::ActivityBuffer;
 use super::config::{MOUNT_PATH, SiteConfig};
-use super::room::{Room, RoomStatus, generation};
+use super::room::{RoomStatus, WaitingRoom, successor_number};
 use super::session::{Session, SessionKeys, cookie_value};
 use crate::http::{CommandState, Forwarder, problems};
 use crate::writer::Reply;
 
 /// How long the waiting room may lack a reachable owner before `on_failure` applies. This covers an orderly
 /// change of owner.
-const UNAVAILABLE_AFTER: Duration = Duration::from_secs(5);
+const OWNER_UNREACHABLE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The probe cookie only has to survive one redirect.
-const PROBE_MAX_AGE_S: i64 = 120;
+const PROBE_COOKIE_MAX_AGE_S: i64 = 120;
 
 pub(super) struct Site {
     pub(super) config: SiteConfig,
     pub(super) room_url: String,
     pub(super) state: CommandState,
     /// The public API, with its rate limits and forwarding.
-    pub(super) api: Router,
+    pub(super) api_router: Router,
     pub(super) forwarder: Option<Forwarder>,
-    pub(super) keys: SessionKeys,
+    pub(super) session_keys: SessionKeys,
     pub(super) activity: ActivityBuffer,
     session_cookie_name: String,
     probe_cookie_name: String,
@@ -47,43 +47,46 @@ impl Site {
     ) -> Self {
         Self {
             room_url: room_url.trim_end_matches('/').to_owned(),
-            keys: SessionKeys::new(&config.name, state.passes.ring()),
+            session_keys: SessionKeys::new(&config.name, state.passes.ring()),
             activity: ActivityBuffer::default(),
             session_cookie_name: format!("usher_{}", config.name),
             probe_cookie_name: format!("usher_{}_probe", config.name),
             last_status: Mutex::default(),
             config,
             state,
-            api,
+            api_router: api,
             forwarder,
         }
     }
 
     pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
-        generation(&self.config.opening, opening).is_some()
+        successor_number(&self.config.opening, opening).is_some()
     }
 
-    pub(super) fn verify(&self, cookie: &str) -> Option<Session> {
-        self.keys.verify(cookie, Timestamp::now()).filter(|session| self.has_opening(&session.opening))
+    pub(super) fn verify_session_cookie(&self, cookie: &str) -> Option<Session> {
+        self.session_keys
+            .verify(cookie, Timestamp::now())
+            .filter(|session| self.has_opening(&session.opening))
     }
 
     /// Whether the request belongs to a live visit, for which it then counts as activity.
     pub(super) fn is_inside(&self, headers: &HeaderMap, is_done: bool) -> bool {
         let Some(cookie) = cookie_value(headers, &self.session_cookie_name) else { return false };
-        let Some(session) = self.verify(cookie) else { return false };
-        self.touch(&session, is_done).unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
+        let Some(session) = self.verify_session_cookie(cookie) else { return false };
+        self.record_activity(&session, is_done)
+            .unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
     }
 
     /// Records a session's activity and returns whether the visit is live, or `None` if another instance owns
     /// the waiting room.
-    pub(super) fn touch(&self, session: &Session, is_done: bool) -> Option<bool> {
+    pub(super) fn record_activity(&self, session: &Session, is_done: bool) -> Option<bool> {
         let writers = &self.state.writers;
         let partition = writers.partition_of(&self.config.opening);
-        writers.presence().touch(partition, &session.opening, &session.ticket, is_done)
+        writers.presence().record_site_request(partition, &session.opening, &session.ticket, is_done)
     }
 
-    pub(super) fn owned_room(&self) -> Option<Room> {
-        Room::owned(&self.state.writers, &self.config.opening)
+    pub(super) fn owned_room(&self) -> Option<WaitingRoom> {
+        WaitingRoom::load_if_owned(&self.state.writers, &self.config.opening)
     }
 
     /// Returns the waiting room's status without contacting another instance. `None` means that `on_failure`
@@ -100,7 +103,7 @@ impl Site {
         let mut last = self.last_status.lock();
         *last = match status {
             Some(status) => Some((status, Instant::now())),
-            None => last.take().filter(|(_, at)| at.elapsed() < UNAVAILABLE_AFTER),
+            None => last.take().filter(|(_, at)| at.elapsed() < OWNER_UNREACHABLE_TIMEOUT),
         };
     }
 
@@ -127,11 +130,12 @@ impl Site {
 
     /// Builds the `Set-Cookie` value that tests whether the client stores cookies.
     pub(super) fn probe_cookie(&self, secret: &str) -> Result<HeaderValue, Problem> {
-        self.set_cookie(&self.probe_cookie_name, secret, MOUNT_PATH, PROBE_MAX_AGE_S)
+        self.set_cookie(&self.probe_cookie_name, secret, MOUNT_PATH, PROBE_COOKIE_MAX_AGE_S)
     }
 
     pub(super) fn session_cookie(&self, session: &Session) -> Result<HeaderValue, Problem> {
-        let value = self.keys.sign(session).ok_or_else(|| Problem::internal("`pass.keys` is empty"))?;
+        let value =
+            self.session_keys.sign(session).ok_or_else(|| Problem::internal("`pass.keys` is empty"))?;
         let max_age_s = session.expires_at.ms_since(Timestamp::now()) / 1_000 + 1;
         self.set_cookie(&self.session_cookie_name, &value, "/", max_age_s)
     }

@@ -7,7 +7,7 @@ use futures::future::join_all;
 use tracing::{info, warn};
 use usher_opening::Command;
 
-use super::room::Room;
+use super::room::WaitingRoom;
 use super::site::Site;
 use super::{activity, rollover};
 use crate::presence::{OverdueCause, VisitTimeouts};
@@ -16,29 +16,29 @@ pub(super) const ROUNDS_PER_MINUTE: u64 = 120;
 /// Limits the gate's share of the writer's mailbox.
 const MAX_VISITS_ENDED_PER_ROUND: usize = 1_024;
 /// An unavailable queue is logged after this many rounds, so that a normal start is silent.
-const WARN_AFTER_ROUNDS: u32 = 20;
+const FAILED_ROUNDS_BEFORE_WARNING: u32 = 20;
 
 /// Runs a site's periodic work. Never returns.
-pub(super) async fn run(site: Arc<Site>) {
+pub(super) async fn run_upkeep(site: Arc<Site>) {
     let (name, opening) = (&site.config.name, &site.config.opening);
     let mut failed_rounds = 0_u32;
     for round in 0.. {
-        site.keys.reload(site.state.passes.ring());
-        site.store_status(activity::report(&site).await);
+        site.session_keys.reload(site.state.passes.ring());
+        site.store_status(activity::report_activity(&site).await);
         let is_available = site.known_status().is_some();
         metrics::gauge!("usher_gate_available", "site" => name.clone()).set(u8::from(is_available));
-        if is_available && failed_rounds >= WARN_AFTER_ROUNDS {
+        if is_available && failed_rounds >= FAILED_ROUNDS_BEFORE_WARNING {
             info!(site = name, "the gate's queue is available again");
         }
         failed_rounds = if is_available { 0 } else { failed_rounds.saturating_add(1) };
-        if failed_rounds == WARN_AFTER_ROUNDS {
+        if failed_rounds == FAILED_ROUNDS_BEFORE_WARNING {
             warn!(
                 site = name, %opening, on_failure = ?site.config.on_failure,
                 "the gate's opening does not exist or has no owner; applying `on_failure`"
             );
         }
         if let Some(room) = site.owned_room() {
-            if let Err(problem) = rollover::advance(&site, &room, round).await {
+            if let Err(problem) = rollover::advance_rollover(&site, &room, round).await {
                 warn!(site = name, ?problem, "a rollover step failed and will be retried");
             }
             end_overdue_visits(&site, &room).await;
@@ -47,11 +47,12 @@ pub(super) async fn run(site: Arc<Site>) {
     }
 }
 
-async fn end_overdue_visits(site: &Site, room: &Room) {
+async fn end_overdue_visits(site: &Site, room: &WaitingRoom) {
     let writers = &site.state.writers;
-    let timeouts = VisitTimeouts { idle_s: site.config.idle_timeout_s, done_s: site.config.done_grace_s };
-    for opening in room.members().iter().map(|member| &member.opening) {
-        let overdue = writers.presence().overdue(
+    let timeouts =
+        VisitTimeouts { idle_timeout_s: site.config.idle_timeout_s, done_grace_s: site.config.done_grace_s };
+    for opening in room.openings().iter().map(|member| &member.opening) {
+        let overdue = writers.presence().overdue_visits(
             writers.partition_of(opening),
             opening,
             timeouts,
@@ -60,7 +61,7 @@ async fn end_overdue_visits(site: &Site, room: &Room) {
         let end = |(ticket, cause)| {
             let reason = match cause {
                 OverdueCause::Idle => "idle timeout",
-                OverdueCause::Done => "done path",
+                OverdueCause::ReachedDonePath => "done path",
             };
             site.submit_command(opening, None, reason, Command::LeaveWindow { ticket })
         };

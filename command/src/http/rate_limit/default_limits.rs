@@ -27,13 +27,13 @@ const JOINS_PER_ADDRESS_PER_HOUR: NonZeroU32 = NonZeroU32::new(10_000).unwrap();
 /// client with forwarding headers, which may be a proxy for many people. A client that forges them needs ten
 /// hours to take two million places.
 const JOINS_PER_NETWORK_PER_HOUR: NonZeroU32 = NonZeroU32::new(200_000).unwrap();
-const HOUR_S: u64 = 3_600;
+const SECONDS_PER_HOUR: u64 = 3_600;
 
 /// The recent joins of each address and each network, under the default limits.
 #[derive(Debug)]
 pub(super) struct PerClientUsage {
-    addresses: RateLimit,
-    networks: RateLimit,
+    address_limit: RateLimit,
+    network_limit: RateLimit,
     refusal_warning: Once,
     private_address_warning: Once,
 }
@@ -41,12 +41,13 @@ pub(super) struct PerClientUsage {
 impl PerClientUsage {
     pub(super) fn new() -> Self {
         let rate = |name, limit| {
-            let rate = RateLimit::new(name, Quota::per_hour(limit), HOUR_S, DefaultClock::default());
+            let rate =
+                RateLimit::new(name, Quota::per_hour(limit), SECONDS_PER_HOUR, DefaultClock::default());
             rate.with_retry_jitter(RETRY_JITTER_S)
         };
         Self {
-            addresses: rate("address", JOINS_PER_ADDRESS_PER_HOUR),
-            networks: rate("network", JOINS_PER_NETWORK_PER_HOUR),
+            address_limit: rate("address", JOINS_PER_ADDRESS_PER_HOUR),
+            network_limit: rate("network", JOINS_PER_NETWORK_PER_HOUR),
             refusal_warning: Once::new(),
             private_address_warning: Once::new(),
         }
@@ -62,7 +63,7 @@ impl PerClientUsage {
         match origin {
             JoinOrigin::Visitor(address) => {
                 let (rate, remaining) = self.take_for_visitor(address);
-                if remaining.wait.is_some() {
+                if remaining.retry_after.is_some() {
                     self.refusal_warning.call_once(|| {
                         warn!(target: LOG_TARGET, %address, "an address exceeded the join rate limit; if many people share it, set \
                             `limits.joins_per_address_per_minute`");
@@ -71,18 +72,18 @@ impl PerClientUsage {
                 Some((rate, remaining))
             }
             JoinOrigin::Crowd(address) => {
-                let remaining = self.networks.take(&network_key(address));
+                let remaining = self.network_limit.take(&network_key(address));
                 if exceeds_single_address_quota(remaining) {
                     unlisted.record_proxy(address);
                 }
-                if remaining.wait.is_some() {
+                if remaining.retry_after.is_some() {
                     unlisted.record_refusal(address);
                 }
-                Some((&self.networks, remaining))
+                Some((&self.network_limit, remaining))
             }
             JoinOrigin::Unnamed(address) => {
                 if !self.private_address_warning.is_completed()
-                    && exceeds_single_address_quota(self.networks.take(&network_key(address)))
+                    && exceeds_single_address_quota(self.network_limit.take(&network_key(address)))
                 {
                     self.private_address_warning.call_once(|| {
                         warn!(target: LOG_TARGET, %address, "many joins from a private address that has no rate limit; if it is a \
@@ -97,14 +98,14 @@ impl PerClientUsage {
     /// Counts a visitor's join against the address and then the network. A join refused by the address limit
     /// does not use the network's quota.
     fn take_for_visitor(&self, address: IpAddr) -> (&RateLimit, RemainingQuota) {
-        let own = self.addresses.take(&address_key(address));
-        if own.wait.is_none() {
-            let shared = self.networks.take(&network_key(address));
-            if shared.wait.is_some() {
-                return (&self.networks, shared);
+        let own = self.address_limit.take(&address_key(address));
+        if own.retry_after.is_none() {
+            let shared = self.network_limit.take(&network_key(address));
+            if shared.retry_after.is_some() {
+                return (&self.network_limit, shared);
             }
         }
-        (&self.addresses, own)
+        (&self.address_limit, own)
     }
 }
 
@@ -134,7 +135,7 @@ mod tests {
         let address = address.parse().unwrap();
         for taken in 0..joins {
             let (rate, remaining) = shares.take_for_visitor(address);
-            if remaining.wait.is_some() {
+            if remaining.retry_after.is_some() {
                 return (taken, Some(rate.name));
             }
         }

@@ -7,7 +7,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use serde::{Deserialize, Serialize};
 use usher_http::peer::Proxies;
 
-const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
+const FORWARDED_FOR_HEADER: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// Classifies a join's client for the default rate limits. An unconfigured proxy must not make all its users
 /// count as one visitor, and a visitor must not escape the limits by forging a header.
@@ -49,7 +49,7 @@ impl JoinOrigin {
     /// them is reached, also private addresses: those cannot be Internet clients, so they are a local proxy
     /// or another instance.
     pub(super) fn from_request(proxies: &Proxies, peer: IpAddr, headers: &HeaderMap) -> Self {
-        let forwarded_for = headers.get_all(FORWARDED_FOR).into_iter().rev();
+        let forwarded_for = headers.get_all(FORWARDED_FOR_HEADER).into_iter().rev();
         let mut forwarded_for =
             forwarded_for.flat_map(|value| value.to_str().unwrap_or_default().rsplit(',')).peekable();
         let (mut at, mut is_peer, mut seen_trusted_proxy) = (peer.to_canonical(), true, false);
@@ -72,7 +72,7 @@ impl JoinOrigin {
 
 /// Whether the request has a header that proxies add.
 fn has_forwarding_header(headers: &HeaderMap) -> bool {
-    [FORWARDED_FOR, header::FORWARDED, header::VIA].iter().any(|name| headers.contains_key(name))
+    [FORWARDED_FOR_HEADER, header::FORWARDED, header::VIA].iter().any(|name| headers.contains_key(name))
 }
 
 /// Parses an IP address with an optional port.
@@ -85,7 +85,7 @@ fn parse_address(text: &str) -> Option<IpAddr> {
 /// Whether `address` is one of the trusted `proxies`.
 fn is_trusted_proxy(proxies: &Proxies, address: IpAddr) -> bool {
     static FORWARDED_HEADERS: LazyLock<HeaderMap> =
-        LazyLock::new(|| HeaderMap::from_iter([(FORWARDED_FOR, HeaderValue::from_static("::"))]));
+        LazyLock::new(|| HeaderMap::from_iter([(FORWARDED_FOR_HEADER, HeaderValue::from_static("::"))]));
     proxies.client(address, &FORWARDED_HEADERS) != address
 }
 
@@ -118,7 +118,7 @@ mod tests {
 
     /// Classifies a join from `peer` with the given `X-Forwarded-For` value.
     fn origin_forwarded_for(trusted: &[&str], peer: &str, forwarded_for: &str) -> JoinOrigin {
-        origin_with_headers(trusted, peer, &[(FORWARDED_FOR, forwarded_for)])
+        origin_with_headers(trusted, peer, &[(FORWARDED_FOR_HEADER, forwarded_for)])
     }
 
     fn ip(address: &str) -> IpAddr {
@@ -144,13 +144,13 @@ mod tests {
             Visitor(ip("192.0.2.7"))
         );
         assert_eq!(origin_with_headers(&["192.0.2.1"], "192.0.2.1", &[]), Unnamed(ip("192.0.2.1")));
-        let through = [(header::VIA, "1.1 caddy"), (FORWARDED_FOR, "192.0.2.7")];
+        let through = [(header::VIA, "1.1 caddy"), (FORWARDED_FOR_HEADER, "192.0.2.7")];
         assert_eq!(origin_with_headers(&[], "127.0.0.1", &through), Visitor(ip("192.0.2.7")));
     }
 
     #[test]
     fn an_untrusted_client_with_forwarding_headers_counts_as_a_possible_proxy() {
-        for header in [FORWARDED_FOR, header::FORWARDED, header::VIA] {
+        for header in [FORWARDED_FOR_HEADER, header::FORWARDED, header::VIA] {
             assert_eq!(
                 origin_with_headers(&[], "192.0.2.7", &[(header, "192.0.2.8")]),
                 Crowd(ip("192.0.2.7"))

@@ -15,7 +15,7 @@ use usher_http::problem::Problem;
 /// The maximum number of addresses or openings tracked separately. Further keys share buckets, so that
 /// made-up keys cannot exhaust memory.
 const MAX_TRACKED_KEYS: usize = 100_000;
-const OVERFLOW_BUCKETS: u64 = 4_096;
+const OVERFLOW_BUCKET_COUNT: u64 = 4_096;
 const POLICY_HEADER: HeaderName = HeaderName::from_static("ratelimit-policy");
 const RATE_LIMIT_HEADER: HeaderName = HeaderName::from_static("ratelimit");
 
@@ -39,7 +39,7 @@ pub(super) struct RateLimit<C: Clock = DefaultClock> {
 pub(super) struct RemainingQuota {
     pub(super) joins: u32,
     /// The time until the next join is allowed; `None` if this join was allowed.
-    pub(super) wait: Option<Duration>,
+    pub(super) retry_after: Option<Duration>,
 }
 
 impl<C: Clock> RateLimit<C> {
@@ -63,7 +63,7 @@ impl<C: Clock> RateLimit<C> {
         Self { retry_jitter_s: spread_s, ..self }
     }
 
-    fn key(&self, client: &impl Hash) -> u64 {
+    fn bucket_key(&self, client: &impl Hash) -> u64 {
         let key = self.hasher.hash_one(client);
         if self.limiter.len() < MAX_TRACKED_KEYS {
             return key;
@@ -72,16 +72,16 @@ impl<C: Clock> RateLimit<C> {
         if self.last_sweep_s.swap(second, Ordering::Relaxed) != second {
             self.limiter.retain_recent();
         }
-        if self.limiter.len() < MAX_TRACKED_KEYS { key } else { key % OVERFLOW_BUCKETS }
+        if self.limiter.len() < MAX_TRACKED_KEYS { key } else { key % OVERFLOW_BUCKET_COUNT }
     }
 
     /// Takes one join from the client's quota, if any remains.
     pub(super) fn take(&self, client: &impl Hash) -> RemainingQuota {
-        match self.limiter.check_key(&self.key(client)) {
-            Ok(state) => RemainingQuota { joins: state.remaining_burst_capacity(), wait: None },
+        match self.limiter.check_key(&self.bucket_key(client)) {
+            Ok(state) => RemainingQuota { joins: state.remaining_burst_capacity(), retry_after: None },
             Err(until) => {
                 let wait = until.wait_time_from(self.limiter.clock().now());
-                RemainingQuota { joins: 0, wait: Some(wait) }
+                RemainingQuota { joins: 0, retry_after: Some(wait) }
             }
         }
     }
@@ -105,7 +105,7 @@ impl<C: Clock> RateLimit<C> {
         let most = self.quota.burst_size().get();
         let all = round_up_to_seconds(self.quota.replenish_interval() * (most - left.joins.min(most)));
         let policy = format!("\"{}\";q={most};w={}", self.name, self.window_s);
-        let more = round_up_to_seconds(left.wait.unwrap_or_else(|| self.quota.replenish_interval()));
+        let more = round_up_to_seconds(left.retry_after.unwrap_or_else(|| self.quota.replenish_interval()));
         let (left, more, all) = (left.joins, more.as_secs(), all.as_secs());
         let now = format!("\"{}\";a={left};w={more};r={left};t={all}", self.name);
         Some([(POLICY_HEADER, policy.try_into().ok()?), (RATE_LIMIT_HEADER, now.try_into().ok()?)])
@@ -128,7 +128,7 @@ mod tests {
     use super::*;
 
     /// Creates a limit of 60 joins per minute, with a manually advanced clock.
-    fn sixty_per_minute() -> (RateLimit<FakeRelativeClock>, FakeRelativeClock) {
+    fn sixty_per_minute_limit() -> (RateLimit<FakeRelativeClock>, FakeRelativeClock) {
         let clock = FakeRelativeClock::default();
         let quota = Quota::per_minute(NonZeroU32::new(60).unwrap());
         (RateLimit::new("address", quota, 60, clock.clone()), clock)
@@ -136,22 +136,22 @@ mod tests {
 
     #[test]
     fn allows_a_full_burst_and_then_refills_at_the_configured_rate() {
-        let (rate, clock) = sixty_per_minute();
+        let (rate, clock) = sixty_per_minute_limit();
         for left in (0..60).rev() {
-            assert_eq!(rate.take(&"here"), RemainingQuota { joins: left, wait: None });
+            assert_eq!(rate.take(&"here"), RemainingQuota { joins: left, retry_after: None });
         }
-        let refused = RemainingQuota { joins: 0, wait: Some(Duration::from_secs(1)) };
+        let refused = RemainingQuota { joins: 0, retry_after: Some(Duration::from_secs(1)) };
         assert_eq!(rate.take(&"here"), refused);
         assert_eq!(rate.take(&"here"), refused, "who is refused is not punished for it");
-        assert_eq!(rate.take(&"there").wait, None, "others are not either");
+        assert_eq!(rate.take(&"there").retry_after, None, "others are not either");
         clock.advance(Duration::from_millis(2_500));
-        let again: Vec<bool> = (0..3).map(|_| rate.take(&"here").wait.is_none()).collect();
+        let again: Vec<bool> = (0..3).map(|_| rate.take(&"here").retry_after.is_none()).collect();
         assert_eq!(again, [true, true, false]);
     }
 
     #[test]
     fn headers_report_the_limit_and_the_remaining_quota() {
-        let (rate, _) = sixty_per_minute();
+        let (rate, _) = sixty_per_minute_limit();
         for _ in 0..3 {
             rate.take(&"here");
         }
@@ -162,7 +162,7 @@ mod tests {
 
     #[test]
     fn retry_after_is_at_least_one_second() {
-        let (rate, _) = sixty_per_minute();
+        let (rate, _) = sixty_per_minute_limit();
         for wait in [Duration::ZERO, Duration::from_millis(1), Duration::from_secs(1)] {
             let refused = rate.refusal(wait).into_response();
             let after: u64 = refused.headers()["retry-after"].to_str().unwrap().parse().unwrap();
@@ -172,11 +172,11 @@ mod tests {
 
     #[test]
     fn memory_stays_bounded_with_unlimited_distinct_clients() {
-        let (rate, clock) = sixty_per_minute();
+        let (rate, clock) = sixty_per_minute_limit();
         for client_id in 0..MAX_TRACKED_KEYS + 50_000 {
             rate.take(&client_id);
         }
-        assert!(rate.limiter.len() <= MAX_TRACKED_KEYS + usize::try_from(OVERFLOW_BUCKETS).unwrap());
+        assert!(rate.limiter.len() <= MAX_TRACKED_KEYS + usize::try_from(OVERFLOW_BUCKET_COUNT).unwrap());
         clock.advance(Duration::from_secs(61));
         rate.last_sweep_s.store(0, Ordering::Relaxed);
         assert_eq!(rate.take(&"here").joins, 59);

@@ -12,7 +12,7 @@ const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
 /// Tracks the first suspected unlisted proxy, and the joins refused at such addresses.
 #[derive(Debug, Default)]
 pub(super) struct UnlistedProxyTracker {
-    first: watch::Sender<Option<IpAddr>>,
+    first_proxy: watch::Sender<Option<IpAddr>>,
     /// The proxy through which the last join was refused, and the total number of such refusals.
     refusals: Mutex<Option<(IpAddr, u64)>>,
 }
@@ -20,7 +20,7 @@ pub(super) struct UnlistedProxyTracker {
 impl UnlistedProxyTracker {
     /// Records a suspected proxy. Only the first is logged, so that a flood of joins does not flood the log.
     pub(super) fn record_proxy(&self, address: IpAddr) {
-        let is_first = self.first.send_if_modified(|detected| {
+        let is_first = self.first_proxy.send_if_modified(|detected| {
             let is_first = detected.is_none();
             detected.get_or_insert(address);
             is_first
@@ -42,8 +42,8 @@ impl UnlistedProxyTracker {
     }
 
     /// Waits until a suspected proxy is detected, and returns its address.
-    pub(super) async fn first(&self) -> IpAddr {
-        let mut detected = self.first.subscribe();
+    pub(super) async fn first_proxy(&self) -> IpAddr {
+        let mut detected = self.first_proxy.subscribe();
         loop {
             let first = *detected.borrow_and_update();
             if let Some(address) = first {

@@ -129,7 +129,7 @@ impl<T> Partition<T> {
             self.decide_timer(opening, result, now);
         }
         let due = self.working_copy(opening).opening.next_due(now);
-        self.working.set_timer(opening, due);
+        self.working_set.set_timer(opening, due);
         self.decide_backlog(now);
     }
 }

@@ -23,12 +23,13 @@ impl<T> Partition<T> {
         if !self.is_deciding() || self.pipeline.has_key_changes() {
             return;
         }
-        let logged: BTreeSet<_> = self.confirmed.keys.changes.iter().map(|change| &change.action).collect();
+        let logged: BTreeSet<_> =
+            self.confirmed_state.keys.changes.iter().map(|change| &change.action).collect();
         changes.retain(|change| !logged.contains(&change.action));
         let (is_empty, is_last) = (changes.is_empty(), changes.len() <= MAX_CHANGES_PER_EVENT);
         changes.truncate(MAX_CHANGES_PER_EVENT);
         let event = Event::from(KeysChanged { at: now, changes });
-        if is_empty && self.confirmed.keys.is_complete
+        if is_empty && self.confirmed_state.keys.is_complete
             || event.format() > self.config.format.load(Ordering::Relaxed)
         {
             return;
@@ -53,7 +54,7 @@ impl<T> Partition<T> {
     /// Brings `published` up to date once the log has been read as far as it can be. Returns
     /// whether it changed.
     pub(in crate::writer) fn publish_keys(&self, published: &mut Option<LoggedKeys>) -> bool {
-        let LoggedKeys { changes, is_complete } = &self.confirmed.keys;
+        let LoggedKeys { changes, is_complete } = &self.confirmed_state.keys;
         // Treat the list as incomplete if replay has halted, because a revocation may follow the unreadable
         // record.
         let is_complete = *is_complete && !self.replay.is_halted();

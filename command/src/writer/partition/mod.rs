@@ -68,17 +68,17 @@ pub struct Partition<T> {
     config: Arc<WriterConfig>,
     /// The time of the latest input.
     now: Timestamp,
-    confirmed: PartitionState,
+    confirmed_state: PartitionState,
     replay: Replay,
-    candidacy: TakeoverState,
+    takeover_state: TakeoverState,
     /// The fencing state of the current or latest tenure.
     tenure: TenureState,
     backlog: Backlog<T>,
-    working: WorkingSet,
+    working_set: WorkingSet,
     pipeline: RecordPipeline,
     replies: PendingReplies<T>,
-    refusals: RefusalCounts,
-    eviction: EvictionQueue,
+    refusal_counts: RefusalCounts,
+    eviction_queue: EvictionQueue,
     outputs: Outputs<T>,
 }
 
@@ -91,16 +91,16 @@ impl<T> Partition<T> {
             id,
             config,
             now: Timestamp(0),
-            confirmed: PartitionState { cursor, ..PartitionState::default() },
+            confirmed_state: PartitionState { cursor, ..PartitionState::default() },
             replay: Replay::default(),
-            candidacy: TakeoverState::new(),
+            takeover_state: TakeoverState::new(),
             tenure: TenureState::with_rules(start::tenure_rules(rules)),
             backlog: Backlog::new(),
-            working: WorkingSet::default(),
+            working_set: WorkingSet::default(),
             pipeline: RecordPipeline::default(),
             replies: PendingReplies::new(),
-            refusals: RefusalCounts::default(),
-            eviction: EvictionQueue::default(),
+            refusal_counts: RefusalCounts::default(),
+            eviction_queue: EvictionQueue::default(),
             outputs: Outputs::new(),
         }
     }
@@ -111,7 +111,7 @@ impl<T> Partition<T> {
 
     /// The state after all records that this instance knows to be durable and valid.
     pub fn state(&self) -> &PartitionState {
-        &self.confirmed
+        &self.confirmed_state
     }
 
     /// Runs the takeovers, timers and timeouts that are due.
@@ -129,10 +129,10 @@ impl<T> Partition<T> {
         let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
         if self.is_deciding() {
             if self.has_capacity() {
-                next = next.min(self.working.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));
+                next = next.min(self.working_set.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));
             }
-            next = next.min(self.refusals.next_due(self.refusal_interval_ms()));
-        } else if let Some(at) = self.next_takeover() {
+            next = next.min(self.refusal_counts.next_due_at(self.refusal_interval_ms()));
+        } else if let Some(at) = self.next_takeover_at() {
             next = next.min(at);
         }
         next

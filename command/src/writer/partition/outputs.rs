@@ -39,16 +39,22 @@ pub enum Output<T> {
 #[derive(Debug)]
 pub(super) struct Outputs<T> {
     queue: Vec<Output<T>>,
-    following: bool,
+    is_following: bool,
     owner: Owner,
-    error: Option<String>,
-    beacons: BTreeMap<OpeningId, Beacon>,
+    blocking_error: Option<String>,
+    awaited_beacons: BTreeMap<OpeningId, Beacon>,
 }
 
 impl<T> Outputs<T> {
     pub(super) fn new() -> Self {
         let queue = vec![Output::Follow(0)];
-        Self { queue, following: true, owner: Owner::Nobody, error: None, beacons: BTreeMap::new() }
+        Self {
+            queue,
+            is_following: true,
+            owner: Owner::Nobody,
+            blocking_error: None,
+            awaited_beacons: BTreeMap::new(),
+        }
     }
 
     pub(super) fn push(&mut self, output: Output<T>) {
@@ -66,18 +72,18 @@ impl<T> Outputs<T> {
 
     /// Starts reading at `offset`, unless the driver is reading already.
     pub(super) fn follow(&mut self, offset: Offset) {
-        if !std::mem::replace(&mut self.following, true) {
+        if !std::mem::replace(&mut self.is_following, true) {
             self.push(Output::Follow(offset));
         }
     }
 
     pub(super) fn unfollow(&mut self) {
-        self.following = false;
+        self.is_following = false;
         self.push(Output::Unfollow);
     }
 
     pub(super) fn is_following(&self) -> bool {
-        self.following
+        self.is_following
     }
 
     pub(super) fn set_owner(&mut self, owner: &Owner) {
@@ -93,9 +99,9 @@ impl<T> Outputs<T> {
 
     /// Sets the error that prevents ownership. Returns whether it changed.
     pub(super) fn set_error(&mut self, error: Option<String>) -> bool {
-        let changed = error != self.error;
+        let changed = error != self.blocking_error;
         if changed {
-            self.error.clone_from(&error);
+            self.blocking_error.clone_from(&error);
             self.push(Output::Fault(error));
         }
         changed
@@ -104,8 +110,8 @@ impl<T> Outputs<T> {
     /// Sets the beacon round that `opening` waits for, if any.
     pub(super) fn set_beacon(&mut self, opening: &OpeningId, awaited: Option<&Beacon>) {
         let before = match awaited {
-            Some(beacon) => self.beacons.insert(opening.clone(), beacon.clone()),
-            None => self.beacons.remove(opening),
+            Some(beacon) => self.awaited_beacons.insert(opening.clone(), beacon.clone()),
+            None => self.awaited_beacons.remove(opening),
         };
         if before.as_ref() != awaited {
             self.publish_beacons();
@@ -114,19 +120,19 @@ impl<T> Outputs<T> {
 
     /// Publishes the awaited rounds of all openings, at the start of a tenure.
     pub(super) fn replace_beacons(&mut self, awaited: BTreeMap<OpeningId, Beacon>) {
-        self.beacons = awaited;
+        self.awaited_beacons = awaited;
         self.publish_beacons();
     }
 
     /// Withdraws the awaited rounds at the end of a tenure, because another instance may own the partition now.
     pub(super) fn clear_beacons(&mut self) {
-        if !self.beacons.is_empty() {
+        if !self.awaited_beacons.is_empty() {
             self.replace_beacons(BTreeMap::new());
         }
     }
 
     fn publish_beacons(&mut self) {
-        let awaited = self.beacons.iter().map(|(opening, beacon)| (opening.clone(), beacon.clone()));
+        let awaited = self.awaited_beacons.iter().map(|(opening, beacon)| (opening.clone(), beacon.clone()));
         self.queue.push(Output::Beacons(awaited.collect()));
     }
 }

@@ -24,7 +24,7 @@ impl<T> Partition<T> {
     /// Decides the due timers of all openings.
     pub(super) fn run_timers(&mut self, now: Timestamp) {
         while self.has_capacity()
-            && let Some((_, opening)) = self.working.first_timer().filter(|(due, _)| *due <= now).cloned()
+            && let Some((_, opening)) = self.working_set.first_timer().filter(|(due, _)| *due <= now).cloned()
             && self.run_due_timers(&opening, now)
         {}
         self.release_replies();
@@ -34,12 +34,12 @@ impl<T> Partition<T> {
     /// [`MAX_TIMERS_PER_PASS`]; the rest follow at the next tick.
     pub(super) fn run_due_timers(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
         if self.backlog.is_hashing(opening) {
-            self.working.set_timer(opening, None);
+            self.working_set.set_timer(opening, None);
             return true;
         }
         // Fast path: the due time was computed after the last event, and nearly always lies ahead.
         let at = now.max(self.working_copy(opening).last_at);
-        if self.working.timer(opening).is_some_and(|due| due > at) {
+        if self.working_set.timer_due_at(opening).is_some_and(|due| due > at) {
             return true;
         }
         for _ in 0..MAX_TIMERS_PER_PASS {
@@ -48,7 +48,7 @@ impl<T> Partition<T> {
             let command = match chained.opening.due(at) {
                 None => {
                     let due = chained.opening.next_due(at);
-                    self.working.set_timer(opening, due);
+                    self.working_set.set_timer(opening, due);
                     return true;
                 }
                 Some(DueTimer::Decide(command)) => command,
@@ -56,7 +56,7 @@ impl<T> Partition<T> {
                 Some(DueTimer::Hash(job)) => match self.start_hash_job(opening, job) {
                     HashJobStatus::Ready(command) => *command,
                     HashJobStatus::Pending | HashJobStatus::KeyMissing => {
-                        self.working.set_timer(opening, None);
+                        self.working_set.set_timer(opening, None);
                         return true;
                     }
                 },
@@ -78,29 +78,29 @@ impl<T> Partition<T> {
             Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
                 Ok(()) => true,
                 Err(AppendFailure::Failed) => false,
-                Err(AppendFailure::TooLarge { .. } | AppendFailure::TooNew) => {
-                    self.working.set_timer(opening, Some(Timestamp(now.0 + TIMER_RETRY_MS)));
+                Err(AppendFailure::TooLarge { .. } | AppendFailure::FormatTooNew) => {
+                    self.working_set.set_timer(opening, Some(Timestamp(now.0 + TIMER_RETRY_MS)));
                     false
                 }
             },
             other => {
                 let timer = request.command.name();
                 error!(target: DECIDE, %opening, timer, outcome = ?other, "a due timer did nothing");
-                self.working.set_timer(opening, None);
+                self.working_set.set_timer(opening, None);
                 false
             }
         }
     }
 
     pub(super) fn refusal_interval_ms(&self) -> i64 {
-        if self.candidacy.is_retiring() { RETIRING_REFUSAL_INTERVAL_MS } else { REFUSAL_INTERVAL_MS }
+        if self.takeover_state.is_retiring() { RETIRING_REFUSAL_INTERVAL_MS } else { REFUSAL_INTERVAL_MS }
     }
 
     /// Appends an event for each refusal count that started at or before `cutoff`.
     pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
-        while let Some((opening, command)) = self.refusals.take(cutoff) {
+        while let Some((opening, command)) = self.refusal_counts.take(cutoff) {
             // The opening may have been archived since the refusals were counted.
-            if self.has_opening(&opening) && self.reload(&opening, now) {
+            if self.has_opening(&opening) && self.reload_if_evicted(&opening, now) {
                 self.decide_timer(&opening, command, now);
             }
         }

@@ -17,15 +17,15 @@ use usher_log::{Log, Partition as PartitionId, ReadError};
 use usher_reach::database::Database;
 use usher_shelf::{SpillError, SpillFile, snapshot};
 
-use super::{SnapshotIndex, Snapshots, version};
+use super::{SnapshotIndex, Snapshots, snapshot_version};
 use crate::writer::state::{FoldError, PartitionState};
 
 /// How long Postgres or the log may take for a single response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The maximum number of partitions that are downloaded or built at once.
-const MAX_TRANSFERS: u32 = 4;
+const MAX_CONCURRENT_TRANSFERS: u32 = 4;
 /// The name of the snapshot part that lists all other parts.
-const INDEX_PART: &str = "index";
+const INDEX_PART_NAME: &str = "index";
 
 /// Why a snapshot could not be downloaded, built or uploaded.
 #[derive(Debug, thiserror::Error)]
@@ -57,12 +57,12 @@ type Result<T, E = SharedSnapshotError> = std::result::Result<T, E>;
 struct SnapshotHead {
     /// The offset after the snapshot's last record; never 0.
     position: Offset,
-    last: FencingToken,
+    last_token: FencingToken,
 }
 
 impl SnapshotHead {
     fn from_state(state: &PartitionState) -> Option<Self> {
-        Some(Self { position: state.position, last: state.last? })
+        Some(Self { position: state.position, last_token: state.last? })
     }
 }
 
@@ -70,31 +70,31 @@ impl SnapshotHead {
 struct LocalSnapshot {
     head: SnapshotHead,
     index: SnapshotIndex,
-    shelf: SpillFile,
+    spill_file: SpillFile,
 }
 
 /// Copies snapshots between a local directory and Postgres. Cheap to clone.
 #[derive(Clone)]
 pub struct SharedSnapshots {
-    local: Snapshots,
+    local_snapshots: Snapshots,
     database: Database,
     log: Arc<dyn Log>,
-    partitions: u32,
+    partition_count: u32,
 }
 
 impl SharedSnapshots {
     /// Creates a service that shares the `local` snapshots of `log`, which has `partitions` partitions.
     pub fn new(local: Snapshots, database: Database, log: Arc<dyn Log>, partitions: u32) -> Self {
-        Self { local, database, log, partitions }
+        Self { local_snapshots: local, database, log, partition_count: partitions }
     }
 
     fn max_transfers(&self) -> usize {
-        MAX_TRANSFERS.min(self.database.options().get_max_connections()) as usize
+        MAX_CONCURRENT_TRANSFERS.min(self.database.options().get_max_connections()) as usize
     }
 
     /// Whether a snapshot that ends at `head` is so little behind `position` that replacing it is not worthwhile.
     fn is_recent(&self, head: SnapshotHead, position: Offset) -> bool {
-        position.saturating_sub(head.position) < self.local.min_new_records
+        position.saturating_sub(head.position) < self.local_snapshots.min_new_records
     }
 
     /// Whether the log has the snapshot's last record at the same offset. Tenures are random, so no other log does.
@@ -105,18 +105,19 @@ impl SharedSnapshots {
             }
             let offset = head.position - 1;
             let records = self.log.read(partition, offset).next().await?;
-            Ok(records.first().is_some_and(|it| it.offset == offset && it.record.stamp() == head.last))
+            Ok(records.first().is_some_and(|it| it.offset == offset && it.record.stamp() == head.last_token))
         })
         .await
     }
 
     /// The partition's local snapshot, unless it is missing or unreadable. The writers log why it is unreadable.
     async fn read_local(&self, partition: PartitionId) -> Result<Option<LocalSnapshot>> {
-        let file = self.local.file(partition);
+        let file = self.local_snapshots.snapshot_path(partition);
         let read =
-            tokio::task::spawn_blocking(move || snapshot::read::<SnapshotIndex>(&file, &version())).await?;
+            tokio::task::spawn_blocking(move || snapshot::read::<SnapshotIndex>(&file, &snapshot_version()))
+                .await?;
         Ok(read.ok().and_then(|(index, shelf)| {
-            Some(LocalSnapshot { head: SnapshotHead::from_state(&index.state)?, index, shelf })
+            Some(LocalSnapshot { head: SnapshotHead::from_state(&index.state)?, index, spill_file: shelf })
         }))
     }
 }

@@ -45,25 +45,25 @@ fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
 }
 
 /// Checks all invariants, and returns the run's coverage counts or the first violation.
-pub(crate) fn check(world: &World) -> Result<CoverageCounts, String> {
+pub(crate) fn check_invariants(world: &World) -> Result<CoverageCounts, String> {
     let records = world.log.records(0, 0, usize::MAX);
     let valid = valid_records(&records);
     check_hash_chain(&valid)?;
     check_no_duplicate_effects(&valid)?;
     check_no_secrets_logged(&records)?;
-    replies::check(world, &records, &valid)?;
-    views::check(world, &records, &valid)?;
-    Ok(summary(world, &records, &valid))
+    replies::check_replies(world, &records, &valid)?;
+    views::check_views(world, &records, &valid)?;
+    Ok(coverage_counts(world, &records, &valid))
 }
 
-fn summary(world: &World, records: &[StoredRecord], valid: &[ValidRecord<'_>]) -> CoverageCounts {
+fn coverage_counts(world: &World, records: &[StoredRecord], valid: &[ValidRecord<'_>]) -> CoverageCounts {
     let mut owner = None;
     let mut all = CoverageCounts {
         records: records.len() as u64,
         void_records: (records.len() - valid.len()) as u64,
         replies: world.replies.len() as u64,
-        archived: world.replies.iter().filter(|answer| answer.is_archived()).count() as u64,
-        ..world.counts
+        archived_refusals: world.replies.iter().filter(|answer| answer.is_archived_refusal()).count() as u64,
+        ..world.coverage_counts
     };
     for record in valid {
         match &*record.event {
@@ -77,12 +77,12 @@ fn summary(world: &World, records: &[StoredRecord], valid: &[ValidRecord<'_>]) -
                 all.late_bookings += u64::from(event.late);
             }
             Event::RefundDue(_) => all.refunds += 1,
-            Event::BookingCancelled(_) => all.cancelled += 1,
+            Event::BookingCancelled(_) => all.cancelled_bookings += 1,
             Event::HoldsExpired(event) => all.expired_holds += event.holds.len() as u64,
             Event::AdmissionsExpired(event) => {
                 all.missed_admissions += (event.away.len() + event.spent.len()) as u64
             }
-            Event::OpeningClosed(_) => all.closed += 1,
+            Event::OpeningClosed(_) => all.closed_openings += 1,
             _ => {}
         }
     }

@@ -17,34 +17,34 @@ use crate::simulation::world::{HALF_A_YEAR_S, ObservedReply, World};
 /// The state of the replay at one log position.
 struct LogReplay<'a> {
     state: PartitionState,
-    rules: HistoryChecker,
+    history_checker: HistoryChecker,
     /// The digest of each command accepted so far, by command id.
-    effects: HashMap<CommandId, Hash>,
+    accepted_digests: HashMap<CommandId, Hash>,
     taken_over_at: Timestamp,
     closed_at: Option<Timestamp>,
     empty_opening: Opening,
-    replies: BTreeMap<Offset, Vec<&'a ObservedReply>>,
+    replies_by_position: BTreeMap<Offset, Vec<&'a ObservedReply>>,
 }
 
 /// Replays the log, and checks each decision and each reply at the position that it reflects.
-pub(super) fn check(
+pub(super) fn check_replies(
     world: &World,
     records: &[StoredRecord],
     valid: &[ValidRecord<'_>],
 ) -> Result<(), String> {
     let mut replay = LogReplay {
         state: PartitionState::default(),
-        rules: HistoryChecker::new(opening()),
-        effects: HashMap::new(),
+        history_checker: HistoryChecker::new(opening()),
+        accepted_digests: HashMap::new(),
         taken_over_at: Timestamp::default(),
         closed_at: None,
         empty_opening: Opening::default(),
-        replies: BTreeMap::new(),
+        replies_by_position: BTreeMap::new(),
     };
     for observed in &world.replies {
         match &observed.reply {
             Reply::Done { position, .. } | Reply::Refused { position, .. } => {
-                replay.replies.entry(*position).or_default().push(observed);
+                replay.replies_by_position.entry(*position).or_default().push(observed);
             }
             Reply::Unknown | Reply::Elsewhere(_) => {}
         }
@@ -56,13 +56,15 @@ pub(super) fn check(
     for stored in records {
         let event =
             remaining_valid.next_if(|valid| valid.stored.offset == stored.offset).map(|valid| &*valid.event);
-        replay.step(stored, event).map_err(|violation| format!("offset {}: {violation}", stored.offset))?;
+        replay
+            .replay_record(stored, event)
+            .map_err(|violation| format!("offset {}: {violation}", stored.offset))?;
         if replay.state.position == owner.position {
             check_same_state(&replay.state, &owner)?;
         }
     }
     check_owner_has_all_events(&replay.state, &owner)?;
-    let beyond = replay.replies.keys().find(|position| **position > records.len() as u64);
+    let beyond = replay.replies_by_position.keys().find(|position| **position > records.len() as u64);
     rule!(beyond.is_none(), "an answer is as of {beyond:?}, which is not there");
     Ok(())
 }
@@ -73,22 +75,22 @@ impl LogReplay<'_> {
     }
 
     /// Replays one record. `event` is `Some` if the record is valid.
-    fn step(&mut self, stored: &StoredRecord, event: Option<&Event>) -> Result<(), String> {
-        let answers = self.replies.remove(&(stored.offset + 1)).unwrap_or_default();
+    fn replay_record(&mut self, stored: &StoredRecord, event: Option<&Event>) -> Result<(), String> {
+        let answers = self.replies_by_position.remove(&(stored.offset + 1)).unwrap_or_default();
         if let (Some(event), true) = (event, stored.record.key.is_some()) {
             self.check_timer_order(event, stored)?;
             let own = answers.iter().find(|observed| is_created(observed));
             if let Some(observed) = own {
-                self.check_decision_repeats(&observed.request, event)?;
+                self.check_decision_is_deterministic(&observed.request, event)?;
             }
             // Pass false, because the simulated hall has no wheelchair spaces.
-            self.rules.apply(event, &stored.record.headers.actor, false)?;
-            self.effects.insert(stored.record.headers.command_id, stored.record.headers.digest);
+            self.history_checker.apply(event, &stored.record.headers.actor, false)?;
+            self.accepted_digests.insert(stored.record.headers.command_id, stored.record.headers.digest);
         }
         match event {
             Some(Event::WriterClaimed(takeover)) => {
                 self.taken_over_at = self.taken_over_at.max(takeover.at);
-                self.rules.taken_over(self.taken_over_at);
+                self.history_checker.taken_over(self.taken_over_at);
             }
             Some(Event::OpeningClosed(closed)) => self.closed_at = Some(closed.at),
             _ => {}
@@ -122,8 +124,10 @@ impl LogReplay<'_> {
             rule!(stored.record.headers.command_id == id, "{actor} has another id than its deadline gives");
             let digest = command.digest(&opening());
             let actor = Actor::Timer(command.name());
-            return self
-                .check_decision_repeats(&Request { id, digest, actor, now: event.at(), command }, event);
+            return self.check_decision_is_deterministic(
+                &Request { id, digest, actor, now: event.at(), command },
+                event,
+            );
         }
         let hashed = matches!(event, Event::LobbyClosed(_) | Event::DrawHeld(_));
         rule!(hashed, "{actor} was not due");
@@ -131,7 +135,7 @@ impl LogReplay<'_> {
     }
 
     /// Checks that deciding is deterministic: the same request, time and history produce the same event.
-    fn check_decision_repeats(&self, request: &Request, event: &Event) -> Result<(), String> {
+    fn check_decision_is_deterministic(&self, request: &Request, event: &Event) -> Result<(), String> {
         let again = self.opening().decide(&Request { now: event.at(), ..request.clone() });
         rule!(
             again.as_ref() == Ok(&Decision::Accepted(event.clone())),
@@ -157,9 +161,12 @@ impl LogReplay<'_> {
                 self.check_prior_effect(command, *id, digest)?;
                 self.check_settlement(command, resource)
             }
-            Reply::Refused { .. } if observed.is_archived() => {
+            Reply::Refused { .. } if observed.is_archived_refusal() => {
                 let archived_at = self.closed_at.map(|closed_at| closed_at.plus_s(HALF_A_YEAR_S));
-                rule!(archived_at.is_some_and(|at| at <= observed.at), "an opening was archived too soon");
+                rule!(
+                    archived_at.is_some_and(|at| at <= observed.received_at),
+                    "an opening was archived too soon"
+                );
                 Ok(())
             }
             Reply::Refused { refusal, .. } => self.check_refusal(&observed.request, refusal),
@@ -170,7 +177,7 @@ impl LogReplay<'_> {
     /// Checks that a command reported as done has an effect in the log with the same content, unless it can
     /// succeed without one.
     fn check_prior_effect(&self, command: &Command, id: CommandId, digest: &Hash) -> Result<(), String> {
-        let effect = self.effects.get(&id);
+        let effect = self.accepted_digests.get(&id);
         let known = matches!(
             command,
             Command::Join { .. }
@@ -190,7 +197,7 @@ impl LogReplay<'_> {
     /// Checks that a payment's reply, booked or refund due, matches its settlement in the log.
     fn check_settlement(&self, command: &Command, resource: &CommandResult) -> Result<(), String> {
         let Command::Confirm { hold, payment_reference, .. } = command else { return Ok(()) };
-        let booked = self.rules.settlement(*hold, payment_reference);
+        let booked = self.history_checker.settlement(*hold, payment_reference);
         let told = matches!(resource, CommandResult::Booking { .. });
         rule!(booked == Some(told), "was told to be booked: {told}, and the log says {booked:?}");
         Ok(())
@@ -207,17 +214,17 @@ impl LogReplay<'_> {
         };
         let again = self.opening().decide(&Request { now, ..request.clone() });
         rule!(again.as_ref() == Err(refusal), "was refused with {refusal:?}, and again leads to {again:?}");
-        let id_known = self.effects.get(&request.id).is_some_and(|effect| *effect != request.digest);
+        let id_known = self.accepted_digests.get(&request.id).is_some_and(|effect| *effect != request.digest);
         let is_id_conflict = matches!(refusal, Refusal::IdReused | Refusal::IdInUse);
         // A duplicate showing conflicts by its showing id, not by the command id.
         let is_name_conflict = matches!(request.command, Command::AddShowing { .. });
         rule!(!is_id_conflict || id_known || is_name_conflict, "the id was used by nobody");
         let merchant = matches!(request.actor, Actor::Merchant(_));
         if let (Command::Confirm { hold, payment_reference, .. }, true) = (&request.command, merchant) {
-            let settled = self.rules.settlement(*hold, payment_reference);
+            let settled = self.history_checker.settlement(*hold, payment_reference);
             rule!(settled.is_none(), "was refused with {refusal:?}, and is settled: {settled:?}");
             let unknown = *refusal == Refusal::UnknownOpening
-                || *refusal == Refusal::UnknownHold && !self.rules.knows_hold(*hold);
+                || *refusal == Refusal::UnknownHold && !self.history_checker.knows_hold(*hold);
             rule!(unknown || is_id_conflict, "a payment was refused with {refusal:?}");
         }
         Ok(())

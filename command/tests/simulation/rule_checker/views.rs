@@ -23,7 +23,7 @@ struct Views {
     bookings: MemoryBookings,
 }
 
-pub(super) fn check(
+pub(super) fn check_views(
     world: &World,
     records: &[StoredRecord],
     valid: &[ValidRecord<'_>],

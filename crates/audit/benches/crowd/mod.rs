@@ -14,14 +14,14 @@ use uuid::Uuid;
 
 const START_TIME: Timestamp = Timestamp(1_800_000_000_000);
 pub(crate) const VISITORS: u32 = 500_000;
-const SEATS: u32 = 20_000;
+const SEATS_PER_SHOWING: u32 = 20_000;
 const TENURE_NONCE: u64 = 7;
 const SEED: Hash = Hash([1; 32]);
 /// Number of visitors admitted at a time. They all book before the next ones are admitted.
-const CAPACITY: u32 = 10;
+const SEAT_WINDOW_CAPACITY: u32 = 10;
 
 /// Number of records generated before they are passed to the callback.
-const BATCH_RECORDS: usize = 10_000;
+const RECORDS_PER_BATCH: usize = 10_000;
 
 /// Generates a log and passes its records to a callback in batches.
 pub(crate) struct LogGenerator<R> {
@@ -29,8 +29,8 @@ pub(crate) struct LogGenerator<R> {
     batch: Vec<StoredRecord>,
     pub(crate) offset: u64,
     opening: OpeningId,
-    seq: u64,
-    chain: Hash,
+    last_seq: u64,
+    last_chain_hash: Hash,
 }
 
 impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
@@ -41,8 +41,14 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
         let takeover =
             Record::for_writer(FencingToken { tenure: TENURE_NONCE, n: 0 }, &takeover.into()).unwrap();
         let opening = OpeningId::new("none").unwrap();
-        let mut log =
-            Self { on_batch: read, batch: Vec::new(), offset: 0, opening, seq: 0, chain: Hash::default() };
+        let mut log = Self {
+            on_batch: read,
+            batch: Vec::new(),
+            offset: 0,
+            opening,
+            last_seq: 0,
+            last_chain_hash: Hash::default(),
+        };
         log.push_record(takeover);
         log
     }
@@ -50,7 +56,7 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     fn push_record(&mut self, record: Record) {
         self.batch.push(StoredRecord { offset: self.offset, appended_at: START_TIME, record });
         self.offset += 1;
-        if self.batch.len() == BATCH_RECORDS {
+        if self.batch.len() == RECORDS_PER_BATCH {
             self.flush();
         }
     }
@@ -62,32 +68,33 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
 
     fn append_event(&mut self, actor: &Actor, event: impl Into<Event>) {
         let value = encode(&event.into()).unwrap();
-        self.seq += 1;
+        self.last_seq += 1;
         let mut headers = Headers {
             tenure: tenure_id(TENURE_NONCE, 0),
             n: self.offset,
-            seq: self.seq,
+            seq: self.last_seq,
             command_id: CommandId(Uuid::from_u128(self.offset.into())),
             digest: Hash([3; 32]),
             actor: actor.header(),
             chain: Hash::default(),
         };
-        headers.chain = chain(&self.chain, &self.opening, &value, &headers);
-        self.chain = headers.chain;
+        headers.chain = chain(&self.last_chain_hash, &self.opening, &value, &headers);
+        self.last_chain_hash = headers.chain;
         self.push_record(Record { key: Some(self.opening.clone()), value: value.into(), headers });
     }
 
     /// Generates a complete opening, in which `buyers` visitors are admitted, enter, hold two seats and pay.
     pub(crate) fn generate_opening(&mut self, nth: u32, buyers: u32) {
-        (self.opening, self.seq, self.chain) =
+        (self.opening, self.last_seq, self.last_chain_hash) =
             (OpeningId::new(&format!("evening-{nth}")).unwrap(), 0, Hash::default());
-        let seats: Vec<_> = (0..SEATS).map(|seat| json!({"seat_guid": format!("s{seat}")})).collect();
+        let seats: Vec<_> =
+            (0..SEATS_PER_SHOWING).map(|seat| json!({"seat_guid": format!("s{seat}")})).collect();
         let hall = json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": seats}]}]}});
-        let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS))
+        let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS_PER_SHOWING))
             .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": START_TIME.plus_s(86_400), "plan": "arena"}))
             .collect();
         let scheduled = json!({"at": START_TIME.0, "title": "Show", "opens_at": START_TIME.0, "drains_at": null, "closes_at": START_TIME.plus_s(86_400),
-            "policy": {"capacity": CAPACITY}, "seed_commitment": commitment(&SEED), "draw_key_id": "a",
+            "policy": {"capacity": SEAT_WINDOW_CAPACITY}, "seed_commitment": commitment(&SEED), "draw_key_id": "a",
             "beacon": null, "plans": {"arena": hall}, "showings": showings});
         let (staff, timer, empty_root) =
             (Actor::Operator("kim".into()), Actor::Timer("admit"), merkle_root(&[]));
@@ -117,10 +124,10 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
             );
         }
         let mut now = START_TIME;
-        for first in (0..buyers).step_by(CAPACITY as usize) {
+        for first in (0..buyers).step_by(SEAT_WINDOW_CAPACITY as usize) {
             now = Timestamp(now.0 + 100);
-            let admitted =
-                (first..first + CAPACITY).map(|at| Admitted { ticket: ticket(at), number: at + 1 });
+            let admitted = (first..first + SEAT_WINDOW_CAPACITY)
+                .map(|at| Admitted { ticket: ticket(at), number: at + 1 });
             self.append_event(
                 &timer,
                 VisitorsAdmitted {
@@ -128,12 +135,12 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
                     admission: None,
                     admitted: admitted.collect(),
                     enter_by: now.plus_s(120),
-                    serving_number: first + CAPACITY,
+                    serving_number: first + SEAT_WINDOW_CAPACITY,
                     next_admission_at: now,
                     waitlist: false,
                 },
             );
-            for visitor in first..first + CAPACITY {
+            for visitor in first..first + SEAT_WINDOW_CAPACITY {
                 self.generate_visit(now, visitor, ticket(visitor));
             }
         }
@@ -144,9 +151,10 @@ impl<R: FnMut(&[StoredRecord])> LogGenerator<R> {
     fn generate_visit(&mut self, at: Timestamp, visitor: u32, ticket: Ticket) {
         let id = Uuid::from_u128(u128::from(visitor) + 1);
         let seat = visitor * 2;
-        let showing = ShowingId::new(&format!("show-{}", seat / SEATS)).unwrap();
-        let seats: Vec<SeatId> =
-            [seat, seat + 1].map(|seat| SeatId::new(&format!("s{}", seat % SEATS)).unwrap()).into();
+        let showing = ShowingId::new(&format!("show-{}", seat / SEATS_PER_SHOWING)).unwrap();
+        let seats: Vec<SeatId> = [seat, seat + 1]
+            .map(|seat| SeatId::new(&format!("s{}", seat % SEATS_PER_SHOWING)).unwrap())
+            .into();
         let (actor, leave_by) = (Actor::Visitor(ticket), at.plus_s(600));
         self.append_event(&actor, VisitorEntered { at, ticket, leave_by });
         let (hold, held) = (HoldId(id), seats.clone());

@@ -17,7 +17,7 @@ pub struct CheckResult {
 #[derive(Debug, Clone, thiserror::Error)]
 enum DrawError {
     #[error("the draw is not held yet")]
-    NotHeld,
+    DrawNotHeld,
     #[error("the lobby is not closed yet")]
     LobbyOpen,
     #[error("it is not published")]
@@ -27,15 +27,15 @@ enum DrawError {
     #[error(transparent)]
     Beacon(#[from] BeaconError),
     #[error("{0} bytes are not a list of 32-byte tickets")]
-    CohortLength(usize),
+    InvalidCohortLength(usize),
     #[error("{0} does not come before {1}")]
-    Unsorted(Bytes32, Bytes32),
-    #[error("{check_count} were counted, the cohort has {found}")]
-    Count { check_count: usize, found: usize },
+    UnsortedCohort(Bytes32, Bytes32),
+    #[error("{published_count} were counted, the cohort has {found}")]
+    CountMismatch { published_count: usize, found: usize },
     #[error("published: {published}, computed: {computed}")]
-    Mismatch { published: Bytes32, computed: Bytes32 },
+    HashMismatch { published: Bytes32, computed: Bytes32 },
     #[error("{0}: the ticket is not at index {1}")]
-    NotAtIndex(&'static str, usize),
+    TicketNotAtIndex(&'static str, usize),
     #[error("{0}: invalid audit path for index {1}")]
     InvalidPath(&'static str, usize),
     #[error("{0}: {1}")]
@@ -135,7 +135,7 @@ pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult 
 }
 
 fn check_seed_commitment(draw: &Draw) -> Result<(), DrawError> {
-    let seed = draw.seed.ok_or(DrawError::NotHeld)?;
+    let seed = draw.seed.ok_or(DrawError::DrawNotHeld)?;
     check_equal(Some(draw.seed_commitment), sha256(&[&seed.0]))
 }
 
@@ -143,13 +143,13 @@ fn parse_cohort(cohort: &[u8]) -> Result<Vec<Bytes32>, DrawError> {
     let (tickets, rest) = cohort.as_chunks::<32>();
     match rest {
         [] => Ok(tickets.iter().map(|ticket| Bytes32(*ticket)).collect()),
-        _ => Err(DrawError::CohortLength(cohort.len())),
+        _ => Err(DrawError::InvalidCohortLength(cohort.len())),
     }
 }
 
 fn check_ascending(tickets: &[Bytes32]) -> Result<(), DrawError> {
     match tickets.windows(2).find(|pair| pair[0] >= pair[1]) {
-        Some(pair) => Err(DrawError::Unsorted(pair[0], pair[1])),
+        Some(pair) => Err(DrawError::UnsortedCohort(pair[0], pair[1])),
         None => Ok(()),
     }
 }
@@ -157,7 +157,7 @@ fn check_ascending(tickets: &[Bytes32]) -> Result<(), DrawError> {
 fn check_count(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
     match draw.count {
         Some(count) if count == tickets.len() => Ok(()),
-        Some(count) => Err(DrawError::Count { check_count: count, found: tickets.len() }),
+        Some(count) => Err(DrawError::CountMismatch { published_count: count, found: tickets.len() }),
         None => Err(DrawError::LobbyOpen),
     }
 }
@@ -169,7 +169,7 @@ fn compute_order(
     tickets: &[Bytes32],
 ) -> Result<Vec<Bytes32>, DrawError> {
     let (Some(seed), Some(cohort_root)) = (draw.seed, draw.cohort_root) else {
-        return Err(DrawError::NotHeld);
+        return Err(DrawError::DrawNotHeld);
     };
     let beacon: &[u8] = match (&draw.beacon, &randomness) {
         (None, _) => &[],
@@ -185,14 +185,14 @@ fn compute_order(
 fn check_equal(published: Option<Bytes32>, computed: Bytes32) -> Result<(), DrawError> {
     match published {
         Some(published) if published == computed => Ok(()),
-        Some(published) => Err(DrawError::Mismatch { published, computed }),
+        Some(published) => Err(DrawError::HashMismatch { published, computed }),
         None => Err(DrawError::NotPublished),
     }
 }
 
 /// Checks a ticket's inclusion proofs for the cohort and for the drawn order.
 fn check_proof(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
-    let drawn = proof.order.as_ref().ok_or(DrawError::NotHeld)?;
+    let drawn = proof.order.as_ref().ok_or(DrawError::DrawNotHeld)?;
     check_inclusion("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;
     check_inclusion("order", draw.order_root, order, drawn, &proof.ticket)
 }
@@ -206,7 +206,7 @@ fn check_inclusion(
 ) -> Result<(), DrawError> {
     let InclusionProof { index, path } = inclusion;
     if leaves.get(*index) != Some(ticket) {
-        return Err(DrawError::NotAtIndex(name, *index));
+        return Err(DrawError::TicketNotAtIndex(name, *index));
     }
     let reached = root_of_path(ticket, *index, leaves.len(), path);
     let reached = reached.ok_or(DrawError::InvalidPath(name, *index))?;

@@ -3,7 +3,7 @@
 use usher_events::event::{Beacon, BeaconValue};
 use usher_events::ids::{Hash, Ticket};
 
-use super::published::{Beacon as Published, Bytes32};
+use super::published::{Beacon as PublishedBeacon, Bytes32};
 use super::{quicknet, tree};
 
 /// The Merkle root over tickets in the given order.
@@ -33,7 +33,7 @@ pub(crate) fn compute_drawn_order(
 
 /// Verifies that `value` is the validly signed value of the announced beacon round.
 pub(crate) fn verify_beacon(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
-    let beacon = Published {
+    let beacon = PublishedBeacon {
         source: value.source.clone(),
         round: value.round,
         round_at: named.round_at.to_rfc3339(),

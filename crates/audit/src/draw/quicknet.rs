@@ -9,9 +9,9 @@ use super::tree::sha256;
 /// The quicknet chain's public key, as published by its operators.
 const PUBLIC_KEY: &str = "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a";
 /// When round 1 was published, in seconds since the Unix epoch.
-const GENESIS_S: i64 = 1_692_803_367;
+const GENESIS_UNIX_S: i64 = 1_692_803_367;
 /// Time between two beacon rounds, in seconds.
-const PERIOD_S: i64 = 3;
+const ROUND_PERIOD_S: i64 = 3;
 const DOMAIN_SEPARATION_TAG: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
 /// Why a draw's beacon value is invalid.
@@ -22,7 +22,7 @@ pub(crate) enum BeaconError {
     #[error("`{0}` is not a valid time")]
     InvalidTime(String),
     #[error("round {0} is not published at {1}")]
-    WrongTime(u64, String),
+    WrongRoundTime(u64, String),
     #[error("its round is missing")]
     NoSignature,
     #[error("its signature is not 96 lower-case hexadecimal digits")]
@@ -36,11 +36,11 @@ pub(crate) enum BeaconError {
     #[error("the signature is not that of round {0}")]
     WrongSignature(u64),
     #[error("round {} of {} was used, but round {} of {} was announced", .used.0, .used.1, .announced.0, .announced.1)]
-    OtherRound { used: (u64, String), announced: (u64, String) },
+    RoundMismatch { used: (u64, String), announced: (u64, String) },
     #[error("one was announced, but none was used")]
-    Unused,
+    AnnouncedButUnused,
     #[error("none was announced, but one was used")]
-    Unannounced,
+    UsedButUnannounced,
 }
 
 /// Checks that the beacon is quicknet and that `round_at` is the real publication time of its round.
@@ -50,12 +50,13 @@ pub(super) fn check_round_time(beacon: &Beacon) -> Result<(), BeaconError> {
     }
     let time: jiff::Timestamp =
         beacon.round_at.parse().map_err(|_| BeaconError::InvalidTime(beacon.round_at.clone()))?;
-    let since_genesis = i64::try_from(beacon.round).ok().and_then(|round| (round - 1).checked_mul(PERIOD_S));
+    let since_genesis =
+        i64::try_from(beacon.round).ok().and_then(|round| (round - 1).checked_mul(ROUND_PERIOD_S));
     let published_at_s =
-        since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_S.checked_add(since));
+        since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_UNIX_S.checked_add(since));
     match published_at_s {
         Some(second) if time == jiff::Timestamp::from_second(second).unwrap_or_default() => Ok(()),
-        _ => Err(BeaconError::WrongTime(beacon.round, beacon.round_at.clone())),
+        _ => Err(BeaconError::WrongRoundTime(beacon.round, beacon.round_at.clone())),
     }
 }
 

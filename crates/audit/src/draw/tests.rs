@@ -8,18 +8,18 @@ use usher_events::ids::{Hash, Ticket};
 
 use super::checks::{PublishedDraw, run_checks};
 
-const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
+const BEACON_RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 const SEED: Hash = Hash([7; 32]);
 
 /// The published documents of a draw.
 #[derive(Clone)]
 struct DrawDocuments {
     draw: Value,
-    cohort: Vec<u8>,
+    sorted_tickets: Vec<u8>,
     proofs: Vec<Value>,
 }
 
-fn cohort(count: u32) -> Vec<Ticket> {
+fn sorted_tickets(count: u32) -> Vec<Ticket> {
     let mut cohort: Vec<Ticket> = (0..count).map(|i| Ticket::from_secret(&[(i % 251) as u8; 32])).collect();
     cohort
         .iter_mut()
@@ -34,13 +34,13 @@ fn beacon_round() -> Value {
     json!({
         "source": "drand-quicknet", "round": 1_000, "round_at": "2023-08-23T15:59:24Z",
         "signature": "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39",
-        "randomness": RANDOMNESS,
+        "randomness": BEACON_RANDOMNESS,
     })
 }
 
 fn valid_draw(count: u32, beacon: bool) -> DrawDocuments {
-    let cohort = cohort(count);
-    let randomness: Hash = RANDOMNESS.parse().unwrap();
+    let cohort = sorted_tickets(count);
+    let randomness: Hash = BEACON_RANDOMNESS.parse().unwrap();
     let root = merkle_root(&cohort);
     let order = drawn_order(&SEED, &root, beacon.then_some(&randomness), &cohort);
     let inclusion = |tickets: &[Ticket], ticket: &Ticket| {
@@ -55,7 +55,7 @@ fn valid_draw(count: u32, beacon: bool) -> DrawDocuments {
             "cohort_root": root, "order_root": merkle_root(&order), "count": count, "as_of": "0.7",
         }),
         proofs: cohort.iter().step_by(7).map(proof).collect(),
-        cohort: cohort.iter().flat_map(|ticket| ticket.0).collect(),
+        sorted_tickets: cohort.iter().flat_map(|ticket| ticket.0).collect(),
     }
 }
 
@@ -64,7 +64,8 @@ fn failed_checks(documents: &DrawDocuments) -> Vec<String> {
     let draw = serde_json::from_value(documents.draw.clone()).unwrap();
     let proofs: Vec<_> =
         documents.proofs.iter().map(|proof| serde_json::from_value(proof.clone()).unwrap()).collect();
-    let checks = run_checks(&PublishedDraw { draw: &draw, cohort: &documents.cohort, proofs: &proofs });
+    let checks =
+        run_checks(&PublishedDraw { draw: &draw, cohort: &documents.sorted_tickets, proofs: &proofs });
     checks.into_iter().filter(|check| check.fault.is_some()).map(|check| check.what).collect()
 }
 
@@ -105,24 +106,24 @@ fn a_changed_seed_is_detected() {
 
 #[test]
 fn an_added_or_removed_ticket_is_detected() {
-    let added = |draw: &mut DrawDocuments| draw.cohort.extend([0xff; 32]);
+    let added = |draw: &mut DrawDocuments| draw.sorted_tickets.extend([0xff; 32]);
     assert_check_fails("the cohort has as many", added);
     assert_check_fails("the cohort's root", added);
     assert_check_fails("the order's root", added);
-    let removed = |draw: &mut DrawDocuments| drop(draw.cohort.drain(32..64));
+    let removed = |draw: &mut DrawDocuments| drop(draw.sorted_tickets.drain(32..64));
     assert_check_fails("the cohort has as many", removed);
     assert_check_fails("the cohort's root", removed);
-    let replaced = |draw: &mut DrawDocuments| draw.cohort[99 * 32..].copy_from_slice(&[0xff; 32]);
+    let replaced = |draw: &mut DrawDocuments| draw.sorted_tickets[99 * 32..].copy_from_slice(&[0xff; 32]);
     assert_check_fails("the cohort's root", replaced);
     assert_check_fails("the order's root", replaced);
 }
 
 #[test]
 fn an_unsorted_duplicated_or_truncated_cohort_is_detected() {
-    let twice = |draw: &mut DrawDocuments| draw.cohort.copy_within(0..32, 32);
+    let twice = |draw: &mut DrawDocuments| draw.sorted_tickets.copy_within(0..32, 32);
     assert_check_fails("the cohort is ascending", twice);
-    assert_check_fails("the cohort is ascending", |draw| draw.cohort[..64].rotate_left(32));
-    assert_check_fails("the cohort is ascending", |draw| draw.cohort.truncate(100));
+    assert_check_fails("the cohort is ascending", |draw| draw.sorted_tickets[..64].rotate_left(32));
+    assert_check_fails("the cohort is ascending", |draw| draw.sorted_tickets.truncate(100));
 }
 
 #[test]

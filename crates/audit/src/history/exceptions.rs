@@ -64,13 +64,13 @@ impl History {
         self.policies().take_while(|(from, _)| *from <= when).last().map(|(_, policy)| policy)
     }
 
-    pub(super) fn lobby_closed(&self) -> Option<EventTime> {
+    pub(super) fn lobby_closed_at(&self) -> Option<EventTime> {
         self.acts.iter().find(|act| matches!(*act.event, Event::LobbyClosed(_))).map(|act| act.when)
     }
 
     /// Returns the staff action that decided a policy change. If a timer started a phase, that is the action
     /// that scheduled the phase.
-    pub(crate) fn policy_author<'a>(&'a self, change: &'a OpeningEvent) -> &'a OpeningEvent {
+    pub(crate) fn policy_change_origin<'a>(&'a self, change: &'a OpeningEvent) -> &'a OpeningEvent {
         if change.is_by_staff() {
             return change;
         }
@@ -84,8 +84,8 @@ impl History {
 
     /// Returns the policy at opening time, with its phases that have started by `when` applied. Returns
     /// `None` before the opening.
-    pub(crate) fn policy_promised(&self, when: EventTime) -> Option<Policy> {
-        let opened = self.lobby_closed()?;
+    pub(crate) fn announced_policy(&self, when: EventTime) -> Option<Policy> {
+        let opened = self.lobby_closed_at()?;
         let mut policy = self.policy_in_force(opened).filter(|_| opened <= when)?.clone();
         for phase in std::mem::take(&mut policy.phases).iter().filter(|phase| phase.starts_at <= when.at) {
             let Phase { starts_at: _, join, groups: _, max_seats } = phase;
@@ -104,7 +104,7 @@ impl History {
         let mut found: Vec<RelaxedRule> = Vec::new();
         // `needed` receives the policy promised at opening time and the policy in force.
         let mut check = |rule, when, needed: &dyn Fn(&Policy, &Policy) -> bool| {
-            let policies = self.policy_promised(when).zip(self.policy_in_force(when));
+            let policies = self.announced_policy(when).zip(self.policy_in_force(when));
             if policies.is_some_and(|(promised, current)| needed(&promised, current))
                 && found.iter().all(|known| known.rule != rule)
             {
@@ -136,7 +136,7 @@ impl History {
         for when in [chosen, booking.when] {
             check("max_seats", when, &|promised_policy, current| {
                 current.max_seats > promised_policy.max_seats
-                    && self.seats_of_person(visitor, when) > promised_policy.max_seats as usize
+                    && self.seat_count_of_person(visitor, when) > promised_policy.max_seats as usize
             });
         }
         if let Some(starts_at) = self.showing_at(hold.showing, chosen).map(|showing| showing.starts_at) {
@@ -151,7 +151,7 @@ impl History {
             hold.created_at().at.plus_s(policy.hold_for_s.saturating_mul(1 + hold.extensions))
         };
         let outlasts = |deadline: Timestamp| !booking.late && booking.when.at > deadline;
-        let is_slow = self.hold_records(hold).any(|record| record.pay_by().is_some());
+        let is_slow = self.hold_records(hold).any(|record| record.payment_deadline().is_some());
         for record in self.hold_records(hold) {
             let is_extension = matches!(record.change, HoldChange::Extended);
             if is_extension {
@@ -166,7 +166,7 @@ impl History {
                     current.hold_for_s > promised_policy.hold_for_s && outlasts(lasts(promised_policy))
                 });
             }
-            if let Some(pay_by) = record.pay_by() {
+            if let Some(pay_by) = record.payment_deadline() {
                 check("max_payment_s", record.when, &|promised_policy, current| {
                     current.max_payment_s > promised_policy.max_payment_s
                         && promised_policy
@@ -194,16 +194,17 @@ impl History {
         let own =
             self.sales.bookings.iter().filter(move |booking| is_own(&self.sales.hold_by_index(booking.hold)));
         own.map(|booking| booking.when).filter(move |when| {
-            self.sales.holds.iter().filter(is_own).all(|hold| seats_held_at(hold, *when) == 0)
+            self.sales.holds.iter().filter(is_own).all(|hold| held_seat_count_at(hold, *when) == 0)
         })
     }
 
     /// Counts the seats that a person has held or booked right after `when`, across all of their queue
     /// tickets.
-    fn seats_of_person(&self, visitor: u32, when: EventTime) -> usize {
+    fn seat_count_of_person(&self, visitor: u32, when: EventTime) -> usize {
         let person = |visitor: u32| self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor);
         let is_own = |hold: &Hold| hold.visitor.map(person) == Some(person(visitor));
-        let held = self.sales.holds.iter().filter(|hold| is_own(hold)).map(|hold| seats_held_at(hold, when));
+        let held =
+            self.sales.holds.iter().filter(|hold| is_own(hold)).map(|hold| held_seat_count_at(hold, when));
         let booked =
             self.sales.bookings.iter().filter(|booking| is_own(self.sales.hold_by_index(booking.hold)));
         let stays = booked.flat_map(|booking| &booking.stays);
@@ -212,7 +213,7 @@ impl History {
     }
 }
 
-fn seats_held_at(hold: &Hold, when: EventTime) -> usize {
+fn held_seat_count_at(hold: &Hold, when: EventTime) -> usize {
     let current =
         hold.spans_with_ends().find(|(span, end)| span.from <= when && end.is_none_or(|end| end > when));
     current.map_or(0, |(span, _)| span.seats.len())

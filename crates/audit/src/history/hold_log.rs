@@ -31,13 +31,18 @@ pub(crate) struct HoldRecord {
 
 impl HoldRecord {
     /// Returns the payment deadline if this record starts a slow payment, such as a bank transfer.
-    pub(crate) fn pay_by(&self) -> Option<Timestamp> {
+    pub(crate) fn payment_deadline(&self) -> Option<Timestamp> {
         self.deadline.filter(|_| matches!(self.change, HoldChange::PaymentStarted))
     }
 }
 
 impl History {
-    pub(super) fn log_hold(&mut self, when: EventTime, actor: &str, entry: &Entry<'_>) -> Option<()> {
+    pub(super) fn record_hold_change(
+        &mut self,
+        when: EventTime,
+        actor: &str,
+        entry: &Entry<'_>,
+    ) -> Option<()> {
         let change = match entry.cause {
             Cause::Held | Cause::Swapped => {
                 let hall = &self.halls.showing_at(self.halls.find(entry.showing?)?)?.hall;
@@ -63,7 +68,7 @@ impl History {
     }
 
     /// The record that set the hold's last deadline.
-    pub(crate) fn last_deadline(&self, hold: &Hold) -> Option<&HoldRecord> {
+    pub(crate) fn last_deadline_record(&self, hold: &Hold) -> Option<&HoldRecord> {
         self.hold_records(hold).filter(|record| record.deadline.is_some()).last()
     }
 }

@@ -10,7 +10,7 @@ const TIMER_TOLERANCE_MS: i64 = 1_000;
 impl History {
     /// Records that a new writer took over the opening's partition.
     pub fn record_takeover(&mut self) {
-        self.is_taken_over = self.records > 0;
+        self.has_pending_takeover = self.records > 0;
     }
 
     /// Records the outage that a takeover may have caused. Call this before applying `next`, the first event
@@ -20,7 +20,8 @@ impl History {
         let from = if matches!(next, Event::LobbyClosed(_)) {
             // Downtime before the opening time does not count, because the lobby was not due to close yet.
             let due = self.opened_at().max(last);
-            (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors(&[TicketState::Lobby])).then_some(due)
+            (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors_in_states(&[TicketState::Lobby]))
+                .then_some(due)
         } else {
             let was_admitting = matches!(next, Event::VisitorsAdmitted(next) if next.admission.is_none());
             (was_admitting || self.has_active_buyers()).then_some(last)
@@ -28,15 +29,18 @@ impl History {
         self.outages.extend(from.map(|from| (from, to.max(from))));
     }
 
-    fn has_visitors(&self, states: &[TicketState]) -> bool {
+    fn has_visitors_in_states(&self, states: &[TicketState]) -> bool {
         self.visitors.iter().any(|visitor| states.contains(&visitor.state))
     }
 
     /// Whether a visitor could enter, choose seats or pay. A slow payment takes days and needs no writer meanwhile.
     fn has_active_buyers(&self) -> bool {
-        let is_slow = |hold: &Hold| self.last_deadline(hold).is_some_and(|record| record.pay_by().is_some());
+        let is_slow = |hold: &Hold| {
+            self.last_deadline_record(hold).is_some_and(|record| record.payment_deadline().is_some())
+        };
         let is_paying = |hold: &Hold| hold.ended.is_none() && hold.visitor.is_some() && !is_slow(hold);
-        self.closed().is_none() && self.has_visitors(&[TicketState::Admitted, TicketState::Inside])
+        self.closed_at().is_none()
+            && self.has_visitors_in_states(&[TicketState::Admitted, TicketState::Inside])
             || self.sales.holds.iter().any(is_paying)
     }
 }

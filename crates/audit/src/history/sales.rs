@@ -163,7 +163,7 @@ pub struct Sales {
     booking_indexes: HashMap<BookingId, u32>,
 }
 
-fn to_index(length: usize) -> u32 {
+fn saturating_u32(length: usize) -> u32 {
     u32::try_from(length).unwrap_or(u32::MAX)
 }
 
@@ -172,7 +172,7 @@ fn seat_indexes(halls: &Halls, showing: u32, seats: &[SeatId]) -> Vec<u32> {
     seats.iter().filter_map(|seat| shown.hall.find(seat)).collect()
 }
 
-fn stays(seats: &[u32], from: EventTime) -> Vec<BookedSeatPeriod> {
+fn new_seat_periods(seats: &[u32], from: EventTime) -> Vec<BookedSeatPeriod> {
     seats.iter().map(|seat| BookedSeatPeriod { seat: *seat, from, until: None }).collect()
 }
 
@@ -218,7 +218,7 @@ impl Sales {
     ) -> Option<()> {
         if entry.cause == Cause::Held {
             let (id, showing) = (entry.hold?, halls.find(entry.showing?)?);
-            self.hold_indexes.insert(id, to_index(self.holds.len()));
+            self.hold_indexes.insert(id, saturating_u32(self.holds.len()));
             self.holds.push(Hold {
                 id,
                 visitor,
@@ -265,12 +265,12 @@ impl Sales {
                 if !late {
                     hold.ended = Some((when, HoldEnd::Booked));
                 }
-                self.booking_indexes.insert(entry.booking?, to_index(self.bookings.len()));
+                self.booking_indexes.insert(entry.booking?, saturating_u32(self.bookings.len()));
                 self.bookings.push(Booking {
                     id: entry.booking?,
                     when,
                     hold: index,
-                    stays: stays(&seats, when),
+                    stays: new_seat_periods(&seats, when),
                     seats,
                     payment: entry.payment?.clone(),
                     reference: entry.reference.map(ToOwned::to_owned),
@@ -327,7 +327,7 @@ impl Sales {
             }
             Cause::MovedFrom { .. } => booking.end_seat_periods(&seats, when, SeatLossReason::Moved),
             Cause::MovedTo => {
-                booking.stays.extend(stays(&seats, when));
+                booking.stays.extend(new_seat_periods(&seats, when));
                 booking.fares = entry.fares.restricted_to(entry.remaining);
                 note(BookingFollowUp::Moved);
             }

@@ -28,7 +28,7 @@ impl History {
 
     /// Each change of a showing's prices after opening time, and whether it restored those of opening time.
     pub(crate) fn price_changes(&self, showing: u32) -> Vec<(&OpeningEvent, &Prices, bool)> {
-        let (opened, mut changes) = (self.lobby_closed(), Vec::new());
+        let (opened, mut changes) = (self.lobby_closed_at(), Vec::new());
         let (mut announced, mut before) = (None, None);
         for (change, Showing { prices, .. }) in self.showing_versions(showing) {
             if announced.is_none() || opened.is_none_or(|opened| change.when < opened) {

@@ -39,10 +39,10 @@ impl SeatCounts {
 #[derive(Debug)]
 enum SeatChange {
     /// The showing's new version, and whether its seat states are reset.
-    Showing(Box<ShowingState>, bool),
+    ShowingVersion(Box<ShowingState>, bool),
     /// Seat indexes in the showing's hall at that time, their new state, and whether the box office holds
     /// them.
-    Seats(Box<[u32]>, SeatState, bool),
+    SeatStates(Box<[u32]>, SeatState, bool),
     /// Returned seats that are temporarily blocked before going back on sale.
     Withheld(Box<[u32]>),
 }
@@ -66,7 +66,7 @@ impl SeatChanges {
             self.0.extend(
                 halls
                     .showing_at(at)
-                    .map(|shown| (when, at, SeatChange::Showing(Box::new(shown.clone()), fresh))),
+                    .map(|shown| (when, at, SeatChange::ShowingVersion(Box::new(shown.clone()), fresh))),
             );
         };
         (0..).take(halls.showings.len()).skip(halls.showings.len() - added).for_each(|at| shown(at, true));
@@ -84,14 +84,14 @@ impl SeatChanges {
         };
         self.0.extend(entries.iter().filter_map(|entry| {
             let (at, seats) = find(entry.showing?, entry.seats)?;
-            Some((when, at, SeatChange::Seats(seats, entry.state()?, entry.is_house())))
+            Some((when, at, SeatChange::SeatStates(seats, entry.state()?, entry.is_house())))
         }));
         if let Event::SeatsBlocked(event) = event {
             let withheld = event.until.and_then(|_| find(&event.showing, &event.seats));
             self.0.extend(withheld.map(|(at, seats)| (when, at, SeatChange::Withheld(seats))));
             let kept = find(&event.showing, &event.kept);
             self.0.extend(
-                kept.map(|(at, seats)| (when, at, SeatChange::Seats(seats, SeatState::Blocked, false))),
+                kept.map(|(at, seats)| (when, at, SeatChange::SeatStates(seats, SeatState::Blocked, false))),
             );
         }
     }
@@ -100,7 +100,7 @@ impl SeatChanges {
 #[derive(Debug, Clone, Copy)]
 struct ReplayedSeat {
     state: SeatState,
-    is_house: bool,
+    is_taken_by_house: bool,
     /// Whether only the box office may hold the seat.
     is_house_only: bool,
     is_withheld: bool,
@@ -116,8 +116,8 @@ struct ShowingReplay {
 
 impl ShowingReplay {
     /// Returns whether the seat counts as for sale, as held and as sold.
-    fn counts(&self, seat: ReplayedSeat) -> [bool; 3] {
-        let is_taken = |state| seat.state == state && !seat.is_house && !self.is_cancelled;
+    fn count_flags(&self, seat: ReplayedSeat) -> [bool; 3] {
+        let is_taken = |state| seat.state == state && !seat.is_taken_by_house && !self.is_cancelled;
         let (held, sold) = (is_taken(SeatState::Held), is_taken(SeatState::Booked));
         let is_left = seat.state == SeatState::Free || seat.is_withheld;
         [held || sold || is_left && !seat.is_house_only && !self.is_cancelled, held, sold]
@@ -125,11 +125,11 @@ impl ShowingReplay {
 
     fn apply(&mut self, change: &SeatChange, counts: &mut SeatCounts) {
         match change {
-            SeatChange::Showing(shown, fresh) => {
-                self.seats.iter().for_each(|seat| counts.add(-1, self.counts(*seat)));
+            SeatChange::ShowingVersion(shown, fresh) => {
+                self.seats.iter().for_each(|seat| counts.add(-1, self.count_flags(*seat)));
                 let free = ReplayedSeat {
                     state: SeatState::Free,
-                    is_house: false,
+                    is_taken_by_house: false,
                     is_house_only: false,
                     is_withheld: false,
                 };
@@ -145,32 +145,32 @@ impl ShowingReplay {
                     .house_seats(&shown.showing)
                     .for_each(|seat| seats[seat as usize].is_house_only = true);
                 *self = Self { hall: Arc::clone(&shown.hall), is_cancelled: shown.showing.cancelled, seats };
-                self.seats.iter().for_each(|seat| counts.add(1, self.counts(*seat)));
+                self.seats.iter().for_each(|seat| counts.add(1, self.count_flags(*seat)));
             }
-            SeatChange::Seats(seats, state, is_house) => {
-                self.update(seats, counts, |seat| ReplayedSeat {
+            SeatChange::SeatStates(seats, state, is_house) => {
+                self.update_seats(seats, counts, |seat| ReplayedSeat {
                     state: *state,
-                    is_house: *is_house,
+                    is_taken_by_house: *is_house,
                     is_withheld: false,
                     ..seat
                 });
             }
             SeatChange::Withheld(seats) => {
-                self.update(seats, counts, |seat| ReplayedSeat { is_withheld: true, ..seat })
+                self.update_seats(seats, counts, |seat| ReplayedSeat { is_withheld: true, ..seat })
             }
         }
     }
 
-    fn update(
+    fn update_seats(
         &mut self,
         seats: &[u32],
         counts: &mut SeatCounts,
         change: impl Fn(ReplayedSeat) -> ReplayedSeat,
     ) {
         for at in seats.iter().map(|seat| *seat as usize) {
-            counts.add(-1, self.counts(self.seats[at]));
+            counts.add(-1, self.count_flags(self.seats[at]));
             self.seats[at] = change(self.seats[at]);
-            counts.add(1, self.counts(self.seats[at]));
+            counts.add(1, self.count_flags(self.seats[at]));
         }
     }
 
@@ -186,7 +186,7 @@ impl History {
     pub fn seat_counts(&self, only: Option<u32>) -> Vec<SeatCounts> {
         let mut showings = vec![ShowingReplay::default(); self.halls.showings.len()];
         let (mut series, mut now) = (Vec::<SeatCounts>::new(), SeatCounts::default());
-        for same_event in self.stock_changes.0.chunk_by(|one, next| one.0 == next.0) {
+        for same_event in self.seat_changes.0.chunk_by(|one, next| one.0 == next.0) {
             let before = now;
             for (_, at, change) in same_event.iter().filter(|(_, at, _)| only.is_none_or(|only| only == *at))
             {
@@ -207,10 +207,10 @@ impl History {
 
     /// Returns the state of each seat in the showing's latest hall, after the changes for which `is_past` is
     /// true.
-    fn seats_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
+    fn seat_states_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
         let Some(shown) = self.halls.showing_at(showing) else { return Vec::new() };
         let (mut replay, past) =
-            (ShowingReplay::default(), self.stock_changes.0.iter().take_while(|(when, ..)| is_past(*when)));
+            (ShowingReplay::default(), self.seat_changes.0.iter().take_while(|(when, ..)| is_past(*when)));
         past.filter(|(_, at, _)| *at == showing)
             .for_each(|(.., change)| replay.apply(change, &mut SeatCounts::default()));
         replay
@@ -221,12 +221,12 @@ impl History {
 
     /// Returns the state of each seat of a showing just before the log offset `position`.
     pub fn seats_at(&self, showing: u32, position: Offset) -> Vec<SeatState> {
-        self.seats_after(showing, |when| when.offset < position)
+        self.seat_states_after(showing, |when| when.offset < position)
     }
 
     /// Returns whether the seat was for sale (not blocked) at `at`.
     pub fn is_for_sale(&self, showing: u32, seat: u32, at: EventTime) -> bool {
-        self.seats_after(showing, |when| when <= at)
+        self.seat_states_after(showing, |when| when <= at)
             .get(seat as usize)
             .is_some_and(|state| *state != SeatState::Blocked)
     }

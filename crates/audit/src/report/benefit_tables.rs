@@ -86,14 +86,19 @@ impl ReportPage<'_> {
             let found = case.showing.as_ref().and_then(|showing| find_seats(self.history, showing, seats));
             let Some((showing, seats)) = found else { return Default::default() };
             let rest = case.seat_count.saturating_sub(seats.len());
-            (self.and_more(self.history.halls.seat_labels(showing, &seats), rest), self.showing_name(showing))
+            (
+                self.with_remaining_count(self.history.halls.seat_labels(showing, &seats), rest),
+                self.showing_name(showing),
+            )
         };
         let ((seats, showing), (former, _)) = (labels(&case.seats), labels(&case.former_seats));
         let numbers = case.numbers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         let who = match case.tickets {
             0 => t!(self, "staff"),
             all if case.numbers.is_empty() => self.count_with_unit("tickets", all),
-            all => self.and_more(t!(self, "queue-number", list = numbers), all - case.numbers.len()),
+            all => {
+                self.with_remaining_count(t!(self, "queue-number", list = numbers), all - case.numbers.len())
+            }
         };
         let id = match kind {
             BenefitKind::StaffBooking if case.tickets > 0 => "case-confirmed".to_owned(),

@@ -126,20 +126,24 @@ struct FreedSeats {
 struct BenefitFinder<'a> {
     history: &'a History,
     cases: BTreeMap<BenefitKind, Vec<BenefitCase>>,
-    freed: Vec<FreedSeats>,
+    freed_seats: Vec<FreedSeats>,
     /// A cache of each seat's holders, by showing index.
-    holders: BTreeMap<u32, Vec<Vec<SeatHolder>>>,
+    holders_by_showing: BTreeMap<u32, Vec<Vec<SeatHolder>>>,
 }
 
 pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
-    let mut finder =
-        BenefitFinder { history, cases: BTreeMap::new(), freed: Vec::new(), holders: BTreeMap::new() };
+    let mut finder = BenefitFinder {
+        history,
+        cases: BTreeMap::new(),
+        freed_seats: Vec::new(),
+        holders_by_showing: BTreeMap::new(),
+    };
     finder.scan_staff_actions();
     finder.scan_bookings();
     finder.scan_ended_holds();
     finder.find_next_holders();
     changed_rules::temporary_rule_cases(history)
-        .for_each(|case| finder.add(BenefitKind::TemporaryRule, case));
+        .for_each(|case| finder.add_case(BenefitKind::TemporaryRule, case));
     let benefit = |(kind, mut cases): (BenefitKind, Vec<BenefitCase>)| {
         let (seats, tickets) =
             (cases.iter().map(|it| it.seat_count).sum(), cases.iter().map(|it| it.tickets).sum());
@@ -166,13 +170,19 @@ pub(super) fn find_seats(
 }
 
 impl<'a> BenefitFinder<'a> {
-    fn add(&mut self, kind: BenefitKind, case: BenefitCase) {
+    fn add_case(&mut self, kind: BenefitKind, case: BenefitCase) {
         self.cases.entry(kind).or_default().push(case);
     }
 
-    fn record_freed(&mut self, kind: BenefitKind, case: BenefitCase, showing: &ShowingId, seats: &[SeatId]) {
+    fn record_freed_seats(
+        &mut self,
+        kind: BenefitKind,
+        case: BenefitCase,
+        showing: &ShowingId,
+        seats: &[SeatId],
+    ) {
         if let Some((showing, seats)) = find_seats(self.history, showing, seats) {
-            self.freed.push(FreedSeats {
+            self.freed_seats.push(FreedSeats {
                 kind,
                 case,
                 showing,
@@ -199,7 +209,7 @@ impl<'a> BenefitFinder<'a> {
                     && let Some(actor) =
                         cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
                 {
-                    self.record_freed(
+                    self.record_freed_seats(
                         BenefitKind::Reassignment,
                         BenefitCase::new(act.when, actor),
                         &event.showing,
@@ -211,7 +221,7 @@ impl<'a> BenefitFinder<'a> {
                     cancelled_by.insert(&event.showing.showing, &*act.actor);
                 }
             } else if let Event::SeatsUnblocked(event) = &*act.event {
-                self.record_freed(BenefitKind::Release, case, &event.showing, &event.seats);
+                self.record_freed_seats(BenefitKind::Release, case, &event.showing, &event.seats);
             } else if let Event::HouseSeatsReleased(event) = &*act.event {
                 // The event lists every house seat that was ever released.
                 let showing = &event.showing.showing;
@@ -219,9 +229,9 @@ impl<'a> BenefitFinder<'a> {
                 let mut seats: Vec<SeatId> = new.chain(&event.unblocked).cloned().collect();
                 seats.sort();
                 seats.dedup();
-                self.record_freed(BenefitKind::Release, case, showing, &seats);
+                self.record_freed_seats(BenefitKind::Release, case, showing, &seats);
             } else if let Event::BookingMoved(event) = &*act.event {
-                self.record_freed(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
+                self.record_freed_seats(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
                 let Some((showing, seats)) = find_seats(history, &event.showing, &event.taken) else {
                     continue;
                 };
@@ -229,25 +239,30 @@ impl<'a> BenefitFinder<'a> {
                     .with_seats(history, showing, &seats)
                     .with_visitors(history, history.find(&event.ticket));
                 let former_seats = event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect();
-                self.add(BenefitKind::Move, BenefitCase { former_seats, booked: true, ..case });
+                self.add_case(BenefitKind::Move, BenefitCase { former_seats, booked: true, ..case });
             } else if let Event::BookingCancelled(event) = &*act.event {
                 if act.actor.starts_with("operator:") && event.ticket != Ticket::HOUSE {
-                    self.record_freed(BenefitKind::Reassignment, case, &event.showing, &event.freed);
+                    self.record_freed_seats(BenefitKind::Reassignment, case, &event.showing, &event.freed);
                 }
             } else if let Event::TicketsRemoved(event) = &*act.event {
                 let case = BenefitCase { reason: Some(event.reason.clone()), source: event.source, ..case };
                 for hold in event.visits.iter().flat_map(|visit| &visit.released) {
-                    self.record_freed(BenefitKind::Reassignment, case.clone(), &hold.showing, &hold.seats);
+                    self.record_freed_seats(
+                        BenefitKind::Reassignment,
+                        case.clone(),
+                        &hold.showing,
+                        &hold.seats,
+                    );
                 }
                 let visitors = event.visits.iter().filter_map(|visit| history.find(&visit.ticket));
-                self.add(BenefitKind::Removal, case.with_visitors(history, visitors));
+                self.add_case(BenefitKind::Removal, case.with_visitors(history, visitors));
             } else if let Event::VisitorsAdmitted(event) = &*act.event {
                 let visitors = event.admitted.iter().filter_map(|one| history.find(&one.ticket));
-                self.add(BenefitKind::Admission, case.with_visitors(history, visitors));
+                self.add_case(BenefitKind::Admission, case.with_visitors(history, visitors));
             } else if let Event::SourceRuled(event) = &*act.event
                 && event.rule == SourceRule::Exempt
             {
-                self.add(BenefitKind::Exemption, BenefitCase { source: Some(event.source), ..case });
+                self.add_case(BenefitKind::Exemption, BenefitCase { source: Some(event.source), ..case });
             }
         }
     }
@@ -264,7 +279,7 @@ impl<'a> BenefitFinder<'a> {
                     BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
                 case.reason =
                     case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
-                self.add(
+                self.add_case(
                     BenefitKind::StaffBooking,
                     BenefitCase { booked: true, ..case.with_visitors(history, hold.visitor) },
                 );
@@ -277,9 +292,9 @@ impl<'a> BenefitFinder<'a> {
     fn scan_ended_holds(&mut self) {
         let (history, mut ended) = (self.history, BTreeMap::<_, Vec<u32>>::new());
         for hold in history.sales.holds.iter().filter(|hold| hold.visitor.is_none()) {
-            self.holders.entry(hold.showing).or_insert_with(|| history.all_holders(hold.showing));
+            self.holders_by_showing.entry(hold.showing).or_insert_with(|| history.all_holders(hold.showing));
         }
-        for (seat, holders) in self.holders.values().flat_map(|seats| (0..).zip(seats)) {
+        for (seat, holders) in self.holders_by_showing.values().flat_map(|seats| (0..).zip(seats)) {
             for holder in holders.iter().filter(|it| history.sales.hold_by_index(it.hold).visitor.is_none()) {
                 if let Some(until) = holder.until {
                     ended.entry((until, holder.hold)).or_default().push(seat);
@@ -293,7 +308,7 @@ impl<'a> BenefitFinder<'a> {
                 .filter(|act| act.is_by_staff())
                 .or_else(|| self.event_at(hold.created_at()));
             let case = BenefitCase::new(until, act.map_or("", |act| &act.actor));
-            self.freed.push(FreedSeats {
+            self.freed_seats.push(FreedSeats {
                 kind: BenefitKind::Release,
                 case,
                 showing: hold.showing,
@@ -305,13 +320,14 @@ impl<'a> BenefitFinder<'a> {
 
     /// Finds who took each freed seat next.
     fn find_next_holders(&mut self) {
-        let (history, mut freed) = (self.history, std::mem::take(&mut self.freed));
+        let (history, mut freed) = (self.history, std::mem::take(&mut self.freed_seats));
         // Process the latest first, so that a seat that was freed twice before anybody took it is attributed
         // to the second release.
         freed.sort_by_key(|it| std::cmp::Reverse(it.case.offset));
         let mut counted = HashSet::new();
         for FreedSeats { kind, case, showing, seats, is_always_listed: always } in freed {
-            let holders = self.holders.entry(showing).or_insert_with(|| history.all_holders(showing));
+            let holders =
+                self.holders_by_showing.entry(showing).or_insert_with(|| history.all_holders(showing));
             let mut takers = BTreeMap::<_, (bool, Vec<u32>)>::new();
             for seat in seats {
                 let next = holders[seat as usize].iter().find(|holder| holder.from.offset > case.offset);
@@ -326,7 +342,10 @@ impl<'a> BenefitFinder<'a> {
                 if always || visitor.is_some() || taker.is_some() && kind == BenefitKind::Reassignment {
                     let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(case.at));
                     let case = BenefitCase { taken_after_ms, booked, ..case.clone() };
-                    self.add(kind, case.with_seats(history, showing, &seats).with_visitors(history, visitor));
+                    self.add_case(
+                        kind,
+                        case.with_seats(history, showing, &seats).with_visitors(history, visitor),
+                    );
                 }
             }
         }

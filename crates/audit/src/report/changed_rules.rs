@@ -12,7 +12,7 @@ use crate::history::{EventTime, History, TransitionCause};
 
 /// These settings change the pace of the queue for everybody, and staff tune them during a sale. `phases` has
 /// no effect until a phase starts.
-const NEUTRAL_SETTINGS: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
+const SETTINGS_THAT_FAVOUR_NOBODY: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
 /// These settings apply when a visitor joins.
 const JOIN_SETTINGS: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
 const PRICES_SETTING: &str = "prices";
@@ -36,8 +36,10 @@ impl<'a> UnannouncedPeriods<'a> {
         if let Some(last) = self.0.last_mut().filter(|last| last.until.offset == Offset::MAX) {
             last.until = when;
         }
-        let until =
-            EventTime { at: history.closed().unwrap_or(history.last.0).at.max(when.at), offset: Offset::MAX };
+        let until = EventTime {
+            at: history.closed_at().unwrap_or(history.last.0).at.max(when.at),
+            offset: Offset::MAX,
+        };
         self.0.extend(unannounced.map(|(actor, value)| UnannouncedPeriod {
             actor,
             value,
@@ -52,15 +54,15 @@ impl<'a> UnannouncedPeriods<'a> {
     }
 }
 
-fn policy_periods(history: &History) -> BTreeMap<String, UnannouncedPeriods<'_>> {
+fn unannounced_policy_periods(history: &History) -> BTreeMap<String, UnannouncedPeriods<'_>> {
     let (opening, mut all) =
-        (policy::opening_position(history), BTreeMap::<_, UnannouncedPeriods<'_>>::new());
-    let mut announced = policy::settings(&policy::policy_at_opening(history));
-    for policy::SettingChange { act, setting, to, .. } in policy::setting_changes(history) {
-        if NEUTRAL_SETTINGS.contains(&setting.as_str()) {
+        (policy::opening_time_offset(history), BTreeMap::<_, UnannouncedPeriods<'_>>::new());
+    let mut announced = policy::settings_by_name(&policy::policy_at_opening(history));
+    for policy::SettingChange { event: act, setting, to, .. } in policy::setting_changes(history) {
+        if SETTINGS_THAT_FAVOUR_NOBODY.contains(&setting.as_str()) {
             continue;
         }
-        let author = history.policy_author(act);
+        let author = history.policy_change_origin(act);
         if !act.is_by_staff() && author.when.offset < opening {
             announced.insert(setting.clone(), to.clone());
         }
@@ -74,7 +76,7 @@ fn policy_periods(history: &History) -> BTreeMap<String, UnannouncedPeriods<'_>>
     all
 }
 
-fn price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeriods<'_>> {
+fn unannounced_price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeriods<'_>> {
     let edited = history.acts.iter().filter_map(|act| {
         let Event::ShowingChanged(event) = &*act.event else { return None };
         history.halls.find(&event.showing.showing)
@@ -91,7 +93,7 @@ fn price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeriods<'_>> {
 
 /// Returns one case per affected booking, for the briefest change that applied to it.
 pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = BenefitCase> {
-    let (settings, prices) = (policy_periods(history), price_periods(history));
+    let (settings, prices) = (unannounced_policy_periods(history), unannounced_price_periods(history));
     // Collect each visitor's admissions and entries, because `enter_within_s` and `stay_for_s` apply then,
     // before any seat is held.
     let mut entries = BTreeMap::<u32, Vec<EventTime>>::new();

@@ -14,7 +14,7 @@ const MAX_LISTED_VIOLATIONS: usize = 20;
 const MAX_LISTED_CHANGES: usize = 4;
 
 /// Returns the rule that a policy setting belongs to.
-fn rule_of(setting: &str) -> Option<Rule> {
+fn rule_for_setting(setting: &str) -> Option<Rule> {
     Some(match setting {
         "capacity" | "admissions_per_minute" | "only_while_seats_last" => Rule::Capacity,
         "max_seats" | "books_again" => Rule::Shares,
@@ -110,9 +110,9 @@ impl ReportPage<'_> {
 
     fn rule_row(&self, finding: &RuleFinding, changes: &[SettingChange<'_>]) -> Markup {
         let changes: Vec<_> =
-            changes.iter().filter(|it| rule_of(&it.setting) == Some(finding.rule)).collect();
+            changes.iter().filter(|it| rule_for_setting(&it.setting) == Some(finding.rule)).collect();
         let (class, result) = match finding.broken {
-            0 if changes.iter().any(|change| change.act.is_by_staff()) => ("held", "finding-changed"),
+            0 if changes.iter().any(|change| change.event.is_by_staff()) => ("held", "finding-changed"),
             0 => ("held", "finding-held"),
             _ => ("broken", "finding-broken"),
         };
@@ -122,7 +122,7 @@ impl ReportPage<'_> {
                     (self.rule_text(finding.rule))
                     @for change in changes.iter().take(MAX_LISTED_CHANGES) {
                         " " small {
-                            (self.time(change.act.when.at)) ", " (self.actor(&change.act.actor)) ": "
+                            (self.time(change.event.when.at)) ", " (self.actor(&change.event.actor)) ": "
                             (self.describe_change(change))
                         }
                     }
@@ -143,11 +143,13 @@ impl ReportPage<'_> {
     }
 
     pub(super) fn checks_section(&self) -> Markup {
-        let opening = policy::opening_position(self.history);
+        let opening = policy::opening_time_offset(self.history);
         let mut changes = policy::setting_changes(self.history);
         // Ignore a timer's change to `phases`: starting a phase removes it from the list, which changes no
         // announced rule.
-        changes.retain(|it| it.act.when.offset > opening && (it.setting != "phases" || it.act.is_by_staff()));
+        changes.retain(|it| {
+            it.event.when.offset > opening && (it.setting != "phases" || it.event.is_by_staff())
+        });
         let mut findings: Vec<&RuleFinding> = self.figures.rules.iter().collect();
         findings.sort_by_key(|finding| finding.broken == 0);
         let answer =
@@ -157,7 +159,7 @@ impl ReportPage<'_> {
             &answer,
             html! {
                 p.note { (t!(self, "checks-note")) }
-                table.rows.checks_section {
+                table.rows.checks {
                     (self.table_header(&["promise", "shown", "finding"]))
                     tbody {
                         @for finding in findings { (self.rule_row(finding, &changes)) }

@@ -13,7 +13,7 @@ use crate::history::{CurrencyTotals, SeatCounts, TransitionCause, add_totals, cu
 use crate::rule_checker::{AuditTotals, Rule, Violation};
 
 /// Maximum number of examples listed for a violated rule.
-const MAX_EXAMPLES: usize = 10;
+const MAX_VIOLATION_EXAMPLES: usize = 10;
 
 /// The number of violations of one rule, with examples.
 #[derive(Debug, Clone, Serialize)]
@@ -113,7 +113,7 @@ impl ReportFigures {
                     true => format!("offset {}, opening {}", violation.offset, violation.opening),
                     false => violation.to_string(),
                 };
-                of.take(MAX_EXAMPLES).map(example).collect()
+                of.take(MAX_VIOLATION_EXAMPLES).map(example).collect()
             },
         };
         let (sold_out_at, stock) = (history.sold_out_at(), history.seat_counts(None));
@@ -134,7 +134,7 @@ impl ReportFigures {
         let buyers = history.buyer_count();
         let count = |these: &[bool]| these.iter().filter(|is| **is).count();
         let stock = stock.last().copied().unwrap_or_default();
-        let [payments, kept, house, back, refunded] = payments(report);
+        let [payments, kept, house, back, refunded] = payment_totals(report);
         let (last, chain) = history.last;
         let mut figures = Self {
             opening: history.opening.as_ref().map(ToString::to_string).unwrap_or_default(),
@@ -183,7 +183,7 @@ impl ReportFigures {
 }
 
 /// Returns the totals `payments`, `kept`, `house`, `back` and `refunded` of [`ReportFigures`], in that order.
-fn payments(report: &Report<'_>) -> [PaymentTotals; 5] {
+fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
     let (history, sales) = (report.history, &report.history.sales);
     let [mut all, mut kept, mut house, mut back, mut refunded] = <[PaymentTotals; 5]>::default();
     for booking in &sales.bookings {

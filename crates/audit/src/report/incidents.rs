@@ -9,7 +9,7 @@ use super::{MAX_TABLE_ROWS, ReportPage};
 
 impl ReportPage<'_> {
     pub(super) fn incidents_section(&self) -> Markup {
-        let during = self.figures.outages.iter().filter(|outage| outage.from >= self.opened);
+        let during = self.figures.outages.iter().filter(|outage| outage.from >= self.opened_at);
         let outages: Vec<&Outage> = during.collect();
         let in_vain =
             t!(self, "wrong-in-vain", visitors = self.count_with_unit("visitors", self.figures.in_vain));

@@ -12,19 +12,19 @@ use crate::history::TransitionCause;
 use crate::rule_checker::Rule;
 
 /// Maximum number of dots in a scatter plot. More would merge into a grey cloud.
-const MAX_DOTS: usize = 2_000;
+const MAX_SCATTER_PLOT_DOTS: usize = 2_000;
 
 /// Returns n such that plotting every nth of `all` points stays within `MAX_DOTS`.
 fn sampling_step(all: usize) -> usize {
-    all.div_ceil(MAX_DOTS).max(1)
+    all.div_ceil(MAX_SCATTER_PLOT_DOTS).max(1)
 }
 
 /// One admission, with the time at which the visitor's turn first came.
 struct Admission {
     number: u32,
-    at: Timestamp,
+    admitted_at: Timestamp,
     due_at: Timestamp,
-    missed: bool,
+    had_missed_turn: bool,
 }
 
 #[allow(clippy::cast_precision_loss, reason = "millions")]
@@ -83,7 +83,12 @@ impl ReportPage<'_> {
             }
             let turn = reached.partition_point(|(last, _)| *last < number);
             let turn = reached.get(turn).map_or(at, |(_, turn)| *turn);
-            admissions.push(Admission { number, at, due_at: turn, missed: missed[visitor] });
+            admissions.push(Admission {
+                number,
+                admitted_at: at,
+                due_at: turn,
+                had_missed_turn: missed[visitor],
+            });
         }
         admissions
     }
@@ -91,12 +96,13 @@ impl ReportPage<'_> {
     pub(super) fn order_section(&self) -> Markup {
         let admissions = self.admissions();
         let (Some(first), Some(last)) = (admissions.first(), admissions.last()) else { return html! {} };
-        let axis = TimeAxis::new(self.opened, first.at.min(self.opened), last.at);
+        let axis = TimeAxis::new(self.opened_at, first.admitted_at.min(self.opened_at), last.admitted_at);
         let max_number =
             f64::from(admissions.iter().map(|admission| admission.number).max().unwrap_or(1).max(1));
-        let late = |admission: &&Admission| admission.at > admission.due_at;
-        let point =
-            |admission: &Admission| (axis.x_of(admission.at), max_number - f64::from(admission.number));
+        let late = |admission: &&Admission| admission.admitted_at > admission.due_at;
+        let point = |admission: &Admission| {
+            (axis.x_of(admission.admitted_at), max_number - f64::from(admission.number))
+        };
         let drawn = sampling_step(admissions.len());
         let some = || admissions.iter().step_by(drawn);
         let tail = |admission: &Admission| {
@@ -104,17 +110,18 @@ impl ReportPage<'_> {
             format!(
                 "M{} {y}H{}",
                 format_coordinate(axis.x_of(admission.due_at)),
-                format_coordinate(axis.x_of(admission.at))
+                format_coordinate(axis.x_of(admission.admitted_at))
             )
         };
-        let tails =
-            |missed: bool| some().filter(late).filter(|it| it.missed == missed).map(tail).collect::<String>();
+        let tails = |missed: bool| {
+            some().filter(late).filter(|it| it.had_missed_turn == missed).map(tail).collect::<String>()
+        };
         let shapes = html! {
             (path_element("tail", &tails(false))) (path_element("tail missed", &tails(true)))
             (path_element("dot", &dots_path(some().map(point))))
         };
         let later = admissions.iter().filter(late).count();
-        let missed = admissions.iter().filter(late).filter(|admission| admission.missed).count();
+        let missed = admissions.iter().filter(late).filter(|admission| admission.had_missed_turn).count();
         self.section(
             "order",
             &self.rule_heading(Rule::Order),

@@ -17,20 +17,20 @@ pub(super) fn format_coordinate(value: f64) -> String {
 pub(super) struct TimeAxis {
     pub(super) from: f64,
     pub(super) to: f64,
-    opened: Timestamp,
+    opened_at: Timestamp,
 }
 
 /// Round intervals between time axis labels, in seconds.
 const TICK_STEPS_S: [i64; 17] =
     [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400, 604_800, 2_592_000];
-const DAY_S: i64 = 86_400;
+const SECONDS_PER_DAY: i64 = 86_400;
 /// The minimum axis width: ten seconds, in hundredths of a second.
 const MIN_AXIS_WIDTH: f64 = 1_000.0;
 
 impl TimeAxis {
     pub(super) fn new(opened: Timestamp, from: Timestamp, to: Timestamp) -> Self {
         let (from, to) = (ms_to_centiseconds(from.ms_since(opened)), ms_to_centiseconds(to.ms_since(opened)));
-        Self { from, to: to.max(from + MIN_AXIS_WIDTH), opened }
+        Self { from, to: to.max(from + MIN_AXIS_WIDTH), opened_at: opened }
     }
 
     /// Shortens the axis to end shortly after the 99th percentile of `times`.
@@ -49,12 +49,12 @@ impl TimeAxis {
 
     /// Returns the x coordinate of a time.
     pub(super) fn x_of(&self, time: Timestamp) -> f64 {
-        ms_to_centiseconds(time.ms_since(self.opened))
+        ms_to_centiseconds(time.ms_since(self.opened_at))
     }
 
     /// Returns the time at the right end of the axis.
     pub(super) fn end(&self) -> Timestamp {
-        Timestamp(self.opened.0 + centiseconds_to_ms(self.to))
+        Timestamp(self.opened_at.0 + centiseconds_to_ms(self.to))
     }
 
     pub(super) fn contains(&self, time: Timestamp) -> bool {
@@ -62,7 +62,7 @@ impl TimeAxis {
     }
 
     /// The position of a time, from 0 at the left edge to 1 at the right edge.
-    pub(super) fn fraction_of(&self, time: Timestamp) -> f64 {
+    pub(super) fn width_fraction_of(&self, time: Timestamp) -> f64 {
         (self.x_of(time) - self.from) / self.width()
     }
 
@@ -77,29 +77,29 @@ impl TimeAxis {
         // The number of labels that fit depends on their format: `20:27:26`, `20:27` or `2026-12-15`.
         let max_ticks = |step: i64| match step {
             ..60 => 7,
-            60..DAY_S => 9,
+            60..SECONDS_PER_DAY => 9,
             _ => 4,
         };
         let step = TICK_STEPS_S.into_iter().find(|step| width / step <= max_ticks(*step));
-        let step = step.unwrap_or((width / DAY_S / 4 + 1) * DAY_S);
-        let begin = self.opened.0 + centiseconds_to_ms(self.from);
-        let zone = clock.offset_s(self.opened) * 1_000;
+        let step = step.unwrap_or((width / SECONDS_PER_DAY / 4 + 1) * SECONDS_PER_DAY);
+        let begin = self.opened_at.0 + centiseconds_to_ms(self.from);
+        let zone = clock.offset_s(self.opened_at) * 1_000;
         let first = (begin + zone).div_euclid(step * 1_000) * step * 1_000 - zone;
         let ticks = (0..=max_ticks(step) + 1).map(|nth| Timestamp(first + nth * step * 1_000));
         let tick = |nth: usize, at: Timestamp| {
             let text = match step {
                 ..60 => clock.time(at),
-                60..DAY_S => clock.minute(at),
+                60..SECONDS_PER_DAY => clock.minute(at),
                 _ => clock.day(at),
             };
-            let anchor = match self.fraction_of(at) {
+            let anchor = match self.width_fraction_of(at) {
                 ..0.05 => "start",
                 0.95.. => "end",
                 _ => "middle",
             };
             // Narrow screens show only every third label.
             let class = if nth.is_multiple_of(3) { "soft" } else { "soft wide" };
-            label(self.fraction_of(at), y + 20, class, anchor, &text)
+            label(self.width_fraction_of(at), y + 20, class, anchor, &text)
         };
         html! {
             line.base x1="0" x2="100%" y1=(y) y2=(y) {}
@@ -118,7 +118,7 @@ fn centiseconds_to_ms(hundredths: f64) -> i64 {
     hundredths as i64 * 10
 }
 
-pub(super) fn percent(share: f64) -> String {
+pub(super) fn format_percent(share: f64) -> String {
     format!("{:.2}%", share * 100.0)
 }
 
@@ -137,7 +137,7 @@ pub(super) fn plot(height: u32, label: &str, inside: Markup) -> Markup {
 
 /// Renders text in a chart, at the fraction `share` of its width.
 pub(super) fn label(share: f64, y: u32, class: &str, anchor: &str, says: &str) -> Markup {
-    html! { text x=(percent(share)) y=(y) class=(class) text-anchor=(anchor) { (says) } }
+    html! { text x=(format_percent(share)) y=(y) class=(class) text-anchor=(anchor) { (says) } }
 }
 
 /// Returns the SVG path of a step line, in which a count keeps its value until the next point.

@@ -11,13 +11,13 @@ use crate::history::{History, OpeningEvent};
 
 /// The change of one policy setting by one event. A setting that is switched off is null.
 pub(super) struct SettingChange<'a> {
-    pub(super) act: &'a OpeningEvent,
+    pub(super) event: &'a OpeningEvent,
     pub(super) setting: String,
     pub(super) from: Value,
     pub(super) to: Value,
 }
 
-pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
+pub(super) fn settings_by_name(policy: &Policy) -> BTreeMap<String, Value> {
     // The pattern has no `..`, so a new setting does not compile until you decide here how its default is
     // reported. Also classify it in `changed_rules.rs` and `checks.rs`, which list settings by name.
     let Policy {
@@ -61,14 +61,14 @@ pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
 }
 
 /// Returns the log offset at which the opening time was reached. With a beacon, admissions start later.
-pub(super) fn opening_position(history: &History) -> Offset {
+pub(super) fn opening_time_offset(history: &History) -> Offset {
     let opens = |act: &&OpeningEvent| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
     history.acts.iter().find(opens).map_or(Offset::MAX, |act| act.when.offset)
 }
 
 /// Returns the policy at opening time, or the latest policy if the opening has not opened yet.
 pub(super) fn policy_at_opening(history: &History) -> Policy {
-    let opening = opening_position(history);
+    let opening = opening_time_offset(history);
     let before = history.policies().take_while(|(when, _)| when.offset < opening);
     before.last().map(|(_, policy)| policy.clone()).unwrap_or_default()
 }
@@ -82,12 +82,12 @@ pub(super) fn setting_changes(history: &History) -> Vec<SettingChange<'_>> {
         else {
             continue;
         };
-        let after = settings(policy);
+        let after = settings_by_name(policy);
         let Some(before) = current.replace(after.clone()) else { continue };
         for setting in before.keys().chain(after.keys()).collect::<BTreeSet<_>>() {
             let [from, to] = [&before, &after].map(|all| all.get(setting).cloned().unwrap_or_default());
             if from != to {
-                changes.push(SettingChange { act, setting: setting.clone(), from, to });
+                changes.push(SettingChange { event: act, setting: setting.clone(), from, to });
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::history::History;
 
 /// Maximum number of runs of consecutive queue numbers that the page lists per removal. The JSON figures have
 /// all numbers.
-const MAX_LISTED_RUNS: usize = 100;
+const MAX_LISTED_NUMBER_RANGES: usize = 100;
 
 /// One removal of tickets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -103,7 +103,7 @@ impl ReportPage<'_> {
             html! {
                 th scope="row" { (self.time(ruling.at)) }
                 td { (self.actor(&ruling.actor)) }
-                td { (self.source_rule(ruling.source, ruling.rule)) }
+                td { (self.describe_source_rule(ruling.source, ruling.rule)) }
             }
         };
         self.section("removals", &answer, html! {
@@ -128,26 +128,30 @@ impl ReportPage<'_> {
             td {
                 (self.count_with_unit("tickets", removal.tickets))
                 @if let Some(source) = &removal.source { " (" (t!(self, "source")) " " (hash_markup(source)) ")" }
-                br; small { (self.queue_numbers(&removal.numbers)) }
+                br; small { (self.format_queue_numbers(&removal.numbers)) }
             }
         }
     }
 
     /// Formats queue numbers as ranges, such as `Numbers: 3, 7–12`.
-    fn queue_numbers(&self, numbers: &[u32]) -> String {
+    fn format_queue_numbers(&self, numbers: &[u32]) -> String {
         let mut runs = numbers.chunk_by(|one, next| next - one == 1);
-        let listed = runs.by_ref().take(MAX_LISTED_RUNS).map(|run| match run {
+        let listed = runs.by_ref().take(MAX_LISTED_NUMBER_RANGES).map(|run| match run {
             [first, .., last] => format!("{first}–{last}"),
             _ => run.iter().map(ToString::to_string).collect(),
         });
         let listed = listed.collect::<Vec<_>>().join(", ");
         match numbers {
             [] => t!(self, "removal-no-numbers"),
-            _ => t!(self, "removal-numbers", list = self.and_more(listed, runs.map(<[u32]>::len).sum())),
+            _ => t!(
+                self,
+                "removal-numbers",
+                list = self.with_remaining_count(listed, runs.map(<[u32]>::len).sum())
+            ),
         }
     }
 
-    pub(super) fn source_rule(&self, source: Source, rule: SourceRule) -> String {
+    pub(super) fn describe_source_rule(&self, source: Source, rule: SourceRule) -> String {
         t!(self, &format!("source-{}", api_name(&rule)), source = source.to_string())
     }
 }

@@ -16,7 +16,7 @@ use crate::rule_checker::{Rule, ViolationKind};
 const MAX_DRAWN_HALLS: usize = 12;
 const MAX_DRAWN_SEATS: usize = 30_000;
 /// Number of half-second buckets in the histogram of times between two holders of a seat.
-const GAP_BUCKETS: usize = 60;
+const GAP_HISTOGRAM_BUCKET_COUNT: usize = 60;
 
 impl ReportPage<'_> {
     /// Returns the largest showings that fit the drawing limits, in their original order.
@@ -41,7 +41,7 @@ impl ReportPage<'_> {
                         p { (t!(self, "halls-caption"))
                             @if rest > 0 { " " (t!(self, "halls-more", n = rest)) } }
                     }
-                    ul.halls_figure { @for (at, shown) in drawn { (self.hall_map(at, shown)) } }
+                    ul.halls { @for (at, shown) in drawn { (self.hall_map(at, shown)) } }
                 }
             }
         }
@@ -118,7 +118,7 @@ impl ReportPage<'_> {
         self.section("seats", &self.rule_heading(Rule::Seats), html! {
             @if !wanted.is_empty() {
                 (figure(&t!(self, "wanted-title"), &t!(self, "wanted-caption"), html! {
-                    ul.halls_figure.demand_map { @for hall in &wanted { (hall) } }
+                    ul.halls.wanted { @for hall in &wanted { (hall) } }
                 }))
             }
             @if let Some((holders, showing, seat)) = busiest { (self.holders_chart(holders, showing, seat)) }
@@ -168,7 +168,7 @@ impl ReportPage<'_> {
     fn holders_chart(&self, holders: &[SeatHolder], showing: u32, seat: u32) -> Markup {
         let [first, .., last] = holders else { return html! {} };
         let end = last.until.map_or(Timestamp(last.from.at.0 + 60_000), |until| until.at);
-        let axis = TimeAxis::new(self.opened, first.from.at, end);
+        let axis = TimeAxis::new(self.opened_at, first.from.at, end);
         let (mut held, mut booked, mut names) = (String::new(), String::new(), Vec::new());
         for holder in holders {
             let until = holder.until.map_or(axis.end(), |until| until.at);
@@ -181,7 +181,7 @@ impl ReportPage<'_> {
             };
             held += &bar(holder.from.at);
             booked.extend(holder.booked.map(|booked| bar(booked.at.min(until))));
-            let (from, to) = (axis.fraction_of(holder.from.at), axis.fraction_of(until));
+            let (from, to) = (axis.width_fraction_of(holder.from.at), axis.width_fraction_of(until));
             let name = match self.history.sales.hold_by_index(holder.hold).visitor {
                 Some(visitor) => self.history.visitors[visitor as usize].number.to_string(),
                 None => t!(self, "staff"),
@@ -189,7 +189,7 @@ impl ReportPage<'_> {
             // Only bars that are wider than their label get one.
             if to - from > 0.08 {
                 let middle = f64::midpoint(from, to);
-                let is_dark = holder.booked.is_some_and(|booked| axis.fraction_of(booked.at) < middle);
+                let is_dark = holder.booked.is_some_and(|booked| axis.width_fraction_of(booked.at) < middle);
                 let class =
                     [if is_dark { "inverse" } else { "" }, if to - from > 0.16 { "" } else { "wide" }];
                 names.push(label(middle, 22, class.join(" ").trim(), "middle", &name));
@@ -220,7 +220,7 @@ impl ReportPage<'_> {
         if gaps.is_empty() {
             return html! {};
         }
-        let mut buckets = [0_u32; GAP_BUCKETS];
+        let mut buckets = [0_u32; GAP_HISTOGRAM_BUCKET_COUNT];
         for gap in &gaps {
             if let Some(bucket) = usize::try_from(gap / 500).ok().and_then(|bucket| buckets.get_mut(bucket)) {
                 *bucket += 1;

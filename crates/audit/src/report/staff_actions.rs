@@ -132,7 +132,7 @@ impl ReportPage<'_> {
                 )
             }
             Event::PolicyChanged(_) => {
-                let own = changes.iter().filter(|change| change.act.when == act.when);
+                let own = changes.iter().filter(|change| change.event.when == act.when);
                 t!(
                     self,
                     "act-policy",
@@ -216,7 +216,7 @@ impl ReportPage<'_> {
                 text = Some(event.reason.as_str());
                 t!(self, "act-removed", tickets = self.count_with_unit("tickets", event.visits.len()))
             }
-            Event::SourceRuled(event) => self.source_rule(event.source, event.rule),
+            Event::SourceRuled(event) => self.describe_source_rule(event.source, event.rule),
             other @ (Event::OpeningScheduled(_)
             | Event::OpeningOpened(_)
             | queue_events!()

@@ -7,22 +7,22 @@ use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
 use super::drawing::HallDrawing;
-use super::plot::{TimeAxis, area_path, label, path_element, percent, plot, step_line_path};
+use super::plot::{TimeAxis, area_path, format_percent, label, path_element, plot, step_line_path};
 use super::staff_actions::staff_events;
 use super::{ReportPage, figure};
 use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 
 /// The time axis is split into this many slots, and the staff actions in a slot share one badge. A badge fits
 /// its slot even on a phone, and the text is in a legend, so labels cannot overlap.
-const BADGE_SLOTS: u32 = 8;
+const BADGE_SEGMENT_COUNT: u32 = 8;
 /// Maximum number of vertical lines that mark staff actions.
 const MAX_MARKER_LINES: f64 = 200.0;
 /// Maximum number of points in a chart line.
 const MAX_LINE_POINTS: usize = 240;
 /// Number of small pictures that show a hall filling up.
-const SNAPSHOT_COUNT: i64 = 6;
+const HALL_PICTURE_COUNT: i64 = 6;
 /// A hall with more seats than this is too large for a small picture.
-const MAX_SNAPSHOT_SEATS: usize = 3_000;
+const MAX_HALL_PICTURE_SEATS: usize = 3_000;
 
 /// The numbers of visitors in each stage at one point in time.
 #[derive(Debug, Clone, Copy, Default)]
@@ -33,7 +33,7 @@ struct VisitorCounts {
     /// Number of visitors who were admitted at least once.
     admitted: u32,
     /// Number of visitors who are admitted or inside.
-    in_window: u32,
+    in_seat_window: u32,
 }
 
 #[allow(clippy::cast_precision_loss, reason = "millions")]
@@ -56,12 +56,12 @@ impl ReportPage<'_> {
         let steps = &self.history.steps;
         let at = |part: usize| steps.get((steps.len() * part / 1_000).min(steps.len().saturating_sub(1)));
         let (Some(first), Some(last)) = (at(3), at(997)) else {
-            return TimeAxis::new(self.opened, self.opened, self.history.last.0.at);
+            return TimeAxis::new(self.opened_at, self.opened_at, self.history.last.0.at);
         };
-        let from = first.when.at.min(self.opened);
+        let from = first.when.at.min(self.opened_at);
         let last = last.when.at.max(self.figures.sold_out_at.unwrap_or_default());
         let margin = last.ms_since(from) / 30;
-        TimeAxis::new(self.opened, from, Timestamp(last.0 + margin))
+        TimeAxis::new(self.opened_at, from, Timestamp(last.0 + margin))
     }
 
     fn visitor_counts(&self) -> Vec<(Timestamp, VisitorCounts)> {
@@ -76,7 +76,8 @@ impl ReportPage<'_> {
                 now.admitted += 1;
             }
             now.dropped_out += u32::from(step.became.is_final() && !before.is_final() && !*called);
-            now.in_window = now.in_window + u32::from(chooses(step.became)) - u32::from(chooses(*before));
+            now.in_seat_window =
+                now.in_seat_window + u32::from(chooses(step.became)) - u32::from(chooses(*before));
             *before = step.became;
             match series.last_mut().filter(|(at, _)| *at == step.when.at) {
                 Some((_, last)) => *last = now,
@@ -141,16 +142,19 @@ impl ReportPage<'_> {
     fn staff_markers(&self, axis: &TimeAxis, bottom: u32) -> (Markup, Markup) {
         let acts: Vec<(usize, &OpeningEvent)> =
             (1..).zip(staff_events(self.history)).filter(|(_, act)| axis.contains(act.when.at)).collect();
-        let slots = f64::from(BADGE_SLOTS);
-        let slot = |act: &OpeningEvent| (axis.fraction_of(act.when.at) * slots).floor().min(slots - 1.0);
+        let slots = f64::from(BADGE_SEGMENT_COUNT);
+        let slot =
+            |act: &OpeningEvent| (axis.width_fraction_of(act.when.at) * slots).floor().min(slots - 1.0);
         let (mut marks, mut legend) = (Vec::new(), Vec::new());
         for group in acts.chunk_by(|one, next| slot(one.1) == slot(next.1)) {
             let (first, last) = (group[0].0, group[group.len() - 1].0);
-            let x = percent((slot(group[0].1) + 0.5) / slots);
+            let x = format_percent((slot(group[0].1) + 0.5) / slots);
             let mut lines: Vec<_> = group
                 .iter()
                 .map(|(_, act)| {
-                    percent((axis.fraction_of(act.when.at) * MAX_MARKER_LINES).round() / MAX_MARKER_LINES)
+                    format_percent(
+                        (axis.width_fraction_of(act.when.at) * MAX_MARKER_LINES).round() / MAX_MARKER_LINES,
+                    )
                 })
                 .collect();
             lines.dedup();
@@ -181,14 +185,14 @@ impl ReportPage<'_> {
     fn occupancy_chart(&self, axis: &TimeAxis, people: &[(Timestamp, VisitorCounts)]) -> Markup {
         let limits: Vec<(Timestamp, u32)> =
             self.history.policies().map(|(from, policy)| (from.at, policy.capacity)).collect();
-        let peak = people.iter().map(|(_, now)| now.in_window).max().unwrap_or(0);
+        let peak = people.iter().map(|(_, now)| now.in_seat_window).max().unwrap_or(0);
         // Scale to the capacity only if it is near the actual numbers, because a much higher one would
         // flatten the chart.
         let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= peak * 4).max();
         let high = f64::from(near.unwrap_or(0).max(peak).max(1));
         let inside: Vec<(f64, f64)> = downsample(people)
             .iter()
-            .map(|(at, now)| (axis.x_of(*at), high - f64::from(now.in_window)))
+            .map(|(at, now)| (axis.x_of(*at), high - f64::from(now.in_seat_window)))
             .collect();
         let mut limit = String::new();
         for (at, (from, capacity)) in limits.iter().enumerate() {
@@ -233,7 +237,7 @@ impl ReportPage<'_> {
         let sales = &self.history.sales;
         let small = (0_u32..)
             .zip(&self.history.halls.showings)
-            .filter(|(_, shown)| shown.hall.seats.len() <= MAX_SNAPSHOT_SEATS);
+            .filter(|(_, shown)| shown.hall.seats.len() <= MAX_HALL_PICTURE_SEATS);
         let Some((at, shown)) =
             small.max_by_key(|(at, shown)| (shown.hall.seats.len(), std::cmp::Reverse(*at)))
         else {
@@ -247,9 +251,10 @@ impl ReportPage<'_> {
         let mut free = String::new();
         (0..).take(shown.hall.seats.len()).for_each(|seat| drawing.append_bars(&[seat], &mut free));
         let (mut booked, mut next) = (0, bookings.iter().peekable());
-        let frames = (1..=SNAPSHOT_COUNT).map(|frame| {
-            let until =
-                Timestamp(first.when.at.0 + last.when.at.ms_since(first.when.at) * frame / SNAPSHOT_COUNT);
+        let frames = (1..=HALL_PICTURE_COUNT).map(|frame| {
+            let until = Timestamp(
+                first.when.at.0 + last.when.at.ms_since(first.when.at) * frame / HALL_PICTURE_COUNT,
+            );
             let mut path = String::new();
             while let Some(booking) = next.next_if(|booking| booking.when.at <= until) {
                 booked += booking.booked_seats().count();
@@ -265,10 +270,6 @@ impl ReportPage<'_> {
             html! { li { (drawing.svg(&says, shapes)) b { (self.clock.time(until)) } " " small { (says) } } }
         });
         let title = t!(self, "film-title", showing = self.showing_name(at));
-        figure(
-            &title,
-            &t!(self, "film-caption"),
-            html! { ol.hall_snapshots { @for frame in frames { (frame) } } },
-        )
+        figure(&title, &t!(self, "film-caption"), html! { ol.film { @for frame in frames { (frame) } } })
     }
 }

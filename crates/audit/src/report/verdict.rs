@@ -23,7 +23,7 @@ impl ReportPage<'_> {
                         span { (t!(self, "verdict-unprovable", n = self.figures.unprovable.len())) }
                     }
                 }
-                p.summary_sentences { (self.summary_sentences().join(" ")) }
+                p.lead { (self.summary_sentences().join(" ")) }
                 @if let Some(warning) = self.draw_warning() {
                     p.notice { b { (t!(self, "notice-draw")) } " " (t!(self, warning)) }
                 }
@@ -43,7 +43,7 @@ impl ReportPage<'_> {
     fn summary_sentences(&self) -> Vec<String> {
         let figures = &self.figures;
         let (date, time) =
-            (self.clock.date(self.opened, self.report.language), self.clock.minute(self.opened));
+            (self.clock.date(self.opened_at, self.report.language), self.clock.minute(self.opened_at));
         let (is_open, is_closed) = (
             self.first_event_of_kind("OpeningOpened").is_some(),
             self.first_event_of_kind("OpeningClosed").is_some(),

@@ -19,19 +19,19 @@ const MAX_BURST_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
 /// Release 0.3.0 allowed quiet intervals only for visitors with at least this many ahead, so numbers up to
 /// this were never quiet.
-const MAX_NEVER_QUIET_NUMBER: u32 = 500;
+const MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES: u32 = 500;
 
 /// The state of the admission rate limit, and the serving number.
 #[derive(Debug, Default)]
 pub(super) struct AdmissionRate {
     serving_number: u32,
     /// The earliest time at which the rate limit allows the next admission.
-    pub(super) next_at: Timestamp,
-    last_at: Option<Timestamp>,
+    pub(super) next_admission_at: Timestamp,
+    last_admission_at: Option<Timestamp>,
 }
 
 /// The time that `count` admissions take at a rate, rounded up.
-fn duration_ms(count: usize, per_minute: u32) -> i64 {
+fn admissions_duration_ms(count: usize, per_minute: u32) -> i64 {
     let per_minute = i64::from(per_minute.max(1));
     (i64::from(saturating_u32(count)) * MINUTE_MS + per_minute - 1) / per_minute
 }
@@ -40,20 +40,23 @@ impl AdmissionRate {
     /// Brings the next admission forward if the new policy has a faster rate.
     pub(super) fn apply_policy(&mut self, policy: &Policy, at: Timestamp) {
         if let Some(per_minute) = policy.admissions_per_minute {
-            self.next_at = self.next_at.min(Timestamp(at.0.saturating_add(duration_ms(1, per_minute))));
+            self.next_admission_at = self
+                .next_admission_at
+                .min(Timestamp(at.0.saturating_add(admissions_duration_ms(1, per_minute))));
         }
     }
 
     /// Returns how many admissions the rate allows at `at`, and when it allows the next one after `count`
     /// admissions.
-    fn allowance(&self, policy: &Policy, at: Timestamp, count: usize) -> (usize, Timestamp) {
+    fn admission_allowance(&self, policy: &Policy, at: Timestamp, count: usize) -> (usize, Timestamp) {
         let Some(per_minute) = policy.admissions_per_minute else { return (usize::MAX, at) };
-        let catch_up_ms = (MAX_BURST_MS - duration_ms(1, per_minute)).max(MIN_ADMISSION_INTERVAL_MS);
-        let from = self.next_at.max(Timestamp(at.0.saturating_sub(catch_up_ms)));
+        let catch_up_ms =
+            (MAX_BURST_MS - admissions_duration_ms(1, per_minute)).max(MIN_ADMISSION_INTERVAL_MS);
+        let from = self.next_admission_at.max(Timestamp(at.0.saturating_sub(catch_up_ms)));
         let allowed = if at < from { 0 } else { 1 + at.ms_since(from) * i64::from(per_minute) / MINUTE_MS };
         (
             usize::try_from(allowed).unwrap_or(0),
-            Timestamp(from.0.saturating_add(duration_ms(count, per_minute))),
+            Timestamp(from.0.saturating_add(admissions_duration_ms(count, per_minute))),
         )
     }
 }
@@ -64,7 +67,7 @@ impl SaleState {
         for admitted in &event.admitted {
             self.admit(check, event, admitted.ticket, admitted.number);
         }
-        let (taken, capacity) = (saturating_u32(self.tickets.slots.len()), self.policy.capacity);
+        let (taken, capacity) = (saturating_u32(self.tickets.window_places.len()), self.policy.capacity);
         if taken > capacity {
             check.report(ViolationKind::OverCapacity { taken, capacity });
         }
@@ -78,7 +81,7 @@ impl SaleState {
         let last = event.admitted.last().map_or(0, |last| last.number);
         self.admission_rate.serving_number = self.admission_rate.serving_number.max(last);
         check.expect_field("serving_number", &event.serving_number, &self.admission_rate.serving_number);
-        self.admission_rate.next_at = event.next_admission_at;
+        self.admission_rate.next_admission_at = event.next_admission_at;
     }
 
     /// Checks how many visitors an event admits. Staff may admit during a pause, and beyond the rate and the
@@ -91,26 +94,31 @@ impl SaleState {
             check.require_actor(&[ActorKind::Operator]);
             let is_running = admits.contains(&self.state) || self.state == OpeningState::Paused;
             check.require(is_running, "an opening that is open, paused or draining");
-            check.expect_time("next_admission_at", event.next_admission_at, self.admission_rate.next_at);
-            return self.claim_id(check, admission.0.as_bytes());
+            check.expect_time(
+                "next_admission_at",
+                event.next_admission_at,
+                self.admission_rate.next_admission_at,
+            );
+            return self.mark_id_used(check, admission.0.as_bytes());
         }
         check.require_actor(&[ActorKind::Timer]);
         check.require(admits.contains(&self.state), "an opening that is open or draining");
-        let last_at = self.admission_rate.last_at.replace(check.at);
+        let last_at = self.admission_rate.last_admission_at.replace(check.at);
         let is_spaced = last_at.is_none_or(|last_at| check.at.ms_since(last_at) >= MIN_ADMISSION_INTERVAL_MS);
         check.require(is_spaced, "100 ms since the last automatic admission");
-        let (allowed, next_at) = self.admission_rate.allowance(&self.policy, check.at, count);
+        let (allowed, next_at) = self.admission_rate.admission_allowance(&self.policy, check.at, count);
         check.require(count <= allowed, "room under `admissions_per_minute`");
         check.expect_time("next_admission_at", event.next_admission_at, next_at);
-        let free = (self.policy.capacity as usize).saturating_sub(self.tickets.slots.len());
+        let free = (self.policy.capacity as usize).saturating_sub(self.tickets.window_places.len());
         let max_count = self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
         // An event has a single deadline, so it cannot mix waitlisted visitors with others.
-        let next = self.tickets.present.iter().take(max_count);
+        let next = self.tickets.present_by_number.iter().take(max_count);
         let mut due = next.take_while(|(_, at)| self.tickets.list[**at].is_waitlisted == event.waitlist);
         if let Some((left_out, _)) = due.nth(count) {
-            check.excused_as_quiet = check.allows_quiet && *left_out > MAX_NEVER_QUIET_NUMBER;
-            check.require(check.excused_as_quiet, "everybody whose turn it is");
+            check.is_excused_by_heartbeat_pause =
+                check.allows_heartbeat_pauses && *left_out > MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES;
+            check.require(check.is_excused_by_heartbeat_pause, "everybody whose turn it is");
         }
     }
 
@@ -126,7 +134,9 @@ impl SaleState {
         } else if number != told {
             check.report(ViolationKind::WrongNumber { ticket, told, number });
         }
-        if let Some(first) = self.tickets.present.keys().next().copied().filter(|first| *first < number) {
+        if let Some(first) =
+            self.tickets.present_by_number.keys().next().copied().filter(|first| *first < number)
+        {
             check.report(ViolationKind::Inversion { admitted: number, first });
         }
         check.expect_field("waitlist", &event.waitlist, &entry.is_waitlisted);
@@ -136,7 +146,7 @@ impl SaleState {
             check.report(ViolationKind::WaitlistAdmission { ticket, until });
         }
         self.set_state(check, at, TicketState::Admitted);
-        self.assign_slot(at, ticket, event.enter_by);
+        self.assign_window_place(at, ticket, event.enter_by);
     }
 
     pub(super) fn on_admissions_expired(&mut self, check: &mut EventCheck<'_>, event: &AdmissionsExpired) {
@@ -144,9 +154,9 @@ impl SaleState {
         let (mut away, mut spent) = (Vec::new(), Vec::new());
         let due = self.tickets.entry_deadlines.iter().take_while(|(deadline, _)| *deadline <= check.at);
         for (_, at) in due.take(MAX_ITEMS_PER_EVENT) {
-            let keeps_place = u32::from(self.tickets.list[*at].misses) < self.policy.misses;
+            let keeps_place = u32::from(self.tickets.list[*at].missed_admission_count) < self.policy.misses;
             let list = if keeps_place { &mut away } else { &mut spent };
-            list.extend(self.tickets.slots.get(at).map(|slot| slot.ticket));
+            list.extend(self.tickets.window_places.get(at).map(|slot| slot.ticket));
         }
         check.require(!away.is_empty() || !spent.is_empty(), "an admission whose time is over");
         check.expect_field("away", &event.away, &away);
@@ -157,14 +167,14 @@ impl SaleState {
                 let Some(at) = self.tickets.find(ticket) else { continue };
                 self.check_deadline_passed(check, at, DeadlineKind::Entry);
                 self.set_state(check, at, state);
-                let misses = &mut self.tickets.list[at].misses;
+                let misses = &mut self.tickets.list[at].missed_admission_count;
                 *misses = misses.saturating_add(1);
             }
         }
     }
 
     fn check_deadline_passed(&self, check: &mut EventCheck<'_>, at: u32, time: DeadlineKind) {
-        if let Some(slot) = self.tickets.slots.get(&at).filter(|slot| slot.deadline > check.at) {
+        if let Some(slot) = self.tickets.window_places.get(&at).filter(|slot| slot.deadline > check.at) {
             check.report(ViolationKind::TooEarly { ticket: slot.ticket, time, until: slot.deadline });
         }
     }
@@ -223,7 +233,7 @@ impl SaleState {
     ) -> Option<()> {
         check.totals.entered += 1;
         let (ticket, at) = (event.ticket, self.tickets.find(&event.ticket));
-        if !(check.is_legacy && check.actor_kind == ActorKind::Merchant) {
+        if !(check.is_legacy_release && check.actor_kind == ActorKind::Merchant) {
             check.require_actor(&[ActorKind::visitor(&ticket)]);
         }
         self.require_not_closed(check);
@@ -233,7 +243,7 @@ impl SaleState {
             check.report(ViolationKind::EnteredUnasked { ticket, state });
         }
         self.set_state(check, at?, TicketState::Inside);
-        self.assign_slot(at?, ticket, event.leave_by);
+        self.assign_window_place(at?, ticket, event.leave_by);
         Some(())
     }
 
@@ -252,7 +262,7 @@ impl SaleState {
             let due = self.tickets.visit_deadlines.iter().take_while(|(deadline, _)| *deadline <= check.at);
             let due = take_batch(due, |(_, at)| self.visit_item_count(&self.holds_of_person(*at).in_visit));
             let due: Vec<_> =
-                due.iter().filter_map(|(_, at)| Some(self.tickets.slots.get(at)?.ticket)).collect();
+                due.iter().filter_map(|(_, at)| Some(self.tickets.window_places.get(at)?.ticket)).collect();
             check.require(!due.is_empty(), "a visit whose time is over");
             check.expect_field("visits", &listed, &due);
         } else {
@@ -311,6 +321,6 @@ impl SaleState {
     /// Returns whether the writer may have ignored what this person booked with an earlier ticket, as release
     /// 0.1.0 did.
     pub(super) fn ignores_earlier_tickets(&self, check: &EventCheck<'_>, at: u32) -> bool {
-        check.is_legacy && self.tickets.list[at].person != at
+        check.is_legacy_release && self.tickets.list[at].first_ticket_index != at
     }
 }

@@ -21,13 +21,13 @@ use super::sale::SaleState;
 use super::seats::{BLOCKED, FREE};
 use crate::deadlines;
 
-const MAX_DOOR_CHARS: usize = 60;
+const MAX_DOOR_NAME_CHARS: usize = 60;
 
 /// A booking, which is retained after cancellation. Its owner, showing and payment are stored in its hold.
 #[derive(Debug)]
 pub(super) struct Booking {
     pub(super) id: BookingId,
-    pub(super) hold: u32,
+    pub(super) hold_index: u32,
     /// The seats that are still booked.
     pub(super) seats: Box<[u32]>,
     /// False if the visitor confirmed the booking without a merchant's payment.
@@ -39,16 +39,16 @@ pub(super) struct Booking {
 #[derive(Debug, Clone)]
 struct BookingDetails {
     fares: Fares,
-    cancelled: Vec<SeatId>,
+    cancelled_seats: Vec<SeatId>,
     /// Maps each seat that the booking was moved from to that guest's current seat.
-    moved: BTreeMap<SeatId, SeatId>,
+    moved_seats: BTreeMap<SeatId, SeatId>,
     check_ins: Vec<CheckIn>,
 }
 
-static NO_DETAILS: BookingDetails = BookingDetails {
+static EMPTY_DETAILS: BookingDetails = BookingDetails {
     fares: Fares(BTreeMap::new()),
-    cancelled: Vec::new(),
-    moved: BTreeMap::new(),
+    cancelled_seats: Vec::new(),
+    moved_seats: BTreeMap::new(),
     check_ins: Vec::new(),
 };
 
@@ -63,11 +63,11 @@ struct CheckIn {
 
 impl Booking {
     fn details(&self) -> &BookingDetails {
-        self.details.as_deref().unwrap_or(&NO_DETAILS)
+        self.details.as_deref().unwrap_or(&EMPTY_DETAILS)
     }
 
     fn details_mut(&mut self) -> &mut BookingDetails {
-        self.details.get_or_insert_with(|| Box::new(NO_DETAILS.clone()))
+        self.details.get_or_insert_with(|| Box::new(EMPTY_DETAILS.clone()))
     }
 }
 
@@ -109,8 +109,13 @@ impl SaleState {
         self.check_next_reference(check, event.reference.as_ref());
         if self.bookings.list.find(event.booking.0.as_bytes()).is_none() {
             let is_paid = !check.actor_kind.is_visitor();
-            let index =
-                self.bookings.list.push(Booking { id: event.booking, hold, seats, is_paid, details: None });
+            let index = self.bookings.list.push(Booking {
+                id: event.booking,
+                hold_index: hold,
+                seats,
+                is_paid,
+                details: None,
+            });
             if !event.fares.is_empty() {
                 self.bookings.list[index].details_mut().fares = event.fares.clone();
             }
@@ -119,9 +124,9 @@ impl SaleState {
 
     fn check_next_reference(&mut self, check: &mut EventCheck<'_>, reference: Option<&String>) {
         let expected =
-            BookingReference::nth(&self.lobby.commitment, self.bookings.reference_count).to_string();
+            BookingReference::nth(&self.lobby.seed_commitment, self.bookings.reference_count).to_string();
         self.bookings.reference_count += 1;
-        if reference.is_some() || !check.is_legacy {
+        if reference.is_some() || !check.is_legacy_release {
             check.expect_field("reference", &reference, &Some(&expected));
         }
     }
@@ -136,10 +141,10 @@ impl SaleState {
     ) -> Option<u32> {
         let index =
             check.require_some(self.bookings.list.find(booking.0.as_bytes()), "a booking that exists")?;
-        let hold = &self.holds.list[self.bookings.list[index].hold];
+        let hold = &self.holds.list[self.bookings.list[index].hold_index];
         self.tickets.require_owner(check, hold.owner, ticket);
         check.expect_field("showing", showing, self.seats.showing(hold.showing).id());
-        let is_its_payment = |payment| self.hasher.hash_one(payment) == hold.payment;
+        let is_its_payment = |payment| self.payment_hasher.hash_one(payment) == hold.payment_reference_hash;
         check.require(payment.is_none_or(is_its_payment), "the reference of its payment");
         Some(index)
     }
@@ -158,7 +163,8 @@ impl SaleState {
         showing: &ShowingId,
         seats: &[SeatId],
     ) {
-        let hold = self.bookings.list.find(booking.0.as_bytes()).map(|index| self.bookings.list[index].hold);
+        let hold =
+            self.bookings.list.find(booking.0.as_bytes()).map(|index| self.bookings.list[index].hold_index);
         self.check_seats_belong_to(
             check,
             hold.map_or(HoldId(booking.0), |index| self.holds.list[index].id),
@@ -176,30 +182,32 @@ impl SaleState {
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
         let booking = &self.bookings.list[index];
-        let (hold_index, hold) = (booking.hold, &self.holds.list[booking.hold]);
-        let (owner, showing, payment) = (hold.owner, hold.showing, hold.payment);
+        let (hold_index, hold) = (booking.hold_index, &self.holds.list[booking.hold_index]);
+        let (owner, showing, payment) = (hold.owner, hold.showing, hold.payment_reference_hash);
         let shown = self.seats.showing(showing);
         self.check_canceller(check, event, booking);
         check.validate_text(event.blocked.as_ref());
-        let is_freed = |seat: &u32| event.freed.contains(shown.hall.id(*seat));
+        let is_freed = |seat: &u32| event.freed.contains(shown.hall.seat_id(*seat));
         let (freed, remaining): (Vec<u32>, Vec<u32>) = booking.seats.iter().copied().partition(is_freed);
         check.require(
             freed.len() == 1 || !freed.is_empty() && remaining.is_empty(),
             "one booked seat, or all",
         );
-        check.expect_field("freed", &event.freed, &shown.hall.ids(&freed));
-        check.expect_field("remaining", &event.remaining, &shown.hall.ids(&remaining));
+        check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
+        check.expect_field("remaining", &event.remaining, &shown.hall.seat_ids(&remaining));
         check.expect_field("fares", &event.fares, &booking.details().fares);
-        let is_free = shown.total(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
+        let is_free =
+            shown.total_price(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
         // Releases 0.1.0 and 0.2.0 owed a refund for every cancellation.
-        if event.unpaid || !check.is_legacy {
+        if event.unpaid || !check.is_legacy_release {
             check.expect_field("unpaid", &event.unpaid, &(!booking.is_paid || is_free));
         }
 
-        self.vacate(hold_index, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.vacate_seats(hold_index, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
         self.record_cancelled_seats(showing, &freed);
         let person = self.tickets.person_mut(owner);
-        person.booked = person.booked.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
+        person.booked_seat_count =
+            person.booked_seat_count.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
         if !event.unpaid {
             let refund = RefundId { booking: event.booking, seats_left: saturating_u32(remaining.len()) };
             self.bookings.unpaid_refunds.insert(refund, (owner, payment));
@@ -211,12 +219,12 @@ impl SaleState {
         booking.seats = remaining.into();
         let details = booking.details_mut();
         details.fares = event.fares.restricted_to(&event.remaining);
-        details.cancelled.extend_from_slice(&event.freed);
+        details.cancelled_seats.extend_from_slice(&event.freed);
         Some(())
     }
 
     fn check_canceller(&self, check: &mut EventCheck<'_>, event: &BookingCancelled, booking: &Booking) {
-        let hold = &self.holds.list[booking.hold];
+        let hold = &self.holds.list[booking.hold_index];
         match check.actor_kind {
             _ if event.blocked.is_some() => check.require_actor(&[ActorKind::Operator]),
             ActorKind::Timer => check.require(
@@ -225,9 +233,9 @@ impl SaleState {
                 "the next whole booking of a cancelled showing, if a timer cancels it",
             ),
             ActorKind::Visitor(name) => {
-                let person = self.tickets.list[hold.owner].person;
+                let person = self.tickets.list[hold.owner].first_ticket_index;
                 if !self.people.later_tickets.contains(&(person, name)) {
-                    check.require_actor(&[ActorKind::Visitor(self.tickets.list[person].prefix())]);
+                    check.require_actor(&[ActorKind::Visitor(self.tickets.list[person].ticket_prefix())]);
                 }
                 let starts_at = self.seats.showing(hold.showing).showing.starts_at;
                 let is_in_time = deadlines::allows_cancellation(&self.policy, starts_at, check.at);
@@ -236,7 +244,8 @@ impl SaleState {
                     scan.seats.is_empty() || scan.seats.iter().any(|seat| event.freed.contains(seat))
                 };
                 // Release 0.2.0 allowed visitors to cancel after checking in.
-                let is_used = booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy;
+                let is_used =
+                    booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy_release;
                 check.require(!is_used, "seats that are not checked in");
             }
             ActorKind::Operator | ActorKind::Merchant | ActorKind::Unknown => {
@@ -256,11 +265,12 @@ impl SaleState {
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;
         let booking = &self.bookings.list[index];
-        let (hold, shown) = (booking.hold, self.seats.showing(self.holds.list[booking.hold].showing));
+        let (hold, shown) =
+            (booking.hold_index, self.seats.showing(self.holds.list[booking.hold_index].showing));
         self.require_not_cancelled(check, booking);
         let seats = shown.checked_indexes(check, &event.seats);
         check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
-        let was_cancelled = |seat| booking.details().cancelled.contains(seat);
+        let was_cancelled = |seat| booking.details().cancelled_seats.contains(seat);
         check.require(
             !event.seats.iter().any(was_cancelled),
             "seats that were not cancelled from this booking",
@@ -287,9 +297,9 @@ impl SaleState {
         check.require(!taken.is_empty(), "a change");
         check.require(old_prices == new_prices, "seats at the same prices");
         for (field, found, expected) in [("left", &event.left, &left), ("taken", &event.taken, &taken)] {
-            let expected = shown.hall.ids(expected);
+            let expected = shown.hall.seat_ids(expected);
             // Release 0.2.0 did not sort the moved seats by price.
-            if !(check.is_legacy && are_same_seats(found, &expected)) {
+            if !(check.is_legacy_release && are_same_seats(found, &expected)) {
                 check.expect_field(field, found, &expected);
             }
         }
@@ -297,15 +307,15 @@ impl SaleState {
         let labels =
             left.iter().zip(&taken).map(|(old, new)| shown.hall.label(*old).zip(shown.hall.label(*new)));
         labels.flatten().for_each(|(old, new)| fares.set(&new, own.fare_for(&old)));
-        if !check.is_legacy {
+        if !check.is_legacy_release {
             check.expect_field("fares", &event.fares, &fares);
         }
 
-        self.vacate(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.vacate_seats(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
         self.assign_seats(check, hold, &taken);
         let booking = &mut self.bookings.list[index];
         booking.seats = seats.into();
-        let BookingDetails { fares, moved, check_ins, .. } = booking.details_mut();
+        let BookingDetails { fares, moved_seats: moved, check_ins, .. } = booking.details_mut();
         *fares = event.fares.restricted_to(&event.seats);
         moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
         for seat in check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats).chain(moved.values_mut()) {
@@ -320,24 +330,24 @@ impl SaleState {
     /// another or follow a cancellation.
     pub(super) fn on_checked_in(&mut self, check: &mut EventCheck<'_>, event: &CheckedIn) -> Option<()> {
         check.require_actor(&[ActorKind::Operator]);
-        self.claim_id(check, event.check_in.0.as_bytes());
+        self.mark_id_used(check, event.check_in.0.as_bytes());
         check.validate_text(Some(&event.door));
         check.require_valid_input(
-            event.door.chars().count() <= MAX_DOOR_CHARS,
+            event.door.chars().count() <= MAX_DOOR_NAME_CHARS,
             "a door name of at most 60 characters",
         );
         check.validate_date(event.entered_at);
         check.require(event.entered_at <= check.at, "an `entered_at` that is not in the future");
         let index = self.find_booking(check, (event.booking, &event.ticket, &event.showing), None)?;
         let booking = &mut self.bookings.list[index];
-        let shown = self.seats.showing(self.holds.list[booking.hold].showing);
+        let shown = self.seats.showing(self.holds.list[booking.hold_index].showing);
         shown.checked_indexes(check, &event.seats);
-        let booked = shown.hall.ids(&booking.seats);
+        let booked = shown.hall.seat_ids(&booking.seats);
         check.require(
             event.seats.is_empty() || !are_same_seats(&event.seats, &booked),
             "no `seats` for a whole booking",
         );
-        let BookingDetails { moved, check_ins, .. } = booking.details_mut();
+        let BookingDetails { moved_seats: moved, check_ins, .. } = booking.details_mut();
         let is_current = |seat| {
             booked.contains(seat) || !moved.contains_key(seat) || moved.values().any(|now| now == seat)
         };

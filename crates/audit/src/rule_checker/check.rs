@@ -40,7 +40,7 @@ impl ActorKind {
 
     /// Returns the actor who may hold seats with `ticket`: an operator for the box office's ticket, and
     /// otherwise its visitor.
-    pub(super) fn holder(ticket: &Ticket) -> Self {
+    pub(super) fn holder_of(ticket: &Ticket) -> Self {
         if *ticket == Ticket::HOUSE { Self::Operator } else { Self::visitor(ticket) }
     }
 
@@ -60,12 +60,12 @@ pub(super) struct EventCheck<'a> {
     pub(super) at: Timestamp,
     pub(super) actor_kind: ActorKind,
     /// Whether release 0.1.0 or 0.2.0 wrote the event. Those releases enforced fewer rules.
-    pub(super) is_legacy: bool,
+    pub(super) is_legacy_release: bool,
     /// Whether a release before 0.4.0 wrote the event. Its admissions could stop at a visitor who had no
     /// recent heartbeat but was not yet away.
-    pub(super) allows_quiet: bool,
+    pub(super) allows_heartbeat_pauses: bool,
     /// Set if the event is an admission that passed only because of `allows_quiet`.
-    pub(super) excused_as_quiet: bool,
+    pub(super) is_excused_by_heartbeat_pause: bool,
     pub(super) totals: &'a mut AuditTotals,
     named_violations: Vec<ViolationKind>,
     first_failed_check: Option<ViolationKind>,
@@ -75,14 +75,14 @@ pub(super) struct EventCheck<'a> {
 impl<'a> EventCheck<'a> {
     pub(super) fn new(fact: RecordedEvent<'a>, writer: WriterInfo, totals: &'a mut AuditTotals) -> Self {
         let (at, by) = (fact.event.at(), ActorKind::parse(fact.actor));
-        let WriterInfo { is_legacy, allows_quiet, .. } = writer;
+        let WriterInfo { is_legacy_release: is_legacy, allows_heartbeat_pauses: allows_quiet, .. } = writer;
         Self {
             recorded: fact,
             at,
             actor_kind: by,
-            is_legacy,
-            allows_quiet,
-            excused_as_quiet: false,
+            is_legacy_release: is_legacy,
+            allows_heartbeat_pauses: allows_quiet,
+            is_excused_by_heartbeat_pause: false,
             totals,
             named_violations: Vec::new(),
             first_failed_check: None,

@@ -16,7 +16,7 @@ use super::sale::SaleState;
 use crate::history::is_rehearsal;
 
 /// The end time used for a booking that was not cancelled.
-const NOT_CANCELLED: Timestamp = Timestamp(i64::MAX);
+const OPEN_ENDED_BOOKING_TIME: Timestamp = Timestamp(i64::MAX);
 
 /// Identifies a showing by its opening and showing id.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -56,7 +56,7 @@ struct Performance {
     external_id: String,
     is_cancelled: bool,
     /// The periods during which each seat was booked, since the showing got this external id.
-    booked: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
+    booked_periods: BTreeMap<SeatId, Vec<(Timestamp, Timestamp)>>,
 }
 
 /// The showings of one opening that have an external id.
@@ -96,13 +96,14 @@ impl Performances {
         let known = self.showings.remove(&showing.showing);
         let Some(id) = showing.external_id.as_ref().filter(|_| !self.is_rehearsal) else { return };
         let booked = match known {
-            Some(known) if known.external_id == *id => known.booked,
+            Some(known) if known.external_id == *id => known.booked_periods,
             _ => sale
                 .booked_seats(&showing.showing)
-                .map(|seat| (seat.clone(), vec![(at, NOT_CANCELLED)]))
+                .map(|seat| (seat.clone(), vec![(at, OPEN_ENDED_BOOKING_TIME)]))
                 .collect(),
         };
-        let performance = Performance { external_id: id.clone(), is_cancelled: showing.cancelled, booked };
+        let performance =
+            Performance { external_id: id.clone(), is_cancelled: showing.cancelled, booked_periods: booked };
         self.showings.insert(showing.showing.clone(), performance);
     }
 
@@ -113,13 +114,15 @@ impl Performances {
         freed: &[SeatId],
         taken: &[SeatId],
     ) {
-        let Some(Performance { booked, .. }) = self.showings.get_mut(showing) else { return };
+        let Some(Performance { booked_periods: booked, .. }) = self.showings.get_mut(showing) else { return };
         for seat in freed {
             if let Some((_, until)) = booked.get_mut(seat).and_then(|times| times.last_mut()) {
                 *until = at;
             }
         }
-        taken.iter().for_each(|seat| booked.entry(seat.clone()).or_default().push((at, NOT_CANCELLED)));
+        taken
+            .iter()
+            .for_each(|seat| booked.entry(seat.clone()).or_default().push((at, OPEN_ENDED_BOOKING_TIME)));
     }
 }
 
@@ -151,7 +154,7 @@ pub(super) fn find_duplicates<'a>(
 fn double_bookings(showings: &BTreeMap<ShowingRef, &Performance>) -> Vec<DoubleBooking> {
     let mut by_seat = BTreeMap::<&SeatId, Vec<_>>::new();
     for (showing, performance) in showings {
-        for (seat, times) in &performance.booked {
+        for (seat, times) in &performance.booked_periods {
             by_seat
                 .entry(seat)
                 .or_default()

@@ -11,7 +11,7 @@ use super::seats::ShowingSeats;
 /// How swaps changed a hold's total. A payment that states no amounts may be for an earlier total.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum RepricingCause {
-    No,
+    Unchanged,
     ByOtherSeats,
     ByTicketType,
 }
@@ -40,14 +40,14 @@ impl ShowingSeats {
     }
 
     /// Returns the seat ids of a hold, even if the showing has since moved to another hall.
-    pub(super) fn seats_of(&self, hold: &Hold) -> Vec<SeatId> {
+    pub(super) fn hold_seat_ids(&self, hold: &Hold) -> Vec<SeatId> {
         match hold.seats.is_empty() {
             true => hold.details().former_seats.iter().map(|label| label.seat.clone()).collect(),
-            false => self.hall.ids(&hold.seats),
+            false => self.hall.seat_ids(&hold.seats),
         }
     }
 
-    pub(super) fn total(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> Option<Money> {
+    pub(super) fn total_price(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> Option<Money> {
         fares.total(seats, |seat| {
             match hold.details().former_seats.iter().find(|label| label.seat == *seat) {
                 Some(former) => former.price.clone(),
@@ -57,26 +57,26 @@ impl ShowingSeats {
     }
 
     pub(super) fn repricing_cause(&self, hold: &Hold, swap: &HoldSwapped) -> RepricingCause {
-        let (before, fares) = (self.seats_of(hold), &hold.details().fares);
+        let (before, fares) = (self.hold_seat_ids(hold), &hold.details().fares);
         let kept: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
-        if self.total(hold, &kept, fares) != self.total(hold, &kept, &swap.fares) {
+        if self.total_price(hold, &kept, fares) != self.total_price(hold, &kept, &swap.fares) {
             RepricingCause::ByTicketType
-        } else if self.total(hold, &before, fares) != self.total(hold, &swap.seats, &swap.fares) {
+        } else if self.total_price(hold, &before, fares) != self.total_price(hold, &swap.seats, &swap.fares) {
             RepricingCause::ByOtherSeats
         } else {
-            RepricingCause::No
+            RepricingCause::Unchanged
         }
     }
 
     /// Returns whether `fares` are amounts that a shop could state for a payment of `hold`: one for each of
     /// `seats`, in the hold's currency and with its ticket types.
-    pub(super) fn are_stated_amounts(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> bool {
+    pub(super) fn are_valid_stated_amounts(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> bool {
         if fares.0.len() != seats.len() {
             return false;
         }
         let hold_fares = &hold.details().fares;
         let currency_of = |seat: &SeatId| {
-            self.total(hold, std::slice::from_ref(seat), hold_fares).map(|money| money.currency)
+            self.total_price(hold, std::slice::from_ref(seat), hold_fares).map(|money| money.currency)
         };
         let hall_currency =
             || self.hall.prices.currency().or(self.showing.prices.currency()).map(str::to_owned);
@@ -85,7 +85,7 @@ impl ShowingSeats {
             Money::is_currency(&stated.currency).then(|| stated.currency.clone())
         };
         let Some(currency) =
-            self.seats_of(hold).iter().find_map(currency_of).or_else(hall_currency).or_else(first)
+            self.hold_seat_ids(hold).iter().find_map(currency_of).or_else(hall_currency).or_else(first)
         else {
             return false;
         };

@@ -25,12 +25,12 @@ pub(super) enum SeatRestriction {
 #[derive(Debug)]
 pub(super) struct Hall {
     pub(super) seats: Vec<SeatId>,
-    index: HashMap<SeatId, u32>,
-    names: Names,
+    seat_indexes: HashMap<SeatId, u32>,
+    seat_names: Names,
     pub(super) categories: Vec<String>,
     pub(super) prices: Prices,
     /// The seats that start out blocked in a new showing.
-    pub(super) blocked: Vec<u32>,
+    pub(super) initially_blocked: Vec<u32>,
     pub(super) release_times: Vec<(Timestamp, u32)>,
     pub(super) restrictions: BTreeMap<u32, SeatRestriction>,
 }
@@ -42,32 +42,32 @@ impl Hall {
         let find = |seat: &SeatId| index.get(seat).copied();
         let opens = plan.details.opens_at.iter();
         Self {
-            names: Names::from_plan(plan),
+            seat_names: Names::from_plan(plan),
             categories: plan.seating.categories.iter().map(|category| category.name.clone()).collect(),
             prices: plan.details.prices(),
-            blocked: plan.details.initially_blocked().into_iter().filter_map(find).collect(),
+            initially_blocked: plan.details.initially_blocked().into_iter().filter_map(find).collect(),
             release_times: opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect(),
-            restrictions: reserved(plan, &seats),
+            restrictions: seat_restrictions(plan, &seats),
             seats,
-            index,
+            seat_indexes: index,
         }
     }
 
     pub(super) fn find(&self, seat: &SeatId) -> Option<u32> {
-        self.index.get(seat).copied()
+        self.seat_indexes.get(seat).copied()
     }
 
-    pub(super) fn id(&self, seat: u32) -> &SeatId {
+    pub(super) fn seat_id(&self, seat: u32) -> &SeatId {
         &self.seats[seat as usize]
     }
 
-    pub(super) fn ids(&self, seats: &[u32]) -> Vec<SeatId> {
-        seats.iter().map(|seat| self.id(*seat).clone()).collect()
+    pub(super) fn seat_ids(&self, seats: &[u32]) -> Vec<SeatId> {
+        seats.iter().map(|seat| self.seat_id(*seat).clone()).collect()
     }
 
     /// A seat's name, category and price in the plan.
     pub(super) fn label(&self, seat: u32) -> Option<SeatLabel> {
-        self.names.label(seat as usize, self.id(seat).clone())
+        self.seat_names.label(seat as usize, self.seat_id(seat).clone())
     }
 
     pub(super) fn plan_price(&self, seat: &SeatId) -> Option<Money> {
@@ -81,7 +81,7 @@ impl Hall {
 
 /// Computes each seat's restriction. A companion seat belongs to the wheelchair spaces in its unbroken run of
 /// wheelchair spaces and companion seats.
-fn reserved(plan: &Plan, seats: &[SeatId]) -> BTreeMap<u32, SeatRestriction> {
+fn seat_restrictions(plan: &Plan, seats: &[SeatId]) -> BTreeMap<u32, SeatRestriction> {
     let mut reserved = BTreeMap::new();
     if plan.details.kinds.is_empty() {
         return reserved;

@@ -17,7 +17,7 @@ use super::fares::RepricingCause;
 use super::list::{Keyed, KeyedList};
 use super::sale::SaleState;
 use super::seats::FREE;
-use super::tickets::BOX_OFFICE;
+use super::tickets::BOX_OFFICE_INDEX;
 use super::{DeadlineKind, ViolationKind};
 
 /// Maximum number of holds, swaps and payment starts in one visit.
@@ -36,7 +36,7 @@ pub(super) struct Hold {
     /// The `max_seats` limit when the seats were chosen. A later, stricter limit does not apply to them.
     pub(super) max_seats: u32,
     /// The hash of the payment reference, once the hold is booked.
-    pub(super) payment: u64,
+    pub(super) payment_reference_hash: u64,
     details: Option<Box<HoldDetails>>,
 }
 
@@ -44,11 +44,11 @@ pub(super) struct Hold {
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct HoldDetails {
     pub(super) fares: Fares,
-    pub(super) repriced: RepricingCause,
+    pub(super) repricing_cause: RepricingCause,
     pub(super) was_paying: bool,
     /// The payments in progress.
     pub(super) payments: Vec<PaymentId>,
-    pub(super) slow: Option<SlowPayments>,
+    pub(super) slow_payments: Option<SlowPayments>,
     /// The hold's seats, if the showing has since moved to another hall.
     pub(super) former_seats: Vec<SeatLabel>,
 }
@@ -57,27 +57,27 @@ pub(super) struct HoldDetails {
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct SlowPayments {
     /// When the first slow payment began.
-    pub(super) since: Timestamp,
+    pub(super) started_at: Timestamp,
     pub(super) ordinary_deadline: Timestamp,
     pub(super) payments: Vec<PaymentId>,
 }
 
-static NO_DETAILS: HoldDetails = HoldDetails {
+static EMPTY_DETAILS: HoldDetails = HoldDetails {
     fares: Fares(BTreeMap::new()),
-    repriced: RepricingCause::No,
+    repricing_cause: RepricingCause::Unchanged,
     was_paying: false,
     payments: Vec::new(),
-    slow: None,
+    slow_payments: None,
     former_seats: Vec::new(),
 };
 
 impl Hold {
     pub(super) fn details(&self) -> &HoldDetails {
-        self.details.as_deref().unwrap_or(&NO_DETAILS)
+        self.details.as_deref().unwrap_or(&EMPTY_DETAILS)
     }
 
     pub(super) fn details_mut(&mut self) -> &mut HoldDetails {
-        self.details.get_or_insert_with(|| Box::new(NO_DETAILS.clone()))
+        self.details.get_or_insert_with(|| Box::new(EMPTY_DETAILS.clone()))
     }
 }
 
@@ -93,10 +93,10 @@ pub(super) struct PersonHolds {
     /// Holds that end when the visit ends.
     pub(super) in_visit: Vec<u32>,
     /// Holds that are waiting for a slow payment.
-    pub(super) slow: Vec<u32>,
+    pub(super) awaiting_slow_payment: Vec<u32>,
 }
 
-static NOTHING_HELD: PersonHolds = PersonHolds { in_visit: Vec::new(), slow: Vec::new() };
+static NO_PERSON_HOLDS: PersonHolds = PersonHolds { in_visit: Vec::new(), awaiting_slow_payment: Vec::new() };
 
 #[derive(Debug, Default)]
 pub(super) struct Holds {
@@ -109,7 +109,7 @@ pub(super) struct Holds {
 }
 
 impl Holds {
-    pub(super) fn live_in(&self, showing: u32) -> impl Iterator<Item = u32> {
+    pub(super) fn live_holds_in_showing(&self, showing: u32) -> impl Iterator<Item = u32> {
         self.by_deadline
             .iter()
             .map(|(.., index)| *index)
@@ -135,23 +135,29 @@ impl Holds {
 
 impl SaleState {
     pub(super) fn holds_of_person(&self, ticket: u32) -> &PersonHolds {
-        self.holds.by_person.get(&self.tickets.list[ticket].person).unwrap_or(&NOTHING_HELD)
+        self.holds.by_person.get(&self.tickets.list[ticket].first_ticket_index).unwrap_or(&NO_PERSON_HOLDS)
     }
 
     /// Moves a hold to the end of the matching list of its person's holds, or removes it if it has ended.
     pub(super) fn update_person_holds(&mut self, index: u32) {
         let hold = &self.holds.list[index];
-        let person = self.tickets.list[hold.owner].person;
+        let person = self.tickets.list[hold.owner].first_ticket_index;
         let held = self.holds.by_person.entry(person).or_default();
-        let is_holding = |held: &PersonHolds| usize::from(person != BOX_OFFICE && !held.in_visit.is_empty());
+        let is_holding =
+            |held: &PersonHolds| usize::from(person != BOX_OFFICE_INDEX && !held.in_visit.is_empty());
         self.holds.visitors_with_holds -= is_holding(held);
         held.in_visit.retain(|other| *other != index);
-        held.slow.retain(|other| *other != index);
+        held.awaiting_slow_payment.retain(|other| *other != index);
         if hold.state == HoldState::Live {
-            if hold.details().slow.is_some() { &mut held.slow } else { &mut held.in_visit }.push(index);
+            if hold.details().slow_payments.is_some() {
+                &mut held.awaiting_slow_payment
+            } else {
+                &mut held.in_visit
+            }
+            .push(index);
         }
         self.holds.visitors_with_holds += is_holding(held);
-        if held.in_visit.is_empty() && held.slow.is_empty() {
+        if held.in_visit.is_empty() && held.awaiting_slow_payment.is_empty() {
             self.holds.by_person.remove(&person);
         }
     }
@@ -170,22 +176,23 @@ impl SaleState {
     /// Checks that `ticket` may choose seats, and returns its index. Visitors may do so while inside and
     /// until the opening closes, and the box office at any time.
     fn check_seat_choice(&mut self, check: &mut EventCheck<'_>, ticket: Ticket) -> Option<u32> {
-        check.require_actor(&[ActorKind::holder(&ticket)]);
+        check.require_actor(&[ActorKind::holder_of(&ticket)]);
         let owner = self.tickets.find_owner(&ticket);
         match owner.map(|index| self.tickets.list[index].state) {
-            _ if owner == Some(BOX_OFFICE) => {}
+            _ if owner == Some(BOX_OFFICE_INDEX) => {}
             Some(TicketState::Inside) if self.is_closed() => {
                 check.report(ViolationKind::HeldAfterClose { ticket })
             }
             Some(TicketState::Inside) => {}
             state => check.report(ViolationKind::HeldOutside { ticket, state }),
         }
-        self.count_choice(check, owner?);
+        self.count_seat_choice(check, owner?);
         owner
     }
 
-    pub(super) fn count_choice(&mut self, check: &mut EventCheck<'_>, owner: u32) {
-        let has_choices = self.tickets.visit(owner).is_none_or(|visit| visit.choices < MAX_CHOICES_PER_VISIT);
+    pub(super) fn count_seat_choice(&mut self, check: &mut EventCheck<'_>, owner: u32) {
+        let has_choices =
+            self.tickets.visit(owner).is_none_or(|visit| visit.seat_choice_count < MAX_CHOICES_PER_VISIT);
         check.require(has_choices, "a visit with fewer than 200 choices");
         self.tickets.count_choice(owner);
     }
@@ -204,11 +211,12 @@ impl SaleState {
         added_seats: usize,
         swapped: Option<u32>,
     ) {
-        if owner == BOX_OFFICE {
+        if owner == BOX_OFFICE_INDEX {
             return;
         }
         let held = self.holds_of_person(owner);
-        let others = held.in_visit.iter().chain(&held.slow).filter(|index| Some(**index) != swapped);
+        let others =
+            held.in_visit.iter().chain(&held.awaiting_slow_payment).filter(|index| Some(**index) != swapped);
         let held: usize = others.map(|index| self.holds.list[*index].seats.len()).sum();
         let booked =
             if self.ignores_earlier_tickets(check, owner) { 0 } else { self.tickets.booked_seats(owner) };
@@ -221,16 +229,17 @@ impl SaleState {
     fn require_on_sale(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32) {
         let shown = self.seats.showing(showing);
         // Release 0.1.0 sold seats however long ago the showing had started.
-        let is_sold = owner == BOX_OFFICE || check.is_legacy || shown.is_on_sale(&self.policy, check.at);
+        let is_sold =
+            owner == BOX_OFFICE_INDEX || check.is_legacy_release || shown.is_on_sale(&self.policy, check.at);
         check.require(is_sold && !shown.showing.cancelled, "a showing that is on sale");
     }
 
     /// Checks the seats' restrictions. The log does not record whether a visitor asked for a wheelchair
     /// space, so the check assumes that they did.
-    fn require_allowed(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32, seats: &[u32]) {
+    fn require_seats_allowed(&self, check: &mut EventCheck<'_>, owner: u32, showing: u32, seats: &[u32]) {
         let shown = self.seats.showing(showing);
         let is_allowed = |seat: &u32| shown.allows_seat(&self.policy, check.at, *seat, seats, true);
-        let are_allowed = owner == BOX_OFFICE || seats.iter().all(is_allowed);
+        let are_allowed = owner == BOX_OFFICE_INDEX || seats.iter().all(is_allowed);
         check.require(
             are_allowed,
             "seats that are not reserved for the house or for a wheelchair user's companion",
@@ -247,7 +256,7 @@ impl SaleState {
         self.require_visit_time(check, owner);
         self.require_within_max_seats(check, owner, seats.len(), None);
         self.require_on_sale(check, owner, showing);
-        self.require_allowed(check, owner, showing, &seats);
+        self.require_seats_allowed(check, owner, showing, &seats);
         check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
         check.expect_field(
@@ -263,7 +272,7 @@ impl SaleState {
             state: HoldState::Live,
             expires_at: event.expires_at,
             max_seats: self.policy.max_seats,
-            payment: 0,
+            payment_reference_hash: 0,
             details: None,
         });
         if !event.fares.is_empty() {
@@ -289,7 +298,7 @@ impl SaleState {
         check.require(!seats.is_empty(), "at least one seat");
         self.require_within_max_seats(check, owner, seats.len(), Some(index));
         let freed: Vec<u32> = hold.seats.iter().copied().filter(|seat| !seats.contains(seat)).collect();
-        check.expect_field("freed", &event.freed, &shown.hall.ids(&freed));
+        check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
         check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, Some(hold)));
         let takes_more = seats.iter().any(|seat| !hold.seats.contains(seat));
         if takes_more {
@@ -299,30 +308,30 @@ impl SaleState {
             }
         }
         if takes_more || !freed.is_empty() {
-            self.require_allowed(check, owner, showing, &seats);
+            self.require_seats_allowed(check, owner, showing, &seats);
         } else {
             check.require(event.fares != hold.details().fares, "a change");
         }
         let (repriced, fares) = (shown.repricing_cause(hold, event), event.fares.restricted_to(&event.seats));
-        self.vacate(index, &freed, FREE);
-        self.record_freed_seats(showing, &freed, owner == BOX_OFFICE);
+        self.vacate_seats(index, &freed, FREE);
+        self.record_freed_seats(showing, &freed, owner == BOX_OFFICE_INDEX);
         self.assign_seats(check, index, &seats);
         let hold = &mut self.holds.list[index];
         (hold.seats, hold.max_seats) = (seats.into(), self.policy.max_seats);
         let details = hold.details_mut();
-        (details.repriced, details.fares) = (details.repriced.max(repriced), fares);
+        (details.repricing_cause, details.fares) = (details.repricing_cause.max(repriced), fares);
         Some(())
     }
 
     fn can_extend(&self, owner: u32) -> bool {
-        self.tickets.visit(owner).is_some_and(|visit| visit.extensions < self.policy.max_extensions)
+        self.tickets.visit(owner).is_some_and(|visit| visit.extension_count < self.policy.max_extensions)
     }
 
     /// Returns whether a timer extends the hold instead of expiring it, because a payment is in progress.
     fn is_auto_extended(&self, index: u32) -> bool {
         let hold = &self.holds.list[index];
         !hold.details().payments.is_empty()
-            && hold.details().slow.is_none()
+            && hold.details().slow_payments.is_none()
             && !self.seats.showing(hold.showing).showing.cancelled
             && self.can_extend(hold.owner)
     }
@@ -346,21 +355,21 @@ impl SaleState {
             let due = self.holds_due(check.at).find(|index| self.is_auto_extended(*index));
             check.require(due == Some(index), "a hold whose time ended during a payment");
         } else {
-            check.require_actor(&[ActorKind::holder(&event.ticket), ActorKind::Merchant]);
+            check.require_actor(&[ActorKind::holder_of(&event.ticket), ActorKind::Merchant]);
         }
         if event.extension != ExtensionId::FOR_PAYMENT {
-            self.claim_id(check, event.extension.0.as_bytes());
+            self.mark_id_used(check, event.extension.0.as_bytes());
         }
         let hold = &self.holds.list[index];
         let owner = hold.owner;
-        check.require(hold.details().slow.is_none(), "a hold without a slow payment");
-        check.require(owner == BOX_OFFICE || self.can_extend(owner), "room under `max_extensions`");
+        check.require(hold.details().slow_payments.is_none(), "a hold without a slow payment");
+        check.require(owner == BOX_OFFICE_INDEX || self.can_extend(owner), "room under `max_extensions`");
         check.expect_time("expires_at", event.expires_at, hold.expires_at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
         self.holds.set_deadline(index, event.expires_at);
         self.tickets.set_deadline(owner, event.leave_by);
-        if let Some(visit) = self.tickets.slots.get_mut(&owner) {
-            visit.extensions += 1;
+        if let Some(visit) = self.tickets.window_places.get_mut(&owner) {
+            visit.extension_count += 1;
         }
         Some(())
     }
@@ -371,8 +380,8 @@ impl SaleState {
         event: &HoldReleased,
     ) -> Option<()> {
         if let Some(index) = self.live_hold(check, event.released.hold, &event.ticket) {
-            let holder = ActorKind::holder(&event.ticket);
-            match self.holds.list[index].details().slow {
+            let holder = ActorKind::holder_of(&event.ticket);
+            match self.holds.list[index].details().slow_payments {
                 Some(_) => check.require_actor(&[holder, ActorKind::Merchant, ActorKind::Operator]),
                 None => check.require_actor(&[holder]),
             }
@@ -414,9 +423,9 @@ impl SaleState {
         let index = index.filter(|index| self.holds.list[*index].state == HoldState::Live)?;
         let hold = &self.holds.list[index];
         let (owner, showing, seats) = (hold.owner, hold.showing, hold.seats.clone());
-        check.expect_field("seats", &released.seats, &self.seats.showing(showing).hall.ids(&seats));
-        self.vacate(index, &seats, FREE);
-        self.record_freed_seats(showing, &seats, owner == BOX_OFFICE);
+        check.expect_field("seats", &released.seats, &self.seats.showing(showing).hall.seat_ids(&seats));
+        self.vacate_seats(index, &seats, FREE);
+        self.record_freed_seats(showing, &seats, owner == BOX_OFFICE_INDEX);
         self.end_hold(index, state);
         Some(())
     }
@@ -426,9 +435,9 @@ impl SaleState {
         hold.state = state;
         self.holds.by_deadline.remove(&(hold.expires_at, hold.id, index));
         if let Some(details) = &mut hold.details {
-            (details.payments, details.slow, details.was_paying) = (Vec::new(), None, false);
+            (details.payments, details.slow_payments, details.was_paying) = (Vec::new(), None, false);
         }
-        hold.details.take_if(|details| **details == NO_DETAILS);
+        hold.details.take_if(|details| **details == EMPTY_DETAILS);
         self.update_person_holds(index);
     }
 }

@@ -37,7 +37,7 @@ fn is_time_zone(name: &str) -> bool {
 
 impl EventCheck<'_> {
     pub(super) fn require_valid_input(&mut self, is_valid: bool, requires: &'static str) {
-        self.require(is_valid || self.is_legacy, requires);
+        self.require(is_valid || self.is_legacy_release, requires);
     }
 
     pub(super) fn validate_text(&mut self, text: Option<&String>) {

@@ -17,7 +17,7 @@ const MAX_TICKETS_OF_PERSON: u8 = 16;
 #[derive(Debug, Default)]
 pub(super) struct People {
     /// Each person's newest ticket and ticket count, keyed by the first half of their subject hash.
-    newest: HashMap<[u8; 16], (Ticket, u8)>,
+    newest_tickets: HashMap<[u8; 16], (Ticket, u8)>,
     /// Each person's tickets after the first, as the first ticket's index and the later ticket's actor
     /// prefix.
     pub(super) later_tickets: HashSet<(u32, u64)>,
@@ -29,14 +29,14 @@ fn subject_key(subject: &Hash) -> [u8; 16] {
 
 impl People {
     pub(super) fn forget_subjects(&mut self) {
-        self.newest = HashMap::new();
+        self.newest_tickets = HashMap::new();
     }
 }
 
 #[derive(Debug, Default)]
 struct SourceEntry {
     /// Number of live tickets from this source that have no identity claim.
-    tickets: u32,
+    anonymous_ticket_count: u32,
     rule: SourceRule,
 }
 
@@ -64,7 +64,7 @@ impl Sources {
         self.origins.resize(index as usize, None);
         self.origins.push(Some(origin));
         let entry = self.entries.entry(origin.source).or_default();
-        entry.tickets += u32::from(!origin.has_claim);
+        entry.anonymous_ticket_count += u32::from(!origin.has_claim);
         entry
     }
 
@@ -72,7 +72,7 @@ impl Sources {
         if let Some(JoinOrigin { source, has_claim: false }) = self.origin(index)
             && let Some(entry) = self.entries.get_mut(&source)
         {
-            entry.tickets = entry.tickets.saturating_sub(1);
+            entry.anonymous_ticket_count = entry.anonymous_ticket_count.saturating_sub(1);
         }
     }
 }
@@ -88,7 +88,7 @@ impl SaleState {
         let index = self.add_ticket(check, &ticket)?;
         let is_over = matches!(self.state, OpeningState::Draining | OpeningState::Closed);
         check.require(!is_over, "an opening that is not draining or closed");
-        check.require(self.tickets.live <= self.policy.max_tickets, "room under `max_tickets`");
+        check.require(self.tickets.live_count <= self.policy.max_tickets, "room under `max_tickets`");
         let expected = self.tickets.last_number.saturating_add(1);
         check.expect_field(
             "number",
@@ -134,15 +134,17 @@ impl SaleState {
         let knows_people = policy.uses_claims()
             || policy.rejoin
             || policy.max_per_source.is_some()
-            || !self.people.newest.is_empty();
+            || !self.people.newest_tickets.is_empty();
         check.require(knows_people, "a policy that identifies people, if it has a subject");
-        let Some((earlier, _)) = self.people.newest.get(&subject_key(subject)).copied() else { return };
+        let Some((earlier, _)) = self.people.newest_tickets.get(&subject_key(subject)).copied() else {
+            return;
+        };
         let Some(index) = self.tickets.find(&earlier) else { return };
         let (entry, booked) = (&self.tickets.list[index], self.tickets.booked_seats(index));
         let may_rejoin =
             self.tickets.person(index).had_showing_cancelled || policy.rejoin && booked < policy.max_seats;
         let may_join = match entry.state {
-            TicketState::Left if booked == 0 || check.is_legacy => true,
+            TicketState::Left if booked == 0 || check.is_legacy_release => true,
             state => state.is_final() && may_rejoin && !entry.is_removed,
         };
         if !may_join {
@@ -151,13 +153,13 @@ impl SaleState {
     }
 
     fn link_to_person(&mut self, check: &mut EventCheck<'_>, index: u32, ticket: Ticket, subject: &Hash) {
-        let (newest, count) = self.people.newest.entry(subject_key(subject)).or_insert((ticket, 0));
+        let (newest, count) = self.people.newest_tickets.entry(subject_key(subject)).or_insert((ticket, 0));
         check.require(*count < MAX_TICKETS_OF_PERSON, "a person with fewer than 16 tickets");
         let earlier = std::mem::replace(newest, ticket);
         *count = count.saturating_add(1);
         if let Some(earlier) = self.tickets.find(&earlier).filter(|earlier| *earlier != index) {
-            let person = self.tickets.list[earlier].person;
-            self.tickets.list[index].person = person;
+            let person = self.tickets.list[earlier].first_ticket_index;
+            self.tickets.list[index].first_ticket_index = person;
             self.people.later_tickets.insert((person, ticket_prefix(&ticket)));
         }
     }
@@ -165,7 +167,7 @@ impl SaleState {
     fn check_source(&mut self, check: &mut EventCheck<'_>, event: &VisitorJoined, index: u32, from: Source) {
         let (ticket, has_claim, policy) = (event.ticket, event.subject.is_some(), &self.policy);
         check.require(policy.max_per_source.is_some(), "a limit per source, if it has a source");
-        let SourceEntry { tickets, rule } =
+        let SourceEntry { anonymous_ticket_count: tickets, rule } =
             *self.sources.add_ticket(index, JoinOrigin { source: from, has_claim });
         let after_draw = policy.max_per_source_after_draw.filter(|_| event.number.is_some());
         let Some(max_tickets) = after_draw.or(policy.max_per_source).filter(|_| !has_claim) else { return };
@@ -180,7 +182,7 @@ impl SaleState {
 
     pub(super) fn on_ticket_moved(&mut self, check: &mut EventCheck<'_>, event: &TicketMoved) -> Option<()> {
         self.require_not_closed(check);
-        let newest = self.people.newest.get(&subject_key(&event.subject)).map(|(ticket, _)| *ticket);
+        let newest = self.people.newest_tickets.get(&subject_key(&event.subject)).map(|(ticket, _)| *ticket);
         check.expect_field("from", &Some(event.from), &newest);
         let is_queueing = |index: &u32| {
             let state = self.tickets.list[*index].state;
@@ -190,8 +192,8 @@ impl SaleState {
         let from = check.require_some(from, "a ticket that is queueing or admitted")?;
         let to = self.add_ticket(check, &event.to)?;
         let entry = &self.tickets.list[from];
-        let (number, misses) = (entry.number, entry.misses);
-        let deadline = self.tickets.slots.get(&from).map(|slot| slot.deadline);
+        let (number, misses) = (entry.number, entry.missed_admission_count);
+        let deadline = self.tickets.window_places.get(&from).map(|slot| slot.deadline);
         let state = if deadline.is_some() { TicketState::Admitted } else { entry.state_when_present() };
         check.expect_field("state", &event.state, &state);
         check.expect_field("number", &event.number, &(number > 0).then_some(number));
@@ -206,11 +208,11 @@ impl SaleState {
         if number == 0 {
             self.lobby.transfers.insert(from, to);
         }
-        self.tickets.list[to].misses = misses;
+        self.tickets.list[to].missed_admission_count = misses;
         self.tickets.assign_number(to, number);
         if let Some(deadline) = deadline {
             self.set_state(check, to, TicketState::Admitted);
-            self.assign_slot(to, event.to, deadline);
+            self.assign_window_place(to, event.to, deadline);
         }
         Some(())
     }
@@ -257,7 +259,7 @@ impl SaleState {
                 check.report(ViolationKind::RemovedAs { ticket, state: visit.state });
             }
             let Some(index) = check.require_some(index, "a ticket that joined") else { continue };
-            let holds = self.holds_of_removed(index);
+            let holds = self.holds_released_by_removal(index);
             for hold in holds.iter().map(|hold| self.holds.list[*hold].id) {
                 if !visit.released.iter().any(|released| released.hold == hold) {
                     check.report(ViolationKind::RemovedWithHold { ticket, hold });
@@ -275,16 +277,16 @@ impl SaleState {
             self.sources.origin(*index).is_some_and(is_affected)
                 && !self.tickets.list[*index].state.is_final()
         });
-        take_batch(live, |index| self.visit_item_count(&self.holds_of_removed(*index)))
+        take_batch(live, |index| self.visit_item_count(&self.holds_released_by_removal(*index)))
             .into_iter()
             .map(Some)
             .collect()
     }
 
     /// Returns the holds that removing a ticket releases, including those that wait for a slow payment.
-    fn holds_of_removed(&self, index: u32) -> Vec<u32> {
+    fn holds_released_by_removal(&self, index: u32) -> Vec<u32> {
         let held = self.holds_of_person(index);
-        let slow = held.slow.iter().filter(|hold| self.holds.list[**hold].owner == index);
+        let slow = held.awaiting_slow_payment.iter().filter(|hold| self.holds.list[**hold].owner == index);
         held.in_visit.iter().chain(slow).copied().collect()
     }
 }

@@ -16,24 +16,26 @@ pub(super) trait Keyed {
 #[derive(Debug)]
 pub(super) struct KeyedList<T> {
     pub(super) items: Vec<T>,
-    table: HashTable<u32>,
+    index_table: HashTable<u32>,
     hasher: DefaultHashBuilder,
 }
 
 impl<T> Default for KeyedList<T> {
     fn default() -> Self {
-        Self { items: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
+        Self { items: Vec::new(), index_table: HashTable::new(), hasher: DefaultHashBuilder::default() }
     }
 }
 
 impl<T: Keyed> KeyedList<T> {
     pub(super) fn find(&self, key: &[u8; 16]) -> Option<u32> {
-        self.table.find(self.hasher.hash_one(key), |index| self.items[*index as usize].key() == key).copied()
+        self.index_table
+            .find(self.hasher.hash_one(key), |index| self.items[*index as usize].key() == key)
+            .copied()
     }
 
     /// Appends an item and returns its index. Its key must not be in the list yet.
     pub(super) fn push(&mut self, item: T) -> u32 {
-        let Self { items, table, hasher } = self;
+        let Self { items, index_table: table, hasher } = self;
         let (index, hash) = (saturating_u32(items.len()), hasher.hash_one(item.key()));
         items.push(item);
         table.insert_unique(hash, index, |index| hasher.hash_one(items[*index as usize].key()));

@@ -11,19 +11,19 @@ use super::sale::SaleState;
 use crate::draw::{self, BeaconError};
 
 /// When round 0 of drand's quicknet would have been published, in Unix milliseconds.
-const ROUND_0_MS: i128 = 1_692_803_364_000;
-const ROUND_MS: i128 = 3_000;
+const BEACON_ROUND_0_UNIX_MS: i128 = 1_692_803_364_000;
+const BEACON_ROUND_PERIOD_MS: i128 = 3_000;
 
 /// The inputs and the progress of the draw.
 #[derive(Debug, Default)]
 pub(super) struct Lobby {
-    pub(super) commitment: Hash,
+    pub(super) seed_commitment: Hash,
     pub(super) beacon: Option<Beacon>,
     /// All tickets that joined the lobby. After it closes, only those that take part in the draw.
     pub(super) tickets: Vec<Ticket>,
     /// Transfers of places that had no number yet, from the old ticket's index to the new one's.
     pub(super) transfers: HashMap<u32, u32>,
-    cohort_root: Hash,
+    tickets_merkle_root: Hash,
     pub(super) is_drawn: bool,
 }
 
@@ -31,7 +31,7 @@ impl SaleState {
     pub(super) fn on_lobby_closed(&mut self, check: &mut EventCheck<'_>, event: &LobbyClosed) {
         check.require_actor(&[ActorKind::Timer]);
         check.require(self.state == OpeningState::Scheduled, "a lobby that is open");
-        check.require(self.announced.opens_at <= check.at, "that the opening time has come");
+        check.require(self.schedule.opens_at <= check.at, "that the opening time has come");
         let cohort = &mut self.lobby.tickets;
         cohort.retain(|ticket| self.tickets.state(ticket).is_some_and(|state| !state.is_final()));
         cohort.sort_unstable();
@@ -44,7 +44,7 @@ impl SaleState {
                 count,
             });
         }
-        self.lobby.cohort_root = event.cohort_root;
+        self.lobby.tickets_merkle_root = event.cohort_root;
         self.tickets.last_number = self.tickets.last_number.max(count);
         self.state = OpeningState::Drawing;
     }
@@ -61,7 +61,7 @@ impl SaleState {
             self.state == OpeningState::Drawing && !lobby.is_drawn,
             "a closed lobby that was not drawn",
         );
-        if !draw::matches_commitment(&event.seed, &lobby.commitment) {
+        if !draw::matches_commitment(&event.seed, &lobby.seed_commitment) {
             check.report(ViolationKind::Seed);
         }
         if let Err(fault) = lobby.verify_announced_beacon(event) {
@@ -70,7 +70,7 @@ impl SaleState {
         let beacon = event.beacon.as_ref().map(|value| &value.randomness);
         let order = draw::compute_drawn_order(
             &event.seed,
-            &lobby.cohort_root,
+            &lobby.tickets_merkle_root,
             beacon,
             std::mem::take(&mut lobby.tickets),
         );
@@ -92,12 +92,13 @@ impl SaleState {
 
 impl Lobby {
     pub(super) fn on_opening_scheduled(&mut self, check: &mut EventCheck<'_>, event: &OpeningScheduled) {
-        self.commitment = event.seed_commitment;
+        self.seed_commitment = event.seed_commitment;
         self.beacon.clone_from(&event.beacon);
         let is_real = |beacon: &Beacon| {
             beacon.source == "drand-quicknet"
                 && beacon.round > 0
-                && i128::from(beacon.round_at.0) == ROUND_0_MS + i128::from(beacon.round) * ROUND_MS
+                && i128::from(beacon.round_at.0)
+                    == BEACON_ROUND_0_UNIX_MS + i128::from(beacon.round) * BEACON_ROUND_PERIOD_MS
         };
         check.require(
             event.beacon.as_ref().is_none_or(is_real),
@@ -118,12 +119,12 @@ impl Lobby {
             {
                 draw::verify_beacon(announced, value)
             }
-            (Some(announced), Some(value)) => Err(BeaconError::OtherRound {
+            (Some(announced), Some(value)) => Err(BeaconError::RoundMismatch {
                 used: (value.round, value.source.clone()),
                 announced: (announced.round, announced.source.clone()),
             }),
-            (Some(_), None) => Err(BeaconError::Unused),
-            (None, Some(_)) => Err(BeaconError::Unannounced),
+            (Some(_), None) => Err(BeaconError::AnnouncedButUnused),
+            (None, Some(_)) => Err(BeaconError::UsedButUnannounced),
         }
     }
 }

@@ -17,7 +17,7 @@ use super::fares::RepricingCause;
 use super::holds::{Hold, SlowPayments};
 use super::sale::SaleState;
 use super::seats::FREE;
-use super::tickets::BOX_OFFICE;
+use super::tickets::BOX_OFFICE_INDEX;
 
 /// Whether two lists have the same seats, in any order.
 pub(super) fn are_same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
@@ -37,7 +37,7 @@ impl SaleState {
     }
 
     fn is_within_seat_limit(&self, hold: &Hold) -> bool {
-        hold.owner == BOX_OFFICE
+        hold.owner == BOX_OFFICE_INDEX
             || self.tickets.booked_seats(hold.owner) + saturating_u32(hold.seats.len())
                 <= self.seat_limit(hold)
     }
@@ -57,23 +57,23 @@ impl SaleState {
             ]),
             None => check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]),
         }
-        self.claim_id(check, event.payment.0.as_bytes());
-        self.count_choice(check, owner);
+        self.mark_id_used(check, event.payment.0.as_bytes());
+        self.count_seat_choice(check, owner);
         check.require(self.is_within_seat_limit(&self.holds.list[at]), "room under `max_seats`");
         let hold = &mut self.holds.list[at];
         let (ordinary_deadline, details) = (hold.expires_at, hold.details_mut());
         details.payments.push(event.payment);
         if !std::mem::replace(&mut details.was_paying, true) {
-            details.repriced = RepricingCause::No;
+            details.repricing_cause = RepricingCause::Unchanged;
         }
         let Some(pay_by) = event.pay_by else { return Some(()) };
-        let slow = details.slow.get_or_insert(SlowPayments {
-            since: check.at,
+        let slow = details.slow_payments.get_or_insert(SlowPayments {
+            started_at: check.at,
             ordinary_deadline,
             payments: Vec::new(),
         });
         slow.payments.push(event.payment);
-        let latest = self.policy.max_payment_s.map_or(check.at, |max_s| slow.since.plus_s(max_s));
+        let latest = self.policy.max_payment_s.map_or(check.at, |max_s| slow.started_at.plus_s(max_s));
         check.require(check.at < latest.min(pay_by), "time left under `max_payment_s`");
         check.require(
             (ordinary_deadline..=latest.max(ordinary_deadline)).contains(&pay_by),
@@ -92,12 +92,12 @@ impl SaleState {
         check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]);
         let at = self.live_hold(check, event.hold, &event.ticket)?;
         let hold = &mut self.holds.list[at];
-        let is_inside = hold.owner == BOX_OFFICE || self.tickets.visit(hold.owner).is_some();
+        let is_inside = hold.owner == BOX_OFFICE_INDEX || self.tickets.visit(hold.owner).is_some();
         let details = hold.details_mut();
         check.require(details.payments.contains(&event.payment), "a payment that is under way");
         details.payments.retain(|payment| *payment != event.payment);
-        let last = details.slow.take_if(|slow| slow.payments == [event.payment]);
-        if let Some(slow) = &mut details.slow {
+        let last = details.slow_payments.take_if(|slow| slow.payments == [event.payment]);
+        if let Some(slow) = &mut details.slow_payments {
             slow.payments.retain(|payment| *payment != event.payment);
         }
         let expires_at =
@@ -129,8 +129,8 @@ impl SaleState {
 
     /// Checks that the payment of a hold was not settled before, and returns its hash.
     fn check_not_settled(&self, check: &mut EventCheck<'_>, at: u32, payment: &PaymentReference) -> u64 {
-        let (hold, hash) = (&self.holds.list[at], self.hasher.hash_one(payment));
-        let is_booked = hold.state == HoldState::Booked && hold.payment == hash;
+        let (hold, hash) = (&self.holds.list[at], self.payment_hasher.hash_one(payment));
+        let is_booked = hold.state == HoldState::Booked && hold.payment_reference_hash == hash;
         if is_booked || self.bookings.refused_payments.contains(&(at, hash)) {
             check.report(ViolationKind::SettledTwice { hold: hold.id, payment: payment.clone() });
         }
@@ -157,7 +157,7 @@ impl SaleState {
         let hold = &self.holds.list[at];
         let (owner, shown, seats) = (hold.owner, self.seats.showing(hold.showing), hold.seats.clone());
         let (held, state) =
-            (shown.hall.ids(&seats), if event.late { HoldState::Expired } else { HoldState::Live });
+            (shown.hall.seat_ids(&seats), if event.late { HoldState::Expired } else { HoldState::Live });
         if hold.state != state || !are_same_seats(&event.seats, &held) {
             check.report(not_bookable(Some(hold.state)));
         }
@@ -171,7 +171,7 @@ impl SaleState {
             reason.is_none(),
             "a hold that is live or within its grace period, in a showing that takes place",
         );
-        if check.actor_kind.is_visitor() || !shown.are_stated_amounts(hold, &held, &event.fares) {
+        if check.actor_kind.is_visitor() || !shown.are_valid_stated_amounts(hold, &held, &event.fares) {
             check.expect_field("fares", &event.fares, &hold.details().fares);
         }
         let (booked, max_seats) =
@@ -181,16 +181,17 @@ impl SaleState {
                 || self.policy.books_again && check.at < visit.ends_at && booked < self.policy.max_seats
         });
         check.expect_field("visit_ended", &event.visit_ended, &(visit_continues == Some(false)));
-        if owner != BOX_OFFICE && booked > max_seats {
+        if owner != BOX_OFFICE_INDEX && booked > max_seats {
             check.report(ViolationKind::MoreThanTheirShare { ticket: event.ticket, booked, max_seats });
         }
         self.assign_seats(check, at, &seats);
         self.end_hold(at, HoldState::Booked);
-        self.holds.list[at].payment = payment;
-        self.seats.showing_mut(self.holds.list[at].showing).was_booked = true;
+        self.holds.list[at].payment_reference_hash = payment;
+        self.seats.showing_mut(self.holds.list[at].showing).has_had_booking = true;
         let person = self.tickets.person_mut(owner);
-        (person.booked, person.had_showing_cancelled) = (u16::try_from(booked).unwrap_or(u16::MAX), false);
-        if event.visit_ended && owner != BOX_OFFICE {
+        (person.booked_seat_count, person.had_showing_cancelled) =
+            (u16::try_from(booked).unwrap_or(u16::MAX), false);
+        if event.visit_ended && owner != BOX_OFFICE_INDEX {
             self.set_state(check, owner, TicketState::Done);
         }
         self.add_booking(check, event, at, seats);
@@ -200,8 +201,8 @@ impl SaleState {
     /// Checks who confirmed a booking. The shop always may. Staff may confirm box office holds, and visitors
     /// their own if no payment is required.
     fn check_confirmer(&self, check: &mut EventCheck<'_>, event: &BookingConfirmed, hold: &Hold) {
-        if hold.owner == BOX_OFFICE || self.policy.payment == Payment::None {
-            check.require_actor(&[ActorKind::Merchant, ActorKind::holder(&event.ticket)]);
+        if hold.owner == BOX_OFFICE_INDEX || self.policy.payment == Payment::None {
+            check.require_actor(&[ActorKind::Merchant, ActorKind::holder_of(&event.ticket)]);
         } else {
             check.require_actor(&[ActorKind::Merchant]);
         }
@@ -220,19 +221,19 @@ impl SaleState {
             return None;
         };
         let payment = self.check_not_settled(check, at, &event.payment_reference);
-        self.claim_id(check, event.booking.0.as_bytes());
+        self.mark_id_used(check, event.booking.0.as_bytes());
         let hold = &self.holds.list[at];
         self.tickets.require_owner(check, hold.owner, &event.ticket);
-        check.require_actor(if hold.owner == BOX_OFFICE {
+        check.require_actor(if hold.owner == BOX_OFFICE_INDEX {
             &[ActorKind::Merchant, ActorKind::Operator]
         } else {
             &[ActorKind::Merchant]
         });
         // Releases 0.1.0 and 0.2.0 did not record what was paid for.
-        let is_for_other_seats = if check.is_legacy {
+        let is_for_other_seats = if check.is_legacy_release {
             reason == RefundReason::OtherSeats
         } else {
-            self.check_paid_for(check, event, hold)
+            self.check_refunded_seats_and_fares(check, event, hold)
         };
         if self.refund_reason(hold, check.at, is_for_other_seats) != Some(reason) {
             check.report(refused());
@@ -245,9 +246,14 @@ impl SaleState {
 
     /// Checks the seats and fares of a payment that booked nothing, and returns whether its seats differ from
     /// the hold's.
-    fn check_paid_for(&self, check: &mut EventCheck<'_>, event: &RefundDue, hold: &Hold) -> bool {
+    fn check_refunded_seats_and_fares(
+        &self,
+        check: &mut EventCheck<'_>,
+        event: &RefundDue,
+        hold: &Hold,
+    ) -> bool {
         let shown = self.seats.showing(hold.showing);
-        let held = shown.seats_of(hold);
+        let held = shown.hold_seat_ids(hold);
         let seats = event.seats.as_ref().unwrap_or(&held);
         let are_held = are_same_seats(seats, &held);
         check.require(!seats.is_empty(), "at least one seat");
@@ -260,18 +266,18 @@ impl SaleState {
         }
         // If the shop stated no amounts, the fares must be the hold's, or unknown if a swap may have changed
         // what was paid.
-        let repriced = hold.details().repriced;
-        let may_be_unnamed = !self.policy.booking_names_seats || hold.owner == BOX_OFFICE;
+        let repriced = hold.details().repricing_cause;
+        let may_be_unnamed = !self.policy.booking_names_seats || hold.owner == BOX_OFFICE_INDEX;
         let may_be_own = are_held && repriced < RepricingCause::ByTicketType;
         let may_be_unknown = !may_be_own || repriced == RepricingCause::ByOtherSeats && may_be_unnamed;
         let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
         check.require(
             may_be_own && event.fares == hold.details().fares.restricted_to(seats)
                 || may_be_unknown && event.fares == unknown()
-                || shown.are_stated_amounts(hold, seats, &event.fares),
+                || shown.are_valid_stated_amounts(hold, seats, &event.fares),
             "the hold's fares, or the amounts that the shop stated",
         );
-        let is_free = shown.total(hold, seats, &event.fares).is_some_and(|total| total.amount == 0);
+        let is_free = shown.total_price(hold, seats, &event.fares).is_some_and(|total| total.amount == 0);
         check.require(!is_free, "an amount above zero");
         !are_held
     }
@@ -282,7 +288,7 @@ impl SaleState {
         let (owner, payment) = check.require_some(owed, "a refund that is owed and was not paid before")?;
         self.tickets.require_owner(check, owner, &event.ticket);
         check.require(
-            self.hasher.hash_one(&event.payment_reference) == payment,
+            self.payment_hasher.hash_one(&event.payment_reference) == payment,
             "the reference of its payment",
         );
         Some(())

@@ -17,38 +17,38 @@ const WITHHELD_REASON: &str = "returned; on sale again after a random delay";
 
 /// Seats that a timer will withhold or unblock, by showing index.
 #[derive(Debug, Default)]
-pub(super) struct Returns {
+pub(super) struct SeatReturns {
     /// Blocked seats, keyed by the time at which a timer puts them on sale.
-    scheduled: BTreeMap<(Timestamp, u32), Vec<u32>>,
+    scheduled_unblocks: BTreeMap<(Timestamp, u32), Vec<u32>>,
     /// The keys of `scheduled` that hold returned seats. Only these go on sale after the opening closes.
-    withheld: BTreeSet<(Timestamp, u32)>,
+    withheld_keys: BTreeSet<(Timestamp, u32)>,
     /// Per showing: the seats that the current event frees from visitors' holds, and the number freed from
     /// all holds.
-    freed: BTreeMap<u32, (Vec<u32>, usize)>,
+    freed_by_showing: BTreeMap<u32, (Vec<u32>, usize)>,
     /// Free seats that a timer must withhold next.
-    pending: BTreeMap<u32, Vec<u32>>,
+    seats_to_withhold: BTreeMap<u32, Vec<u32>>,
 }
 
-impl Returns {
+impl SeatReturns {
     pub(super) fn has_pending(&self) -> bool {
-        !self.pending.is_empty()
+        !self.seats_to_withhold.is_empty()
     }
 
     pub(super) fn unblock_at(&mut self, time: Timestamp, showing: u32, seats: &[u32]) {
-        self.scheduled.entry((time, showing)).or_default().extend(seats);
+        self.scheduled_unblocks.entry((time, showing)).or_default().extend(seats);
     }
 
     /// The seats of a showing that a timer puts on sale by `until`.
     fn due_seats(&self, showing: u32, until: Timestamp) -> HashSet<u32> {
         let due = self
-            .scheduled
+            .scheduled_unblocks
             .range(..=(until, u32::MAX))
             .filter(|((_, showing_index), _)| *showing_index == showing);
         due.flat_map(|(_, seats)| seats).copied().collect()
     }
 
-    pub(super) fn renumber(&mut self, showing: u32, renumbered: impl Fn(&[u32]) -> Vec<u32>) {
-        self.scheduled.retain(|(_, showing_index), seats| {
+    pub(super) fn remap_seats(&mut self, showing: u32, renumbered: impl Fn(&[u32]) -> Vec<u32>) {
+        self.scheduled_unblocks.retain(|(_, showing_index), seats| {
             if *showing_index == showing {
                 *seats = renumbered(seats);
             }
@@ -60,7 +60,7 @@ impl Returns {
 impl SaleState {
     /// Returns the next seats that a timer must put on sale.
     pub(super) fn next_unblock(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
-        let Returns { scheduled, withheld, .. } = &self.returns;
+        let SeatReturns { scheduled_unblocks: scheduled, withheld_keys: withheld, .. } = &self.returns;
         match self.is_closed() {
             true => withheld.iter().find_map(|key| scheduled.get_key_value(key)),
             false => scheduled.first_key_value(),
@@ -78,7 +78,7 @@ impl SaleState {
         }
         let seats: HashSet<u32> = seats.iter().copied().collect();
         self.returns
-            .renumber(showing, |later| later.iter().copied().filter(|it| !seats.contains(it)).collect());
+            .remap_seats(showing, |later| later.iter().copied().filter(|it| !seats.contains(it)).collect());
     }
 
     pub(super) fn on_seats_blocked(
@@ -105,10 +105,10 @@ impl SaleState {
         }
         self.set_unheld_seats(showing, &[seats.as_slice(), &kept].concat(), BLOCKED);
         let returns = &mut self.returns;
-        returns.withheld.retain(|key| returns.scheduled.contains_key(key));
+        returns.withheld_keys.retain(|key| returns.scheduled_unblocks.contains_key(key));
         if let Some(until) = event.until {
             returns.unblock_at(until, showing, &seats);
-            returns.withheld.insert((until, showing));
+            returns.withheld_keys.insert((until, showing));
         }
         Some(())
     }
@@ -123,9 +123,11 @@ impl SaleState {
         check.require_actor(&[ActorKind::Timer]);
         check.expect_field("reason", event.reason.as_str(), WITHHELD_REASON);
         check.expect_field("kept", event.kept.as_slice(), &[]);
-        let pending = self.returns.pending.first_key_value().filter(|(first, _)| **first == showing);
+        let pending =
+            self.returns.seats_to_withhold.first_key_value().filter(|(first, _)| **first == showing);
         if let Some((_, seats)) = check.require_some(pending, "returned seats that the policy withholds") {
-            let seats = self.seats.showing(showing).hall.ids(&seats[..seats.len().min(MAX_ITEMS_PER_EVENT)]);
+            let seats =
+                self.seats.showing(showing).hall.seat_ids(&seats[..seats.len().min(MAX_ITEMS_PER_EVENT)]);
             check.expect_field("seats", &event.seats, &seats);
         }
         let inside = self.tickets.visit_deadlines.last().map(|(leave_by, _)| *leave_by);
@@ -161,7 +163,7 @@ impl SaleState {
         for seat in seats.iter().filter(|seat| !due.contains(*seat)) {
             check.report(ViolationKind::UnblockedEarly {
                 showing: shown.id().clone(),
-                seat: shown.hall.id(*seat).clone(),
+                seat: shown.hall.seat_id(*seat).clone(),
             });
         }
         let next = self.next_unblock().filter(|((_, showing_index), _)| *showing_index == showing);
@@ -169,7 +171,7 @@ impl SaleState {
             check.expect_field(
                 "seats",
                 &event.seats,
-                &shown.hall.ids(&next[..next.len().min(MAX_ITEMS_PER_EVENT)]),
+                &shown.hall.seat_ids(&next[..next.len().min(MAX_ITEMS_PER_EVENT)]),
             );
         }
         self.set_unheld_seats(showing, &seats, FREE);
@@ -180,20 +182,20 @@ impl SaleState {
     /// the showing was sold out.
     pub(super) fn record_freed_seats(&mut self, showing: u32, seats: &[u32], is_house: bool) {
         if self.policy.return_within_s.is_some() {
-            let (of_visitors, count) = self.returns.freed.entry(showing).or_default();
+            let (of_visitors, count) = self.returns.freed_by_showing.entry(showing).or_default();
             of_visitors.extend(seats.iter().filter(|_| !is_house));
             *count += seats.len();
         }
     }
 
     pub(super) fn record_cancelled_seats(&mut self, showing: u32, seats: &[u32]) {
-        self.returns.pending.entry(showing).or_default().extend(seats);
+        self.returns.seats_to_withhold.entry(showing).or_default().extend(seats);
     }
 
     /// After each event, decides which seats are still to be withheld.
     pub(super) fn update_pending_returns(&mut self, at: Timestamp) {
         let applies = self.policy.return_within_s.is_some() && !self.is_closed();
-        let Returns { freed, pending, .. } = &mut self.returns;
+        let SeatReturns { freed_by_showing: freed, seats_to_withhold: pending, .. } = &mut self.returns;
         while let Some((showing, (seats, count))) = freed.pop_first() {
             let was_sold_out = self.seats.showing(showing).available_count(&self.policy, at) <= count;
             if was_sold_out {
@@ -209,13 +211,15 @@ impl SaleState {
 
     /// Checks that none of `seats` is a returned seat that should have been withheld first.
     pub(super) fn check_withheld(&self, check: &mut EventCheck<'_>, showing: u32, seats: &[u32]) {
-        let (Some(pending), shown) = (self.returns.pending.get(&showing), self.seats.showing(showing)) else {
+        let (Some(pending), shown) =
+            (self.returns.seats_to_withhold.get(&showing), self.seats.showing(showing))
+        else {
             return;
         };
         for seat in seats.iter().filter(|seat| self.runs_timers() && pending.contains(seat)) {
             check.report(ViolationKind::NotWithheld {
                 showing: shown.id().clone(),
-                seat: shown.hall.id(*seat).clone(),
+                seat: shown.hall.seat_id(*seat).clone(),
             });
         }
     }

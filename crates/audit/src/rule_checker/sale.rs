@@ -15,7 +15,7 @@ use super::check::{ActorKind, EventCheck};
 use super::holds::Holds;
 use super::joins::{People, Sources};
 use super::lobby::Lobby;
-use super::returns::Returns;
+use super::returns::SeatReturns;
 use super::seats::SeatInventory;
 use super::setup::AnnouncedSchedule;
 use super::tickets::Tickets;
@@ -24,10 +24,10 @@ use super::timers::TimerState;
 /// The state of one opening, rebuilt from its events.
 #[derive(Debug, Default)]
 pub(super) struct SaleState {
-    pub(super) exists: bool,
+    pub(super) is_scheduled: bool,
     pub(super) state: OpeningState,
     pub(super) closed_at: Timestamp,
-    pub(super) announced: AnnouncedSchedule,
+    pub(super) schedule: AnnouncedSchedule,
     pub(super) policy: Policy,
     pub(super) lobby: Lobby,
     pub(super) tickets: Tickets,
@@ -35,21 +35,21 @@ pub(super) struct SaleState {
     pub(super) sources: Sources,
     pub(super) admission_rate: AdmissionRate,
     pub(super) seats: SeatInventory,
-    pub(super) returns: Returns,
+    pub(super) returns: SeatReturns,
     pub(super) holds: Holds,
     pub(super) bookings: Bookings,
     pub(super) timers: TimerState,
     /// The ids that clients chose, except those of holds and bookings.
     pub(super) used_ids: HashSet<[u8; 16]>,
     /// Hashes payment references. They are only compared, so a keyed hash is stored instead of the text.
-    pub(super) hasher: DefaultHashBuilder,
+    pub(super) payment_hasher: DefaultHashBuilder,
 }
 
 impl SaleState {
     pub(super) fn check_event(&mut self, check: &mut EventCheck<'_>) {
         let event = check.recorded.event;
         if !matches!(event, Event::OpeningScheduled(_)) {
-            check.require(self.exists, "an opening that was scheduled");
+            check.require(self.is_scheduled, "an opening that was scheduled");
         }
         if !matches!(event, Event::RefusalsCounted(_)) {
             check.require(!self.is_archived(check.at), "an opening that is not archived");
@@ -141,7 +141,7 @@ impl SaleState {
     }
 
     /// Checks that a client's id is unused, and marks it as used.
-    pub(super) fn claim_id(&mut self, check: &mut EventCheck<'_>, id: &[u8; 16]) {
+    pub(super) fn mark_id_used(&mut self, check: &mut EventCheck<'_>, id: &[u8; 16]) {
         self.require_unused_id(check, id);
         self.used_ids.insert(*id);
     }
@@ -150,10 +150,10 @@ impl SaleState {
         let last_start = || self.seats.showings.iter().map(|shown| shown.showing.starts_at).max();
         self.is_closed()
             && at >= self.closed_at.plus_s(ARCHIVED_AFTER_S)
-            && at >= last_start().unwrap_or(self.announced.closes_at).plus_s(ARCHIVED_AFTER_S)
+            && at >= last_start().unwrap_or(self.schedule.closes_at).plus_s(ARCHIVED_AFTER_S)
             && self.holds.by_deadline.is_empty()
             && self.bookings.pending_cancellations.is_empty()
-            && self.tickets.slots.is_empty()
+            && self.tickets.window_places.is_empty()
             && self.next_unblock().is_none()
     }
 
@@ -165,7 +165,7 @@ impl SaleState {
 
     /// Frees the memory that only joins and admissions need. Tickets, holds and bookings stay, because people
     /// still leave, pay late, cancel and check in.
-    pub(super) fn shrink(&mut self) {
+    pub(super) fn release_unused_memory(&mut self) {
         self.people.forget_subjects();
         self.lobby.forget_tickets();
         self.tickets.shrink();

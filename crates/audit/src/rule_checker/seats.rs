@@ -27,17 +27,23 @@ pub(super) struct ShowingSeats {
     pub(super) holders: Vec<u32>,
     free_count: usize,
     /// The house seats that are on general sale.
-    pub(super) released: HashSet<u32>,
-    pub(super) was_booked: bool,
+    pub(super) released_house_seats: HashSet<u32>,
+    pub(super) has_had_booking: bool,
 }
 
 impl ShowingSeats {
     pub(super) fn new(showing: &Showing, hall: &Arc<Hall>) -> Self {
         let (showing, free) = (showing.clone(), hall.seats.len());
         let (holders, released) = (vec![FREE; free], HashSet::new());
-        let mut shown =
-            Self { showing, hall: Arc::clone(hall), holders, free_count: free, released, was_booked: false };
-        shown.set_holder(&hall.blocked, BLOCKED);
+        let mut shown = Self {
+            showing,
+            hall: Arc::clone(hall),
+            holders,
+            free_count: free,
+            released_house_seats: released,
+            has_had_booking: false,
+        };
+        shown.set_holder(&hall.initially_blocked, BLOCKED);
         shown
     }
 
@@ -83,7 +89,7 @@ impl ShowingSeats {
         let is_reserved = deadlines::reserves_wheelchair_spaces(policy, self.showing.starts_at, at);
         match self.hall.restrictions.get(&seat) {
             None => true,
-            Some(SeatRestriction::House) => self.released.contains(&seat),
+            Some(SeatRestriction::House) => self.released_house_seats.contains(&seat),
             Some(SeatRestriction::Wheelchair) => has_wheelchair || is_reserved != Some(true),
             Some(SeatRestriction::Companion(spaces)) => {
                 let applies = policy.companion_with_wheelchair && is_reserved != Some(false);
@@ -107,12 +113,12 @@ impl ShowingSeats {
 pub(super) struct SeatInventory {
     pub(super) halls: HashMap<PlanName, Arc<Hall>>,
     pub(super) showings: Vec<ShowingSeats>,
-    pub(super) index: HashMap<ShowingId, u32>,
+    pub(super) showing_indexes: HashMap<ShowingId, u32>,
 }
 
 impl SeatInventory {
     pub(super) fn find(&self, check: &mut EventCheck<'_>, showing: &ShowingId) -> Option<u32> {
-        check.require_some(self.index.get(showing).copied(), "a showing that exists")
+        check.require_some(self.showing_indexes.get(showing).copied(), "a showing that exists")
     }
 
     pub(super) fn showing(&self, showing: u32) -> &ShowingSeats {
@@ -131,7 +137,7 @@ impl SaleState {
         if !self.policy.only_while_seats_last || self.seats.showings.is_empty() {
             return max_count;
         }
-        let choosing = self.tickets.slots.len().saturating_sub(self.holds.visitors_with_holds);
+        let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
         let mut left = 0;
         for shown in &self.seats.showings {
             left += shown.available_count(&self.policy, at);
@@ -150,7 +156,7 @@ impl SaleState {
         for seat in seats {
             let before = shown.holders[*seat as usize];
             if before != FREE && before != hold_index {
-                let (showing, seat) = (shown.id().clone(), shown.hall.id(*seat).clone());
+                let (showing, seat) = (shown.id().clone(), shown.hall.seat_id(*seat).clone());
                 check.report(match self.holds.list.items.get(before as usize) {
                     Some(other) => ViolationKind::SeatTwice { showing, seat, hold, other: other.id },
                     None => ViolationKind::NotForSale { showing, seat, hold },
@@ -169,7 +175,7 @@ impl SaleState {
         seats: &[SeatId],
     ) {
         let at = self.holds.list.find(hold.0.as_bytes());
-        let shown = self.seats.index.get(showing).map(|showing| self.seats.showing(*showing));
+        let shown = self.seats.showing_indexes.get(showing).map(|showing| self.seats.showing(*showing));
         for seat in seats {
             let holder = shown.and_then(|shown| Some(shown.holders[shown.hall.find(seat)? as usize]));
             if holder.is_none() || holder != at {
@@ -179,7 +185,7 @@ impl SaleState {
     }
 
     /// Releases those of `seats` that the hold has, making them free or blocked.
-    pub(super) fn vacate(&mut self, hold_index: u32, seats: &[u32], holder: u32) {
+    pub(super) fn vacate_seats(&mut self, hold_index: u32, seats: &[u32], holder: u32) {
         let shown = self.seats.showing_mut(self.holds.list[hold_index].showing);
         for seat in seats {
             if shown.holders[*seat as usize] == hold_index {
@@ -189,7 +195,7 @@ impl SaleState {
     }
 
     pub(super) fn booked_seats(&self, showing: &ShowingId) -> impl Iterator<Item = &SeatId> {
-        let shown = self.seats.index.get(showing).map(|showing| self.seats.showing(*showing));
+        let shown = self.seats.showing_indexes.get(showing).map(|showing| self.seats.showing(*showing));
         let seats = shown.into_iter().flat_map(|shown| shown.hall.seats.iter().zip(&shown.holders));
         seats.filter_map(|(seat, holder)| {
             (self.holds.list.items.get(*holder as usize)?.state == HoldState::Booked).then_some(seat)

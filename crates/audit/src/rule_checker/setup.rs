@@ -30,8 +30,8 @@ impl SaleState {
         event: &OpeningScheduled,
     ) -> Option<()> {
         check.require_actor(&[ActorKind::Operator]);
-        check.require_some((!self.exists).then_some(()), "an opening id that was not used before")?;
-        self.exists = true;
+        check.require_some((!self.is_scheduled).then_some(()), "an opening id that was not used before")?;
+        self.is_scheduled = true;
         self.lobby.on_opening_scheduled(check, event);
         let (title, titles, poster) = (event.title.clone(), event.titles.clone(), event.poster.clone());
         let OpeningScheduled { opens_at, drains_at, closes_at, .. } = *event;
@@ -54,7 +54,7 @@ impl SaleState {
         check.require_actor(&[ActorKind::Operator]);
         self.require_not_closed(check);
         let OpeningRescheduled { title, titles, poster, opens_at, drains_at, closes_at, .. } = event.clone();
-        let before = &self.announced;
+        let before = &self.schedule;
         if (&title, &titles) != (&before.title, &before.titles) {
             check.validate_titles(&title, &titles);
         }
@@ -80,13 +80,13 @@ impl SaleState {
             "a draining time between opening and closing",
         );
         if let Some(beacon) = &self.lobby.beacon {
-            let is_in_time = self.lobby.is_drawn || beacon.round_at < closes_at || check.is_legacy;
+            let is_in_time = self.lobby.is_drawn || beacon.round_at < closes_at || check.is_legacy_release;
             check.require(
                 opens_at < beacon.round_at && is_in_time,
                 "a beacon round between opening and closing",
             );
         }
-        self.announced = announced;
+        self.schedule = announced;
     }
 
     pub(super) fn on_policy_changed(&mut self, check: &mut EventCheck<'_>, event: &PolicyChanged) {
@@ -95,7 +95,7 @@ impl SaleState {
         check.require(event.policy != self.policy, "a change");
         check.validate_policy(&event.policy, &self.policy);
         // Version 1 of `PolicyChanged` does not list the changed fields.
-        if !(check.is_legacy && event.changed.is_empty()) {
+        if !(check.is_legacy_release && event.changed.is_empty()) {
             let mut changed = event.changed.clone();
             changed.sort_unstable();
             check.expect_field("changed", &changed, &changed_fields(&self.policy, &event.policy));
@@ -132,8 +132,8 @@ impl SaleState {
     pub(super) fn on_message_changed(&mut self, check: &mut EventCheck<'_>, event: &MessageChanged) {
         check.require_actor(&[ActorKind::Operator]);
         check.validate_text(event.message.as_ref());
-        check.require(event.message != self.announced.message, "a change");
-        self.announced.message.clone_from(&event.message);
+        check.require(event.message != self.schedule.message, "a change");
+        self.schedule.message.clone_from(&event.message);
     }
 
     pub(super) fn on_opening_opened(&mut self, check: &mut EventCheck<'_>) {
@@ -159,7 +159,7 @@ impl SaleState {
         check.require_actor(&[ActorKind::Operator, ActorKind::Timer]);
         let is_running = matches!(self.state, OpeningState::Open | OpeningState::Paused);
         check.require(is_running, "an opening that is open or paused");
-        let is_due = self.announced.drains_at.is_some_and(|drains_at| drains_at <= check.at);
+        let is_due = self.schedule.drains_at.is_some_and(|drains_at| drains_at <= check.at);
         check.require(check.actor_kind != ActorKind::Timer || is_due, "that the draining time has come");
         self.start_admitting(check.at, OpeningState::Draining);
     }
@@ -168,20 +168,20 @@ impl SaleState {
         check.require_actor(&[ActorKind::Operator, ActorKind::Timer]);
         self.require_not_closed(check);
         let is_empty = self.state == OpeningState::Draining
-            && self.tickets.live == 0
+            && self.tickets.live_count == 0
             && self.holds.by_deadline.is_empty();
-        let is_due = self.state != OpeningState::Scheduled && self.announced.closes_at <= check.at;
+        let is_due = self.state != OpeningState::Scheduled && self.schedule.closes_at <= check.at;
         check.require(
             check.actor_kind != ActorKind::Timer || is_due || is_empty,
             "that the closing time has come, or a drained opening is empty",
         );
         (self.state, self.closed_at) = (OpeningState::Closed, check.at);
-        self.shrink();
+        self.release_unused_memory();
     }
 
     fn start_admitting(&mut self, at: Timestamp, state: OpeningState) {
         self.state = state;
-        self.admission_rate.next_at = self.admission_rate.next_at.max(at);
+        self.admission_rate.next_admission_at = self.admission_rate.next_admission_at.max(at);
     }
 }
 

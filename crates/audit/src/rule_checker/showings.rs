@@ -14,7 +14,7 @@ use super::seats::{BLOCKED, FREE, ShowingSeats};
 
 /// Validates a showing's details if staff changed any. A cancellation alone is accepted even if the details
 /// are invalid.
-fn check_details(check: &mut EventCheck<'_>, before: &Showing, after: &Showing) {
+fn validate_changed_details(check: &mut EventCheck<'_>, before: &Showing, after: &Showing) {
     let (plan, released) = (after.plan.clone(), after.released.clone());
     if *after != (Showing { cancelled: after.cancelled, plan, released, ..before.clone() }) {
         check.validate_showing(after);
@@ -46,11 +46,11 @@ impl SaleState {
 
     pub(super) fn add_showing(&mut self, check: &mut EventCheck<'_>, showing: &Showing) -> Option<()> {
         check.validate_showing(showing);
-        let is_new = !self.seats.index.contains_key(&showing.showing);
+        let is_new = !self.seats.showing_indexes.contains_key(&showing.showing);
         check.require_some(is_new.then_some(()), "a showing id that was not used before")?;
         let hall = self.hall_for(check, showing)?;
         let index = saturating_u32(self.seats.showings.len());
-        self.seats.index.insert(showing.showing.clone(), index);
+        self.seats.showing_indexes.insert(showing.showing.clone(), index);
         self.seats.showings.push(ShowingSeats::new(showing, &hall));
         hall.release_times.iter().for_each(|(time, seat)| self.returns.unblock_at(*time, index, &[*seat]));
         Some(())
@@ -74,7 +74,7 @@ impl SaleState {
         check.require(*after != before, "a change");
         check.expect_field("showing.plan", &after.plan, &before.plan);
         check.expect_field("showing.released", &after.released, &before.released);
-        check_details(check, &before, after);
+        validate_changed_details(check, &before, after);
         check.validate_prices(after, &shown.hall);
         if after.cancelled && !before.cancelled {
             self.cancel_showing(check, index);
@@ -84,12 +84,12 @@ impl SaleState {
 
     /// Applies a showing's cancellation: its holds expire immediately, and a timer must cancel its bookings.
     fn cancel_showing(&mut self, check: &EventCheck<'_>, showing: u32) {
-        for hold in self.holds.live_in(showing).collect::<Vec<_>>() {
+        for hold in self.holds.live_holds_in_showing(showing).collect::<Vec<_>>() {
             self.holds.set_deadline(hold, check.at);
             self.tickets.person_mut(self.holds.list[hold].owner).had_showing_cancelled = true;
         }
         for booking in self.bookings.list.items.iter().filter(|booking| !booking.seats.is_empty()) {
-            let hold = &self.holds.list[booking.hold];
+            let hold = &self.holds.list[booking.hold_index];
             if hold.showing == showing {
                 self.bookings.pending_cancellations.insert(booking.id);
                 self.tickets.person_mut(hold.owner).had_showing_cancelled = true;
@@ -101,20 +101,20 @@ impl SaleState {
         check.require_actor(&[ActorKind::Operator]);
         let (index, after) = (self.seats.find(check, &event.showing.showing)?, &event.showing);
         let (new, old) = (self.hall_for(check, after)?, self.seats.showing(index));
-        let is_unsold = !old.was_booked && self.holds.live_in(index).next().is_none();
+        let is_unsold = !old.has_had_booking && self.holds.live_holds_in_showing(index).next().is_none();
         let is_added_again = old.showing.cancelled && is_unsold && !self.is_closed();
         check.require(after.plan != old.showing.plan || is_added_again, "another plan");
         check.require(!after.cancelled, "a showing that is not cancelled");
         check.expect_field("fresh", &event.fresh, &is_unsold);
         let released = if is_unsold { Default::default() } else { old.showing.released.clone() };
         check.expect_field("showing.released", &after.released, &released);
-        check_details(check, &old.showing, after);
+        validate_changed_details(check, &old.showing, after);
 
         let moved: Vec<_> =
             old.hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
         let mut shown = ShowingSeats::new(after, &new);
-        shown.was_booked = old.was_booked;
-        shown.released = after.released.iter().filter_map(|seat| new.find(seat)).collect();
+        shown.has_had_booking = old.has_had_booking;
+        shown.released_house_seats = after.released.iter().filter_map(|seat| new.find(seat)).collect();
         for ((seat, holder), to) in (0..).zip(&old.holders).zip(&moved) {
             let is_same = || old.hall.label(seat) == to.and_then(|to| new.label(to));
             check
@@ -122,13 +122,13 @@ impl SaleState {
             if let Some(to) = to {
                 shown.set_holder(&[*to], *holder);
             } else if let Some(hold) = self.holds.list.items.get(*holder as usize) {
-                let (showing, seat) = (old.id().clone(), old.hall.id(seat).clone());
+                let (showing, seat) = (old.id().clone(), old.hall.seat_id(seat).clone());
                 check.report(ViolationKind::SeatLost { showing, seat, hold: hold.id });
             }
         }
         let old = std::mem::replace(self.seats.showing_mut(index), shown);
         self.renumber_seats(index, &old.hall, &moved, event.fresh);
-        let is_new = |seat: u32| event.fresh || old.hall.find(new.id(seat)).is_none();
+        let is_new = |seat: u32| event.fresh || old.hall.find(new.seat_id(seat)).is_none();
         for (time, seat) in new.release_times.iter().filter(|(_, seat)| is_new(*seat)) {
             self.returns.unblock_at(*time, index, &[*seat]);
         }
@@ -147,11 +147,11 @@ impl SaleState {
             hold.seats = renumbered(&hold.seats).into();
         }
         for booking in &mut self.bookings.list.items {
-            if self.holds.list[booking.hold].showing == showing {
+            if self.holds.list[booking.hold_index].showing == showing {
                 booking.seats = renumbered(&booking.seats).into();
             }
         }
-        self.returns.renumber(showing, renumbered);
+        self.returns.remap_seats(showing, renumbered);
     }
 
     pub(super) fn on_house_seats_released(
@@ -168,7 +168,7 @@ impl SaleState {
         let added =
             shown.checked_indexes(check, &after.released.difference(&before).cloned().collect::<Vec<_>>());
         check.require(added.iter().all(|seat| shown.hall.is_house_seat(*seat)), "house seats");
-        shown.released = after.released.iter().filter_map(|seat| shown.hall.find(seat)).collect();
+        shown.released_house_seats = after.released.iter().filter_map(|seat| shown.hall.find(seat)).collect();
         let unblocked = shown.checked_indexes(check, &event.unblocked);
         self.unblock_manually(check, index, &unblocked);
         let is_blocked = |seat: &u32| self.seats.showing(index).all_have_holder(&[*seat], BLOCKED);
@@ -180,7 +180,7 @@ impl SaleState {
         let shown = self.seats.showing(showing);
         check.require(shown.all_have_holder(seats, BLOCKED), "seats that are blocked");
         let is_house_only = |seat: &u32| {
-            shown.hall.is_house_seat(*seat) && !shown.showing.released.contains(shown.hall.id(*seat))
+            shown.hall.is_house_seat(*seat) && !shown.showing.released.contains(shown.hall.seat_id(*seat))
         };
         check.require(!seats.iter().any(is_house_only), "that house seats among them are released");
         self.set_unheld_seats(showing, seats, FREE);

@@ -59,21 +59,21 @@ fn named_violations(checker: &RuleChecker) -> Vec<Violation> {
     checker.violations().iter().filter(|violation| violation.broken.rule() != Rule::Events).cloned().collect()
 }
 
-fn capacity_changed(capacity: u32) -> Event {
+fn capacity_changed_event(capacity: u32) -> Event {
     PolicyChanged { at: NOW, policy: Policy { capacity, ..Policy::default() }, changed: Vec::new() }.into()
 }
 
-fn joined(ticket: Ticket, number: u32) -> Event {
+fn joined_event(ticket: Ticket, number: u32) -> Event {
     VisitorJoined { at: NOW, ticket, number: (number > 0).then_some(number), subject: None, source: None }
         .into()
 }
 
 /// Events that set a capacity of two and queue Ann, Ben and Cat as numbers 1, 2 and 3.
-fn three_waiting() -> Vec<Event> {
-    vec![capacity_changed(2), joined(ANN, 1), joined(BEN, 2), joined(CAT, 3)]
+fn three_waiting_visitors() -> Vec<Event> {
+    vec![capacity_changed_event(2), joined_event(ANN, 1), joined_event(BEN, 2), joined_event(CAT, 3)]
 }
 
-fn admitted(visitors: &[(Ticket, u32)]) -> Event {
+fn admitted_event(visitors: &[(Ticket, u32)]) -> Event {
     let admitted = visitors.iter().map(|(ticket, number)| Admitted { ticket: *ticket, number: *number });
     VisitorsAdmitted {
         at: NOW,
@@ -87,19 +87,19 @@ fn admitted(visitors: &[(Ticket, u32)]) -> Event {
     .into()
 }
 
-fn away(ticket: Ticket) -> Event {
+fn went_away_event(ticket: Ticket) -> Event {
     VisitorsWentAway { at: NOW, tickets: vec![ticket] }.into()
 }
 
-fn returned(ticket: Ticket) -> Event {
+fn returned_event(ticket: Ticket) -> Event {
     VisitorsReturned { at: NOW, tickets: vec![ticket] }.into()
 }
 
-fn entered(ticket: Ticket) -> Event {
+fn entered_event(ticket: Ticket) -> Event {
     VisitorEntered { at: NOW, ticket, leave_by: NOW }.into()
 }
 
-fn left(ticket: Ticket) -> Event {
+fn left_event(ticket: Ticket) -> Event {
     VisitorLeft { at: NOW, ticket, state: TicketState::Left, released: vec![] }.into()
 }
 
@@ -113,15 +113,15 @@ fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -
 #[test]
 fn admitting_in_queue_order_violates_no_rule() {
     let checker = checker_after(followed_by(
-        three_waiting(),
+        three_waiting_visitors(),
         [
-            admitted(&[(ANN, 1), (BEN, 2)]),
-            entered(ANN),
+            admitted_event(&[(ANN, 1), (BEN, 2)]),
+            entered_event(ANN),
             AdmissionsExpired { at: NOW, away: vec![BEN], spent: vec![] }.into(),
-            admitted(&[(CAT, 3)]),
-            returned(BEN),
-            left(ANN),
-            admitted(&[(BEN, 2)]),
+            admitted_event(&[(CAT, 3)]),
+            returned_event(BEN),
+            left_event(ANN),
+            admitted_event(&[(BEN, 2)]),
         ],
     ));
     assert_eq!(named_violations(&checker), []);
@@ -141,38 +141,48 @@ fn admitting_in_queue_order_violates_no_rule() {
 
 #[test]
 fn admitting_ahead_of_a_present_lower_number_is_a_violation() {
-    let jumped = followed_by(three_waiting(), [admitted(&[(BEN, 2)])]);
+    let jumped = followed_by(three_waiting_visitors(), [admitted_event(&[(BEN, 2)])]);
     assert_eq!(violations_in(jumped), [(5, ViolationKind::Inversion { admitted: 2, first: 1 })]);
-    let within_one = followed_by(three_waiting(), [admitted(&[(BEN, 2), (ANN, 1)])]);
+    let within_one = followed_by(three_waiting_visitors(), [admitted_event(&[(BEN, 2), (ANN, 1)])]);
     assert_eq!(violations_in(within_one), [(5, ViolationKind::Inversion { admitted: 2, first: 1 })]);
 }
 
 #[test]
 fn an_away_visitor_may_be_skipped_until_they_return() {
-    assert_eq!(violations_in(followed_by(three_waiting(), [away(ANN), admitted(&[(BEN, 2)])])), []);
-    let back = followed_by(three_waiting(), [away(ANN), returned(ANN), admitted(&[(BEN, 2)])]);
+    assert_eq!(
+        violations_in(followed_by(
+            three_waiting_visitors(),
+            [went_away_event(ANN), admitted_event(&[(BEN, 2)])]
+        )),
+        []
+    );
+    let back = followed_by(
+        three_waiting_visitors(),
+        [went_away_event(ANN), returned_event(ANN), admitted_event(&[(BEN, 2)])],
+    );
     assert_eq!(violations_in(back), [(7, ViolationKind::Inversion { admitted: 2, first: 1 })]);
 }
 
 #[test]
 fn admitting_a_ticket_that_is_not_waiting_is_a_violation() {
     let not_waiting = |ticket, state| ViolationKind::NotInLine { ticket, state };
-    let silent = followed_by(three_waiting(), [away(ANN), admitted(&[(ANN, 1)])]);
+    let silent = followed_by(three_waiting_visitors(), [went_away_event(ANN), admitted_event(&[(ANN, 1)])]);
     assert_eq!(violations_in(silent), [(6, not_waiting(ANN, Some(TicketState::Away)))]);
-    let twice = followed_by(three_waiting(), [admitted(&[(ANN, 1)]), admitted(&[(ANN, 1)])]);
+    let twice =
+        followed_by(three_waiting_visitors(), [admitted_event(&[(ANN, 1)]), admitted_event(&[(ANN, 1)])]);
     assert_eq!(violations_in(twice), [(6, not_waiting(ANN, Some(TicketState::Admitted)))]);
-    let gone = followed_by(three_waiting(), [left(ANN), admitted(&[(ANN, 1)])]);
+    let gone = followed_by(three_waiting_visitors(), [left_event(ANN), admitted_event(&[(ANN, 1)])]);
     assert_eq!(violations_in(gone), [(6, not_waiting(ANN, Some(TicketState::Left)))]);
-    let stranger = vec![capacity_changed(2), admitted(&[(ANN, 1)])];
+    let stranger = vec![capacity_changed_event(2), admitted_event(&[(ANN, 1)])];
     assert_eq!(violations_in(stranger), [(2, not_waiting(ANN, None))]);
 }
 
 #[test]
 fn a_duplicate_or_misreported_queue_number_is_a_violation() {
-    let twice = vec![capacity_changed(2), joined(ANN, 1), joined(BEN, 1)];
+    let twice = vec![capacity_changed_event(2), joined_event(ANN, 1), joined_event(BEN, 1)];
     let numbering = ViolationKind::Numbering { ticket: BEN, number: 1, expected: 2 };
     assert_eq!(violations_in(twice), [(3, numbering)]);
-    let wrong_number = followed_by(three_waiting(), [admitted(&[(ANN, 7)])]);
+    let wrong_number = followed_by(three_waiting_visitors(), [admitted_event(&[(ANN, 7)])]);
     assert_eq!(
         violations_in(wrong_number),
         [(5, ViolationKind::WrongNumber { ticket: ANN, told: 7, number: 1 })]
@@ -181,7 +191,7 @@ fn a_duplicate_or_misreported_queue_number_is_a_violation() {
 
 #[test]
 fn entering_without_an_admission_is_a_violation() {
-    let unasked = followed_by(three_waiting(), [entered(ANN)]);
+    let unasked = followed_by(three_waiting_visitors(), [entered_event(ANN)]);
     let state = Some(TicketState::Waiting);
     assert_eq!(violations_in(unasked), [(5, ViolationKind::EnteredUnasked { ticket: ANN, state })]);
 }
@@ -195,11 +205,11 @@ fn drawn_lobby() -> (Vec<Event>, Vec<Ticket>) {
     let cohort_root = merkle_root(&cohort);
     let order = drawn_order(&seed, &cohort_root, None, &cohort);
     let history = vec![
-        capacity_changed(2),
-        joined(ANN, 0),
-        joined(BEN, 0),
-        joined(CAT, 0),
-        away(BEN),
+        capacity_changed_event(2),
+        joined_event(ANN, 0),
+        joined_event(BEN, 0),
+        joined_event(CAT, 0),
+        went_away_event(BEN),
         LobbyClosed { at: NOW, cohort_root, count: 3 }.into(),
         DrawHeld { at: NOW, seed, beacon: None, order_root: merkle_root(&order) }.into(),
     ];
@@ -211,11 +221,11 @@ fn the_lobby_must_be_admitted_in_drawn_order_skipping_away_visitors() {
     let (history, order) = drawn_lobby();
     let numbered: Vec<(Ticket, u32)> = order.into_iter().zip(1..).collect();
     let present: Vec<(Ticket, u32)> = numbered.iter().filter(|(who, _)| *who != BEN).copied().collect();
-    assert_eq!(violations_in(followed_by(history.clone(), [admitted(&present)])), []);
+    assert_eq!(violations_in(followed_by(history.clone(), [admitted_event(&present)])), []);
     let mut backwards = present;
     backwards.reverse();
     let (second, first) = (backwards[0].1, backwards[1].1);
-    let inverted = followed_by(history, [admitted(&backwards)]);
+    let inverted = followed_by(history, [admitted_event(&backwards)]);
     assert_eq!(violations_in(inverted), [(8, ViolationKind::Inversion { admitted: second, first })]);
 }
 
@@ -235,9 +245,9 @@ fn a_place_transferred_before_the_draw_gets_the_original_tickets_number() {
     };
     let draw = history.pop().unwrap();
     let history = followed_by(history, [moved.into(), draw]);
-    assert_eq!(violations_in(followed_by(history.clone(), [admitted(&[(to, number)])])), []);
+    assert_eq!(violations_in(followed_by(history.clone(), [admitted_event(&[(to, number)])])), []);
     let state = Some(TicketState::Left);
-    let former = followed_by(history, [admitted(&[(mover, number)])]);
+    let former = followed_by(history, [admitted_event(&[(mover, number)])]);
     assert_eq!(violations_in(former)[0], (9, ViolationKind::NotInLine { ticket: mover, state }));
 }
 
@@ -255,18 +265,23 @@ fn circular_ticket_transfers_do_not_hang_the_checker() {
 
 #[test]
 fn exceeding_the_seat_window_capacity_is_a_violation() {
-    let too_many = followed_by(three_waiting(), [admitted(&[(ANN, 1), (BEN, 2), (CAT, 3)])]);
+    let too_many = followed_by(three_waiting_visitors(), [admitted_event(&[(ANN, 1), (BEN, 2), (CAT, 3)])]);
     assert_eq!(violations_in(too_many), [(5, ViolationKind::OverCapacity { taken: 3, capacity: 2 })]);
-    let one_inside =
-        followed_by(three_waiting(), [admitted(&[(ANN, 1), (BEN, 2)]), entered(ANN), admitted(&[(CAT, 3)])]);
+    let one_inside = followed_by(
+        three_waiting_visitors(),
+        [admitted_event(&[(ANN, 1), (BEN, 2)]), entered_event(ANN), admitted_event(&[(CAT, 3)])],
+    );
     assert_eq!(violations_in(one_inside), [(7, ViolationKind::OverCapacity { taken: 3, capacity: 2 })]);
 }
 
 #[test]
 fn a_lowered_capacity_applies_from_the_next_admission() {
-    let lowered = followed_by(three_waiting(), [admitted(&[(ANN, 1), (BEN, 2)]), capacity_changed(1)]);
+    let lowered = followed_by(
+        three_waiting_visitors(),
+        [admitted_event(&[(ANN, 1), (BEN, 2)]), capacity_changed_event(1)],
+    );
     assert_eq!(violations_in(lowered.clone()), []);
-    let admitted_anyway = followed_by(lowered, [left(ANN), admitted(&[(CAT, 3)])]);
+    let admitted_anyway = followed_by(lowered, [left_event(ANN), admitted_event(&[(CAT, 3)])]);
     assert_eq!(violations_in(admitted_anyway), [(8, ViolationKind::OverCapacity { taken: 2, capacity: 1 })]);
 }
 
@@ -276,8 +291,9 @@ fn a_visit_that_ended_frees_its_slot() {
         let visits = vec![EndedVisit { ticket, state: TicketState::Done, released: vec![] }];
         VisitsEnded { at: NOW, visits }.into()
     };
-    let history = [admitted(&[(ANN, 1), (BEN, 2)]), entered(ANN), ended(ANN), admitted(&[(CAT, 3)])];
-    assert_eq!(violations_in(followed_by(three_waiting(), history)), []);
+    let history =
+        [admitted_event(&[(ANN, 1), (BEN, 2)]), entered_event(ANN), ended(ANN), admitted_event(&[(CAT, 3)])];
+    assert_eq!(violations_in(followed_by(three_waiting_visitors(), history)), []);
 }
 
 // Reporting of violations.

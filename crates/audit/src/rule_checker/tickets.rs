@@ -13,7 +13,7 @@ use super::list::{Keyed, KeyedList};
 use super::sale::SaleState;
 
 /// The index of the pseudo-ticket that owns the box office's holds. It never queues.
-pub(super) const BOX_OFFICE: u32 = 0;
+pub(super) const BOX_OFFICE_INDEX: u32 = 0;
 
 /// The state of one queue ticket. It is packed into 32 bytes because there can be millions.
 #[derive(Debug)]
@@ -23,12 +23,12 @@ pub(super) struct TicketEntry {
     /// The queue number, or 0 if none is assigned yet.
     pub(super) number: u32,
     /// The index of the same person's first ticket, which stores their `booked` and `had_showing_cancelled`.
-    pub(super) person: u32,
-    pub(super) booked: u16,
+    pub(super) first_ticket_index: u32,
+    pub(super) booked_seat_count: u16,
     /// Whether the venue has cancelled a showing for which this person had seats, since their last booking.
     pub(super) had_showing_cancelled: bool,
     pub(super) state: TicketState,
-    pub(super) misses: u8,
+    pub(super) missed_admission_count: u8,
     pub(super) is_waitlisted: bool,
     pub(super) is_removed: bool,
 }
@@ -40,7 +40,7 @@ impl Keyed for TicketEntry {
 }
 
 impl TicketEntry {
-    pub(super) fn prefix(&self) -> u64 {
+    pub(super) fn ticket_prefix(&self) -> u64 {
         self.key.first_chunk().copied().map_or(0, u64::from_be_bytes)
     }
 
@@ -52,14 +52,14 @@ impl TicketEntry {
 
 /// The seat window slot of a visitor who is admitted or inside.
 #[derive(Debug)]
-pub(super) struct WindowSlot {
+pub(super) struct SeatWindowPlace {
     pub(super) ticket: Ticket,
     /// The deadline for entering if admitted, or for leaving if inside.
     pub(super) deadline: Timestamp,
     /// The end of the visit, excluding the time that holds add.
     pub(super) ends_at: Timestamp,
-    pub(super) choices: u32,
-    pub(super) extensions: u32,
+    pub(super) seat_choice_count: u32,
+    pub(super) extension_count: u32,
 }
 
 #[derive(Debug)]
@@ -67,11 +67,11 @@ pub(super) struct Tickets {
     pub(super) list: KeyedList<TicketEntry>,
     hasher: DefaultHashBuilder,
     /// Number of tickets that are not in a final state.
-    pub(super) live: u32,
+    pub(super) live_count: u32,
     pub(super) last_number: u32,
     /// The ticket indexes of waiting visitors who are present, by queue number.
-    pub(super) present: BTreeMap<u32, u32>,
-    pub(super) slots: HashMap<u32, WindowSlot>,
+    pub(super) present_by_number: BTreeMap<u32, u32>,
+    pub(super) window_places: HashMap<u32, SeatWindowPlace>,
     /// The entry deadlines of admitted visitors, with their ticket indexes.
     pub(super) entry_deadlines: BTreeSet<(Timestamp, u32)>,
     pub(super) visit_deadlines: BTreeSet<(Timestamp, u32)>,
@@ -82,15 +82,15 @@ impl Default for Tickets {
         let mut tickets = Self {
             list: KeyedList::default(),
             hasher: DefaultHashBuilder::default(),
-            live: 0,
+            live_count: 0,
             last_number: 0,
-            present: BTreeMap::new(),
-            slots: HashMap::new(),
+            present_by_number: BTreeMap::new(),
+            window_places: HashMap::new(),
             entry_deadlines: BTreeSet::new(),
             visit_deadlines: BTreeSet::new(),
         };
         tickets.add(&Ticket::HOUSE);
-        (tickets.list[BOX_OFFICE].state, tickets.live) = (TicketState::Done, 0);
+        (tickets.list[BOX_OFFICE_INDEX].state, tickets.live_count) = (TicketState::Done, 0);
         tickets
     }
 }
@@ -107,7 +107,7 @@ impl Tickets {
 
     /// Returns the index of a visitor's ticket, excluding the box office's.
     pub(super) fn find(&self, ticket: &Ticket) -> Option<u32> {
-        self.find_owner(ticket).filter(|index| *index != BOX_OFFICE)
+        self.find_owner(ticket).filter(|index| *index != BOX_OFFICE_INDEX)
     }
 
     pub(super) fn state(&self, ticket: &Ticket) -> Option<TicketState> {
@@ -121,32 +121,32 @@ impl Tickets {
 
     /// Adds a new ticket to the lobby.
     pub(super) fn add(&mut self, ticket: &Ticket) -> u32 {
-        self.live += 1;
+        self.live_count += 1;
         self.list.push(TicketEntry {
             key: self.key(ticket),
             number: 0,
-            person: saturating_u32(self.list.items.len()),
-            booked: 0,
+            first_ticket_index: saturating_u32(self.list.items.len()),
+            booked_seat_count: 0,
             had_showing_cancelled: false,
             state: TicketState::Lobby,
-            misses: 0,
+            missed_admission_count: 0,
             is_waitlisted: false,
             is_removed: false,
         })
     }
 
     pub(super) fn person(&self, index: u32) -> &TicketEntry {
-        &self.list[self.list[index].person]
+        &self.list[self.list[index].first_ticket_index]
     }
 
     pub(super) fn person_mut(&mut self, index: u32) -> &mut TicketEntry {
-        let person = self.list[index].person;
+        let person = self.list[index].first_ticket_index;
         &mut self.list[person]
     }
 
     /// Returns how many seats the ticket's person has booked, across all of their tickets.
     pub(super) fn booked_seats(&self, index: u32) -> u32 {
-        self.person(index).booked.into()
+        self.person(index).booked_seat_count.into()
     }
 
     /// Assigns a ticket its queue number, which moves a ticket in the lobby to waiting.
@@ -156,23 +156,23 @@ impl Tickets {
             entry.number = number;
             if entry.state == TicketState::Lobby {
                 entry.state = TicketState::Waiting;
-                self.present.insert(number, index);
+                self.present_by_number.insert(number, index);
             }
         }
     }
 
     /// Returns the ticket's slot if its visitor is inside.
-    pub(super) fn visit(&self, index: u32) -> Option<&WindowSlot> {
-        self.slots.get(&index).filter(|_| self.list[index].state == TicketState::Inside)
+    pub(super) fn visit(&self, index: u32) -> Option<&SeatWindowPlace> {
+        self.window_places.get(&index).filter(|_| self.list[index].state == TicketState::Inside)
     }
 
     /// Returns the visit's deadline, given a hold that lasts until `expires_at`.
     pub(super) fn leave_by(&self, index: u32, expires_at: Timestamp) -> Timestamp {
-        self.slots.get(&index).map_or(expires_at, |slot| slot.deadline.max(expires_at))
+        self.window_places.get(&index).map_or(expires_at, |slot| slot.deadline.max(expires_at))
     }
 
     pub(super) fn set_deadline(&mut self, index: u32, deadline: Timestamp) {
-        let Some(slot) = self.slots.get_mut(&index) else { return };
+        let Some(slot) = self.window_places.get_mut(&index) else { return };
         let is_inside = self.list[index].state == TicketState::Inside;
         let order = if is_inside { &mut self.visit_deadlines } else { &mut self.entry_deadlines };
         order.remove(&(slot.deadline, index));
@@ -181,22 +181,22 @@ impl Tickets {
     }
 
     pub(super) fn count_choice(&mut self, index: u32) {
-        if let Some(slot) = self.slots.get_mut(&index) {
-            slot.choices += 1;
+        if let Some(slot) = self.window_places.get_mut(&index) {
+            slot.seat_choice_count += 1;
         }
     }
 
     pub(super) fn raise_deadlines(&mut self, floor: Timestamp) {
-        self.slots.values_mut().for_each(|slot| slot.ends_at = slot.ends_at.max(floor));
-        let early = self.slots.iter().filter(|(_, slot)| slot.deadline < floor);
+        self.window_places.values_mut().for_each(|slot| slot.ends_at = slot.ends_at.max(floor));
+        let early = self.window_places.iter().filter(|(_, slot)| slot.deadline < floor);
         for index in early.map(|(index, _)| *index).collect::<Vec<_>>() {
             self.set_deadline(index, floor);
         }
     }
 
     pub(super) fn shrink(&mut self) {
-        self.present = BTreeMap::new();
-        self.slots.shrink_to_fit();
+        self.present_by_number = BTreeMap::new();
+        self.window_places.shrink_to_fit();
         self.list.shrink();
     }
 }
@@ -210,25 +210,26 @@ impl SaleState {
         let before = std::mem::replace(&mut entry.state, state);
         entry.is_waitlisted = false;
         if before == TicketState::Waiting {
-            tickets.present.remove(&entry.number);
-        } else if let Some(slot) = tickets.slots.remove(&index) {
+            tickets.present_by_number.remove(&entry.number);
+        } else if let Some(slot) = tickets.window_places.remove(&index) {
             tickets.entry_deadlines.remove(&(slot.deadline, index));
             tickets.visit_deadlines.remove(&(slot.deadline, index));
         }
         if state == TicketState::Waiting {
-            tickets.present.insert(entry.number, index);
+            tickets.present_by_number.insert(entry.number, index);
         }
         if state.is_final() && !before.is_final() {
-            tickets.live = tickets.live.saturating_sub(1);
+            tickets.live_count = tickets.live_count.saturating_sub(1);
             check.totals.ended += 1;
             self.sources.remove_ticket(index);
         }
     }
 
-    pub(super) fn assign_slot(&mut self, index: u32, ticket: Ticket, deadline: Timestamp) {
-        self.tickets
-            .slots
-            .insert(index, WindowSlot { ticket, deadline, ends_at: deadline, choices: 0, extensions: 0 });
+    pub(super) fn assign_window_place(&mut self, index: u32, ticket: Ticket, deadline: Timestamp) {
+        self.tickets.window_places.insert(
+            index,
+            SeatWindowPlace { ticket, deadline, ends_at: deadline, seat_choice_count: 0, extension_count: 0 },
+        );
         self.tickets.set_deadline(index, deadline);
     }
 }

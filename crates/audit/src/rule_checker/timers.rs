@@ -15,34 +15,35 @@ const MAX_CONSECUTIVE_TIMER_EVENTS: u32 = 1_024;
 #[derive(Debug, Default)]
 pub(super) struct TimerState {
     /// Number of consecutive timer events up to the latest event.
-    consecutive_events: u32,
+    consecutive_event_count: u32,
     has_legacy_events: bool,
     /// Set once a skipped timer is reported, so that it is not reported again for every later event.
-    is_reported: bool,
+    is_skipped_timer_reported: bool,
 }
 
 impl SaleState {
     pub(super) fn check_timers(&mut self, check: &mut EventCheck<'_>) {
-        self.timers.has_legacy_events |= check.is_legacy;
-        let (is_timer, in_a_row) = (check.actor_kind == ActorKind::Timer, self.timers.consecutive_events);
-        self.timers.consecutive_events = if is_timer { in_a_row.saturating_add(1) } else { 0 };
+        self.timers.has_legacy_events |= check.is_legacy_release;
+        let (is_timer, in_a_row) =
+            (check.actor_kind == ActorKind::Timer, self.timers.consecutive_event_count);
+        self.timers.consecutive_event_count = if is_timer { in_a_row.saturating_add(1) } else { 0 };
         // The admission timer runs last, so all other due timers must have run before it.
         let comes_after_timers = !is_timer || matches!(check.recorded.event, Event::VisitorsAdmitted(_));
         // No timer runs while the draw is being computed.
         let is_drawing = self.state != OpeningState::Scheduled && !self.lobby.is_drawn;
-        if !self.exists
+        if !self.is_scheduled
             || !comes_after_timers
             || is_drawing
-            || check.is_legacy
+            || check.is_legacy_release
             || in_a_row >= MAX_CONSECUTIVE_TIMER_EVENTS
         {
             return;
         }
         let overdue = self.first_overdue_event(check.at);
-        if let Some(missing) = overdue.filter(|_| !self.timers.is_reported) {
+        if let Some(missing) = overdue.filter(|_| !self.timers.is_skipped_timer_reported) {
             check.report_earlier(ViolationKind::TimerSkipped { event: check.recorded.event.kind(), missing });
         }
-        self.timers.is_reported = overdue.is_some();
+        self.timers.is_skipped_timer_reported = overdue.is_some();
     }
 
     /// Returns the type of the first event that a timer should have written by `now`, if any.
@@ -50,9 +51,9 @@ impl SaleState {
         use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
         let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
         let earlier = [
-            ("LobbyClosed", self.state == Scheduled && self.announced.opens_at <= now),
+            ("LobbyClosed", self.state == Scheduled && self.schedule.opens_at <= now),
             ("OpeningOpened", self.state == Drawing),
-            ("OpeningDrained", matches!(self.state, Open | Paused) && is_due(self.announced.drains_at)),
+            ("OpeningDrained", matches!(self.state, Open | Paused) && is_due(self.schedule.drains_at)),
             ("SeatsUnblocked", is_due(self.next_unblock().map(|((time, _), _)| *time))),
             ("HoldsExpired", is_due(self.holds.by_deadline.first().map(|(time, ..)| *time))),
         ];
@@ -60,7 +61,7 @@ impl SaleState {
             ("BookingCancelled", !self.bookings.pending_cancellations.is_empty()),
             ("AdmissionsExpired", is_due(self.tickets.entry_deadlines.first().map(|(time, _)| *time))),
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
-            ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.announced.closes_at <= now),
+            ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
         ];
         // During an upgrade, the writer defers a cancellation that older instances could not read, and with
         // it all later timers.

@@ -43,7 +43,7 @@ struct GuestCounts {
 
 impl TableSource {
     /// Returns a booking's current seats, sorted by id.
-    fn seats_of(&self, booking: &Booking) -> Vec<SeatId> {
+    fn booked_seat_ids(&self, booking: &Booking) -> Vec<SeatId> {
         let showing = self.history.sales.hold_by_index(booking.hold).showing;
         let seats = booking.booked_seats().filter_map(|seat| self.history.halls.seat(showing, seat));
         let mut seats: Vec<SeatId> = seats.cloned().collect();
@@ -52,7 +52,7 @@ impl TableSource {
     }
 
     fn valid_check_ins(&self, booking: &Booking) -> impl Iterator<Item = &CheckIn> {
-        self.notes.check_ins_of(&booking.id).iter().filter(|check_in| check_in.undone_at.is_none())
+        self.ledger_details.check_ins_of(&booking.id).iter().filter(|check_in| check_in.undone_at.is_none())
     }
 
     /// How many of a booking's `seats` are checked in.
@@ -67,7 +67,8 @@ impl TableSource {
     fn guest_counts(&self) -> Vec<GuestCounts> {
         let mut all = vec![GuestCounts::default(); self.history.halls.showings.len()];
         for booking in &self.history.sales.bookings {
-            let (hold, seats) = (self.history.sales.hold_by_index(booking.hold), self.seats_of(booking));
+            let (hold, seats) =
+                (self.history.sales.hold_by_index(booking.hold), self.booked_seat_ids(booking));
             let guests = &mut all[hold.showing as usize];
             *if hold.visitor.is_some() { &mut guests.sold } else { &mut guests.house_booked } += seats.len();
             guests.checked_in += self.checked_in_count(booking, &seats);
@@ -79,7 +80,7 @@ impl TableSource {
 pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
     let (history, guests) = (&source.history, source.guest_counts());
     let row = move |booking: &Booking| {
-        let (hold, seats) = (history.sales.hold_by_index(booking.hold), source.seats_of(booking));
+        let (hold, seats) = (history.sales.hold_by_index(booking.hold), source.booked_seat_ids(booking));
         let checked_in = source.checked_in_count(booking, &seats);
         let in_plan = |seat: &SeatId| history.halls.showing_at(hold.showing)?.hall.plan_price(seat);
         let mut row = hold_cells(history, hold);
@@ -119,7 +120,7 @@ pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, notes } = source;
+    let TableSource { history, ledger_details: notes } = source;
     let cancelled = history.sales.bookings.iter().filter(|booking| !booking.cancelled.is_empty());
     let holds: HashMap<BookingId, u32> = cancelled.map(|booking| (booking.id, booking.hold)).collect();
     let row = move |(refund, due_at, reason): &(RefundId, Timestamp, RefundCause)| {
@@ -138,7 +139,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         let mut row = hold_cells(history, hold);
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);
         row.extend(money_cells(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
-        row.extend([(*due_at).into(), notes.paid_at.get(refund).copied().into()]);
+        row.extend([(*due_at).into(), notes.refund_paid_at.get(refund).copied().into()]);
         Some(row)
     };
     let columns = &[
@@ -157,23 +158,23 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
 }
 
 fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {
-    let earlier = booking.cancelled.iter().filter(|it| it.when.offset < check_in.recorded.offset);
+    let earlier = booking.cancelled.iter().filter(|it| it.when.offset < check_in.recorded_at.offset);
     let booked = booking.seats.len().saturating_sub(earlier.map(|cancelled| cancelled.seats.len()).sum());
     let mut row = hold_cells(history, history.sales.hold_by_index(booking.hold));
     row.extend([
         booking.id.to_string().into(),
         check_in.id.to_string().into(),
-        check_in.door.into(),
+        check_in.door_number.into(),
         if check_in.seats.is_empty() { booked } else { check_in.seats.len() }.into(),
         check_in.entered_at.into(),
-        check_in.recorded.at.into(),
+        check_in.recorded_at.at.into(),
         check_in.undone_at.into(),
     ]);
     row
 }
 
 pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, notes } = source;
+    let TableSource { history, ledger_details: notes } = source;
     let rows = history.sales.bookings.iter().flat_map(move |booking| {
         notes.check_ins_of(&booking.id).iter().map(move |known| check_in_row(history, booking, known))
     });
@@ -193,11 +194,11 @@ pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, notes } = source;
+    let TableSource { history, ledger_details: notes } = source;
     let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
         let states = history.seats_at(at, history.last.0.offset + 1);
         let count = |wanted| states.iter().filter(|state| **state == wanted).count();
-        let withheld = notes.withheld.get(&showing.showing).map_or(0, |seats| seats.len());
+        let withheld = notes.withheld_seats.get(&showing.showing).map_or(0, |seats| seats.len());
         let no_shows = guests.sold + guests.house_booked - guests.checked_in;
         let row: Row = vec![
             showing.showing.as_str().into(),

@@ -15,11 +15,11 @@ pub(super) struct CheckIn {
     pub(super) id: CheckInId,
     /// The door's number, from 1 in order of first use. Door names are not exported because they are free
     /// text.
-    pub(super) door: usize,
+    pub(super) door_number: usize,
     /// The current seats of the checked-in guests. Empty means the whole booking.
     pub(super) seats: Vec<SeatId>,
     pub(super) entered_at: Timestamp,
-    pub(super) recorded: EventTime,
+    pub(super) recorded_at: EventTime,
     pub(super) undone_at: Option<Timestamp>,
 }
 
@@ -37,9 +37,9 @@ pub(super) enum RefundCause {
 pub(super) struct LedgerDetails {
     pub(super) check_ins: HashMap<BookingId, Vec<CheckIn>>,
     pub(super) refunds: Vec<(RefundId, Timestamp, RefundCause)>,
-    pub(super) paid_at: HashMap<RefundId, Timestamp>,
-    pub(super) withheld: HashMap<ShowingId, HashSet<SeatId>>,
-    doors: HashMap<Box<str>, usize>,
+    pub(super) refund_paid_at: HashMap<RefundId, Timestamp>,
+    pub(super) withheld_seats: HashMap<ShowingId, HashSet<SeatId>>,
+    door_numbers: HashMap<Box<str>, usize>,
 }
 
 impl LedgerDetails {
@@ -48,12 +48,15 @@ impl LedgerDetails {
         if let Event::SeatsBlocked(event) = event {
             self.stop_withholding(&event.showing, &event.kept);
             if event.until.is_some() {
-                self.withheld.entry(event.showing.clone()).or_default().extend(event.seats.iter().cloned());
+                self.withheld_seats
+                    .entry(event.showing.clone())
+                    .or_default()
+                    .extend(event.seats.iter().cloned());
             }
         } else if let Event::HallChanged(event) = event
             && event.fresh
         {
-            self.withheld.remove(&event.showing.showing);
+            self.withheld_seats.remove(&event.showing.showing);
         }
         let mut vacated: &[SeatId] = &[];
         for entry in ledger::entries(event, None) {
@@ -63,7 +66,7 @@ impl LedgerDetails {
     }
 
     fn stop_withholding(&mut self, showing: &ShowingId, seats: &[SeatId]) {
-        if let Some(withheld) = self.withheld.get_mut(showing) {
+        if let Some(withheld) = self.withheld_seats.get_mut(showing) {
             for seat in seats {
                 withheld.remove(seat);
             }
@@ -97,16 +100,16 @@ impl LedgerDetails {
                 self.refunds.push((entry.refund?, when.at, reason));
             }
             Cause::Refunded => {
-                self.paid_at.insert(entry.refund?, when.at);
+                self.refund_paid_at.insert(entry.refund?, when.at);
             }
             Cause::CheckedIn(scan) => {
-                let next = self.doors.len() + 1;
+                let next = self.door_numbers.len() + 1;
                 let check_in = CheckIn {
                     id: scan.check_in,
-                    door: *self.doors.entry(scan.door.into()).or_insert(next),
+                    door_number: *self.door_numbers.entry(scan.door.into()).or_insert(next),
                     seats: entry.seats.to_vec(),
                     entered_at: scan.at,
-                    recorded: when,
+                    recorded_at: when,
                     undone_at: None,
                 };
                 // Most bookings have only one check-in.

@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 
 use super::ColumnType::{Decimal, Text, Time, Whole};
 use super::times::{MINUTE_MS, percentile};
-use super::{Cell, Row, Table, json_cell, seats, seconds};
+use super::{Cell, Row, Table, json_cell, ms_to_seconds, seats};
 use crate::history::History;
 
 /// The admission rate is computed from buckets of this length, over the last five minutes.
@@ -105,7 +105,7 @@ pub(super) fn sell_through_table(history: &History) -> Table<'_> {
 }
 
 /// Returns the total time that the opening was paused, in milliseconds, and the number of policy changes.
-fn interruptions(history: &History) -> (i64, usize) {
+fn paused_ms_and_policy_changes(history: &History) -> (i64, usize) {
     let (mut paused, mut since, mut changes) = (0, None, 0);
     for act in &history.acts {
         if let Event::OpeningPaused(_) = *act.event {
@@ -127,7 +127,7 @@ fn opened_at(history: &History) -> Option<Timestamp> {
 }
 
 pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
-    let mut waits: Vec<f64> = history.admission_waits_ms().into_iter().flatten().map(seconds).collect();
+    let mut waits: Vec<f64> = history.admission_waits_ms().into_iter().flatten().map(ms_to_seconds).collect();
     waits.sort_by(f64::total_cmp);
     let (mut seats, mut booked) = (0, 0);
     for (for_sale, sold, _) in seats::sales_by_category(history).into_values() {
@@ -141,9 +141,9 @@ pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
             mostly = same_event.first().map(|(when, ..)| when.at);
         }
     }
-    let (paused, changes) = interruptions(history);
+    let (paused, changes) = paused_ms_and_policy_changes(history);
     let (came, called) = (history.visitors.len(), waits.len());
-    let after = mostly.zip(opened_at(history)).map(|(at, opened)| seconds(at.ms_since(opened)));
+    let after = mostly.zip(opened_at(history)).map(|(at, opened)| ms_to_seconds(at.ms_since(opened)));
     let row: Row = vec![
         opened_at(history).into(),
         came.into(),
@@ -155,7 +155,7 @@ pub(super) fn opening_summary_table(history: &History) -> Table<'_> {
         seats.into(),
         booked.into(),
         after.into(),
-        seconds(paused).into(),
+        ms_to_seconds(paused).into(),
         changes.into(),
         history.policies().last().map_or(Cell::None, |(_, policy)| json_cell(policy)),
     ];
@@ -222,7 +222,7 @@ pub(super) fn estimates_table(history: &History) -> Table<'_> {
         for nth in sampled_positions.into_iter().filter(|nth| *nth > 0) {
             #[allow(clippy::cast_precision_loss, reason = "millions")]
             let expected = (nth as i64 * ms) as f64 / 1_000.0 / called as f64;
-            let waited = seconds(waiting[nth - 1] - minute);
+            let waited = ms_to_seconds(waiting[nth - 1] - minute);
             rows.push(vec![Timestamp(minute).into(), (nth - 1).into(), expected.into(), waited.into()]);
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{Decimal, List, Text, Time, Whole};
-use super::{Cell, Row, Table, seconds};
+use super::{Cell, Row, Table, ms_to_seconds};
 use crate::formatting::api_name;
 use crate::history::{Booking, History, HoldEnd};
 
@@ -45,7 +45,7 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
             hold.created_at().at.into(),
             hold.paid_since.map(|moment| moment.at).into(),
             ended.into(),
-            ended.map(|ended| seconds(ended.ms_since(hold.created_at().at))).into(),
+            ended.map(|ended| ms_to_seconds(ended.ms_since(hold.created_at().at))).into(),
         ];
         row
     };
@@ -104,7 +104,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
                 history.halls.seat(at, seat).map(|seat| seat.as_str()).into(),
                 held.map_or(0, |(holds, _)| *holds).into(),
                 i64::try_from(refusals.get(&seat).copied().unwrap_or(0)).unwrap_or(i64::MAX).into(),
-                held.map(|(_, first)| seconds(first.ms_since(history.began_at()))).into(),
+                held.map(|(_, first)| ms_to_seconds(first.ms_since(history.began_at()))).into(),
             ];
             row
         })

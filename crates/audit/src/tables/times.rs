@@ -7,7 +7,7 @@ use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{Decimal, Text, Time, Whole, Yes};
-use super::{Cell, Row, Table, json_cell, seconds};
+use super::{Cell, Row, Table, json_cell, ms_to_seconds};
 use crate::history::History;
 
 pub(super) const MINUTE_MS: i64 = 60_000;
@@ -85,7 +85,7 @@ pub(super) fn waiting_table(history: &History) -> Table<'_> {
         let minute = visitor.joined.at.0.div_euclid(MINUTE_MS) * MINUTE_MS;
         let (came, waits) = minutes.entry(minute).or_default();
         *came += 1;
-        waits.extend(waited.map(seconds));
+        waits.extend(waited.map(ms_to_seconds));
     }
     let row = move |(minute, (came, mut waits)): (i64, (usize, Vec<f64>))| {
         waits.sort_by(f64::total_cmp);

@@ -4,18 +4,18 @@ use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{Decimal, Text, Time};
-use super::{Cell, Row, Table, seconds};
+use super::{Cell, Row, Table, ms_to_seconds};
 use crate::history::{History, TicketTransition, TransitionCause, Visitor};
 
-const STAGES: [&str; 6] = ["joined", "admitted", "entered", "held", "paying", "booked"];
-const ADMITTED: usize = 1;
-const ENTERED: usize = 2;
-const HELD: usize = 3;
-const PAYING: usize = 4;
-const BOOKED: usize = 5;
+const FUNNEL_STAGE_NAMES: [&str; 6] = ["joined", "admitted", "entered", "held", "paying", "booked"];
+const ADMITTED_STAGE: usize = 1;
+const ENTERED_STAGE: usize = 2;
+const HELD_STAGE: usize = 3;
+const PAYING_STAGE: usize = 4;
+const BOOKED_STAGE: usize = 5;
 
 /// When a visitor first reached each of the stages.
-type StageTimes = [Option<Timestamp>; STAGES.len()];
+type StageTimes = [Option<Timestamp>; FUNNEL_STAGE_NAMES.len()];
 
 fn stage_times(history: &History) -> Vec<StageTimes> {
     let joined = |visitor: &Visitor| [Some(visitor.joined.at), None, None, None, None, None];
@@ -27,19 +27,19 @@ fn stage_times(history: &History) -> Vec<StageTimes> {
     };
     for step in &history.steps {
         match step.how {
-            TransitionCause::Admitted => reach(Some(step.visitor), ADMITTED, step.when.at),
-            TransitionCause::Entered => reach(Some(step.visitor), ENTERED, step.when.at),
+            TransitionCause::Admitted => reach(Some(step.visitor), ADMITTED_STAGE, step.when.at),
+            TransitionCause::Entered => reach(Some(step.visitor), ENTERED_STAGE, step.when.at),
             _ => {}
         }
     }
     for hold in &history.sales.holds {
-        reach(hold.visitor, HELD, hold.created_at().at);
+        reach(hold.visitor, HELD_STAGE, hold.created_at().at);
         if let Some(since) = hold.paid_since {
-            reach(hold.visitor, PAYING, since.at);
+            reach(hold.visitor, PAYING_STAGE, since.at);
         }
     }
     for booking in &history.sales.bookings {
-        reach(history.sales.hold_by_index(booking.hold).visitor, BOOKED, booking.when.at);
+        reach(history.sales.hold_by_index(booking.hold).visitor, BOOKED_STAGE, booking.when.at);
     }
     all
 }
@@ -68,12 +68,14 @@ pub(super) fn visitors_table(history: &History) -> Table<'_> {
     let row = move |((visitor, reached), last): ((&Visitor, StageTimes), Option<&TicketTransition>)| {
         let mut row: Row = vec![
             visitor.ticket.to_string().into(),
-            reached.iter().rposition(Option::is_some).map(|stage| STAGES[stage]).into(),
+            reached.iter().rposition(Option::is_some).map(|stage| FUNNEL_STAGE_NAMES[stage]).into(),
             last.map(status_name).into(),
             last.map(|step| step.when.at).into(),
         ];
         row.extend(reached.map(Cell::from));
-        row.push(reached[ADMITTED].map(|at| seconds(at.ms_since(visitor.joined.at.max(began)))).into());
+        row.push(
+            reached[ADMITTED_STAGE].map(|at| ms_to_seconds(at.ms_since(visitor.joined.at.max(began)))).into(),
+        );
         row
     };
     let columns = &[

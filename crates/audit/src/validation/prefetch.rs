@@ -14,16 +14,17 @@ use usher_log::record::StoredRecord;
 use super::{LogValidationError, LogValidator, RecordClass, chain_hash};
 
 /// Number of records that a worker thread prepares at a time.
-const CHUNK_RECORDS: usize = 256;
+const RECORDS_PER_CHUNK: usize = 256;
 /// Maximum number of prepared chunks queued per worker. It is large because a worker that blocks is often
 /// woken on the rule checker's core.
 const MAX_QUEUED_CHUNKS: usize = 128;
 /// Maximum number of worker threads. The rule checker cannot keep up with more.
-const MAX_THREADS: usize = 3;
+const MAX_DECODE_THREADS: usize = 3;
 
 /// Number of worker threads. One core is left for the rule checker.
-static DECODE_THREADS: LazyLock<usize> =
-    LazyLock::new(|| (thread::available_parallelism().map_or(1, NonZero::get) - 1).clamp(1, MAX_THREADS));
+static DECODE_THREAD_COUNT: LazyLock<usize> = LazyLock::new(|| {
+    (thread::available_parallelism().map_or(1, NonZero::get) - 1).clamp(1, MAX_DECODE_THREADS)
+});
 
 /// Results computed in advance for one record. The validator computes whatever is missing, and reports any
 /// error.
@@ -31,10 +32,10 @@ static DECODE_THREADS: LazyLock<usize> =
 pub(super) struct PreparedRecord {
     pub(super) event: Option<Arc<Event>>,
     /// The previous chain hash against which this record's chain hash was verified.
-    pub(super) follows: Option<Hash>,
+    pub(super) verified_previous_hash: Option<Hash>,
 }
 
-fn prepare(records: &[StoredRecord], only: Option<&OpeningId>) -> Vec<PreparedRecord> {
+fn prepare_records(records: &[StoredRecord], only: Option<&OpeningId>) -> Vec<PreparedRecord> {
     let mut previous = HashMap::new();
     let mut prepared = Vec::with_capacity(records.len());
     for StoredRecord { record, .. } in records {
@@ -42,7 +43,7 @@ fn prepare(records: &[StoredRecord], only: Option<&OpeningId>) -> Vec<PreparedRe
         prepared.push(opening.map_or_else(PreparedRecord::default, |opening| {
             let before = previous.insert(opening, record.headers.chain);
             let follows = before.filter(|before| chain_hash(before, opening, record) == record.headers.chain);
-            PreparedRecord { event: record.event().ok(), follows }
+            PreparedRecord { event: record.event().ok(), verified_previous_hash: follows }
         }));
     }
     prepared
@@ -59,21 +60,21 @@ impl LogValidator {
         mut each: impl FnMut(&RecordClass<'_>),
     ) -> Result<(), LogValidationError> {
         // Validate the first chunk on this thread while the workers start.
-        let (first, rest) = records.split_at(records.len().min(CHUNK_RECORDS));
+        let (first, rest) = records.split_at(records.len().min(RECORDS_PER_CHUNK));
         let (only, threads) =
-            (self.only_opening.clone(), rest.len().div_ceil(CHUNK_RECORDS).min(*DECODE_THREADS));
+            (self.only_opening.clone(), rest.len().div_ceil(RECORDS_PER_CHUNK).min(*DECODE_THREAD_COUNT));
         thread::scope(|scope| {
             let start = |nth| {
                 let ((sender, receiver), only) = (sync_channel(MAX_QUEUED_CHUNKS), only.as_ref());
-                let mut chunks = rest.chunks(CHUNK_RECORDS).skip(nth).step_by(threads);
-                let work = move || chunks.all(|chunk| sender.send(prepare(chunk, only)).is_ok());
+                let mut chunks = rest.chunks(RECORDS_PER_CHUNK).skip(nth).step_by(threads);
+                let work = move || chunks.all(|chunk| sender.send(prepare_records(chunk, only)).is_ok());
                 // If a worker cannot be started, its channel closes and the calling thread decodes its
                 // chunks.
                 drop(thread::Builder::new().name("audit-decode".to_owned()).spawn_scoped(scope, work));
                 receiver
             };
             let receivers: Vec<_> = (0..threads).map(start).collect();
-            let later = rest.chunks(CHUNK_RECORDS).zip(receivers.iter().cycle());
+            let later = rest.chunks(RECORDS_PER_CHUNK).zip(receivers.iter().cycle());
             let later = later.map(|(chunk, receiver)| (chunk, receiver.recv().unwrap_or_default()));
             for (chunk, prepared) in [(first, Vec::new())].into_iter().chain(later) {
                 let mut prepared = prepared.into_iter();

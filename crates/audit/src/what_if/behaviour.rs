@@ -10,16 +10,16 @@ use crate::history::{EventTime, History, Hold, HoldEnd, Refund, TicketTransition
 pub(super) struct ObservedHold {
     /// Time from the visitor's entry, or from the end of their previous hold, to this hold.
     pub(super) delay_ms: i64,
-    pub(super) seats: i64,
+    pub(super) seat_count: i64,
     pub(super) duration_ms: i64,
     pub(super) end: HoldEnd,
     /// Time from the hold's start until its payment, even if that came too late.
-    pub(super) paid_after: Option<i64>,
+    pub(super) paid_after_ms: Option<i64>,
     /// Number of times that the hold was extended.
-    pub(super) extensions: u32,
-    pub(super) extends: bool,
+    pub(super) extension_count: u32,
+    pub(super) can_be_extended: bool,
     /// Whether a slow payment's deadline replaced the hold's.
-    pub(super) is_slow: bool,
+    pub(super) has_slow_payment: bool,
 }
 
 /// What a visitor did in the real sale after being admitted.
@@ -31,7 +31,7 @@ pub(super) struct ObservedVisit {
     pub(super) entered_after_ms: Option<i64>,
     pub(super) holds: Vec<ObservedHold>,
     /// Time from the end of the last hold, or from entry if there was none, until the visitor left.
-    pub(super) left_after: i64,
+    pub(super) left_after_ms: i64,
 }
 
 /// A visitor becoming present or absent in the queue, before their first admission.
@@ -45,7 +45,7 @@ pub(super) struct PresenceChange {
 /// The observed behaviour of all visitors of an opening.
 #[derive(Debug, Default)]
 pub(super) struct VisitorBehaviour {
-    pub(super) presence: Vec<PresenceChange>,
+    pub(super) presence_changes: Vec<PresenceChange>,
     /// Each visitor's observed visit. `None` if they were never admitted, or entered when too few seats were
     /// left.
     visits: Vec<Option<ObservedVisit>>,
@@ -77,8 +77,8 @@ impl VisitorBehaviour {
         let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
         for ((hold, end), paid) in history.sales.holds.iter().zip(ends).zip(paid) {
             if let Some(visitor) = hold.visitor {
-                let is_slow =
-                    hold.paid_since.is_some() && history.hold_records(hold).any(|it| it.pay_by().is_some());
+                let is_slow = hold.paid_since.is_some()
+                    && history.hold_records(hold).any(|it| it.payment_deadline().is_some());
                 holds[visitor as usize].push((hold, end, paid, is_slow));
             }
         }
@@ -95,12 +95,12 @@ impl VisitorBehaviour {
         let mut in_vain = Vec::new();
         for (visitor, steps) in (0..).zip(&by_visitor) {
             people.record_presence(visitor, steps);
-            let visit = visit(steps, &holds[visitor as usize]);
+            let visit = observed_visit(steps, &holds[visitor as usize]);
             let came = steps.iter().find(|step| step.how == TransitionCause::Entered);
             let visit = visit.filter(|visit| {
                 let is_informative = !visit.holds.is_empty() || came.is_none_or(|came| has_choice(came.when));
                 if !is_informative {
-                    in_vain.push(visit.left_after);
+                    in_vain.push(visit.left_after_ms);
                 }
                 is_informative
             });
@@ -132,7 +132,7 @@ impl VisitorBehaviour {
                 | TransitionCause::Waitlisted => step.became == TicketState::Waiting,
                 _ => false,
             };
-            self.presence.push(PresenceChange { visitor, at: step.when.at, is_present });
+            self.presence_changes.push(PresenceChange { visitor, at: step.when.at, is_present });
         }
     }
 
@@ -154,7 +154,7 @@ type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime
 
 /// Returns the visit after the first admission, or after the second if the first was missed. Returns `None`
 /// if the log does not contain all of it.
-fn visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
+fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
     let admission = steps.iter().position(|step| step.how == TransitionCause::Admitted)?;
     let (first, next) = (steps[admission], steps.get(admission + 1)?);
     if next.how == TransitionCause::Entered {
@@ -196,14 +196,14 @@ fn visit_from_entry(
         }
         held.push(ObservedHold {
             delay_ms: began.at.ms_since(last).max(0),
-            seats: i64::try_from(hold.seats().len()).unwrap_or(0),
+            seat_count: i64::try_from(hold.seats().len()).unwrap_or(0),
             duration_ms: ended.at.ms_since(began.at),
             end,
-            paid_after: paid.map(|paid| paid.at.ms_since(began.at)),
-            extensions: hold.extensions,
+            paid_after_ms: paid.map(|paid| paid.at.ms_since(began.at)),
+            extension_count: hold.extensions,
             // A hold whose payment has started is extended automatically.
-            extends: hold.extensions > 0 || hold.paid_since.is_some(),
-            is_slow: *is_slow,
+            can_be_extended: hold.extensions > 0 || hold.paid_since.is_some(),
+            has_slow_payment: *is_slow,
         });
         last = ended.at;
     }
@@ -211,7 +211,7 @@ fn visit_from_entry(
     Some(ObservedVisit {
         entered_after_ms: came_after,
         holds: held,
-        left_after: over.ms_since(last).max(0),
+        left_after_ms: over.ms_since(last).max(0),
         returned_after_ms: None,
     })
 }

@@ -13,15 +13,15 @@ use crate::messages::say;
 pub(super) struct AvailabilityHistory<'a> {
     pub(super) statements: Vec<Statement>,
     /// When staff or a shop freed the seat, with the actor.
-    pub(super) freed: Vec<(EventTime, &'a str)>,
+    pub(super) freed_by: Vec<(EventTime, &'a str)>,
     /// The times at which the seat was taken off sale.
-    pub(super) blocked: Vec<EventTime>,
+    pub(super) blocked_at: Vec<EventTime>,
 }
 
 impl<'a> AvailabilityHistory<'a> {
     pub(super) fn record_freed_by(&mut self, when: EventTime, actor: &'a str) {
         if matches!(ActorHeader::parse(actor).kind, "operator" | "merchant") {
-            self.freed.push((when, actor));
+            self.freed_by.push((when, actor));
         }
     }
 
@@ -30,7 +30,7 @@ impl<'a> AvailabilityHistory<'a> {
     }
 
     fn add_block(&mut self, act: &OpeningEvent, text: String) {
-        self.blocked.push(act.when);
+        self.blocked_at.push(act.when);
         self.add_statement(act, text);
     }
 }
@@ -130,7 +130,7 @@ impl<'a> LocalizedExplainer<'a> {
             let reason = say!(self.language, "why-reason", reason = reason.as_str());
             Some(join_sentences([Some(say!(self.language, "why-plan-blocked")), Some(reason)]))
         } else if let Some(opens_at) = details.opens_at.get(seat) {
-            Some(say!(self.language, "why-plan-later", time = self.time(opens_at.0, when.at)))
+            Some(say!(self.language, "why-plan-later", time = self.format_time(opens_at.0, when.at)))
         } else {
             let is_house_only =
                 details.kinds.get(seat) == Some(&SeatKind::House) && !showing.released.contains(seat);
@@ -149,7 +149,7 @@ impl<'a> LocalizedExplainer<'a> {
             .halls
             .hall(&version.plan)
             .is_some_and(|hall| hall.house_seats(version).any(|it| Some(it) == hall.find(id)));
-        let is_over = history.closed().is_some_and(|closed| closed <= when)
+        let is_over = history.closed_at().is_some_and(|closed| closed <= when)
             || history
                 .policy_in_force(when)
                 .is_some_and(|policy| !deadlines::allows_sale(policy, version.starts_at, when.at));

@@ -48,14 +48,14 @@ impl LocalizedExplainer<'_> {
         told.sort_by_key(|told| told.when);
         let visitor = sales.hold_by_index(hold).visitor;
         let ends = visitor.and_then(|at| self.history.visitors.get(at as usize)).map(|visitor| {
-            let (intro, opening) = (say!(self.language, "why-booking-more"), self.opening());
+            let (intro, opening) = (say!(self.language, "why-booking-more"), self.opening_id());
             format!("{intro}\n  usher audit why --opening {opening} --ticket {}", visitor.ticket)
         });
         let title = say!(
             self.language,
             "why-booking-title",
             name = name,
-            opening = self.opening(),
+            opening = self.opening_id(),
             who = self.visitor_name(visitor)
         );
         Ok(Explanation { title, told, ends: ends.into_iter().collect() })
@@ -122,7 +122,7 @@ impl LocalizedExplainer<'_> {
             say!(
                 self.language,
                 "why-exception-ended",
-                duration = self.duration(act.when.at.ms_since(set.when.at))
+                duration = self.format_duration(act.when.at.ms_since(set.when.at))
             )
         });
         Some(join_sentences([Some(says), undone]))
@@ -138,13 +138,17 @@ impl LocalizedExplainer<'_> {
             _ => json!(policy)[rule].clone(),
         };
         let (promised, used) =
-            (value(&self.history.policy_promised(when)?), value(self.history.policy_in_force(when)?));
+            (value(&self.history.announced_policy(when)?), value(self.history.policy_in_force(when)?));
         let policies = || self.history.policies();
         let other = policies().filter(|(from, policy)| *from <= when && value(policy) != used).last();
         let (set, _) = policies().find(|(from, _)| other.is_none_or(|(other, _)| *from > other))?;
         let undone =
             policies().find(|(from, policy)| *from > when && value(policy) != used).map(|(from, _)| {
-                say!(self.language, "why-exception-ended", duration = self.duration(from.at.ms_since(set.at)))
+                say!(
+                    self.language,
+                    "why-exception-ended",
+                    duration = self.format_duration(from.at.ms_since(set.at))
+                )
             });
         let says = say!(
             self.language,
@@ -152,7 +156,7 @@ impl LocalizedExplainer<'_> {
             rule = rule,
             promised = promised.to_string(),
             used = used.to_string(),
-            actor = self.actor_name(&self.history.policy_author(self.event_at(set)?).actor),
+            actor = self.actor_name(&self.history.policy_change_origin(self.event_at(set)?).actor),
             time = self.with_date_if_different(self.clock.time_with_millis(set.at), set.at, when.at),
         );
         Some(join_sentences([Some(says), undone]))
@@ -181,7 +185,7 @@ impl LocalizedExplainer<'_> {
                 && (hold.created_at()..refund.when).contains(&act.when)
         });
         match refund.reason {
-            RefundReason::TooLate if is_cancelled || self.ended_with_showing(hold) => {
+            RefundReason::TooLate if is_cancelled || self.ended_by_showing_cancellation(hold) => {
                 "why-refund-showing-cancelled"
             }
             RefundReason::TooLate if has_new_hall => "why-refund-hall-changed",
@@ -216,7 +220,7 @@ impl LocalizedExplainer<'_> {
                 }
                 BookingFollowUp::CameIn(door, at) => (
                     "CheckedIn",
-                    say!(language, "why-checked-in", door = &**door, time = self.time(*at, when.at)),
+                    say!(language, "why-checked-in", door = &**door, time = self.format_time(*at, when.at)),
                 ),
                 BookingFollowUp::CheckInUndone(door) => {
                     ("CheckInUndone", say!(language, "why-check-in-undone", actor = actor, door = &**door))

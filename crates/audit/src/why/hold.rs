@@ -37,7 +37,7 @@ impl LocalizedExplainer<'_> {
             (HoldChange::PaymentFailed, Some(_)) => ("PaymentEnded", "why-slow-payment-failed"),
             (HoldChange::Released, _) => return None,
         };
-        let until = record.deadline.map(|until| self.time(until, record.when.at)).unwrap_or_default();
+        let until = record.deadline.map(|until| self.format_time(until, record.when.at)).unwrap_or_default();
         let says =
             say!(self.language, id, seats = seats, until = until, actor = self.actor_name(&record.actor));
         Some(statement(record.when, event, self.with_reason(says, &record.actor)))
@@ -50,7 +50,7 @@ impl LocalizedExplainer<'_> {
     }
 
     /// Whether the hold ended because the venue cancelled its showing. The log records that as an expiry.
-    pub(super) fn ended_with_showing(&self, hold: &Hold) -> bool {
+    pub(super) fn ended_by_showing_cancellation(&self, hold: &Hold) -> bool {
         matches!(hold.ended, Some((when, HoldEnd::Expired)) if self.history.was_cancelled_between(hold.showing, hold.created_at(), when))
     }
 
@@ -59,11 +59,11 @@ impl LocalizedExplainer<'_> {
         let (when, end) = hold.ended?;
         let says = match end {
             HoldEnd::Booked => return None,
-            HoldEnd::Expired if self.ended_with_showing(hold) => {
+            HoldEnd::Expired if self.ended_by_showing_cancellation(hold) => {
                 say!(self.language, "why-hold-showing-cancelled")
             }
             HoldEnd::Expired => {
-                let last = self.history.last_deadline(hold)?;
+                let last = self.history.last_deadline_record(hold)?;
                 let id = match last.change {
                     HoldChange::PaymentStarted => "why-hold-slow-payment-overdue",
                     HoldChange::PaymentFailed if last.deadline == Some(last.when.at) => {
@@ -71,7 +71,7 @@ impl LocalizedExplainer<'_> {
                     }
                     _ => "why-hold-expired",
                 };
-                say!(self.language, id, until = self.time(hold.expires_at, when.at))
+                say!(self.language, id, until = self.format_time(hold.expires_at, when.at))
             }
             HoldEnd::Released if hold.ended_by == "TicketsRemoved" => {
                 join_sentences([self.explain_removal(when), Some(say!(self.language, "why-hold-ended"))])

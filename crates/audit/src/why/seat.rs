@@ -131,7 +131,7 @@ impl LocalizedExplainer<'_> {
                 ("BookingMoved", self.with_reason(says, actor), actor)
             }
         };
-        let duration = self.duration(until.at.ms_since(holder.from.at));
+        let duration = self.format_duration(until.at.ms_since(holder.from.at));
         let had =
             say!(self.language, "why-seat-had", who = self.visitor_name(hold.visitor), duration = duration);
         Some((statement(until, event, join_sentences([Some(cause), Some(had)])), actor))
@@ -143,8 +143,8 @@ impl LocalizedExplainer<'_> {
         holders: &[SeatHolder],
         availability: &mut AvailabilityHistory<'_>,
     ) -> Vec<String> {
-        availability.freed.sort_unstable();
-        let AvailabilityHistory { freed, blocked, .. } = availability;
+        availability.freed_by.sort_unstable();
+        let AvailabilityHistory { freed_by: freed, blocked_at: blocked, .. } = availability;
         let benefit = |(when, actor): &(EventTime, &str)| {
             let next = holders.iter().find(|holder| holder.from > *when)?;
             if blocked.iter().any(|blocked| (*when..next.from).contains(blocked)) {
@@ -160,7 +160,7 @@ impl LocalizedExplainer<'_> {
                     self.history.began_at()
                 ),
                 who = self.visitor_name(self.history.sales.hold_by_index(next.hold).visitor),
-                duration = self.duration(next.from.at.ms_since(when.at)),
+                duration = self.format_duration(next.from.at.ms_since(when.at)),
             );
             Some(join_sentences([Some(says)]))
         };
@@ -175,7 +175,7 @@ impl LocalizedExplainer<'_> {
         let counts = self.history.refusals.iter().filter_map(|(when, counted)| {
             let found =
                 counted.by_seat.iter().find(|it| it.showing == shown.showing.showing && it.seat == *id)?;
-            let since = self.time(counted.since, when.at);
+            let since = self.format_time(counted.since, when.at);
             let says = say!(self.language, "why-seat-refused", requests = found.count, since = since);
             Some(statement(*when, "RefusalsCounted", says))
         });

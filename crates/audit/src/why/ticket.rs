@@ -35,8 +35,13 @@ impl LocalizedExplainer<'_> {
             repeats
         });
         let id = if number == 0 { "why-ticket-title-unnumbered" } else { "why-ticket-title" };
-        let title =
-            say!(self.language, id, ticket = ticket.to_string(), number = number, opening = self.opening());
+        let title = say!(
+            self.language,
+            id,
+            ticket = ticket.to_string(),
+            number = number,
+            opening = self.opening_id()
+        );
         Ok(Explanation {
             title,
             told,
@@ -52,7 +57,7 @@ impl LocalizedExplainer<'_> {
         number: u32,
     ) -> Option<Statement> {
         let language = self.language;
-        let until = step.until.map(|until| self.time(until, step.when.at)).unwrap_or_default();
+        let until = step.until.map(|until| self.format_time(until, step.when.at)).unwrap_or_default();
         let with_ahead = |says| {
             join_sentences([
                 Some(says),
@@ -117,7 +122,7 @@ impl LocalizedExplainer<'_> {
     fn explain_missed_admission(&self, step: &TicketTransition, before: &[TicketTransition]) -> String {
         let deadline =
             before.iter().rfind(|step| step.how == TransitionCause::Admitted).and_then(|step| step.until);
-        if self.history.closed().is_some_and(|closed| closed < step.when && Some(closed.at) < deadline) {
+        if self.history.closed_at().is_some_and(|closed| closed < step.when && Some(closed.at) < deadline) {
             return say!(self.language, "why-missed-closed");
         }
         let misses = 1 + before.iter().filter(|step| step.how == TransitionCause::Missed).count();

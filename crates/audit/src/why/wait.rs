@@ -14,7 +14,7 @@ const MIN_EXPLAINED_DELAY_MS: i64 = 1_000;
 
 /// Returns the ticket changes of a visitor's last wait: since they got their number, or returned after a
 /// missed admission.
-fn last_wait(steps: &[TicketTransition]) -> &[TicketTransition] {
+fn last_wait_transitions(steps: &[TicketTransition]) -> &[TicketTransition] {
     let admitted =
         steps.iter().rposition(|step| step.how == TransitionCause::Admitted).map_or(0, |at| at + 1);
     let steps = &steps[admitted..];
@@ -31,24 +31,24 @@ impl LocalizedExplainer<'_> {
         number: u32,
         admitted: EventTime,
     ) -> Option<String> {
-        let wait = last_wait(steps);
+        let wait = last_wait_transitions(steps);
         let since = wait.first()?.when;
         let waited = admitted.at.ms_since(since.at.max(self.history.opened_at()));
         (waited >= MIN_EXPLAINED_DELAY_MS).then(|| {
-            let says = say!(self.language, "why-waited", duration = self.duration(waited));
+            let says = say!(self.language, "why-waited", duration = self.format_duration(waited));
             join_sentences([Some(says), Some(self.explain_delays(wait, number, since, admitted))])
         })
     }
 
     /// Explains a wait that did not end with an admission.
     pub(super) fn explain_unfinished_wait(&self, steps: &[TicketTransition], number: u32) -> Option<String> {
-        let wait = last_wait(steps);
+        let wait = last_wait_transitions(steps);
         let since = wait.first()?.when;
         let gone = wait.iter().find(|step| step.became.is_final());
         let gone = gone.map(|step| {
             (step.when, if step.how == TransitionCause::Removed { "why-end-removed" } else { "why-end-left" })
         });
-        let closed = self.history.closed().map(|when| (when, "why-end-closed"));
+        let closed = self.history.closed_at().map(|when| (when, "why-end-closed"));
         let ended = gone.into_iter().chain(closed).min();
         let outcome = match (steps.iter().any(|step| step.how == TransitionCause::Admitted), ended.is_some())
         {
@@ -61,10 +61,10 @@ impl LocalizedExplainer<'_> {
         let sold_out = self.history.sold_out_at().filter(|sold_out| *sold_out <= end);
         Some(join_sentences([
             Some(say!(self.language, outcome)),
-            Some(say!(self.language, id, time = self.time(end.at, since.at))),
+            Some(say!(self.language, id, time = self.format_time(end.at, since.at))),
             Some(say!(self.language, "why-still-ahead", ahead = self.count_ahead(number, end))),
             Some(self.explain_delays(wait, number, since, end)),
-            sold_out.map(|it| say!(self.language, "why-sold-out", time = self.time(it.at, since.at))),
+            sold_out.map(|it| say!(self.language, "why-sold-out", time = self.format_time(it.at, since.at))),
         ]))
     }
 
@@ -92,16 +92,17 @@ impl LocalizedExplainer<'_> {
             (pauses || ends).then_some((act.when.at, pauses))
         });
         let absences = wait.iter().map(|step| (step.when.at, step.became == TicketState::Away));
-        let lasting =
-            |id, ms| (ms >= MIN_EXPLAINED_DELAY_MS).then(|| say!(language, id, duration = self.duration(ms)));
+        let lasting = |id, ms| {
+            (ms >= MIN_EXPLAINED_DELAY_MS).then(|| say!(language, id, duration = self.format_duration(ms)))
+        };
         join_sentences([
             (first > 0).then(|| say!(language, "why-admitted-ahead", visitors = first)),
             limits,
             policy
                 .filter(|policy| policy.only_while_seats_last)
                 .map(|_| say!(language, "why-while-seats-last")),
-            lasting("why-paused", time_switched_on(pauses, from, until.at)),
-            lasting("why-was-away", time_switched_on(absences, from, until.at)),
+            lasting("why-paused", flag_true_duration_ms(pauses, from, until.at)),
+            lasting("why-was-away", flag_true_duration_ms(absences, from, until.at)),
         ])
     }
 
@@ -129,7 +130,7 @@ impl LocalizedExplainer<'_> {
 
 /// Returns how many milliseconds between `from` and `until` a flag was true, given the times at which it
 /// changed.
-fn time_switched_on(
+fn flag_true_duration_ms(
     changes: impl Iterator<Item = (Timestamp, bool)>,
     from: Timestamp,
     until: Timestamp,

@@ -13,7 +13,7 @@ use crate::valid_history;
 
 /// A sale in which, at 20:00:10, visitor 1 holds seat A1 for a minute and visitor 2 waits for the only slot.
 struct Scenario {
-    sim: ScriptedSale,
+    sale: ScriptedSale,
     first_ticket: Ticket,
     second_ticket: Ticket,
     hold: HoldId,
@@ -30,21 +30,21 @@ impl Scenario {
         sim.advance_to(10);
         sim.enter(one);
         let hold = sim.hold(one, "A1");
-        Self { sim, first_ticket: one, second_ticket: two, hold }
+        Self { sale: sim, first_ticket: one, second_ticket: two, hold }
     }
 
     fn advance_to(&mut self, seconds: i64) -> &mut Self {
-        self.sim.advance_to(seconds);
+        self.sale.advance_to(seconds);
         self
     }
 
     fn execute(&mut self, actor: Actor, command: Command) -> &mut Self {
-        self.sim.submit(actor, command);
+        self.sale.submit(actor, command);
         self
     }
 
     fn pay(&mut self) -> BookingId {
-        self.sim.pay(self.hold, "p-1")
+        self.sale.pay(self.hold, "p-1")
     }
 
     fn change_policy(&mut self, patch: Value) -> &mut Self {
@@ -57,7 +57,7 @@ impl Scenario {
     }
 
     fn start_payment(&mut self, pay_by_s: Option<u32>) -> PaymentId {
-        let (hold, payment) = (self.hold, PaymentId(self.sim.id()));
+        let (hold, payment) = (self.hold, PaymentId(self.sale.id()));
         self.execute(
             shop(),
             Command::StartPayment { hold, payment, pay_by: pay_by_s.map(|s| OPENS_AT.plus_s(s)) },
@@ -65,20 +65,20 @@ impl Scenario {
         payment
     }
 
-    fn swap(&mut self, names: &str) -> &mut Self {
+    fn swap_seats(&mut self, names: &str) -> &mut Self {
         let (hold, ticket, seats) = (self.hold, self.first_ticket, seats(names));
         let swap = Command::Swap { hold, ticket, seats, wheelchair: false, ticket_types: Default::default() };
         self.execute(Actor::Visitor(ticket), swap)
     }
 
-    fn extend(&mut self) -> &mut Self {
-        let (hold, ticket, extension) = (self.hold, self.first_ticket, ExtensionId(self.sim.id()));
+    fn extend_hold(&mut self) -> &mut Self {
+        let (hold, ticket, extension) = (self.hold, self.first_ticket, ExtensionId(self.sale.id()));
         self.execute(Actor::Visitor(ticket), Command::Extend { hold, ticket, extension })
     }
 
     /// Returns the explanations of both tickets, and of seat A1 with its state at 20:00:30.
     fn explanations(&self, language: Language) -> [String; 3] {
-        let (history, clock) = (valid_history(&self.sim.log), TimeFormatter::new("Asia/Seoul").unwrap());
+        let (history, clock) = (valid_history(&self.sale.log), TimeFormatter::new("Asia/Seoul").unwrap());
         let why = Explainer { history: &history, clock: &clock }.in_language(language);
         [
             why.ticket(&self.first_ticket),
@@ -89,10 +89,10 @@ impl Scenario {
     }
 }
 
-const FIRST_TICKET: &[usize] = &[0];
-const SECOND_TICKET: &[usize] = &[1];
-const SEAT: &[usize] = &[2];
-const FIRST_TICKET_AND_SEAT: &[usize] = &[0, 2];
+const FIRST_TICKET_EXPLANATION: &[usize] = &[0];
+const SECOND_TICKET_EXPLANATION: &[usize] = &[1];
+const SEAT_EXPLANATION: &[usize] = &[2];
+const TICKET_AND_SEAT_EXPLANATIONS: &[usize] = &[0, 2];
 
 /// Runs a scenario and asserts that the selected explanations contain each phrase, or lack it if it starts
 /// with `!`.
@@ -116,34 +116,42 @@ fn assert_explained<T>(stories: &[usize], phrases: &[&str], play: impl FnOnce(&m
 
 #[test]
 fn explanation_names_the_real_cause_of_a_holds_end() {
-    assert_explained(FIRST_TICKET_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| {
-        s.sim.advance_to(80)
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["no booking was confirmed by 20:01:10"], |s| {
+        s.sale.advance_to(80)
     });
     assert_explained(
-        FIRST_TICKET_AND_SEAT,
+        TICKET_AND_SEAT_EXPLANATIONS,
         &["The visitor extended the hold until 20:02:10", "confirmed by 20:02:10"],
         |s| {
-            s.extend().advance_to(140);
+            s.extend_hold().advance_to(140);
         },
     );
-    assert_explained(FIRST_TICKET_AND_SEAT, &["until 20:02:10 because a payment was in progress"], |s| {
-        s.start_payment(None);
-        s.advance_to(80);
-    });
     assert_explained(
-        FIRST_TICKET_AND_SEAT,
+        TICKET_AND_SEAT_EXPLANATIONS,
+        &["until 20:02:10 because a payment was in progress"],
+        |s| {
+            s.start_payment(None);
+            s.advance_to(80);
+        },
+    );
+    assert_explained(
+        TICKET_AND_SEAT_EXPLANATIONS,
         &["due by 2026-12-16 20:00:00", "not confirmed by its deadline, 20:00:00"],
         |s| {
             s.start_payment(Some(86_400));
             s.advance_to(90_000);
         },
     );
-    assert_explained(FIRST_TICKET_AND_SEAT, &["ended together with its slow payment", "!expired"], |s| {
-        let (payment, hold) = (s.start_payment(Some(86_400)), s.hold);
-        s.advance_to(200).execute(shop(), Command::EndPayment { hold, payment }).advance_to(201);
-    });
     assert_explained(
-        FIRST_TICKET_AND_SEAT,
+        TICKET_AND_SEAT_EXPLANATIONS,
+        &["ended together with its slow payment", "!expired"],
+        |s| {
+            let (payment, hold) = (s.start_payment(Some(86_400)), s.hold);
+            s.advance_to(200).execute(shop(), Command::EndPayment { hold, payment }).advance_to(201);
+        },
+    );
+    assert_explained(
+        TICKET_AND_SEAT_EXPLANATIONS,
         &["Operator `kim` released the hold. Reason: “no money”."],
         |s| {
             s.start_payment(Some(86_400));
@@ -153,57 +161,71 @@ fn explanation_names_the_real_cause_of_a_holds_end() {
             );
         },
     );
-    assert_explained(FIRST_TICKET_AND_SEAT, &["The visitor released the hold"], |s| {
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["The visitor released the hold"], |s| {
         s.execute(Actor::Visitor(s.first_ticket), Command::Release { hold: s.hold, ticket: s.first_ticket });
     });
-    assert_explained(FIRST_TICKET_AND_SEAT, &["The visitor gave up the place. That ended the hold."], |s| {
-        s.execute(Actor::Visitor(s.first_ticket), Command::Leave { ticket: s.first_ticket });
-    });
-    assert_explained(FIRST_TICKET_AND_SEAT, &["Shop `shop` ended the visit", "!The visitor ended"], |s| {
-        s.execute(shop(), Command::LeaveWindow { ticket: s.first_ticket });
-    });
     assert_explained(
-        FIRST_TICKET_AND_SEAT,
+        TICKET_AND_SEAT_EXPLANATIONS,
+        &["The visitor gave up the place. That ended the hold."],
+        |s| {
+            s.execute(Actor::Visitor(s.first_ticket), Command::Leave { ticket: s.first_ticket });
+        },
+    );
+    assert_explained(
+        TICKET_AND_SEAT_EXPLANATIONS,
+        &["Shop `shop` ended the visit", "!The visitor ended"],
+        |s| {
+            s.execute(shop(), Command::LeaveWindow { ticket: s.first_ticket });
+        },
+    );
+    assert_explained(
+        TICKET_AND_SEAT_EXPLANATIONS,
         &["Operator `kim` removed the ticket from the queue. Reason: “bot”. That ended"],
         |s| {
             s.execute(staff(), Command::Remove { ticket: s.first_ticket, reason: "bot".to_owned() });
         },
     );
-    assert_explained(FIRST_TICKET_AND_SEAT, &["because the venue cancelled the showing", "!expired"], |s| {
-        s.cancel_showing(true).advance_to(11);
-    });
-    assert_explained(FIRST_TICKET_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| {
-        s.execute(staff(), Command::Close).sim.advance_to(80)
+    assert_explained(
+        TICKET_AND_SEAT_EXPLANATIONS,
+        &["because the venue cancelled the showing", "!expired"],
+        |s| {
+            s.cancel_showing(true).advance_to(11);
+        },
+    );
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["no booking was confirmed by 20:01:10"], |s| {
+        s.execute(staff(), Command::Close).sale.advance_to(80)
     });
     assert_explained(
-        SEAT,
+        SEAT_EXPLANATION,
         &["gave up this seat. Number 1 had the seat for 5 s", "At 20:00:30.000 the seat was free."],
         |s| {
-            s.advance_to(15).swap("A2");
+            s.advance_to(15).swap_seats("A2");
         },
     );
 }
 
 #[test]
 fn explanation_names_the_real_cause_of_a_refund() {
-    assert_explained(FIRST_TICKET, &["after the hold and the grace period"], |s| s.advance_to(100).pay());
-    assert_explained(FIRST_TICKET, &["The venue had cancelled the showing", "!grace"], |s| {
+    assert_explained(FIRST_TICKET_EXPLANATION, &["after the hold and the grace period"], |s| {
+        s.advance_to(100).pay()
+    });
+    assert_explained(FIRST_TICKET_EXPLANATION, &["The venue had cancelled the showing", "!grace"], |s| {
         s.cancel_showing(true).advance_to(11).pay()
     });
-    assert_explained(FIRST_TICKET, &["The venue had cancelled the showing"], |s| {
+    assert_explained(FIRST_TICKET_EXPLANATION, &["The venue had cancelled the showing"], |s| {
         s.cancel_showing(true).advance_to(11).cancel_showing(false).advance_to(100).pay()
     });
     assert_explained(
-        FIRST_TICKET,
+        FIRST_TICKET_EXPLANATION,
         &["Held A1 (evening)", "moved the showing to another hall", "!grace"],
         |s| {
-            let plan = valid_history(&s.sim.log).halls.showings[0].hall.plan.clone().unwrap();
+            let plan = valid_history(&s.sale.log).halls.showings[0].hall.plan.clone().unwrap();
             let patch = ShowingPatch { plan: "other".parse().ok(), ..ShowingPatch::default() };
             s.advance_to(75).execute(staff(), Command::AddPlan { name: "other".parse().unwrap(), plan });
             s.execute(staff(), Command::ChangeShowing { showing: evening_showing(), patch }).pay()
         },
     );
-    assert_explained(FIRST_TICKET, &["no longer available"], |s| {
+    assert_explained(FIRST_TICKET_EXPLANATION, &["no longer available"], |s| {
         let block = Command::BlockSeats {
             showing: evening_showing(),
             seats: seats("A1"),
@@ -212,7 +234,7 @@ fn explanation_names_the_real_cause_of_a_refund() {
         s.advance_to(75).execute(staff(), block).pay()
     });
     assert_explained(
-        FIRST_TICKET,
+        FIRST_TICKET_EXPLANATION,
         &["Staff had removed the ticket", "Shop `shop` recorded the refund as paid"],
         |s| {
             let booking = s
@@ -226,7 +248,7 @@ fn explanation_names_the_real_cause_of_a_refund() {
 #[test]
 fn explanation_names_the_real_cause_of_a_bookings_end() {
     assert_explained(
-        FIRST_TICKET_AND_SEAT,
+        TICKET_AND_SEAT_EXPLANATIONS,
         &["ended because the venue cancelled the showing", "!cancelled the booking"],
         |s| {
             s.pay();
@@ -234,18 +256,18 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
         },
     );
     assert_explained(
-        SEAT,
+        SEAT_EXPLANATION,
         &["Operator `kim` cancelled the showing", "not on sale, because the showing was cancelled"],
         |s| {
             s.cancel_showing(true).advance_to(11);
         },
     );
-    assert_explained(FIRST_TICKET_AND_SEAT, &["The visitor cancelled the booking of A1"], |s| {
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["The visitor cancelled the booking of A1"], |s| {
         let booking = s.change_policy(json!({"cancel_until_s": 0})).pay();
         s.execute(Actor::Visitor(s.first_ticket), Command::Cancel { booking, seat: None });
     });
     assert_explained(
-        SEAT,
+        SEAT_EXPLANATION,
         &["`kim` moved the booking to another seat", "off sale. Reason: “broken”", "was not on sale"],
         |s| {
             let booking = s.pay();
@@ -256,11 +278,11 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
         },
     );
     assert_explained(
-        FIRST_TICKET,
+        FIRST_TICKET_EXPLANATION,
         &["Checked in at door `east`", "undid the check-in", "`kim` replaced the door code"],
         |s| {
-            let (booking, check_in) = (s.pay(), CheckInId(s.sim.id()));
-            let reference = valid_history(&s.sim.log).sales.bookings[0].reference.clone().unwrap();
+            let (booking, check_in) = (s.pay(), CheckInId(s.sale.id()));
+            let reference = valid_history(&s.sale.log).sales.bookings[0].reference.clone().unwrap();
             let arrival = Arrival {
                 reference,
                 showing: None,
@@ -277,32 +299,36 @@ fn explanation_names_the_real_cause_of_a_bookings_end() {
 
 #[test]
 fn explanation_names_why_a_wait_in_the_queue_ended() {
-    assert_explained(SECOND_TICKET, &["Has not been admitted yet", "!never"], |_| ());
-    assert_explained(SECOND_TICKET, &["Was never admitted. The visitor left at 20:00:10"], |s| {
+    assert_explained(SECOND_TICKET_EXPLANATION, &["Has not been admitted yet", "!never"], |_| ());
+    assert_explained(SECOND_TICKET_EXPLANATION, &["Was never admitted. The visitor left at 20:00:10"], |s| {
         s.execute(Actor::Visitor(s.second_ticket), Command::Leave { ticket: s.second_ticket });
     });
-    assert_explained(SECOND_TICKET, &["Was never admitted. The ticket was removed"], |s| {
+    assert_explained(SECOND_TICKET_EXPLANATION, &["Was never admitted. The ticket was removed"], |s| {
         s.execute(staff(), Command::Remove { ticket: s.second_ticket, reason: "bot".to_owned() });
     });
     assert_explained(
-        SECOND_TICKET,
+        SECOND_TICKET_EXPLANATION,
         &["Was admitted", "not admitted again after returning. The sale closed", "!never"],
         |s| {
             s.pay();
             s.advance_to(50)
                 .execute(staff(), Command::Pause)
-                .sim
+                .sale
                 .mark_returned(&[Ticket::from_secret(&[2; 32])]);
             s.advance_to(60).execute(staff(), Command::Close);
         },
     );
-    assert_explained(SECOND_TICKET, &["lost the place after 2 missed admissions", "!never"], |s| {
-        s.pay();
-        s.advance_to(50).sim.mark_returned(&[Ticket::from_secret(&[2; 32])]);
-        s.advance_to(100);
-    });
     assert_explained(
-        SECOND_TICKET,
+        SECOND_TICKET_EXPLANATION,
+        &["lost the place after 2 missed admissions", "!never"],
+        |s| {
+            s.pay();
+            s.advance_to(50).sale.mark_returned(&[Ticket::from_secret(&[2; 32])]);
+            s.advance_to(100);
+        },
+    );
+    assert_explained(
+        SECOND_TICKET_EXPLANATION,
         &["The sale had closed before the time to enter ran out", "!Did not enter"],
         |s| {
             s.pay();
@@ -310,10 +336,10 @@ fn explanation_names_why_a_wait_in_the_queue_ended() {
         },
     );
     assert_explained(
-        SECOND_TICKET,
+        SECOND_TICKET_EXPLANATION,
         &["admitted manually by operator `kim`", "paused automatic admissions for 10 s"],
         |s| {
-            let admission = AdmissionId(s.sim.id());
+            let admission = AdmissionId(s.sale.id());
             s.execute(staff(), Command::Pause).pay();
             s.advance_to(20).execute(staff(), Command::AdmitByHand { admission, count: 1 });
         },
@@ -326,73 +352,77 @@ fn seat_explanation_names_who_benefited_from_a_staff_action() {
         "Operator `kim` took the seat off sale. Reason: “camera”.",
         "Operator `kim` freed the seat at 20:00:20.000. After 2 s it went to number 1, and was booked.",
     ];
-    assert_explained(SEAT, &phrases, |s| {
+    assert_explained(SEAT_EXPLANATION, &phrases, |s| {
         let block = Command::BlockSeats {
             showing: evening_showing(),
             seats: seats("A1"),
             reason: "camera".to_owned(),
         };
-        s.swap("A2").execute(staff(), block).advance_to(20);
+        s.swap_seats("A2").execute(staff(), block).advance_to(20);
         s.execute(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A1") })
             .advance_to(22)
-            .swap("A1")
+            .swap_seats("A1")
             .pay()
     });
     assert_explained(
-        SEAT,
+        SEAT_EXPLANATION,
         &["`kim` held the seat for the box office, without queueing", "booked the seat for the box"],
         |s| {
-            let hold = s.swap("A2").sim.hold(Ticket::HOUSE, "A1");
-            s.sim.pay(hold, "p-2")
+            let hold = s.swap_seats("A2").sale.hold(Ticket::HOUSE, "A1");
+            s.sale.pay(hold, "p-2")
         },
     );
-    assert_explained(SEAT, &["Operator `kim` moved the booking of number 1 to this seat"], |s| {
-        let booking = s.swap("A2").pay();
+    assert_explained(SEAT_EXPLANATION, &["Operator `kim` moved the booking of number 1 to this seat"], |s| {
+        let booking = s.swap_seats("A2").pay();
         s.execute(staff(), Command::Move { booking, seats: seats("A1"), block: None });
     });
-    assert_explained(SEAT, &["freed the seat at 20:00:10.000. After 1 s it went to number 2"], |s| {
-        let two = s
-            .execute(staff(), Command::Remove { ticket: s.first_ticket, reason: "bot".to_owned() })
-            .advance_to(11)
-            .second_ticket;
-        s.sim.enter(two);
-        s.sim.hold(two, "A1")
-    });
+    assert_explained(
+        SEAT_EXPLANATION,
+        &["freed the seat at 20:00:10.000. After 1 s it went to number 2"],
+        |s| {
+            let two = s
+                .execute(staff(), Command::Remove { ticket: s.first_ticket, reason: "bot".to_owned() })
+                .advance_to(11)
+                .second_ticket;
+            s.sale.enter(two);
+            s.sale.hold(two, "A1")
+        },
+    );
 }
 
 #[test]
 fn booking_explanation_names_only_the_relaxed_rules_it_relied_on() {
     let expected_text = "set `max_seats` to 10 at 20:00:10.000, while the policy at opening time said 2. The change lasted 0 ms.";
-    assert_explained(FIRST_TICKET_AND_SEAT, &[expected_text], |s| {
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &[expected_text], |s| {
         s.change_policy(json!({"max_seats": 10}))
-            .swap("A1 A2 A3")
+            .swap_seats("A1 A2 A3")
             .change_policy(json!({"max_seats": 2}))
             .pay()
     });
-    assert_explained(FIRST_TICKET_AND_SEAT, &["!changed rule"], |s| {
+    assert_explained(TICKET_AND_SEAT_EXPLANATIONS, &["!changed rule"], |s| {
         s.change_policy(json!({"max_seats": 10, "hold_for_s": 600, "max_extensions": 5}))
-            .swap("A1 A2")
-            .extend()
+            .swap_seats("A1 A2")
+            .extend_hold()
             .advance_to(100)
             .pay()
     });
-    assert_explained(SEAT, &["set `hold_for_s` to 600"], |s| {
-        s.change_policy(json!({"hold_for_s": 600})).extend().advance_to(200).pay()
+    assert_explained(SEAT_EXPLANATION, &["set `hold_for_s` to 600"], |s| {
+        s.change_policy(json!({"hold_for_s": 600})).extend_hold().advance_to(200).pay()
     });
-    assert_explained(SEAT, &["set `max_extensions` to 2"], |s| {
-        s.change_policy(json!({"max_extensions": 2})).extend().extend().pay()
+    assert_explained(SEAT_EXPLANATION, &["set `max_extensions` to 2"], |s| {
+        s.change_policy(json!({"max_extensions": 2})).extend_hold().extend_hold().pay()
     });
-    assert_explained(SEAT, &["set `late_payment_grace_s` to 99"], |s| {
+    assert_explained(SEAT_EXPLANATION, &["set `late_payment_grace_s` to 99"], |s| {
         s.change_policy(json!({"late_payment_grace_s": 99})).advance_to(100).pay()
     });
-    assert_explained(SEAT, &["set `max_payment_s` to 999999"], |s| {
+    assert_explained(SEAT_EXPLANATION, &["set `max_payment_s` to 999999"], |s| {
         s.change_policy(json!({"max_payment_s": 999_999})).start_payment(Some(500_000));
         s.pay()
     });
-    assert_explained(FIRST_TICKET, &["set `books_again` to true"], |s| {
+    assert_explained(FIRST_TICKET_EXPLANATION, &["set `books_again` to true"], |s| {
         s.change_policy(json!({"books_again": true})).pay();
-        let hold = s.sim.hold(s.first_ticket, "A2");
-        s.sim.pay(hold, "p-2")
+        let hold = s.sale.hold(s.first_ticket, "A2");
+        s.sale.pay(hold, "p-2")
     });
 }
 
@@ -410,9 +440,9 @@ fn a_takeover_counts_as_an_outage_only_if_visitors_could_be_affected() {
             valid_history(&sim.log).outages.iter().map(|(from, to)| (seconds(*from), seconds(*to))),
         )
     };
-    assert_eq!(outages(&mut Scenario::new().sim, 20), [(10, 25)], "while choosing");
+    assert_eq!(outages(&mut Scenario::new().sale, 20), [(10, 25)], "while choosing");
     assert_eq!(
-        outages(&mut Scenario::new().execute(staff(), Command::Close).sim, 20),
+        outages(&mut Scenario::new().execute(staff(), Command::Close).sale, 20),
         [(10, 25)],
         "while paying"
     );
@@ -420,7 +450,7 @@ fn a_takeover_counts_as_an_outage_only_if_visitors_could_be_affected() {
         let mut scenario = Scenario::new();
         scenario.start_payment(Some(86_400));
         assert_eq!(
-            outages(&mut scenario.execute(staff(), stop).advance_to(200).sim, 3_000),
+            outages(&mut scenario.execute(staff(), stop).advance_to(200).sale, 3_000),
             [],
             "only a slow payment is open"
         );

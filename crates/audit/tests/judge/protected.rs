@@ -17,8 +17,8 @@ use crate::{valid_history, validate_log};
 
 const BOT_SOURCE: Source = Source([1; 8]);
 const SCHOOL_SOURCE: Source = Source([2; 8]);
-const ANN: Hash = Hash([1; 32]);
-const BEN: Hash = Hash([2; 32]);
+const ANN_SUBJECT: Hash = Hash([1; 32]);
+const BEN_SUBJECT: Hash = Hash([2; 32]);
 
 fn ticket(visitor: u8) -> Ticket {
     Ticket([visitor; 32])
@@ -49,16 +49,16 @@ fn protected_sale_log() -> Vec<StoredRecord> {
         "max_per_source": 1, "max_per_source_after_draw": 2, "only_while_seats_last": true, "return_within_s": 50,
         "waitlist_enter_within_s": 900, "rejoin": true, "phases": [phase]}),
     );
-    let ann = join(&mut sim, 1, Some(ANN), Some(BOT_SOURCE));
+    let ann = join(&mut sim, 1, Some(ANN_SUBJECT), Some(BOT_SOURCE));
     let early = join(&mut sim, 2, None, Some(BOT_SOURCE));
     sim.submit(staff(), Command::Remove { ticket: early, reason: "<b>a bot</b>".to_owned() });
     sim.advance_to(10);
     sim.enter(ann);
     let hold = sim.hold(ann, "A1 A2");
     let first = sim.pay(hold, "p-1");
-    let ann = join(&mut sim, 3, Some(ANN), None);
+    let ann = join(&mut sim, 3, Some(ANN_SUBJECT), None);
     let [script, _] = [4, 5].map(|visitor| join(&mut sim, visitor, None, Some(BOT_SOURCE)));
-    join(&mut sim, 6, Some(BEN), Some(BOT_SOURCE));
+    join(&mut sim, 6, Some(BEN_SUBJECT), Some(BOT_SOURCE));
     let fan = join(&mut sim, 7, None, None);
     sim.advance_to(20);
     [ann, script].into_iter().for_each(|ticket| sim.enter(ticket));
@@ -125,8 +125,8 @@ fn a_falsified_event_field_is_detected() {
         ("no-claim", "OpeningScheduled", 0, "/policy/join", json!("claim")),
         ("joined-again", "OpeningScheduled", 0, "/policy/rejoin", json!(false)),
         ("joined-again", "OpeningScheduled", 0, "/policy/max_seats", json!(2)),
-        ("joined-again", "VisitorJoined", 5, "/subject", json!(ANN)),
-        ("joined-again", "VisitorJoined", 7, "/subject", json!(BEN)),
+        ("joined-again", "VisitorJoined", 5, "/subject", json!(ANN_SUBJECT)),
+        ("joined-again", "VisitorJoined", 7, "/subject", json!(BEN_SUBJECT)),
         ("more-than-their-share", "OpeningScheduled", 0, "/policy/max_seats", json!(3)),
         ("removed-without-reason", "TicketsRemoved", 0, "/reason", json!(" ")),
         ("removed-as", "TicketsRemoved", 1, "/visits/2/state", json!("left")),
@@ -221,7 +221,7 @@ fn waitlist_skips_unwithheld_returns_and_holds_after_closing_are_detected() {
 #[test]
 fn rejoining_after_a_cancelled_showing_is_allowed_even_if_rejoin_is_off() {
     let mut sim = ScriptedSale::new(json!({"join": "claim"}));
-    let ann = join(&mut sim, 1, Some(ANN), None);
+    let ann = join(&mut sim, 1, Some(ANN_SUBJECT), None);
     sim.advance_to(10);
     sim.enter(ann);
     let hold = sim.hold(ann, "A1");
@@ -229,7 +229,7 @@ fn rejoining_after_a_cancelled_showing_is_allowed_even_if_rejoin_is_off() {
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
     sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
     sim.advance_to(20);
-    join(&mut sim, 2, Some(ANN), None);
+    join(&mut sim, 2, Some(ANN_SUBJECT), None);
     assert_eq!(violation_kinds(sim.log.clone()), [""; 0]);
     tamper_event(&mut sim.log, "ShowingChanged", 0, |event| event["showing"]["cancelled"] = json!(false));
     assert_eq!(violation_kinds(sim.log), ["precondition", "precondition", "joined-again"]);

@@ -14,7 +14,7 @@ use crate::{validate_log, violated_rules};
 
 /// Builds a log with 600 visitors in the lobby and a slot for each, in which only the first `admitted` are
 /// admitted. Writers of the given `versions` take over in turn before the draw.
-fn log_admitting(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
+fn log_with_partial_admission(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
     let mut sim = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
         let ticket = Ticket::from_secret(&std::array::from_fn(|at| visitor.to_le_bytes()[at % 2]));
@@ -32,7 +32,7 @@ fn log_admitting(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
 
 #[track_caller]
 fn assert_stopped_too_early(admitted: usize, versions: &[&str]) {
-    let (rules, message) = violated_rules(&log_admitting(admitted, versions));
+    let (rules, message) = violated_rules(&log_with_partial_admission(admitted, versions));
     assert_eq!(rules, [Rule::Events], "{versions:?}");
     assert!(message.contains("everybody whose turn it is"), "{versions:?}: {message}");
 }
@@ -53,24 +53,27 @@ fn an_unparsable_writer_version_must_fill_every_admission_slot() {
 
 #[test]
 fn an_admission_of_0_3_0_may_stop_only_after_the_first_five_hundred() {
-    assert_eq!(violated_rules(&log_admitting(500, &["0.3.0"])), (vec![], String::new()));
+    assert_eq!(violated_rules(&log_with_partial_admission(500, &["0.3.0"])), (vec![], String::new()));
     assert_stopped_too_early(499, &["0.3.0"]);
 }
 
 #[test]
 fn the_admission_rule_follows_the_writers_version_on_upgrade_and_rollback() {
     assert_stopped_too_early(500, &["0.3.0", "0.4.0"]);
-    assert_eq!(violated_rules(&log_admitting(500, &["0.4.0", "0.3.0"])), (vec![], String::new()));
+    assert_eq!(
+        violated_rules(&log_with_partial_admission(500, &["0.4.0", "0.3.0"])),
+        (vec![], String::new())
+    );
 }
 
 #[test]
 fn the_report_counts_admissions_that_an_older_release_stopped_early() {
-    let short = english_report(&log_admitting(500, &["0.3.0"]));
+    let short = english_report(&log_with_partial_admission(500, &["0.3.0"]));
     let (header, body) = short.split_once("</header>").unwrap();
     assert_contains_all(header, &["usher 0.3 or older left slots free", "Admissions that stopped early: 1."]);
     assert_contains_all(body, &["Did admissions stop early for a good reason?"]);
 
-    let whole = log_admitting(600, &["0.3.0"]);
+    let whole = log_with_partial_admission(600, &["0.3.0"]);
     assert_eq!(validate_log(&whole).unwrap().referee.short_admissions(), 0);
     assert!(!english_report(&whole).contains("stopped early"));
 }

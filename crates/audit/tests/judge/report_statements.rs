@@ -17,7 +17,7 @@ use usher_testing::small_sale::small_sale;
 use crate::faults::tamper_event;
 use crate::{valid_history, validate_log};
 
-const STAFF_TEXT: &str = "Jiwoo";
+const STAFF_FREE_TEXT: &str = "Jiwoo";
 
 fn with_report<T>(
     log: &[StoredRecord],
@@ -61,11 +61,15 @@ fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
 /// is removed, and number 4 takes the seat that number 3 held.
 fn sale_with_favouritism() -> ScriptedSale {
     let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
-    let kim = || staff().with_reason(STAFF_TEXT);
-    sim.submit(kim(), Command::SetMessage { message: Some(STAFF_TEXT.to_owned()) });
+    let kim = || staff().with_reason(STAFF_FREE_TEXT);
+    sim.submit(kim(), Command::SetMessage { message: Some(STAFF_FREE_TEXT.to_owned()) });
     sim.submit(
         kim(),
-        Command::BlockSeats { showing: evening_showing(), seats: seats("A5"), reason: STAFF_TEXT.to_owned() },
+        Command::BlockSeats {
+            showing: evening_showing(),
+            seats: seats("A5"),
+            reason: STAFF_FREE_TEXT.to_owned(),
+        },
     );
     sim.advance_to(1);
     let first = join_and_enter(&mut sim, 1);
@@ -73,7 +77,7 @@ fn sale_with_favouritism() -> ScriptedSale {
     let booking = sim.pay(hold, "p-1");
     sim.submit(kim(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A5") });
     sim.advance_to(12);
-    sim.submit(kim(), Command::Move { booking, seats: seats("A5"), block: Some(STAFF_TEXT.to_owned()) });
+    sim.submit(kim(), Command::Move { booking, seats: seats("A5"), block: Some(STAFF_FREE_TEXT.to_owned()) });
     let second = join_and_enter(&mut sim, 2);
     sim.submit(kim(), Command::ChangePolicy { patch: json!({"max_seats": 10}) });
     let hold = sim.hold(second, "A2 A3");
@@ -85,7 +89,7 @@ fn sale_with_favouritism() -> ScriptedSale {
     sim.pay(hold, "p-3");
     let third = join_and_enter(&mut sim, 3);
     sim.hold(third, "A4");
-    sim.submit(kim(), Command::Remove { ticket: third, reason: STAFF_TEXT.to_owned() });
+    sim.submit(kim(), Command::Remove { ticket: third, reason: STAFF_FREE_TEXT.to_owned() });
     let fourth = join_and_enter(&mut sim, 4);
     let hold = sim.hold(fourth, "A4");
     sim.pay(hold, "p-4");
@@ -145,7 +149,7 @@ fn a_released_staff_hold_counts_as_a_release_and_long_action_lists_are_capped() 
             Command::BlockSeats {
                 showing: evening_showing(),
                 seats: seats("A2"),
-                reason: STAFF_TEXT.to_owned(),
+                reason: STAFF_FREE_TEXT.to_owned(),
             },
         );
         sim.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A2") });
@@ -167,15 +171,19 @@ fn omitting_reasons_removes_all_free_text_even_from_violations() {
     let log = sale_with_favouritism().log;
     let mut forged = log.clone();
     let removal = forged.iter_mut().find(|it| it.record.event().unwrap().kind() == "TicketsRemoved").unwrap();
-    removal.record.headers.actor = shop().with_reason(STAFF_TEXT).header();
+    removal.record.headers.actor = shop().with_reason(STAFF_FREE_TEXT).header();
     rechain(&mut forged);
     with_report(&log, &validate_log(&forged).unwrap(), Language::English, |report| {
         assert!(!report.figures().held);
         assert!(
-            report.html().contains(STAFF_TEXT) && json!(report.figures()).to_string().contains(STAFF_TEXT)
+            report.html().contains(STAFF_FREE_TEXT)
+                && json!(report.figures()).to_string().contains(STAFF_FREE_TEXT)
         );
         let (page, figures) = (report.without_reasons().html(), json!(report.without_reasons().figures()));
-        assert!(!page.contains(STAFF_TEXT) && !figures.to_string().contains(STAFF_TEXT), "{page}\n{figures}");
+        assert!(
+            !page.contains(STAFF_FREE_TEXT) && !figures.to_string().contains(STAFF_FREE_TEXT),
+            "{page}\n{figures}"
+        );
         assert_eq!(figures["reasons_omitted"], true);
         assert_contains_all(&page, &["typed by staff are omitted", " --omit-reasons"]);
     });
@@ -222,12 +230,17 @@ fn the_report_attributes_each_refund_to_its_real_cause() {
 
 #[test]
 fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
-    const WARNING: &str = "choose a winner";
+    const DRAW_FAIRNESS_WARNING: &str = "choose a winner";
     let mut sim = ScriptedSale::new(json!({}));
     let scheduled = english_report(&sim.log);
     assert_contains_all(
         &scheduled,
-        &["admissions had not started", "No draw had taken place.", WARNING, "only the organiser’s log"],
+        &[
+            "admissions had not started",
+            "No draw had taken place.",
+            DRAW_FAIRNESS_WARNING,
+            "only the organiser’s log",
+        ],
     );
 
     sim.advance_to(1);
@@ -236,7 +249,11 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
     rechain(&mut gate);
     let gate = english_report(&gate);
     assert_contains_all(&gate, &["has no showings", "The lobby was empty"]);
-    assert!(!gate.contains(WARNING) && !gate.contains("Was the draw fair?") && !gate.contains("public sale"));
+    assert!(
+        !gate.contains(DRAW_FAIRNESS_WARNING)
+            && !gate.contains("Was the draw fair?")
+            && !gate.contains("public sale")
+    );
 
     let log = small_sale().log;
     let mut validator = validate_log(&log).unwrap();
@@ -253,7 +270,7 @@ fn the_verdict_has_caveats_for_the_opening_state_the_draw_and_the_evidence() {
         assert_contains_all(
             page.split_once("</header>").unwrap().0,
             &[
-                WARNING,
+                DRAW_FAIRNESS_WARNING,
                 "2 signed checkpoints and 1 receipt, which cover the first 30 of its 41 records. Cosigned by: witness.example.",
                 "so they were not checked. Ask why. Positions: 0.7.",
                 "usher 0.2 or older wrote 3 of these records",

@@ -14,13 +14,13 @@ use uuid::Uuid;
 pub(crate) struct HistoryStep {
     pub(crate) actor: Box<str>,
     pub(crate) event: Arc<Event>,
-    value: Value,
+    encoded_event: Value,
 }
 
 impl HistoryStep {
     pub(crate) fn new(actor: &str, event: Event) -> Self {
         let event = Arc::new(event);
-        Self { actor: actor.into(), value: Value::from_event(Arc::clone(&event)).unwrap(), event }
+        Self { actor: actor.into(), encoded_event: Value::from_event(Arc::clone(&event)).unwrap(), event }
     }
 
     pub(crate) fn is_takeover(&self) -> bool {
@@ -30,7 +30,7 @@ impl HistoryStep {
 
 impl fmt::Display for HistoryStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {:.700}", self.actor, String::from_utf8_lossy(&self.value))
+        write!(f, "{} {:.700}", self.actor, String::from_utf8_lossy(&self.encoded_event))
     }
 }
 
@@ -46,9 +46,9 @@ pub(crate) fn to_log_records(steps: &[HistoryStep]) -> impl Iterator<Item = Stor
             (n, seq) = (n + 1, seq + 1);
             let (command_id, digest, actor) = (CommandId(Uuid::nil()), Hash::default(), step.actor.clone());
             let mut headers = Headers { tenure, n, seq, command_id, digest, actor, chain: before };
-            before = chain(&before, &opening, &step.value, &headers);
+            before = chain(&before, &opening, &step.encoded_event, &headers);
             headers.chain = before;
-            Record { key: Some(opening.clone()), value: step.value.clone(), headers }
+            Record { key: Some(opening.clone()), value: step.encoded_event.clone(), headers }
         };
         StoredRecord { offset, appended_at: step.event.at(), record }
     })

@@ -20,9 +20,9 @@ use uuid::Uuid;
 
 use crate::history::HistoryStep;
 use crate::oracle::{Oracle, may_send};
-use crate::venue::{self, PLANS, SEATS, SEED, SHOWINGS};
+use crate::venue::{self, DRAW_SEED, MAX_SEAT_COUNT, PLAN_NAMES, SHOWING_IDS};
 
-const ROUNDS: usize = 450;
+const COMMAND_ATTEMPTS_PER_HISTORY: usize = 450;
 
 struct HistoryGenerator {
     rng: StdRng,
@@ -48,18 +48,18 @@ pub(crate) fn generate_history(seed: u64) -> Vec<HistoryStep> {
         refunds: Vec::new(),
         check_ins: Vec::new(),
     };
-    generator.take_over();
+    generator.simulate_writer_takeover();
     let schedule = Command::Schedule(Box::new(venue::random_schedule(&mut generator.rng)));
     assert!(generator.send_as_any_actor(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
-    for round in 0..ROUNDS {
+    for round in 0..COMMAND_ATTEMPTS_PER_HISTORY {
         generator.pass_time();
         let next_command = match generator.rng.random_range(0..100) {
             0..24 => generator.random_queue_command(),
             24..64 => generator.random_seat_command(),
             64..80 => generator.random_booking_command(),
-            _ => {
-                generator.random_staff_command(round > ROUNDS * 4 / 5).map(|command| (Ticket::HOUSE, command))
-            }
+            _ => generator
+                .random_staff_command(round > COMMAND_ATTEMPTS_PER_HISTORY * 4 / 5)
+                .map(|command| (Ticket::HOUSE, command)),
         };
         if let Some((ticket, command)) = next_command {
             generator.send_as_any_actor(ticket, &command);
@@ -75,12 +75,12 @@ fn pick_recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
 }
 
 impl HistoryGenerator {
-    fn take_over(&mut self) {
+    fn simulate_writer_takeover(&mut self) {
         // The new writer's clock may be behind.
         let at = Timestamp(self.now.0 - self.rng.random_range(0..2_000));
         let claim = WriterClaimed { at, address: String::new(), version: "1".to_owned(), partitions: 1 };
         self.steps.push(HistoryStep::new("", claim.into()));
-        self.oracle.can_produce(self.steps.last().unwrap());
+        self.oracle.try_reproduce_step(self.steps.last().unwrap());
     }
 
     /// Timers run on time, or late and in batches, and always before the next command, as in the writer.
@@ -90,7 +90,7 @@ impl HistoryGenerator {
         let until = Timestamp(self.now.0 + self.rng.random_range(0..max_ms));
         if self.rng.random_bool(0.01) {
             self.now = until;
-            self.take_over();
+            self.simulate_writer_takeover();
         }
         let is_punctual = self.rng.random_bool(0.6);
         while let Some(due) =
@@ -108,7 +108,7 @@ impl HistoryGenerator {
             let command = match due {
                 DueTimer::Decide(command) => command,
                 DueTimer::Random(command) => command(self.rng.random()),
-                DueTimer::Hash(job) => job.run(Some(SEED)),
+                DueTimer::Hash(job) => job.run(Some(DRAW_SEED)),
             };
             assert!(self.submit(&Actor::Timer(command.name()), &command), "{command:?} is due");
         }
@@ -143,24 +143,24 @@ impl HistoryGenerator {
         Uuid::from_u128(self.rng.random())
     }
 
-    fn random_ticket_in(&mut self, states: &[TicketState]) -> Option<Ticket> {
+    fn random_ticket_in_states(&mut self, states: &[TicketState]) -> Option<Ticket> {
         let all = self.oracle.opening.queue().all_statuses().filter(|it| states.contains(&it.state));
         all.map(|it| it.ticket).collect::<Vec<_>>().choose(&mut self.rng).copied()
     }
 
     fn random_seats(&mut self, count: usize) -> Vec<SeatId> {
-        let among = *[5, 7, SEATS].choose(&mut self.rng).unwrap();
+        let among = *[5, 7, MAX_SEAT_COUNT].choose(&mut self.rng).unwrap();
         let all: Vec<_> = (0..among).collect();
         all.choose_multiple(&mut self.rng, count).map(|at| venue::seat(*at)).collect()
     }
 
-    fn random_selection(&mut self) -> Vec<SeatId> {
+    fn random_seat_selection(&mut self) -> Vec<SeatId> {
         let count = *[1, 1, 2, 2, 3].choose(&mut self.rng).unwrap();
         self.random_seats(count)
     }
 
     fn random_showing(&mut self) -> ShowingId {
-        SHOWINGS[*[0, 0, 0, 1, 1, 2].choose(&mut self.rng).unwrap()].parse().unwrap()
+        SHOWING_IDS[*[0, 0, 0, 1, 1, 2].choose(&mut self.rng).unwrap()].parse().unwrap()
     }
 
     fn random_source(&mut self) -> Source {
@@ -170,7 +170,7 @@ impl HistoryGenerator {
     fn random_queue_command(&mut self) -> Option<(Ticket, Command)> {
         use TicketState::{Admitted, Away, Inside, Lobby, Waiting};
         let mut about = |states: &[TicketState], command: fn(Ticket) -> Command| {
-            self.random_ticket_in(states).map(|ticket| (ticket, command(ticket)))
+            self.random_ticket_in_states(states).map(|ticket| (ticket, command(ticket)))
         };
         let choices = [
             about(&[Admitted], |ticket| Command::Enter { ticket }),
@@ -199,13 +199,14 @@ impl HistoryGenerator {
     }
 
     fn random_seat_command(&mut self) -> Option<(Ticket, Command)> {
-        let (id, seats, wheelchair) = (self.random_id(), self.random_selection(), self.rng.random_bool(0.3));
+        let (id, seats, wheelchair) =
+            (self.random_id(), self.random_seat_selection(), self.rng.random_bool(0.3));
         let kind = *["Youth", "Adult"].choose(&mut self.rng)?;
         let typed = seats.iter().filter(|_| self.rng.random_bool(0.15));
         let ticket_types: BTreeMap<_, _> = typed.map(|seat| (seat.clone(), kind.to_owned())).collect();
         if self.rng.random_bool(0.4) {
             let house = self.rng.random_bool(0.1).then_some(Ticket::HOUSE);
-            let ticket = house.or_else(|| self.random_ticket_in(&[TicketState::Inside]))?;
+            let ticket = house.or_else(|| self.random_ticket_in_states(&[TicketState::Inside]))?;
             let (hold, showing) = (HoldId(id), self.random_showing());
             let relax =
                 *[Relaxation::Nothing, Relaxation::Single, Relaxation::Split].choose(&mut self.rng)?;
@@ -223,7 +224,7 @@ impl HistoryGenerator {
             });
         }
         let (hold, ticket) = pick_recent(&mut self.rng, &self.holds)?;
-        let held = self.oracle.held[&hold].clone();
+        let held = self.oracle.seats_by_hold[&hold].clone();
         let command = match self.rng.random_range(0..20) {
             0..4 => Command::Swap { hold, ticket, seats, wheelchair, ticket_types },
             4 => {
@@ -244,7 +245,7 @@ impl HistoryGenerator {
                 let seats =
                     [None, Some(held.clone()), Some(held), Some(seats)].choose(&mut self.rng)?.clone();
                 let amount =
-                    serde_json::from_value(venue::krw(*[0, 7_000, 8_000].choose(&mut self.rng)?)).ok();
+                    serde_json::from_value(venue::krw_price(*[0, 7_000, 8_000].choose(&mut self.rng)?)).ok();
                 let amount = amount.filter(|_| self.rng.random_bool(0.3));
                 let paid =
                     seats.iter().flatten().filter_map(|seat| Some((seat.clone(), amount.clone()?))).collect();
@@ -260,7 +261,8 @@ impl HistoryGenerator {
         let (booking, mut ticket, count) = pick_recent(&mut self.rng, &self.bookings)?;
         if self.rng.random_bool(0.3) {
             // Sometimes use another ticket, which may be a later ticket of the same person.
-            ticket = self.random_ticket_in(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
+            ticket =
+                self.random_ticket_in_states(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
         }
         let (seat, reason) =
             (self.random_seats(1).pop().filter(|_| self.rng.random_bool(0.6)), "resold".to_owned());
@@ -288,8 +290,8 @@ impl HistoryGenerator {
 
     fn random_staff_command(&mut self, may_end: bool) -> Option<Command> {
         let (showing, seats, reason) =
-            (self.random_showing(), self.random_selection(), "a script".to_owned());
-        let (source, plan) = (self.random_source(), *PLANS.choose(&mut self.rng)?);
+            (self.random_showing(), self.random_seat_selection(), "a script".to_owned());
+        let (source, plan) = (self.random_source(), *PLAN_NAMES.choose(&mut self.rng)?);
         let changed = |patch| Command::ChangeShowing { showing: showing.clone(), patch };
         let (rng, no_patch) = (&mut self.rng, ShowingPatch::default());
         Some(match rng.random_range(0..48) {
@@ -315,9 +317,10 @@ impl HistoryGenerator {
                 drains_at: rng.random_bool(0.3).then(|| Some(self.now.plus_s(200))),
                 closes_at: rng.random_bool(0.5).then(|| self.now.plus_s(400)),
             },
-            22 => {
-                Command::AddPlan { name: plan.parse().ok()?, plan: Box::new(venue::random_plan(rng, SEATS)) }
-            }
+            22 => Command::AddPlan {
+                name: plan.parse().ok()?,
+                plan: Box::new(venue::random_plan(rng, MAX_SEAT_COUNT)),
+            },
             23..25 => Command::AddShowing { showing: venue::random_showing(rng, showing.as_str(), plan) },
             25 => changed(ShowingPatch { plan: plan.parse().ok(), ..no_patch }),
             26 => changed(ShowingPatch { prices: Some(venue::random_prices(rng)), ..no_patch }),
@@ -330,7 +333,7 @@ impl HistoryGenerator {
             33..35 => Command::BlockSeats { showing, seats, reason },
             35..39 => Command::UnblockSeats { showing, seats },
             39 => Command::Remove {
-                ticket: self.random_ticket_in(&[TicketState::Waiting, TicketState::Inside])?,
+                ticket: self.random_ticket_in_states(&[TicketState::Waiting, TicketState::Inside])?,
                 reason,
             },
             40 => Command::RemoveSource { source, signed_in: rng.random(), reason },
@@ -342,7 +345,7 @@ impl HistoryGenerator {
                 let by_reason = serde_json::from_value(json!({"seats-taken": 2})).ok()?;
                 Command::CountRefusals { since: self.now, by_reason, by_seat: Vec::new() }
             }
-            _ => self.oracle.opening.draw_job(Some(venue::beacon_round()))?.run(Some(SEED)),
+            _ => self.oracle.opening.draw_job(Some(venue::beacon_round()))?.run(Some(DRAW_SEED)),
         })
     }
 }

@@ -28,8 +28,8 @@ struct MutantCounts {
     rejected: usize,
     producible: usize,
     /// Mutants that are impossible only because of `no_single_seat`, which the rule checker does not check.
-    single_seat: usize,
-    unexplained: usize,
+    only_breaking_single_seat_rule: usize,
+    undetected: usize,
     false_alarms: usize,
 }
 
@@ -52,21 +52,26 @@ fn oracle_states(seed: u64, steps: &[HistoryStep]) -> Vec<Oracle> {
     let mut states = vec![Oracle::default()];
     for step in steps {
         let mut oracle = states.last().unwrap().clone();
-        assert!(oracle.can_produce(step), "seed {seed}: the oracle cannot reproduce {step}");
+        assert!(oracle.try_reproduce_step(step), "seed {seed}: the oracle cannot reproduce {step}");
         states.push(oracle);
     }
     states
 }
 
 /// Whether a violation is about a missing timer event, and the aggregate agrees that one was due.
-fn skips_timer(found: &Violation, mutant: &[HistoryStep], from: usize, states: &[Oracle]) -> bool {
+fn is_skipped_timer_violation(
+    found: &Violation,
+    mutant: &[HistoryStep],
+    from: usize,
+    states: &[Oracle],
+) -> bool {
     let (mut oracle, at) = (states[from].clone(), usize::try_from(found.offset).unwrap());
     matches!(
         found.broken,
         ViolationKind::PhaseLate { .. }
             | ViolationKind::NotWithheld { .. }
             | ViolationKind::TimerSkipped { .. }
-    ) && mutant[from..at].iter().all(|step| oracle.can_produce(step))
+    ) && mutant[from..at].iter().all(|step| oracle.try_reproduce_step(step))
         && oracle.opening.due(mutant[at].event.at()).is_some()
 }
 
@@ -79,20 +84,20 @@ fn classify_mutant(
     states: &[Oracle],
 ) -> Result<(), String> {
     let mut oracle = states[from].clone();
-    let impossible = (from..mutant.len()).find(|at| !oracle.can_produce(&mutant[*at]));
+    let impossible = (from..mutant.len()).find(|at| !oracle.try_reproduce_step(&mutant[*at]));
     match (impossible, first_violation(&mutant[..impossible.map_or(mutant.len(), |at| at + 1)])) {
         (None, None) if oracle.single_seat_exceptions > states.last().unwrap().single_seat_exceptions => {
-            row.single_seat += 1
+            row.only_breaking_single_seat_rule += 1
         }
         (None, None) => row.producible += 1,
         (Some(at), None) => {
-            row.unexplained += 1;
+            row.undetected += 1;
             return Err(format!("survived: {}", mutant[at]));
         }
         (Some(at), Some(found)) if found.offset == at as u64 => row.rejected += 1,
         // The oracle accepts a skipped timer, because running due timers before a command is the writer's job
         // and not the aggregate's.
-        (_, Some(found)) if skips_timer(&found, mutant, from, states) => row.rejected += 1,
+        (_, Some(found)) if is_skipped_timer_violation(&found, mutant, from, states) => row.rejected += 1,
         (_, Some(found)) => {
             row.false_alarms += 1;
             return Err(format!("false alarm: {found}: {}", mutant[found.offset as usize]));
@@ -113,13 +118,13 @@ fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
         let (steps, mut rng) = (honest::generate_history(seed), StdRng::seed_from_u64(seed));
         assert_no_violation(seed, &steps);
         let states = oracle_states(seed, &steps);
-        mutator.learn(&steps);
+        mutator.learn_from_history(&steps);
         for (kind, row) in &mut table {
             let indexes: Vec<usize> =
                 (0..steps.len()).filter(|at| steps[*at].event.kind() == *kind).collect();
             for _ in 0..per_type {
                 let Some(at) = indexes.choose(&mut rng) else { break };
-                let (mutant, from, mutation) = mutator.mutant(&mut rng, &steps, *at);
+                let (mutant, from, mutation) = mutator.create_mutant(&mut rng, &steps, *at);
                 if let Err(failure) = classify_mutant(row, &mutant, from, &states) {
                     failures.push(format!("seed {seed}, {kind} at {at}, {mutation}: {failure}"));
                 }
@@ -127,7 +132,13 @@ fn run_mutants(seeds: Range<u64>, per_type: usize) -> usize {
         }
     }
     let cells = |row: &MutantCounts| {
-        let cells = [row.rejected, row.producible, row.single_seat, row.unexplained, row.false_alarms];
+        let cells = [
+            row.rejected,
+            row.producible,
+            row.only_breaking_single_seat_rule,
+            row.undetected,
+            row.false_alarms,
+        ];
         [cells.iter().sum()].into_iter().chain(cells).collect::<Vec<usize>>()
     };
     let print = |name: &str, cells: &[usize]| {

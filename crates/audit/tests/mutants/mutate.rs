@@ -16,10 +16,10 @@ use crate::history::HistoryStep;
 #[derive(Default)]
 pub(crate) struct Mutator {
     /// The values in the current history, by field name.
-    values: BTreeMap<String, Vec<Value>>,
-    texts: BTreeMap<usize, Vec<Value>>,
+    values_by_field_name: BTreeMap<String, Vec<Value>>,
+    strings_by_length: BTreeMap<usize, Vec<Value>>,
     /// Every field seen in any history, by event type and parent field, so that omitted fields can be added.
-    fields: BTreeMap<String, Map<String, Value>>,
+    known_fields: BTreeMap<String, Map<String, Value>>,
 }
 
 fn event_body(event: &Event) -> Value {
@@ -35,29 +35,29 @@ fn with_body(event: &Event, body: &Value) -> Option<Event> {
     serde_json::from_str(&text).ok()
 }
 
-fn at_time(step: &HistoryStep, at: Timestamp) -> HistoryStep {
+fn with_timestamp(step: &HistoryStep, at: Timestamp) -> HistoryStep {
     let mut body = event_body(&step.event);
     body["at"] = json!(at);
     HistoryStep::new(&step.actor, with_body(&step.event, &body).unwrap())
 }
 
 impl Mutator {
-    pub(crate) fn learn(&mut self, steps: &[HistoryStep]) {
-        (self.values, self.texts) = Default::default();
+    pub(crate) fn learn_from_history(&mut self, steps: &[HistoryStep]) {
+        (self.values_by_field_name, self.strings_by_length) = Default::default();
         for step in steps.iter().filter(|step| !step.is_takeover()) {
             self.collect_values(step.event.kind(), "", &event_body(&step.event));
         }
     }
 
     fn collect_values(&mut self, kind: &str, name: &str, value: &Value) {
-        self.values.entry(name.to_owned()).or_default().push(value.clone());
+        self.values_by_field_name.entry(name.to_owned()).or_default().push(value.clone());
         match value {
-            Value::String(text) => self.texts.entry(text.len()).or_default().push(value.clone()),
+            Value::String(text) => self.strings_by_length.entry(text.len()).or_default().push(value.clone()),
             Value::Array(items) => {
                 items.iter().for_each(|item| self.collect_values(kind, &format!("{name}[]"), item))
             }
             Value::Object(fields) => {
-                self.fields.entry(format!("{kind}.{name}")).or_default().extend(fields.clone());
+                self.known_fields.entry(format!("{kind}.{name}")).or_default().extend(fields.clone());
                 fields.iter().for_each(|(name, value)| self.collect_values(kind, name, value));
             }
             _ => {}
@@ -66,7 +66,7 @@ impl Mutator {
 
     /// Falsifies the event at `at`. Returns the new history, the index of its first difference, and a
     /// description of the mutation.
-    pub(crate) fn mutant(
+    pub(crate) fn create_mutant(
         &self,
         rng: &mut StdRng,
         steps: &[HistoryStep],
@@ -91,14 +91,14 @@ impl Mutator {
                         continue;
                     }
                     (mutant[first], mutant[first + 1]) =
-                        (at_time(next, one.event.at()), at_time(one, next.event.at()));
+                        (with_timestamp(next, one.event.at()), with_timestamp(one, next.event.at()));
                     break (first, "swapped".to_owned());
                 }
                 4..7 => {
                     let reach = *[6, 30, steps.len()].choose(rng).unwrap();
                     let target_index =
                         rng.random_range(at.saturating_sub(reach).max(1)..=(at + reach).min(steps.len()));
-                    mutant.insert(target_index, at_time(step, steps[target_index - 1].event.at()));
+                    mutant.insert(target_index, with_timestamp(step, steps[target_index - 1].event.at()));
                     break (target_index, format!("inserted at {target_index}"));
                 }
                 7 | 8 => {
@@ -128,11 +128,11 @@ impl Mutator {
 
     /// Mutates `value` or something nested in it, and returns the path to the change.
     fn mutate_value(&self, rng: &mut StdRng, kind: &str, name: &str, value: &mut Value) -> Option<String> {
-        let other = |rng: &mut StdRng, name: &str| self.values.get(name)?.choose(rng).cloned();
+        let other = |rng: &mut StdRng, name: &str| self.values_by_field_name.get(name)?.choose(rng).cloned();
         match (&mut *value, rng.random_range(0..10)) {
             (Value::Object(fields), 0) => drop(fields.remove(&fields.keys().choose(rng)?.clone())),
             (Value::Object(fields), 1 | 2) => {
-                let known = self.fields.get(&format!("{kind}.{name}"))?;
+                let known = self.known_fields.get(&format!("{kind}.{name}"))?;
                 let (field, example) =
                     known.iter().filter(|(field, _)| !fields.contains_key(*field)).choose(rng)?;
                 fields.insert(field.clone(), other(rng, field).unwrap_or_else(|| example.clone()));
@@ -161,7 +161,9 @@ impl Mutator {
                 text.pop();
                 text.push(*['0', '1', '3', 'a'].choose(rng)?);
             }
-            (Value::String(text), _) => *value = self.texts.get(&text.len())?.choose(rng)?.clone(),
+            (Value::String(text), _) => {
+                *value = self.strings_by_length.get(&text.len())?.choose(rng)?.clone()
+            }
             (Value::Null, _) => *value = other(rng, name)?,
         }
         Some(String::new())

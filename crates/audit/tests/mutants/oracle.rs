@@ -30,10 +30,10 @@ pub(crate) struct Oracle {
     /// Number of events that were possible only with the rule `no_single_seat` switched off.
     pub(crate) single_seat_exceptions: usize,
     /// The last seats of each hold, and the released house seats of each showing, for deriving commands.
-    pub(crate) held: BTreeMap<HoldId, Vec<SeatId>>,
-    released: BTreeMap<ShowingId, BTreeSet<SeatId>>,
+    pub(crate) seats_by_hold: BTreeMap<HoldId, Vec<SeatId>>,
+    released_house_seats: BTreeMap<ShowingId, BTreeSet<SeatId>>,
     event_count: u128,
-    last_at: Timestamp,
+    last_event_at: Timestamp,
     taken_over_at: Timestamp,
 }
 
@@ -66,7 +66,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
 
 impl Oracle {
     /// Builds a request, with the command's client-chosen id if it has one, and otherwise a new id.
-    fn request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
+    fn build_request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
         let digest = Hash(std::array::from_fn(|at| self.event_count.to_le_bytes()[at % 16]));
         let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.event_count)));
         Request { id, digest, actor: actor.clone(), now, command: command.clone() }
@@ -78,14 +78,14 @@ impl Oracle {
         command: &Command,
         now: Timestamp,
     ) -> Result<Option<Event>, Refusal> {
-        Ok(match self.opening.decide(&self.request(actor, command, now))? {
+        Ok(match self.opening.decide(&self.build_request(actor, command, now))? {
             Decision::Accepted(event) => Some(event),
             Decision::Repeated | Decision::Already => None,
         })
     }
 
     pub(crate) fn apply(&mut self, actor: &Actor, command: &Command, event: &Arc<Event>) {
-        let Request { id: command_id, digest, .. } = self.request(actor, command, event.at());
+        let Request { id: command_id, digest, .. } = self.build_request(actor, command, event.at());
         let by_visitor = matches!(actor, Actor::Visitor(_));
         self.opening
             .fold(&EventEnvelope {
@@ -96,23 +96,24 @@ impl Oracle {
                 numbering: None,
             })
             .unwrap();
-        (self.event_count, self.last_at) = (self.event_count + 1, event.at());
+        (self.event_count, self.last_event_at) = (self.event_count + 1, event.at());
         let mut showings = Vec::new();
         match &**event {
-            Event::SeatsHeld(event) => drop(self.held.insert(event.hold, event.seats.clone())),
-            Event::HoldSwapped(event) => drop(self.held.insert(event.hold, event.seats.clone())),
+            Event::SeatsHeld(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
+            Event::HoldSwapped(event) => drop(self.seats_by_hold.insert(event.hold, event.seats.clone())),
             Event::OpeningScheduled(event) => showings.extend(&event.showings),
             Event::ShowingAdded(event) => showings.push(&event.showing),
             Event::HallChanged(event) => showings.push(&event.showing),
             Event::HouseSeatsReleased(event) => showings.push(&event.showing),
             _ => {}
         }
-        self.released.extend(showings.into_iter().map(|it| (it.showing.clone(), it.released.clone())));
+        self.released_house_seats
+            .extend(showings.into_iter().map(|it| (it.showing.clone(), it.released.clone())));
     }
 
     /// Returns whether some command of the step's actor leads to exactly its event, and applies the event if
     /// so.
-    pub(crate) fn can_produce(&mut self, step: &HistoryStep) -> bool {
+    pub(crate) fn try_reproduce_step(&mut self, step: &HistoryStep) -> bool {
         let now = step.event.at();
         if step.is_takeover() {
             self.taken_over_at = self.taken_over_at.max(now);
@@ -120,7 +121,7 @@ impl Oracle {
             return true;
         }
         // The writer's clock never goes back within an opening.
-        let Some(actor) = self.parse_actor(step).filter(|_| now >= self.last_at) else { return false };
+        let Some(actor) = self.parse_actor(step).filter(|_| now >= self.last_event_at) else { return false };
         for command in self.candidate_commands(&step.event).iter().filter(|command| may_send(&actor, command))
         {
             let mut decided = self.decide(&actor, command, now);
@@ -207,7 +208,7 @@ impl Oracle {
                 vec![change_showing_command(e.showing.clone()), C::AddShowing { showing: e.showing }]
             }
             Event::HouseSeatsReleased(e) => {
-                let before = self.released.get(&e.showing.showing).cloned().unwrap_or_default();
+                let before = self.released_house_seats.get(&e.showing.showing).cloned().unwrap_or_default();
                 let more = e.showing.released.difference(&before).filter(|seat| !e.unblocked.contains(seat));
                 let seats = e.unblocked.iter().chain(more).cloned().collect();
                 vec![C::UnblockSeats { showing: e.showing.showing.clone(), seats }]
@@ -330,7 +331,7 @@ impl Oracle {
             Event::CheckedIn(e) => {
                 // An offline door scanner may name a seat from before a move, so try every seat.
                 let candidates =
-                    [e.seats].into_iter().chain((0..venue::SEATS).map(|at| vec![venue::seat(at)]));
+                    [e.seats].into_iter().chain((0..venue::MAX_SEAT_COUNT).map(|at| vec![venue::seat(at)]));
                 let arrival = |seats| {
                     let (reference, door) = (self.booking_reference(e.booking)?, e.door.clone());
                     Some(Arrival { reference, showing: None, door, seats, entered_at: Some(e.entered_at) })
@@ -369,7 +370,7 @@ impl Oracle {
         seats: Option<Vec<SeatId>>,
         fares: &Fares,
     ) -> Vec<Command> {
-        let seats = seats.or_else(|| self.held.get(&hold).cloned());
+        let seats = seats.or_else(|| self.seats_by_hold.get(&hold).cloned());
         let amounts =
             fares.0.iter().filter_map(|(seat, fare)| Some((seat.clone(), fare.price.clone()?))).collect();
         let ways = [(None, BTreeMap::new()), (seats.clone(), BTreeMap::new()), (seats, amounts)];

@@ -13,10 +13,10 @@ use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 use usher_opening::{Schedule, quicknet};
 
-pub(crate) const SEED: Hash = Hash([7; 32]);
-pub(crate) const SEATS: usize = 9;
-pub(crate) const SHOWINGS: [&str; 3] = ["evening", "matinee", "midnight"];
-pub(crate) const PLANS: [&str; 3] = ["hall", "larger", "roof"];
+pub(crate) const DRAW_SEED: Hash = Hash([7; 32]);
+pub(crate) const MAX_SEAT_COUNT: usize = 9;
+pub(crate) const SHOWING_IDS: [&str; 3] = ["evening", "matinee", "midnight"];
+pub(crate) const PLAN_NAMES: [&str; 3] = ["hall", "larger", "roof"];
 
 /// Returns the time `seconds` after the start of a history, which is shortly before round 1,000 of drand's
 /// quicknet.
@@ -43,7 +43,7 @@ pub(crate) fn seat(index: usize) -> SeatId {
     SeatId::new(&format!("A{}", index + 1)).unwrap()
 }
 
-pub(crate) fn krw(amount: u64) -> Value {
+pub(crate) fn krw_price(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
@@ -76,7 +76,7 @@ pub(crate) fn random_policy(rng: &mut StdRng, now: Timestamp) -> Value {
 }
 
 fn youth_ticket_types() -> Value {
-    json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": krw(5_000)}}])
+    json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": krw_price(5_000)}}])
 }
 
 /// Returns a plan with one row, possibly with an aisle. The last two of `SEATS` are in another category.
@@ -98,7 +98,7 @@ pub(crate) fn random_plan(rng: &mut StdRng, count: usize) -> Plan {
         }
     }
     if rng.random_bool(0.8) {
-        details["category_prices"] = json!({"Floor": krw(9_000), "Box": krw(0)});
+        details["category_prices"] = json!({"Floor": krw_price(9_000), "Box": krw_price(0)});
         details["ticket_types"] = if rng.random_bool(0.5) { youth_ticket_types() } else { json!([]) };
     }
     let seating = json!({"name": "Hall", "categories": [{"name": "Floor"}, {"name": "Box"}],
@@ -109,8 +109,8 @@ pub(crate) fn random_plan(rng: &mut StdRng, count: usize) -> Plan {
 pub(crate) fn random_prices(rng: &mut StdRng) -> Prices {
     let choices = [
         json!({}),
-        json!({"category_prices": {"Floor": krw(12_000)}}),
-        json!({"seat_prices": {"A3": krw(20_000)}, "ticket_types": youth_ticket_types()}),
+        json!({"category_prices": {"Floor": krw_price(12_000)}}),
+        json!({"seat_prices": {"A3": krw_price(20_000)}, "ticket_types": youth_ticket_types()}),
     ];
     serde_json::from_value(choices.choose(rng).unwrap().clone()).unwrap()
 }
@@ -126,9 +126,9 @@ pub(crate) fn random_showing(rng: &mut StdRng, id: &str, plan: &str) -> Showing 
 }
 
 pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
-    let larger = random_plan(rng, SEATS);
+    let larger = random_plan(rng, MAX_SEAT_COUNT);
     let mut hall = larger.clone();
-    hall.seating.zones[0].rows[0].seats.truncate(rng.random_range(5..SEATS));
+    hall.seating.zones[0].rows[0].seats.truncate(rng.random_range(5..MAX_SEAT_COUNT));
     let beacon = Beacon { source: quicknet::SOURCE.to_owned(), round: 1_000, round_at: time_at(25) };
     let mut schedule = Schedule {
         title: "Tonight".to_owned(),
@@ -140,11 +140,11 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
         policy: serde_json::from_value(random_policy(rng, time_at(0))).unwrap(),
         beacon: rng.random_bool(0.1).then_some(beacon),
         plans: [("hall".parse().unwrap(), hall), ("larger".parse().unwrap(), larger)].into(),
-        showings: SHOWINGS[..rng.random_range(1..3)]
+        showings: SHOWING_IDS[..rng.random_range(1..3)]
             .iter()
             .map(|id| random_showing(rng, id, "hall"))
             .collect(),
-        seed_commitment: commitment(&SEED),
+        seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "a".to_owned(),
     };
     // Some sales sell out at once, so that the waitlist fills and returns are withheld.

@@ -2,9 +2,9 @@ use proptest::prelude::*;
 
 use super::*;
 
-const OPERATOR: &str = "an-operator-key-of-at-least-32-characters";
-const MERCHANT: &str = "a-merchant-key-of-at-least-32-characters";
-const READER: &str = "a-reading-key-of-at-least-32-characters";
+const OPERATOR_KEY: &str = "an-operator-key-of-at-least-32-characters";
+const MERCHANT_KEY: &str = "a-merchant-key-of-at-least-32-characters";
+const READ_ONLY_KEY: &str = "a-reading-key-of-at-least-32-characters";
 
 fn headers(authorization: &str) -> HeaderMap {
     let mut headers = HeaderMap::new();
@@ -17,10 +17,11 @@ fn keys() -> Keys {
         |name, kind, key: &str| Keys::config_from_plaintext(name, kind, &SecretString::from(key)).unwrap();
     let operator = KeyConfig {
         prefixes: vec!["concert-".to_owned()],
-        ..hashed("box-office", KeyKind::Operator, OPERATOR)
+        ..hashed("box-office", KeyKind::Operator, OPERATOR_KEY)
     };
-    let reader = KeyConfig { scopes: vec![Scope::Read], ..hashed("screen", KeyKind::Operator, READER) };
-    Keys::new(vec![operator, hashed("till", KeyKind::Merchant, MERCHANT), reader]).unwrap()
+    let reader =
+        KeyConfig { scopes: vec![Scope::Read], ..hashed("screen", KeyKind::Operator, READ_ONLY_KEY) };
+    Keys::new(vec![operator, hashed("till", KeyKind::Merchant, MERCHANT_KEY), reader]).unwrap()
 }
 
 fn caller(credential: &str) -> Caller {
@@ -31,7 +32,7 @@ fn opening(id: &str) -> OpeningId {
     OpeningId::new(id).unwrap()
 }
 
-fn status(result: Result<Actor, Problem>) -> u16 {
+fn http_status(result: Result<Actor, Problem>) -> u16 {
     result.map_or_else(|problem| problem.status().as_u16(), |_| 200)
 }
 
@@ -74,52 +75,52 @@ fn a_visitor_is_identified_by_the_hash_of_their_secret() {
     let ticket = Ticket::from_secret(&decode_secret(&text).unwrap());
     let caller = caller(&text);
     assert_eq!(caller, Caller::Visitor(ticket));
-    assert_eq!(status(caller.visitor_of(&ticket)), 200);
-    assert_eq!(status(caller.visitor_of(&Ticket([0; 32]))), 403);
+    assert_eq!(http_status(caller.visitor_of(&ticket)), 200);
+    assert_eq!(http_status(caller.visitor_of(&Ticket([0; 32]))), 403);
     assert!(caller.can_read(&opening("a"), &ticket));
     assert!(!caller.can_read(&opening("a"), &Ticket([0; 32])));
 }
 
 #[test]
 fn an_operators_key_covers_its_openings_only() {
-    let caller = caller(OPERATOR);
+    let caller = caller(OPERATOR_KEY);
     assert_eq!(caller.operator(&opening("concert-1")), Ok(Actor::Operator("box-office".into())));
-    assert_eq!(status(caller.operator(&opening("play-1"))), 403);
-    assert_eq!(status(caller.merchant(&opening("concert-1"))), 403);
+    assert_eq!(http_status(caller.operator(&opening("play-1"))), 403);
+    assert_eq!(http_status(caller.merchant(&opening("concert-1"))), 403);
     assert!(caller.can_read(&opening("concert-1"), &Ticket([0; 32])));
     assert!(!caller.can_read(&opening("play-1"), &Ticket([0; 32])));
 }
 
 #[test]
 fn a_merchant_key_can_settle_payments_but_not_manage_openings() {
-    let caller = caller(MERCHANT);
+    let caller = caller(MERCHANT_KEY);
     assert_eq!(caller.merchant(&opening("a")), Ok(Actor::Merchant("till".into())));
-    assert_eq!(status(caller.operator(&opening("a"))), 403);
-    assert_eq!(status(caller.visitor_of(&Ticket([0; 32]))), 403);
+    assert_eq!(http_status(caller.operator(&opening("a"))), 403);
+    assert_eq!(http_status(caller.visitor_of(&Ticket([0; 32]))), 403);
 }
 
 #[test]
 fn a_read_only_key_cannot_send_commands() {
-    let caller = caller(READER);
+    let caller = caller(READ_ONLY_KEY);
     assert!(caller.can_read(&opening("a"), &Ticket([0; 32])));
-    assert_eq!(status(caller.operator(&opening("a"))), 403);
+    assert_eq!(http_status(caller.operator(&opening("a"))), 403);
 }
 
 #[test]
 fn unknown_credentials_get_401_and_missing_ones_are_anonymous() {
-    for wrong in ["Bearer wrong", "Bearer", "Bearer ", "Basic dXNlcjpwYXNz", OPERATOR] {
+    for wrong in ["Bearer wrong", "Bearer", "Bearer ", "Basic dXNlcjpwYXNz", OPERATOR_KEY] {
         assert_eq!(keys().caller(&headers(wrong)).unwrap_err().status().as_u16(), 401, "{wrong}");
     }
     assert_eq!(keys().caller(&HeaderMap::new()).unwrap(), Caller::Anonymous);
-    assert_eq!(status(Caller::Anonymous.operator(&opening("a"))), 401);
-    assert_eq!(status(Caller::Anonymous.merchant(&opening("a"))), 401);
-    assert_eq!(status(Caller::Anonymous.visitor_of(&Ticket([0; 32]))), 401);
+    assert_eq!(http_status(Caller::Anonymous.operator(&opening("a"))), 401);
+    assert_eq!(http_status(Caller::Anonymous.merchant(&opening("a"))), 401);
+    assert_eq!(http_status(Caller::Anonymous.visitor_of(&Ticket([0; 32]))), 401);
     assert!(!Caller::Anonymous.can_read(&opening("a"), &Ticket([0; 32])));
 }
 
 #[test]
 fn the_bearer_scheme_is_case_insensitive() {
-    let caller = keys().caller(&headers(&format!("bearer  {MERCHANT}"))).unwrap();
+    let caller = keys().caller(&headers(&format!("bearer  {MERCHANT_KEY}"))).unwrap();
     assert!(matches!(caller, Caller::Merchant(_)));
 }
 

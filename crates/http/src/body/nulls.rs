@@ -28,7 +28,7 @@ pub(super) fn is_null_at(body: &Value, path: &Path) -> bool {
 
 /// Deserialises `body`, treating nulls as omitted. Null remains an error in a required field, a list and a
 /// map.
-pub(super) fn read_as_omitted<T: DeserializeOwned>(body: &Value) -> Result<T, ErrorWithPath> {
+pub(super) fn deserialize_omitting_nulls<T: DeserializeOwned>(body: &Value) -> Result<T, ErrorWithPath> {
     let omitted = OmittedFields::default();
     let mut refusals = Vec::new();
     loop {
@@ -66,9 +66,12 @@ impl<'de> NullSkippingDeserializer<'de, '_> {
     fn visit<V: Visitor<'de>>(self, owner: Option<&'static str>, visitor: V) -> Result<V::Value, Error> {
         let Self { value, omitted } = self;
         match value {
-            Value::Object(entries) => {
-                visitor.visit_map(Entries { rest: entries.iter(), current: None, owner, omitted })
-            }
+            Value::Object(entries) => visitor.visit_map(NullSkippingMapAccess {
+                remaining_entries: entries.iter(),
+                current_entry: None,
+                struct_name: owner,
+                omitted,
+            }),
             Value::Array(items) => SeqDeserializer::new(items.iter().map(|value| Self { value, omitted }))
                 .deserialize_any(visitor),
             scalar => scalar.deserialize_any(visitor),
@@ -129,28 +132,29 @@ impl<'de> Deserializer<'de> for NullSkippingDeserializer<'de, '_> {
 }
 
 /// The fields of a struct, or the entries of a map.
-struct Entries<'de, 'a> {
-    rest: serde_json::map::Iter<'de>,
-    current: Option<(&'de String, &'de Value)>,
-    owner: Option<&'static str>,
+struct NullSkippingMapAccess<'de, 'a> {
+    remaining_entries: serde_json::map::Iter<'de>,
+    current_entry: Option<(&'de String, &'de Value)>,
+    struct_name: Option<&'static str>,
     omitted: &'a OmittedFields<'de>,
 }
 
-impl<'de> MapAccess<'de> for Entries<'de, '_> {
+impl<'de> MapAccess<'de> for NullSkippingMapAccess<'de, '_> {
     type Error = Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Error> {
         let omitted = self.omitted.borrow();
-        let is_omitted = |key: &str| self.owner.is_some_and(|owner| omitted.contains(&(owner, key)));
-        self.current = self.rest.find(|(key, value)| !(value.is_null() && is_omitted(key)));
-        self.current.map(|(key, _)| seed.deserialize(Value::from(key.as_str()))).transpose()
+        let is_omitted = |key: &str| self.struct_name.is_some_and(|owner| omitted.contains(&(owner, key)));
+        self.current_entry =
+            self.remaining_entries.find(|(key, value)| !(value.is_null() && is_omitted(key)));
+        self.current_entry.map(|(key, _)| seed.deserialize(Value::from(key.as_str()))).transpose()
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Error> {
         let (key, value) =
-            self.current.take().ok_or_else(|| serde::de::Error::custom("value without a key"))?;
+            self.current_entry.take().ok_or_else(|| serde::de::Error::custom("value without a key"))?;
         seed.deserialize(NullSkippingDeserializer { value, omitted: self.omitted }).inspect_err(|_| {
-            if let Some(owner) = self.owner.filter(|_| value.is_null()) {
+            if let Some(owner) = self.struct_name.filter(|_| value.is_null()) {
                 self.omitted.borrow_mut().push((owner, key));
             }
         })

@@ -16,15 +16,15 @@ use crate::problem::TYPE_PREFIX;
 #[derive(Debug, thiserror::Error)]
 enum SpecError {
     #[error("the status is not announced")]
-    Status,
+    UndocumentedStatus,
     #[error("the announced body is missing")]
     MissingBody,
     #[error("the media type is not announced")]
-    MediaType,
+    UndocumentedMediaType,
     #[error("`{0}` is no `{1}`")]
-    ProblemType(String, String),
+    UndocumentedProblemType(String, String),
     #[error("body{0}: {1}")]
-    Body(String, String),
+    BodyMismatch(String, String),
 }
 
 /// An OpenAPI document that responses can be validated against.
@@ -66,9 +66,10 @@ impl ApiSpec {
 
     /// Lists every documented route.
     pub fn operations(&self) -> Vec<Route<'_>> {
-        let of_path =
-            |(path, methods)| entries(methods).map(move |(method, spec_entry)| (path, method, spec_entry));
-        entries(&self.document["paths"]).flat_map(of_path).collect()
+        let of_path = |(path, methods)| {
+            object_entries(methods).map(move |(method, spec_entry)| (path, method, spec_entry))
+        };
+        object_entries(&self.document["paths"]).flat_map(of_path).collect()
     }
 
     /// Resolves `schema` if it is a `$ref`.
@@ -90,22 +91,24 @@ impl ApiSpec {
 
     fn check_operation(&self, operation: &Value, exchange: &AnsweredRequest<'_>) -> Result<(), SpecError> {
         let spec_entry = &operation["responses"][exchange.status.to_string()];
-        let description = spec_entry["description"].as_str().ok_or(SpecError::Status)?;
+        let description = spec_entry["description"].as_str().ok_or(SpecError::UndocumentedStatus)?;
         if exchange.media_type.is_empty() {
             let none = spec_entry.get("content").is_none();
             return if none { Ok(()) } else { Err(SpecError::MissingBody) };
         }
-        let content = spec_entry["content"].get(exchange.media_type).ok_or(SpecError::MediaType)?;
+        let content =
+            spec_entry["content"].get(exchange.media_type).ok_or(SpecError::UndocumentedMediaType)?;
         if exchange.status >= 400 {
             let kind = exchange.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
             if !description.contains(&format!("`{kind}`")) {
-                return Err(SpecError::ProblemType(description.to_owned(), kind.to_owned()));
+                return Err(SpecError::UndocumentedProblemType(description.to_owned(), kind.to_owned()));
             }
         }
         if !exchange.media_type.ends_with("json") {
             return Ok(());
         }
-        self.validate(&content["schema"], exchange.body).map_err(|(at, fault)| SpecError::Body(at, fault))
+        self.validate(&content["schema"], exchange.body)
+            .map_err(|(at, fault)| SpecError::BodyMismatch(at, fault))
     }
 
     /// Validates `value` against `schema`. An error has a JSON pointer and a reason.
@@ -124,7 +127,7 @@ impl ApiSpec {
             .with_draft(Draft::Draft202012)
             .should_validate_formats(true)
             .with_format("date-time", |text| Timestamp::parse_rfc3339(text).is_ok())
-            .with_keyword(NO_FLOAT, |_, _, _| Ok(Box::new(NoFloat)))
+            .with_keyword(NO_FLOAT_KEYWORD, |_, _, _| Ok(Box::new(NoFloatKeyword)))
             .build(&self.strict_schema(schema, true))?;
         Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
     }
@@ -155,18 +158,18 @@ impl ApiSpec {
             kind == "integer" || kind.as_array().is_some_and(|kinds| kinds.contains(&"integer".into()))
         };
         if keywords.get("type").is_some_and(is_integer) {
-            keywords.insert(NO_FLOAT.to_owned(), true.into());
+            keywords.insert(NO_FLOAT_KEYWORD.to_owned(), true.into());
         }
         schema
     }
 }
 
-const NO_FLOAT: &str = "x-no-float";
+const NO_FLOAT_KEYWORD: &str = "x-no-float";
 
 /// A schema keyword that rejects floats, because typed clients fail to parse `1.0` as an integer.
-struct NoFloat;
+struct NoFloatKeyword;
 
-impl<'i> Keyword<'i> for NoFloat {
+impl<'i> Keyword<'i> for NoFloatKeyword {
     fn validate(&self, value: &'i Value) -> Result<(), ValidationError<'i>> {
         if value.is_f64() { Err(ValidationError::custom(format!("{value} is a float"))) } else { Ok(()) }
     }
@@ -176,7 +179,7 @@ impl<'i> Keyword<'i> for NoFloat {
     }
 }
 
-fn entries(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
+fn object_entries(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
     object.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value))
 }
 
@@ -217,7 +220,7 @@ mod tests {
         }
     }
 
-    fn get(status: u16, media_type: &str, body: &Value) -> Result<(), String> {
+    fn check_get_response(status: u16, media_type: &str, body: &Value) -> Result<(), String> {
         spec().check(&AnsweredRequest { method: "GET", path: "/v1/things/7", status, media_type, body })
     }
 
@@ -225,10 +228,10 @@ mod tests {
     fn a_response_that_matches_the_document_passes() {
         let body = json!({"at": "2026-03-01T11:00:00Z", "parts": ["a", null], "prices": {"x": 3},
             "flat": {"a": uuid::Uuid::nil(), "b": true}});
-        assert_eq!(get(200, "application/json", &body), Ok(()));
-        assert_eq!(get(304, "", &Value::Null), Ok(()));
+        assert_eq!(check_get_response(200, "application/json", &body), Ok(()));
+        assert_eq!(check_get_response(304, "", &Value::Null), Ok(()));
         let problem = json!({"type": "urn:usher:problem:not-found"});
-        assert_eq!(get(404, "application/problem+json", &problem), Ok(()));
+        assert_eq!(check_get_response(404, "application/problem+json", &problem), Ok(()));
     }
 
     #[test]
@@ -244,16 +247,28 @@ mod tests {
             (json!({"at": null, "parts": [], "flat": {"a": "7"}}), "body/flat/a:", "uuid"),
             (json!([]), "body:", "object"),
         ] {
-            let error = get(200, "application/json", &body).unwrap_err();
+            let error = check_get_response(200, "application/json", &body).unwrap_err();
             let (reason, _) = error.split_once(": Answered").unwrap();
             assert!(reason.starts_with(place) && reason.contains(culprit), "{error}");
         }
-        assert!(get(200, "", &Value::Null).unwrap_err().starts_with("the announced body is missing"));
-        assert!(get(200, "text/plain", &Value::Null).unwrap_err().starts_with("the media type"));
-        assert!(get(418, "", &Value::Null).unwrap_err().starts_with("the status"));
+        assert!(
+            check_get_response(200, "", &Value::Null)
+                .unwrap_err()
+                .starts_with("the announced body is missing")
+        );
+        assert!(
+            check_get_response(200, "text/plain", &Value::Null).unwrap_err().starts_with("the media type")
+        );
+        assert!(check_get_response(418, "", &Value::Null).unwrap_err().starts_with("the status"));
         let problem = json!({"type": "urn:usher:problem:gone"});
-        assert!(get(404, "application/problem+json", &problem).unwrap_err().contains("is no `gone`"));
+        assert!(
+            check_get_response(404, "application/problem+json", &problem)
+                .unwrap_err()
+                .contains("is no `gone`")
+        );
         let problem = json!({"type": "urn:usher:problem:not-found", "more": 1});
-        assert!(get(404, "application/problem+json", &problem).unwrap_err().starts_with("body:"));
+        assert!(
+            check_get_response(404, "application/problem+json", &problem).unwrap_err().starts_with("body:")
+        );
     }
 }

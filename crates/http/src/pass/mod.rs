@@ -25,7 +25,7 @@ use crate::problem::Problem;
 /// The maximum lifetime of a pass, in seconds.
 pub const MAX_LIFETIME_S: i64 = 60;
 /// The maximum size of a pass, in bytes; real ones are a quarter of this.
-const MAX_BYTES: usize = 2_048;
+const MAX_PASS_BYTES: usize = 2_048;
 /// The key ring that signs and verifies passes.
 #[derive(Debug)]
 pub struct PassKeys {
@@ -104,7 +104,7 @@ impl PassKeys {
     /// Verifies that `pass` was issued by this deployment for `opening` and has not expired, and returns its
     /// claims.
     pub fn verify(&self, pass: &str, opening: &OpeningId, now: Timestamp) -> Result<PassClaims, PassError> {
-        if pass.len() > MAX_BYTES {
+        if pass.len() > MAX_PASS_BYTES {
             return Err(PassError::Malformed);
         }
         let header = jsonwebtoken::decode_header(pass).map_err(|_| PassError::Malformed)?;

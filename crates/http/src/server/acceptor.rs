@@ -42,17 +42,17 @@ impl Acceptor {
     /// Accepts the connection, or rejects it if the limit is reached.
     fn admit_connection(&mut self, stream: TcpStream) -> Option<IdleTimeoutStream<TcpStream>> {
         let allowance = self.connection_limit.allowance(&stream);
-        if allowance != ConnectionAllowance::Long {
+        if allowance != ConnectionAllowance::LongLived {
             self.overload.record_rejection(FILE_LIMIT_MESSAGE);
         }
-        if allowance == ConnectionAllowance::None {
+        if allowance == ConnectionAllowance::Rejected {
             // The rejection is best effort, so errors are ignored.
             reject_connection(stream).ok();
             return None;
         }
         // Disable Nagle's algorithm, so that small responses are sent immediately.
         stream.set_nodelay(true).ok();
-        Some(IdleTimeoutStream::new(stream, allowance == ConnectionAllowance::Short))
+        Some(IdleTimeoutStream::new(stream, allowance == ConnectionAllowance::SingleRequest))
     }
 }
 

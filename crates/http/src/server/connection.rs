@@ -15,24 +15,24 @@ use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
 use crate::idle_timeout::PendingRequestFlag;
-use crate::middleware::{REQUEST_ID, request_id};
+use crate::middleware::{REQUEST_ID_HEADER, request_id};
 use crate::operations::Readiness;
 use crate::peer::Peer;
 
 /// Creates a [`Connection`] service for each accepted connection.
-pub(super) struct MakeConnection {
+pub(super) struct ConnectionServiceFactory {
     router: Router,
     readiness: Readiness,
 }
 
-impl MakeConnection {
+impl ConnectionServiceFactory {
     pub(super) fn new(router: Router, readiness: Readiness) -> Self {
         // Finalise the router once, rather than for each request.
         Self { router: router.with_state(()), readiness }
     }
 }
 
-impl Service<IncomingStream<'_, Acceptor>> for MakeConnection {
+impl Service<IncomingStream<'_, Acceptor>> for ConnectionServiceFactory {
     type Response = Connection;
     type Error = Infallible;
     type Future = Ready<Result<Connection, Infallible>>;
@@ -98,7 +98,7 @@ async fn respond_and_close(
         router.call(request).await?
     } else {
         let id = request_id(request.headers_mut());
-        ([(REQUEST_ID, id)], too_many_connections()).into_response()
+        ([(REQUEST_ID_HEADER, id)], too_many_connections()).into_response()
     };
     if closes {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));

@@ -17,7 +17,7 @@ const LOG_TARGET: &str = "usher_http::server::room";
 
 /// The number of descriptors reserved for short-lived connections, each of which serves a single request,
 /// once all others are in use.
-const SHORT_LIVED_CONNECTIONS: u64 = 64;
+const MAX_SHORT_LIVED_CONNECTIONS: u64 = 64;
 /// The component name under which the connection limit is reported in the readiness check.
 const READINESS_COMPONENT: &str = "connections";
 /// How long no connection must have been rejected before the overload can end, because even a full process
@@ -45,11 +45,11 @@ impl Default for ConnectionLimit {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ConnectionAllowance {
     /// The connection stays open for as long as it is active.
-    Long,
+    LongLived,
     /// The connection serves one health check or command.
-    Short,
+    SingleRequest,
     /// The connection is rejected.
-    None,
+    Rejected,
 }
 
 impl ConnectionLimit {
@@ -57,7 +57,7 @@ impl ConnectionLimit {
     /// its other needs. The reserves are scaled down if the limit is small.
     pub fn new(limit: u64, reserved: u64) -> Self {
         let any = limit - reserved.min(limit / 3);
-        Self { allowance: any - SHORT_LIVED_CONNECTIONS.min(limit / 8), hard_limit: any }
+        Self { allowance: any - MAX_SHORT_LIVED_CONNECTIONS.min(limit / 8), hard_limit: any }
     }
 
     /// The number of open files above which no new long-lived connection is accepted.
@@ -68,9 +68,9 @@ impl ConnectionLimit {
     /// Classifies a connection, or any other newly opened file, by its descriptor number.
     pub(super) fn allowance(self, opened: &impl AsRawFd) -> ConnectionAllowance {
         match u64::try_from(opened.as_raw_fd()).unwrap_or_default() {
-            number if number < self.allowance => ConnectionAllowance::Long,
-            number if number < self.hard_limit => ConnectionAllowance::Short,
-            _ => ConnectionAllowance::None,
+            number if number < self.allowance => ConnectionAllowance::LongLived,
+            number if number < self.hard_limit => ConnectionAllowance::SingleRequest,
+            _ => ConnectionAllowance::Rejected,
         }
     }
 }
@@ -80,17 +80,17 @@ impl ConnectionLimit {
 pub(super) struct OverloadState {
     readiness: Readiness,
     /// When a connection was last rejected; `None` if there is no overload.
-    last_rejection: Option<Instant>,
+    last_rejected_at: Option<Instant>,
 }
 
 impl OverloadState {
     pub(super) fn new(readiness: Readiness) -> Self {
-        Self { readiness, last_rejection: None }
+        Self { readiness, last_rejected_at: None }
     }
 
     /// Records that a connection was rejected or restricted, and reports the start of an overload.
     pub(super) fn record_rejection(&mut self, why: &str) {
-        if self.last_rejection.replace(Instant::now()).is_some() {
+        if self.last_rejected_at.replace(Instant::now()).is_some() {
             return;
         }
         warn!(target: LOG_TARGET, why, "connection limit reached; accepting only health checks and commands");
@@ -102,7 +102,7 @@ impl OverloadState {
 
     /// Waits until it is time to check whether the overload has ended. Never completes if there is none.
     pub(super) async fn wait_for_recheck(&self) {
-        match self.last_rejection {
+        match self.last_rejected_at {
             Some(last) => tokio::time::sleep_until(last + RECOVERY_DELAY).await,
             None => std::future::pending().await,
         }
@@ -113,13 +113,13 @@ impl OverloadState {
         let free = open
             .as_fd()
             .try_clone_to_owned()
-            .is_ok_and(|probe| connection_limit.allowance(&probe) == ConnectionAllowance::Long);
+            .is_ok_and(|probe| connection_limit.allowance(&probe) == ConnectionAllowance::LongLived);
         if free {
-            self.last_rejection = None;
+            self.last_rejected_at = None;
             info!(target: LOG_TARGET, "accepting connections again");
             self.readiness.set(READINESS_COMPONENT, Ok(()));
         } else {
-            self.last_rejection = Some(Instant::now());
+            self.last_rejected_at = Some(Instant::now());
         }
     }
 }

@@ -30,7 +30,7 @@ const MAX_RUN_BYTES: u64 = 1024 * 1024;
 
 /// Adjacent frames of one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Run {
+pub(super) struct FrameRun {
     first: Offset,
     /// The run's byte range in the file is `begin..end`.
     pub(super) begin: u64,
@@ -40,33 +40,33 @@ pub(super) struct Run {
 /// Locates one partition's records in the file.
 #[derive(Debug, Default)]
 struct PartitionIndex {
-    runs: RwLock<Vec<Run>>,
-    recent: RecentRecords,
+    runs: RwLock<Vec<FrameRun>>,
+    recent_records: RecentRecords,
     /// The offset after the last record.
-    end: watch::Sender<Offset>,
+    end_offset: watch::Sender<Offset>,
 }
 
 impl PartitionIndex {
     /// Loads the runs and end offset from a saved index.
-    fn load(&self, runs: Vec<Run>, end: Offset) {
+    fn load(&self, runs: Vec<FrameRun>, end: Offset) {
         *self.runs.write() = runs;
-        self.end.send_replace(end);
+        self.end_offset.send_replace(end);
     }
 
-    fn snapshot(&self) -> (Vec<Run>, Offset) {
-        (self.runs.read().clone(), *self.end.borrow())
+    fn snapshot(&self) -> (Vec<FrameRun>, Offset) {
+        (self.runs.read().clone(), *self.end_offset.borrow())
     }
 
     /// Indexes the durable frame at `begin` and notifies readers.
-    fn add(&self, begin: u64, head: &FrameHeader) {
+    fn add_frame(&self, begin: u64, head: &FrameHeader) {
         let end = begin + head.frame_size() as u64;
         let mut runs = self.runs.write();
         match runs.last_mut() {
             Some(run) if run.end == begin && run.end - run.begin < MAX_RUN_BYTES => run.end = end,
-            _ => runs.push(Run { first: head.first, begin, end }),
+            _ => runs.push(FrameRun { first: head.first, begin, end }),
         }
         drop(runs);
-        self.end.send_replace(head.first + u64::from(head.count));
+        self.end_offset.send_replace(head.first + u64::from(head.count));
     }
 }
 
@@ -83,7 +83,7 @@ pub(super) struct WriteCursor {
     /// The file position of the block in which the next frame starts.
     position: u64,
     /// That block's existing bytes, which are rewritten with the next frame.
-    blocks: Vec<u8>,
+    buffered_blocks: Vec<u8>,
 }
 
 impl LogFile {
@@ -107,16 +107,16 @@ impl LogFile {
         }
         let end = position.max(FILE_MAGIC.len() as u64);
         let position = end - end % BLOCK_BYTES as u64;
-        let blocks = file.read(position, end)?.into();
-        Ok((file, WriteCursor { position, blocks }))
+        let blocks = file.read_bytes(position, end)?.into();
+        Ok((file, WriteCursor { position, buffered_blocks: blocks }))
     }
 
     /// Scans and indexes all frames. Returns the position after the last one.
     fn recover(&self, size: u64, index: Option<&Path>) -> io::Result<u64> {
         let mut window = FileWindow::new(Arc::clone(&self.storage), size);
-        if window.get(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
+        if window.bytes_at(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
             // The very first write, which holds the magic string, may not have completed.
-            let begun = self.read(0, size.min(BLOCK_BYTES as u64 + 1))?;
+            let begun = self.read_bytes(0, size.min(BLOCK_BYTES as u64 + 1))?;
             return if begun.len() <= BLOCK_BYTES && begun.iter().all(|byte| *byte == 0) {
                 Ok(0)
             } else {
@@ -131,10 +131,10 @@ impl LogFile {
         {
             partition_index.load(runs, end);
         }
-        while let Some(head) = window.frame(position)? {
+        while let Some(head) = window.frame_header_at(position)? {
             last = Some((position, head));
             if let Some(partition_index) = self.partitions.get(head.partition as usize) {
-                partition_index.add(position, &head);
+                partition_index.add_frame(position, &head);
             }
             position += head.frame_size() as u64;
         }
@@ -165,13 +165,14 @@ impl LogFile {
         let partition_index = self.partitions.get(partition as usize);
         let partition_index =
             partition_index.ok_or_else(|| invalid_data(&format!("there is no partition {partition}")))?;
-        let (begin, first) = (cursor.position + cursor.blocks.len() as u64, *partition_index.end.borrow());
+        let (begin, first) =
+            (cursor.position + cursor.buffered_blocks.len() as u64, *partition_index.end_offset.borrow());
         let at = Timestamp::now();
-        let head = frame::write(partition, first, at, records.iter(), &mut cursor.blocks)?;
+        let head = frame::write_frame(partition, first, at, records.iter(), &mut cursor.buffered_blocks)?;
         cursor.write(&*self.storage)?;
         let stored = |(offset, record)| StoredRecord { offset, appended_at: at, record };
-        partition_index.recent.add((first..).zip(records).map(stored).collect());
-        partition_index.add(begin, &head);
+        partition_index.recent_records.add((first..).zip(records).map(stored).collect());
+        partition_index.add_frame(begin, &head);
         Ok(first)
     }
 
@@ -180,24 +181,30 @@ impl LogFile {
         let mut heads = Vec::new();
         for Appended { partition, records } in appends {
             for records in records.chunk_by(|one, next| one.appended_at == next.appended_at) {
-                let begin = cursor.position + cursor.blocks.len() as u64;
+                let begin = cursor.position + cursor.buffered_blocks.len() as u64;
                 let [StoredRecord { offset, appended_at, .. }, ..] = records else { continue };
                 let records = records.iter().map(|stored| &stored.record);
-                let head = frame::write(*partition, *offset, *appended_at, records, &mut cursor.blocks)?;
+                let head = frame::write_frame(
+                    *partition,
+                    *offset,
+                    *appended_at,
+                    records,
+                    &mut cursor.buffered_blocks,
+                )?;
                 heads.push((begin, head));
             }
         }
         cursor.write(&*self.storage)?;
         for (begin, head) in heads {
             if let Some(partition_index) = self.partitions.get(head.partition as usize) {
-                partition_index.add(begin, &head);
+                partition_index.add_frame(begin, &head);
             }
         }
         Ok(())
     }
 
-    pub(super) fn trim(&self, cursor: &WriteCursor) -> io::Result<()> {
-        self.storage.cut(cursor.position + cursor.blocks.len() as u64)
+    pub(super) fn trim_preallocated_space(&self, cursor: &WriteCursor) -> io::Result<()> {
+        self.storage.cut(cursor.position + cursor.buffered_blocks.len() as u64)
     }
 
     /// The first partition that does not start at offset 0, with its first offset.
@@ -210,24 +217,24 @@ impl LogFile {
     }
 
     /// Watches the offset after the last record of `partition`.
-    pub(super) fn end(&self, partition: Partition) -> Option<watch::Receiver<Offset>> {
-        self.partitions.get(partition as usize).map(|partition_index| partition_index.end.subscribe())
+    pub(super) fn watch_end_offset(&self, partition: Partition) -> Option<watch::Receiver<Offset>> {
+        self.partitions.get(partition as usize).map(|partition_index| partition_index.end_offset.subscribe())
     }
 
     /// The run that contains the record at `offset`.
-    pub(super) fn run_containing(&self, partition: Partition, offset: Offset) -> Option<Run> {
+    pub(super) fn run_containing(&self, partition: Partition, offset: Offset) -> Option<FrameRun> {
         let runs = self.partitions.get(partition as usize)?.runs.read();
         let after = runs.partition_point(|run| run.first <= offset);
         runs.get(after.checked_sub(1)?).copied()
     }
 
     /// The records of `partition` from offset `next`, if they are cached in memory.
-    pub(super) fn recent(&self, partition: Partition, next: Offset) -> Option<Vec<StoredRecord>> {
-        self.partitions.get(partition as usize)?.recent.since(next)
+    pub(super) fn recent_records(&self, partition: Partition, next: Offset) -> Option<Vec<StoredRecord>> {
+        self.partitions.get(partition as usize)?.recent_records.records_from(next)
     }
 
     /// The bytes between two positions.
-    pub(super) fn read(&self, begin: u64, end: u64) -> io::Result<Bytes> {
+    pub(super) fn read_bytes(&self, begin: u64, end: u64) -> io::Result<Bytes> {
         self.storage.read(begin, usize::try_from(end - begin).map_err(io::Error::other)?)
     }
 }
@@ -235,13 +242,13 @@ impl LogFile {
 impl WriteCursor {
     /// Writes the buffered blocks, and retains the last partial one.
     fn write(&mut self, storage: &dyn Storage) -> io::Result<()> {
-        let size = self.blocks.len();
-        self.blocks.resize(size.next_multiple_of(BLOCK_BYTES), 0);
-        storage.write(self.position, &self.blocks)?;
+        let size = self.buffered_blocks.len();
+        self.buffered_blocks.resize(size.next_multiple_of(BLOCK_BYTES), 0);
+        storage.write(self.position, &self.buffered_blocks)?;
         let whole = size - size % BLOCK_BYTES;
-        self.blocks.truncate(size);
-        self.blocks.drain(..whole);
-        self.blocks.shrink_to(MAX_RETAINED_BUFFER_BYTES);
+        self.buffered_blocks.truncate(size);
+        self.buffered_blocks.drain(..whole);
+        self.buffered_blocks.shrink_to(MAX_RETAINED_BUFFER_BYTES);
         self.position += whole as u64;
         Ok(())
     }

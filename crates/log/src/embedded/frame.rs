@@ -24,7 +24,7 @@ use crate::{Partition, ReadError};
 pub(super) const FRAME_MAGIC: [u8; 4] = *b"ushr";
 pub(super) const FRAME_HEADER_BYTES: usize = 40;
 /// The offset in a frame at which the checksummed bytes start.
-const CHECKSUMMED_FROM: usize = 16;
+const CHECKSUMMED_START_OFFSET: usize = 16;
 
 /// The metadata that precedes a frame's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,14 +40,14 @@ pub(super) struct FrameHeader {
 
 impl FrameHeader {
     /// Parses the header at the start of `bytes`, if there is one.
-    pub(super) fn read(bytes: &[u8]) -> Option<Self> {
+    pub(super) fn parse(bytes: &[u8]) -> Option<Self> {
         let mut rest = bytes.get(..FRAME_HEADER_BYTES)?.strip_prefix(&FRAME_MAGIC)?;
-        let size = u32::from_be_bytes(take(&mut rest)?);
-        let check = take(&mut rest)?;
-        let partition = u32::from_be_bytes(take(&mut rest)?);
-        let count = u32::from_be_bytes(take(&mut rest)?);
-        let first = u64::from_be_bytes(take(&mut rest)?);
-        let appended_at = Timestamp(i64::from_be_bytes(take(&mut rest)?));
+        let size = u32::from_be_bytes(take_array(&mut rest)?);
+        let check = take_array(&mut rest)?;
+        let partition = u32::from_be_bytes(take_array(&mut rest)?);
+        let count = u32::from_be_bytes(take_array(&mut rest)?);
+        let first = u64::from_be_bytes(take_array(&mut rest)?);
+        let appended_at = Timestamp(i64::from_be_bytes(take_array(&mut rest)?));
         Some(Self { size, check, partition, count, first, appended_at })
     }
 
@@ -58,11 +58,11 @@ impl FrameHeader {
 
     /// Whether `frame` has this header's size and checksum.
     pub(super) fn matches_frame(&self, frame: &[u8]) -> bool {
-        frame.len() == self.frame_size() && check(&frame[CHECKSUMMED_FROM..]) == self.check
+        frame.len() == self.frame_size() && check(&frame[CHECKSUMMED_START_OFFSET..]) == self.check
     }
 }
 
-fn take<const N: usize>(bytes: &mut &[u8]) -> Option<[u8; N]> {
+fn take_array<const N: usize>(bytes: &mut &[u8]) -> Option<[u8; N]> {
     let (head, rest) = bytes.split_first_chunk::<N>()?;
     *bytes = rest;
     Some(*head)
@@ -75,7 +75,7 @@ fn check(bytes: &[u8]) -> [u8; 8] {
 }
 
 /// Appends a frame of `records` to `out`.
-pub(super) fn write<'a>(
+pub(super) fn write_frame<'a>(
     partition: Partition,
     first: Offset,
     at: Timestamp,
@@ -84,7 +84,7 @@ pub(super) fn write<'a>(
 ) -> io::Result<FrameHeader> {
     let begin = out.len();
     out.extend_from_slice(&FRAME_MAGIC);
-    out.extend_from_slice(&[0; CHECKSUMMED_FROM - FRAME_MAGIC.len()]);
+    out.extend_from_slice(&[0; CHECKSUMMED_START_OFFSET - FRAME_MAGIC.len()]);
     out.extend_from_slice(&partition.to_be_bytes());
     out.extend_from_slice(&encode_length(records.len())?);
     out.extend_from_slice(&first.to_be_bytes());
@@ -97,10 +97,11 @@ pub(super) fn write<'a>(
         out[start..start + 4].copy_from_slice(&size);
     }
     let frame = &mut out[begin..];
-    let (size, check) = (encode_length(frame.len() - FRAME_HEADER_BYTES)?, check(&frame[CHECKSUMMED_FROM..]));
+    let (size, check) =
+        (encode_length(frame.len() - FRAME_HEADER_BYTES)?, check(&frame[CHECKSUMMED_START_OFFSET..]));
     frame[4..8].copy_from_slice(&size);
-    frame[8..CHECKSUMMED_FROM].copy_from_slice(&check);
-    FrameHeader::read(frame).ok_or_else(|| io::Error::other("a frame is truncated"))
+    frame[8..CHECKSUMMED_START_OFFSET].copy_from_slice(&check);
+    FrameHeader::parse(frame).ok_or_else(|| io::Error::other("a frame is truncated"))
 }
 
 fn encode_length(of: usize) -> io::Result<[u8; 4]> {
@@ -112,7 +113,7 @@ fn encode_length(of: usize) -> io::Result<[u8; 4]> {
 pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>) -> Result<(), ReadError> {
     let mut rest = &frames[..];
     while !rest.is_empty() {
-        let head = FrameHeader::read(rest).filter(|head| {
+        let head = FrameHeader::parse(rest).filter(|head| {
             let frame = rest.get(..head.frame_size());
             frame.is_some_and(|frame| head.matches_frame(frame))
         });
@@ -120,8 +121,9 @@ pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>
         let (frame, after) = rest.split_at(head.frame_size());
         rest = after;
         records.reserve(head.count as usize);
-        for (offset, blob) in
-            (head.first..).zip(blobs(&frame[FRAME_HEADER_BYTES..])).filter(|(offset, _)| *offset >= from)
+        for (offset, blob) in (head.first..)
+            .zip(encoded_records(&frame[FRAME_HEADER_BYTES..]))
+            .filter(|(offset, _)| *offset >= from)
         {
             // Consecutive records usually belong to the same opening.
             let key_hint = records.last().and_then(|last| last.record.key.as_ref());
@@ -134,7 +136,7 @@ pub(super) fn read(frames: &Bytes, from: Offset, records: &mut Vec<StoredRecord>
 }
 
 /// Splits a frame's body into encoded records.
-fn blobs(mut rest: &[u8]) -> impl Iterator<Item = &[u8]> {
+fn encoded_records(mut rest: &[u8]) -> impl Iterator<Item = &[u8]> {
     std::iter::from_fn(move || {
         let (length, after) = rest.split_first_chunk::<4>()?;
         let (blob, after) = after.split_at_checked(u32::from_be_bytes(*length) as usize)?;

@@ -75,7 +75,7 @@ impl Frames {
     pub fn from_storage(storage: Arc<dyn Storage>) -> Result<Self, FramesError> {
         let size = storage.size()?;
         let mut window = FileWindow::new(storage, size);
-        if window.get(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
+        if window.bytes_at(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
             return Err(FramesError::Foreign);
         }
         Ok(Self { window, position: FILE_MAGIC.len() as u64 })
@@ -112,8 +112,8 @@ impl Frames {
     }
 
     fn read_frame(&mut self) -> Result<Option<Appended>, FramesError> {
-        let Some(head) = self.window.frame(self.position)? else { return Ok(None) };
-        let whole = self.window.get(self.position, head.frame_size())?.unwrap_or_default();
+        let Some(head) = self.window.frame_header_at(self.position)? else { return Ok(None) };
+        let whole = self.window.bytes_at(self.position, head.frame_size())?.unwrap_or_default();
         let mut records = Vec::new();
         frame::read(&whole, 0, &mut records)?;
         self.position += head.frame_size() as u64;
@@ -123,9 +123,11 @@ impl Frames {
     /// Whether the next append is incomplete: it was cut off, or is being written.
     pub fn is_truncated(&mut self) -> Result<bool, FramesError> {
         let rest = self.window.size().saturating_sub(self.position);
-        let begun =
-            self.window.get(self.position, rest.min(FRAME_HEADER_BYTES as u64) as usize)?.unwrap_or_default();
-        Ok(begun.iter().any(|byte| *byte != 0) && self.window.frame(self.position)?.is_none())
+        let begun = self
+            .window
+            .bytes_at(self.position, rest.min(FRAME_HEADER_BYTES as u64) as usize)?
+            .unwrap_or_default();
+        Ok(begun.iter().any(|byte| *byte != 0) && self.window.frame_header_at(self.position)?.is_none())
     }
 
     /// The bytes read so far and the file size, which may include preallocated space.
@@ -137,7 +139,7 @@ impl Frames {
     pub fn scan_after_tear(&mut self, later: u64) -> Result<Vec<RecordRange>, FramesError> {
         let (mut found, mut next) = (Vec::new(), Some(later));
         while let Some(position) = next {
-            match self.window.frame(position)? {
+            match self.window.frame_header_at(position)? {
                 Some(head) => {
                     found.push(RecordRange {
                         partition: head.partition,

@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 use tracing::debug;
 use usher_shelf::snapshot;
 
-use super::file::Run;
+use super::file::FrameRun;
 use super::frame::FrameHeader;
 use super::window::FileWindow;
 use crate::record::Offset;
 
 /// The index format version. Other versions are ignored.
-const VERSION: &str = "log index 1";
+const INDEX_VERSION: &str = "log index 1";
 /// The index is saved again only after the log has grown by this much.
 const MIN_GROWTH_BYTES: u64 = if cfg!(test) { 1 } else { 64 * 1024 * 1024 };
 
@@ -26,16 +26,16 @@ pub(super) struct Index {
     /// The position and header of the last indexed frame, which identify the file.
     pub(super) last: (u64, FrameHeader),
     /// Each partition's runs and end offset.
-    pub(super) partitions: Vec<(Vec<Run>, Offset)>,
+    pub(super) partitions: Vec<(Vec<FrameRun>, Offset)>,
 }
 
 impl Index {
     /// Loads the index at `path`, if it matches the file in `window` and the partition count.
     pub(super) fn read(path: &Path, window: &mut FileWindow, partitions: usize) -> Option<Self> {
-        let read = snapshot::read::<Self>(path, VERSION);
+        let read = snapshot::read::<Self>(path, INDEX_VERSION);
         let (index, _) = read.inspect_err(|fault| debug!(%fault, "scanning the whole log")).ok()?;
         let (begin, last) = index.last;
-        let is_known = window.frame(begin).ok()? == Some(last);
+        let is_known = window.frame_header_at(begin).ok()? == Some(last);
         (is_known && index.partitions.len() == partitions).then_some(index)
     }
 
@@ -44,7 +44,7 @@ impl Index {
         if self.position < known + MIN_GROWTH_BYTES {
             return;
         }
-        if let Err(fault) = snapshot::write(path, VERSION, |_| Ok(self)) {
+        if let Err(fault) = snapshot::write(path, INDEX_VERSION, |_| Ok(self)) {
             debug!(%fault, "the next start will scan the whole log");
         }
     }
@@ -86,7 +86,7 @@ mod tests {
         log
     }
 
-    async fn values(log: &EmbeddedLog, count: usize) -> Result<Vec<u64>, ReadError> {
+    async fn read_values(log: &EmbeddedLog, count: usize) -> Result<Vec<u64>, ReadError> {
         let (mut reader, mut values) = (log.read(1, 0), Vec::new());
         while values.len() < count {
             let records = reader.next().await?;
@@ -106,11 +106,11 @@ mod tests {
         drop(open_and_append(&path, 5).await);
         drop(open_and_append(&path, 5).await);
         let log = open_and_append(&path, 5).await;
-        assert_eq!(values(&log, 15).await.unwrap(), (0..15).collect::<Vec<_>>());
+        assert_eq!(read_values(&log, 15).await.unwrap(), (0..15).collect::<Vec<_>>());
         drop(log);
         // Damage in the indexed part is detected only by reading it, or by a full scan.
         fs::File::options().write(true).open(&path).unwrap().write_all_at(b"?", 70).unwrap();
-        assert!(values(&open_and_append(&path, 0).await, 15).await.is_err());
+        assert!(read_values(&open_and_append(&path, 0).await, 15).await.is_err());
         fs::remove_file(path.with_extension("index")).unwrap();
         let whole = EmbeddedLog::open(&path, 2).unwrap_err().to_string();
         assert!(whole.contains("damaged at byte 16"), "{whole}");
@@ -125,8 +125,14 @@ mod tests {
             drop(open_and_append(path, 0).await);
         }
         fs::copy(one.with_extension("index"), other.with_extension("index")).unwrap();
-        assert_eq!(values(&open_and_append(&other, 1).await, 10).await.unwrap(), (0..10).collect::<Vec<_>>());
+        assert_eq!(
+            read_values(&open_and_append(&other, 1).await, 10).await.unwrap(),
+            (0..10).collect::<Vec<_>>()
+        );
         fs::copy(other.with_extension("index"), one.with_extension("index")).unwrap();
-        assert_eq!(values(&open_and_append(&one, 1).await, 4).await.unwrap(), (0..4).collect::<Vec<_>>());
+        assert_eq!(
+            read_values(&open_and_append(&one, 1).await, 4).await.unwrap(),
+            (0..4).collect::<Vec<_>>()
+        );
     }
 }

@@ -24,37 +24,37 @@ const PREALLOCATION_STEP_BYTES: usize = 256 * 1024;
 /// A file that a background thread keeps padded with zeros after its data.
 #[derive(Debug)]
 pub(super) struct PreallocatedFile {
-    shared: Arc<Shared>,
-    preallocator: Option<JoinHandle<()>>,
+    shared: Arc<SharedFileState>,
+    preallocator_thread: Option<JoinHandle<()>>,
 }
 
 #[derive(Debug)]
-struct Shared {
+struct SharedFileState {
     file: File,
     /// Where the file ends.
-    end: AtomicU64,
+    file_end: AtomicU64,
     /// Held while changing the file's length, so that preallocation cannot overwrite new data.
     resize_lock: Mutex<()>,
     /// The end of the written data, or 0 before the first write.
-    written: AtomicU64,
-    ended: AtomicBool,
+    data_end: AtomicU64,
+    is_closed: AtomicBool,
 }
 
 impl PreallocatedFile {
     /// Wraps `file`. Preallocation starts only after the first write.
     pub(super) fn new(file: File) -> io::Result<Self> {
-        let shared = Arc::new(Shared {
+        let shared = Arc::new(SharedFileState {
             file,
-            end: AtomicU64::new(0),
+            file_end: AtomicU64::new(0),
             resize_lock: Mutex::default(),
-            written: AtomicU64::new(0),
-            ended: AtomicBool::new(false),
+            data_end: AtomicU64::new(0),
+            is_closed: AtomicBool::new(false),
         });
         let making = Arc::clone(&shared);
         let maker = thread::Builder::new()
             .name("usher-log-room".to_owned())
             .spawn(move || making.preallocate_until_closed())?;
-        Ok(Self { shared, preallocator: Some(maker) })
+        Ok(Self { shared, preallocator_thread: Some(maker) })
     }
 
     pub(super) fn file(&self) -> &File {
@@ -65,12 +65,12 @@ impl PreallocatedFile {
     pub(super) fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
         let shared = &self.shared;
         let end = position + blocks.len() as u64;
-        let grows = end > shared.end.load(Ordering::Acquire);
+        let grows = end > shared.file_end.load(Ordering::Acquire);
         let moving = grows.then(|| shared.resize_lock.lock());
         shared.file.write_all_at(blocks, position)?;
-        let file_end = shared.end.fetch_max(end, Ordering::Release);
+        let file_end = shared.file_end.fetch_max(end, Ordering::Release);
         drop(moving);
-        shared.written.store(end, Ordering::Release);
+        shared.data_end.store(end, Ordering::Release);
         if file_end < end + PREALLOCATED_BYTES / 2 {
             self.wake_preallocator();
         }
@@ -80,16 +80,16 @@ impl PreallocatedFile {
     /// Truncates the file to `size` and syncs it.
     pub(super) fn truncate(&self, size: u64) -> io::Result<()> {
         let _moving = self.shared.resize_lock.lock();
-        self.shared.written.store(0, Ordering::Release);
+        self.shared.data_end.store(0, Ordering::Release);
         self.shared.file.set_len(size)?;
         self.shared.file.sync_data()?;
         // Round up, because the last partial block is rewritten in full.
-        self.shared.end.store(size.next_multiple_of(BLOCK_BYTES as u64), Ordering::Release);
+        self.shared.file_end.store(size.next_multiple_of(BLOCK_BYTES as u64), Ordering::Release);
         Ok(())
     }
 
     fn wake_preallocator(&self) {
-        if let Some(maker) = &self.preallocator {
+        if let Some(maker) = &self.preallocator_thread {
             maker.thread().unpark();
         }
     }
@@ -97,31 +97,31 @@ impl PreallocatedFile {
 
 impl Drop for PreallocatedFile {
     fn drop(&mut self) {
-        self.shared.ended.store(true, Ordering::Release);
+        self.shared.is_closed.store(true, Ordering::Release);
         self.wake_preallocator();
         // The file closes only after the background thread has released it too.
-        if let Some(maker) = self.preallocator.take() {
+        if let Some(maker) = self.preallocator_thread.take() {
             drop(maker.join());
         }
     }
 }
 
-impl Shared {
+impl SharedFileState {
     /// The background thread's loop.
     fn preallocate_until_closed(&self) {
         let mut zeros = AlignedBuffer::new(PREALLOCATION_STEP_BYTES);
-        while !self.ended.load(Ordering::Acquire) {
-            let written = self.written.load(Ordering::Acquire);
-            if written == 0 || self.end.load(Ordering::Acquire) >= written + PREALLOCATED_BYTES {
+        while !self.is_closed.load(Ordering::Acquire) {
+            let written = self.data_end.load(Ordering::Acquire);
+            if written == 0 || self.file_end.load(Ordering::Acquire) >= written + PREALLOCATED_BYTES {
                 thread::park();
                 continue;
             }
             let _moving = self.resize_lock.lock();
             // The file was truncated meanwhile.
-            if self.written.load(Ordering::Acquire) == 0 {
+            if self.data_end.load(Ordering::Acquire) == 0 {
                 continue;
             }
-            let position = self.end.load(Ordering::Acquire);
+            let position = self.file_end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
                 warn!(
                     target: LOG_TARGET, %fault,
@@ -129,7 +129,7 @@ impl Shared {
                 );
                 return;
             }
-            self.end.store(position + PREALLOCATION_STEP_BYTES as u64, Ordering::Release);
+            self.file_end.store(position + PREALLOCATION_STEP_BYTES as u64, Ordering::Release);
         }
     }
 }
@@ -140,23 +140,25 @@ mod tests {
 
     #[test]
     fn preallocation_stays_ahead_of_writes_and_never_overwrites_them() {
-        const BLOCKS: u64 = 4_000;
+        const BLOCK_COUNT: u64 = 4_000;
         let (file, size) = (tempfile::tempfile().unwrap(), BLOCK_BYTES as u64);
         let preallocated = PreallocatedFile::new(file.try_clone().unwrap()).unwrap();
         preallocated.truncate(0).unwrap();
         let of = |block: u64| vec![u8::try_from(block % 255 + 1).unwrap(); BLOCK_BYTES];
-        for block in 0..BLOCKS {
+        for block in 0..BLOCK_COUNT {
             preallocated.write(block * size, &of(block)).unwrap();
         }
-        while preallocated.shared.end.load(Ordering::Acquire) < BLOCKS * size + PREALLOCATED_BYTES / 2 {
+        while preallocated.shared.file_end.load(Ordering::Acquire)
+            < BLOCK_COUNT * size + PREALLOCATED_BYTES / 2
+        {
             thread::yield_now();
         }
         drop(preallocated);
-        assert!(file.metadata().unwrap().len() >= BLOCKS * size + PREALLOCATED_BYTES / 2);
+        assert!(file.metadata().unwrap().len() >= BLOCK_COUNT * size + PREALLOCATED_BYTES / 2);
         let mut read = vec![0; BLOCK_BYTES];
-        for block in 0..BLOCKS {
+        for block in 0..BLOCK_COUNT {
             file.read_exact_at(&mut read, block * size).unwrap();
-            assert!(read == of(block), "block {block} of {BLOCKS}");
+            assert!(read == of(block), "block {block} of {BLOCK_COUNT}");
         }
     }
 

@@ -14,29 +14,29 @@ const MAX_CACHED_BYTES: usize = 4 * 1024 * 1024;
 
 /// The records of a partition's latest appends.
 #[derive(Debug, Default)]
-pub(super) struct RecentRecords(Mutex<Appends>);
+pub(super) struct RecentRecords(Mutex<CachedAppends>);
 
 #[derive(Debug, Default)]
-struct Appends {
+struct CachedAppends {
     appends: VecDeque<Arc<[StoredRecord]>>,
-    bytes: usize,
+    total_bytes: usize,
 }
 
 impl RecentRecords {
     /// Adds an append's records, which follow the last ones.
     pub(super) fn add(&self, records: Vec<StoredRecord>) {
         let mut recent = self.0.lock();
-        recent.bytes += memory_size(&records);
+        recent.total_bytes += memory_size(&records);
         recent.appends.push_back(records.into());
-        while recent.bytes > MAX_CACHED_BYTES
+        while recent.total_bytes > MAX_CACHED_BYTES
             && let Some(oldest) = recent.appends.pop_front()
         {
-            recent.bytes -= memory_size(&oldest);
+            recent.total_bytes -= memory_size(&oldest);
         }
     }
 
     /// All records from offset `next`, if that record is still cached.
-    pub(super) fn since(&self, next: Offset) -> Option<Vec<StoredRecord>> {
+    pub(super) fn records_from(&self, next: Offset) -> Option<Vec<StoredRecord>> {
         let appends: Vec<_> = {
             let recent = self.0.lock();
             let first_of = |append: &Arc<[StoredRecord]>| append.first().map(|stored| stored.offset);
@@ -83,7 +83,7 @@ mod tests {
     fn the_cache_serves_recent_records_and_evicts_old_ones() {
         let recent = RecentRecords::default();
         let since = |next| {
-            let found = recent.since(next)?;
+            let found = recent.records_from(next)?;
             Some(found.iter().map(|stored| stored.offset).collect::<Vec<_>>())
         };
         assert_eq!(since(0), None, "nothing was appended since the start");

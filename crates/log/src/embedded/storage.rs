@@ -41,15 +41,15 @@ pub(super) struct DirectFile {
 impl DirectFile {
     /// Opens or creates the file at `path`.
     pub(super) fn open(path: &Path) -> io::Result<Self> {
-        Self::open_as(path, File::options().read(true).write(true).create(true).truncate(false))
+        Self::open_with_options(path, File::options().read(true).write(true).create(true).truncate(false))
     }
 
     /// Opens an existing file read-only.
     pub(super) fn open_to_read(path: &Path) -> io::Result<Self> {
-        Self::open_as(path, File::options().read(true))
+        Self::open_with_options(path, File::options().read(true))
     }
 
-    fn open_as(path: &Path, options: &OpenOptions) -> io::Result<Self> {
+    fn open_with_options(path: &Path, options: &OpenOptions) -> io::Result<Self> {
         let open = |flags: OFlags| options.clone().custom_flags(flags.bits().cast_signed()).open(path);
         let file = match open(OFlags::DSYNC | OFlags::DIRECT) {
             Err(error) if error.kind() == ErrorKind::InvalidInput => open(OFlags::DSYNC),
@@ -81,7 +81,7 @@ impl Storage for DirectFile {
                 Err(error) => return Err(error),
             }
         }
-        let begin = memory.start + before;
+        let begin = memory.aligned_start + before;
         Ok(Bytes::from(memory.memory).slice(begin..begin + size))
     }
 
@@ -104,7 +104,7 @@ impl Storage for DirectFile {
 #[derive(Debug)]
 pub(super) struct AlignedBuffer {
     memory: Vec<u8>,
-    start: usize,
+    aligned_start: usize,
 }
 
 impl AlignedBuffer {
@@ -113,10 +113,10 @@ impl AlignedBuffer {
         let mut memory = vec![0; size + BLOCK_BYTES];
         let start = memory.as_ptr().align_offset(BLOCK_BYTES).min(BLOCK_BYTES);
         memory.truncate(start + size);
-        Self { memory, start }
+        Self { memory, aligned_start: start }
     }
 
     pub(super) fn bytes(&mut self) -> &mut [u8] {
-        &mut self.memory[self.start..]
+        &mut self.memory[self.aligned_start..]
     }
 }

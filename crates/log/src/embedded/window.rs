@@ -16,13 +16,13 @@ pub(super) struct FileWindow {
     storage: Arc<dyn Storage>,
     /// The file's size in bytes.
     size: u64,
-    begin: u64,
-    piece: Bytes,
+    chunk_position: u64,
+    chunk: Bytes,
 }
 
 impl FileWindow {
     pub(super) fn new(storage: Arc<dyn Storage>, size: u64) -> Self {
-        Self { storage, size, begin: 0, piece: Bytes::new() }
+        Self { storage, size, chunk_position: 0, chunk: Bytes::new() }
     }
 
     /// The file's size in bytes at the last refresh.
@@ -33,30 +33,30 @@ impl FileWindow {
     /// Discards the buffer and reads the file's current size.
     pub(super) fn refresh(&mut self) -> io::Result<()> {
         self.size = self.storage.size()?;
-        self.piece = Bytes::new();
+        self.chunk = Bytes::new();
         Ok(())
     }
 
     /// The `length` bytes at `position`, or `None` if the file is too short.
-    pub(super) fn get(&mut self, position: u64, length: usize) -> io::Result<Option<Bytes>> {
+    pub(super) fn bytes_at(&mut self, position: u64, length: usize) -> io::Result<Option<Bytes>> {
         let end = position + length as u64;
         if end > self.size {
             return Ok(None);
         }
-        if position < self.begin || end > self.begin + self.piece.len() as u64 {
+        if position < self.chunk_position || end > self.chunk_position + self.chunk.len() as u64 {
             let piece = READ_CHUNK_BYTES.max(length as u64).min(self.size - position);
-            self.piece = self.storage.read(position, usize::try_from(piece).map_err(io::Error::other)?)?;
-            self.begin = position;
+            self.chunk = self.storage.read(position, usize::try_from(piece).map_err(io::Error::other)?)?;
+            self.chunk_position = position;
         }
-        let start = usize::try_from(position - self.begin).map_err(io::Error::other)?;
-        Ok(Some(self.piece.slice(start..start + length)))
+        let start = usize::try_from(position - self.chunk_position).map_err(io::Error::other)?;
+        Ok(Some(self.chunk.slice(start..start + length)))
     }
 
     /// The header of the frame at `position`, if an intact frame is there.
-    pub(super) fn frame(&mut self, position: u64) -> io::Result<Option<FrameHeader>> {
-        let head = self.get(position, FRAME_HEADER_BYTES)?;
-        let Some(head) = head.and_then(|bytes| FrameHeader::read(&bytes)) else { return Ok(None) };
-        let whole = self.get(position, head.frame_size())?;
+    pub(super) fn frame_header_at(&mut self, position: u64) -> io::Result<Option<FrameHeader>> {
+        let head = self.bytes_at(position, FRAME_HEADER_BYTES)?;
+        let Some(head) = head.and_then(|bytes| FrameHeader::parse(&bytes)) else { return Ok(None) };
+        let whole = self.bytes_at(position, head.frame_size())?;
         Ok(whole.is_some_and(|frame| head.matches_frame(&frame)).then_some(head))
     }
 
@@ -64,12 +64,12 @@ impl FileWindow {
     pub(super) fn find_frame(&mut self, mut position: u64) -> io::Result<Option<u64>> {
         while position < self.size {
             let length = (self.size - position).min(READ_CHUNK_BYTES + FRAME_MAGIC.len() as u64 - 1);
-            let piece = self.get(position, usize::try_from(length).map_err(io::Error::other)?)?;
+            let piece = self.bytes_at(position, usize::try_from(length).map_err(io::Error::other)?)?;
             let piece = piece.unwrap_or_default();
             for (at, _) in
                 (position..).zip(piece.windows(FRAME_MAGIC.len())).filter(|(_, bytes)| *bytes == FRAME_MAGIC)
             {
-                if self.frame(at)?.is_some() {
+                if self.frame_header_at(at)?.is_some() {
                     return Ok(Some(at));
                 }
             }

@@ -15,8 +15,8 @@ use tracing::{info, warn};
 use super::health::{self, BrokerHealth};
 use super::security::CachedClient;
 use super::topic::{
-    MESSAGE_LIMITS, Setting, Settings, Severity, TopicInfo, TopicLayout, TopicProblem, find_problems,
-    record_limit, required_settings, topic_info,
+    MESSAGE_SIZE_LIMITS, Setting, Settings, Severity, TopicInfo, TopicLayout, TopicProblem, find_problems,
+    max_record_bytes_for, required_settings, topic_info,
 };
 use super::{KafkaConfig, KafkaConfigError, MIN_MESSAGE_BYTES};
 
@@ -29,7 +29,7 @@ const PROPAGATION_TIMEOUT: Duration = Duration::from_secs(30);
 /// The interval between checks while waiting for a change to propagate.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// A message limit that is not in force after this long counts as refused.
-const LIMIT_CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
+const MESSAGE_LIMIT_CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Why a topic could not be created or repaired, or is unsuitable for the log.
 #[derive(Debug, thiserror::Error)]
@@ -73,7 +73,7 @@ impl TopicAdminError {
     pub fn max_record_bytes(&self) -> Option<usize> {
         let Self::Unfit { faults, .. } = self else { return None };
         let error = faults.iter().find(|error| error.setting == Setting::MaxMessageBytes)?;
-        error.actual.parse().ok().map(record_limit)
+        error.actual.parse().ok().map(max_record_bytes_for)
     }
 
     /// Whether the topic is missing, or its settings let brokers delete records.
@@ -101,7 +101,7 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
 /// existing topic.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
-    let brokers = admin.layout(&config.topic).await?.brokers;
+    let brokers = admin.layout(&config.topic).await?.broker_count;
     let replicas = config.replicas.unwrap_or_else(|| brokers.clamp(1, 3));
     admin.create_if_missing(&config.topic, config.partitions, replicas).await?;
     admin.create_if_missing(&config.dead_letter_topic, 1, replicas).await?;
@@ -141,23 +141,23 @@ pub struct TopicClient {
     admin: CachedClient<AdminClient<BrokerHealth>>,
     /// Fetches topic metadata, and reports why brokers are unreachable.
     consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
-    contact: BrokerHealth,
+    broker_health: BrokerHealth,
     config: KafkaConfig,
 }
 
 impl TopicClient {
     /// Creates a client that connects on first use.
     pub fn connect(config: &KafkaConfig) -> Result<Self, TopicAdminError> {
-        config.check(&config.client()).map_err(client_error)?;
-        Ok(Self::sharing(config, BrokerHealth::new(&config.security), Arc::default()))
+        config.validate_settings(&config.base_client_config()).map_err(client_error)?;
+        Ok(Self::with_shared_consumer(config, BrokerHealth::new(&config.security), Arc::default()))
     }
 
-    pub(super) fn sharing(
+    pub(super) fn with_shared_consumer(
         config: &KafkaConfig,
         contact: BrokerHealth,
         consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Self {
-        Self { admin: CachedClient::default(), consumer, contact, config: config.clone() }
+        Self { admin: CachedClient::default(), consumer, broker_health: contact, config: config.clone() }
     }
 
     /// Like [`check`](Self::check), but also logs the warnings.
@@ -168,7 +168,7 @@ impl TopicClient {
     /// Compares the topic with the log's requirements. An error lists every problem, and a success includes
     /// any warnings.
     pub async fn check(&self) -> Result<TopicInfo, TopicAdminError> {
-        let (layout, settings) = self.describe().await?;
+        let (layout, settings) = self.describe_topic().await?;
         let faults = find_problems(&self.config, &layout, &settings);
         if faults.iter().any(|error| error.severity == Severity::Refuse) {
             return Err(TopicAdminError::Unfit { topic: self.config.topic.clone(), faults });
@@ -177,21 +177,22 @@ impl TopicClient {
     }
 
     fn admin(&self) -> Result<Arc<AdminClient<BrokerHealth>>, TopicAdminError> {
-        let mut client = self.config.client();
+        let mut client = self.config.base_client_config();
         // Nothing polls the admin client's log lines, so they would accumulate. Responses carry the errors
         // anyway.
         client.set_log_level(RDKafkaLogLevel::Emerg);
-        let make = || self.config.create_client(&client, self.contact.clone());
+        let make = || self.config.create_client(&client, self.broker_health.clone());
         self.admin.get(&self.config.security, make).map_err(client_error)
     }
 
     fn consumer(&self) -> Result<Arc<BaseConsumer<BrokerHealth>>, TopicAdminError> {
-        let make = || self.config.create_client(&self.config.metadata_client(), self.contact.clone());
+        let make =
+            || self.config.create_client(&self.config.metadata_client_config(), self.broker_health.clone());
         self.consumer.get(&self.config.security, make).map_err(client_error)
     }
 
-    fn unreachable(&self, error: &KafkaError) -> TopicAdminError {
-        TopicAdminError::Unreachable(self.contact.explain(error))
+    fn unreachable_error(&self, error: &KafkaError) -> TopicAdminError {
+        TopicAdminError::Unreachable(self.broker_health.explain_error(error))
     }
 
     /// Creates a missing topic with the best settings that the brokers accept.
@@ -212,13 +213,13 @@ impl TopicClient {
             .operation_timeout(Some(RESPONSE_TIMEOUT));
         // Settings left to a managed service are still checked afterwards.
         for leave_managed in [false, true] {
-            for max_message_bytes in MESSAGE_LIMITS {
+            for max_message_bytes in MESSAGE_SIZE_LIMITS {
                 let mut settings = required_settings(replicas, max_message_bytes);
                 settings.retain(|(setting, _)| !(leave_managed && setting.may_be_managed()));
                 let new = NewTopic::new(topic, count(partitions), TopicReplication::Fixed(count(replicas)));
                 let new = settings.iter().fold(new, |new, (setting, value)| new.set(setting.name(), value));
                 let created = self.admin()?.create_topics([&new], &options).await;
-                match created.map_err(|error| self.unreachable(&error))?.into_iter().next() {
+                match created.map_err(|error| self.unreachable_error(&error))?.into_iter().next() {
                     Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "created the topic"),
                     Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
                     Some(Err((_, code))) if rejects_settings(code) => continue,
@@ -248,7 +249,7 @@ impl TopicClient {
     }
 
     async fn repair(&self) -> Result<Vec<TopicProblem>, TopicAdminError> {
-        let found = match self.describe().await {
+        let found = match self.describe_topic().await {
             Err(TopicAdminError::Missing(_)) => return Ok(Vec::new()),
             found => found?,
         };
@@ -258,14 +259,14 @@ impl TopicClient {
         }
         // Only the message limit has fallback values to try.
         let has_limit = wrong.iter().any(|error| error.setting == Setting::MaxMessageBytes);
-        let limits = if has_limit { &MESSAGE_LIMITS[..] } else { &MESSAGE_LIMITS[..1] };
-        let timeout = if has_limit { LIMIT_CHANGE_TIMEOUT } else { PROPAGATION_TIMEOUT };
+        let limits = if has_limit { &MESSAGE_SIZE_LIMITS[..] } else { &MESSAGE_SIZE_LIMITS[..1] };
+        let timeout = if has_limit { MESSAGE_LIMIT_CHANGE_TIMEOUT } else { PROPAGATION_TIMEOUT };
         for limit in limits {
-            self.alter(&found.1, &self.plan_repair(&found, *limit).1).await?;
+            self.alter_settings(&found.1, &self.plan_repair(&found, *limit).1).await?;
             // The client library hides a refusal, so the settings are read back.
             let start = Instant::now();
             while start.elapsed() < timeout {
-                if self.plan_repair(&self.describe().await?, *limit).0.is_empty() {
+                if self.plan_repair(&self.describe_topic().await?, *limit).0.is_empty() {
                     return Ok(wrong);
                 }
                 tokio::time::sleep(POLL_INTERVAL).await;
@@ -280,7 +281,11 @@ impl TopicClient {
     }
 
     /// Asks the brokers to change settings of the log's topic.
-    async fn alter(&self, current: &Settings, values: &[(Setting, String)]) -> Result<(), TopicAdminError> {
+    async fn alter_settings(
+        &self,
+        current: &Settings,
+        values: &[(Setting, String)],
+    ) -> Result<(), TopicAdminError> {
         let changed = values.iter().map(|(setting, value)| (setting.name(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(&self.config.topic));
         // AlterConfigs replaces all of a topic's overrides, so resend the existing ones.
@@ -288,7 +293,7 @@ impl TopicClient {
             current.overrides().chain(changed).fold(change, |change, (name, value)| change.set(name, value));
         let options = AdminOptions::new().request_timeout(Some(RESPONSE_TIMEOUT));
         let altered = self.admin()?.alter_configs([&change], &options).await;
-        altered.map(drop).map_err(|error| self.unreachable(&error))
+        altered.map(drop).map_err(|error| self.unreachable_error(&error))
     }
 
     /// Returns the problems that settings can fix, and the settings that fix them.
@@ -308,9 +313,10 @@ impl TopicClient {
     async fn layout(&self, topic: &str) -> Result<TopicLayout, TopicAdminError> {
         self.config.security.wait_for_token(RESPONSE_TIMEOUT).await;
         let (client, topic) = (self.consumer()?, topic.to_owned());
-        let contact = self.contact.clone();
+        let contact = self.broker_health.clone();
         let response = tokio::task::spawn_blocking(move || {
-            let metadata = metadata(&client, &topic, &contact).map_err(|error| contact.explain(&error))?;
+            let metadata = fetch_metadata_with_retry(&client, &topic, &contact)
+                .map_err(|error| contact.explain_error(&error))?;
             let found = metadata.topics().iter().find(|found| found.name() == topic);
             let denied = RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
             if found.is_some_and(|found| found.error() == Some(denied)) {
@@ -321,7 +327,7 @@ impl TopicClient {
             let partitions = found.map_or(&[][..], |found| found.partitions());
             let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
             Ok(TopicLayout {
-                brokers: count(metadata.brokers().len()),
+                broker_count: count(metadata.brokers().len()),
                 partitions: count(partitions.len()),
                 replicas: count(partitions.iter().map(|p| p.replicas().len()).min().unwrap_or(0)),
                 has_leaders: !partitions.is_empty() && partitions.iter().all(|p| p.leader() >= 0),
@@ -333,7 +339,7 @@ impl TopicClient {
         }
     }
 
-    async fn describe(&self) -> Result<(TopicLayout, Settings), TopicAdminError> {
+    async fn describe_topic(&self) -> Result<(TopicLayout, Settings), TopicAdminError> {
         let topic = self.config.topic.as_str();
         let layout = self.layout(topic).await?;
         // The brokers describe a missing topic as one without settings.
@@ -342,7 +348,7 @@ impl TopicClient {
         }
         let options = AdminOptions::new().request_timeout(Some(RESPONSE_TIMEOUT));
         let response = self.admin()?.describe_configs([&ResourceSpecifier::Topic(topic)], &options).await;
-        match response.map_err(|error| self.unreachable(&error))?.into_iter().next() {
+        match response.map_err(|error| self.unreachable_error(&error))?.into_iter().next() {
             Some(Ok(settings)) if settings.entries.is_empty() => Err(TopicAdminError::Unreachable(format!(
                 "the settings of `{topic}` are not visible: allow DescribeConfigs on the topic"
             ))),
@@ -354,7 +360,7 @@ impl TopicClient {
 }
 
 /// Fetches one topic's metadata, retrying until the timeout or until a broker rejects the connection.
-fn metadata(
+fn fetch_metadata_with_retry(
     client: &BaseConsumer<BrokerHealth>,
     topic: &str,
     contact: &BrokerHealth,
@@ -366,7 +372,7 @@ fn metadata(
         if response.is_err() {
             health::drain_events(client);
         }
-        if response.is_ok() || contact.has_recent_cause() || begun.elapsed() > RESPONSE_TIMEOUT {
+        if response.is_ok() || contact.has_recent_failure_cause() || begun.elapsed() > RESPONSE_TIMEOUT {
             return response;
         }
     }

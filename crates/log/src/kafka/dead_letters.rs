@@ -8,7 +8,7 @@ use rdkafka::consumer::{BaseConsumer, Consumer};
 use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use rdkafka::message::{Headers as _, Message};
 use rdkafka::producer::{FutureProducer, FutureRecord};
-use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
+use rdkafka::topic_partition_list::{Offset as KafkaOffset, TopicPartitionList};
 use rdkafka::util::Timeout;
 use usher_events::time::Timestamp;
 
@@ -19,7 +19,7 @@ use crate::Partition;
 use crate::record::{Offset, Record};
 
 /// Dead letters are rare and should stay ordered, so they all use one partition.
-const PARTITION: i32 = 0;
+const DEAD_LETTER_PARTITION: i32 = 0;
 /// The overall timeout for listing dead letters.
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The timeout for one broker response.
@@ -52,7 +52,7 @@ pub struct DeadLetterError(String);
 /// The dead-letter topic.
 pub struct DeadLetters {
     config: Arc<KafkaConfig>,
-    contact: BrokerHealth,
+    broker_health: BrokerHealth,
     producer: CachedClient<FutureProducer<BrokerHealth>>,
 }
 
@@ -65,15 +65,15 @@ impl std::fmt::Debug for DeadLetters {
 impl DeadLetters {
     /// Creates a client that connects on first use.
     pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
-        config.check(&producer::config(&config))?;
+        config.validate_settings(&producer::config(&config))?;
         let contact = BrokerHealth::new(&config.security);
-        Ok(Self { config: Arc::new(config), contact, producer: CachedClient::default() })
+        Ok(Self { config: Arc::new(config), broker_health: contact, producer: CachedClient::default() })
     }
 
     /// Durably stores a dead letter and returns its offset in the topic. A value that is too large is
     /// truncated; the log still has all of it.
     pub async fn append(&self, letter: &DeadLetter) -> Result<Offset, DeadLetterError> {
-        let make = || self.config.create_client(&producer::config(&self.config), self.contact.clone());
+        let make = || self.config.create_client(&producer::config(&self.config), self.broker_health.clone());
         let producer = self.producer.get(&self.config.security, make);
         let producer = producer.map_err(|error| DeadLetterError(error.to_string()))?;
         let reason = &letter.reason[..letter.reason.floor_char_boundary(MAX_REASON_BYTES)];
@@ -85,7 +85,7 @@ impl DeadLetters {
             }
             sent => sent,
         };
-        let offset = sent.map_err(|error| DeadLetterError(self.contact.explain(&error)))?;
+        let offset = sent.map_err(|error| DeadLetterError(self.broker_health.explain_error(&error)))?;
         Offset::try_from(offset).map_err(|_| DeadLetterError("the broker returned no offset".to_owned()))
     }
 
@@ -102,7 +102,7 @@ impl DeadLetters {
             .insert(headers::header("partition", &letter.partition.to_be_bytes()))
             .insert(headers::header("offset", &letter.offset.to_be_bytes()));
         let mut message = FutureRecord::to(&self.config.dead_letter_topic)
-            .partition(PARTITION)
+            .partition(DEAD_LETTER_PARTITION)
             .payload(value)
             .headers(headers);
         message.key = letter.record.key.as_ref().map(|key| key.as_str().as_bytes());
@@ -112,7 +112,7 @@ impl DeadLetters {
 
     /// Up to `limit` of the newest dead letters, oldest first, each with its offset and append time.
     pub async fn list(&self, limit: u32) -> Result<Vec<(Offset, Timestamp, DeadLetter)>, DeadLetterError> {
-        let (config, contact) = (Arc::clone(&self.config), self.contact.clone());
+        let (config, contact) = (Arc::clone(&self.config), self.broker_health.clone());
         let listed = tokio::task::spawn_blocking(move || read_newest(&config, contact, limit));
         listed.await.map_err(|error| DeadLetterError(error.to_string()))?
     }
@@ -132,11 +132,11 @@ fn read_newest(
         .map_err(|error| DeadLetterError(error.to_string()))?;
     health::drain_events(&consumer);
     let topic = config.dead_letter_topic.as_str();
-    let marks = consumer.fetch_watermarks(topic, PARTITION, RESPONSE_TIMEOUT);
+    let marks = consumer.fetch_watermarks(topic, DEAD_LETTER_PARTITION, RESPONSE_TIMEOUT);
     let (low, high) = marks.map_err(|error| dead_letter_error(&error))?;
     let from = low.max(high - i64::from(limit));
     let mut places = TopicPartitionList::new();
-    let added = places.add_partition_offset(topic, PARTITION, At::Offset(from));
+    let added = places.add_partition_offset(topic, DEAD_LETTER_PARTITION, KafkaOffset::Offset(from));
     added.and_then(|()| consumer.assign(&places)).map_err(|error| dead_letter_error(&error))?;
     let (start, mut letters, mut next) = (Instant::now(), Vec::new(), from);
     while next < high {

@@ -17,15 +17,15 @@ use crate::wire;
 /// The name of the Kafka header that holds the record's metadata; see [`wire`].
 const HEADER_NAME: &str = "usher";
 /// The capacity to reserve for an encoded head, enough for a typical actor.
-const HEAD_BYTES: usize = 192;
+const HEADER_CAPACITY_BYTES: usize = 192;
 
 /// The fencing token given to messages that usher did not write. No tenure reaches this rank, so every reader
 /// treats them as void.
-pub(super) const FOREIGN_TOKEN: FencingToken = FencingToken { tenure: 0, n: u64::MAX };
+pub(super) const FOREIGN_FENCING_TOKEN: FencingToken = FencingToken { tenure: 0, n: u64::MAX };
 
 /// Encodes `headers` as Kafka headers, reserving capacity for `more`.
 pub(super) fn encode(headers: &Headers, more: usize) -> OwnedHeaders {
-    let mut head = Vec::with_capacity(HEAD_BYTES);
+    let mut head = Vec::with_capacity(HEADER_CAPACITY_BYTES);
     wire::write_head(headers, &mut head);
     OwnedHeaders::new_with_capacity(1 + more).insert(header(HEADER_NAME, &head))
 }
@@ -77,8 +77,8 @@ pub(super) fn to_stored_record(message: &BorrowedMessage<'_>) -> (StoredRecord, 
 
 fn foreign_record(value: &[u8]) -> Record {
     let headers = Headers {
-        tenure: FOREIGN_TOKEN.tenure,
-        n: FOREIGN_TOKEN.n,
+        tenure: FOREIGN_FENCING_TOKEN.tenure,
+        n: FOREIGN_FENCING_TOKEN.n,
         seq: 0,
         command_id: CommandId(Uuid::nil()),
         digest: Hash::default(),
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
     use usher_events::ids::OpeningId;
 
-    fn record() -> Record {
+    fn sample_record() -> Record {
         let headers = Headers {
             tenure: 0x0102_0304_0506_0708,
             n: 0x1112_1314_1516_1718,
@@ -113,8 +113,8 @@ mod tests {
         }
     }
 
-    fn message(headers: OwnedHeaders) -> OwnedMessage {
-        let Record { key, value, .. } = record();
+    fn kafka_message(headers: OwnedHeaders) -> OwnedMessage {
+        let Record { key, value, .. } = sample_record();
         let key = key.map(|key| key.as_str().as_bytes().to_vec());
         let at = KafkaTimestamp::NotAvailable;
         OwnedMessage::new(Some(value.to_vec()), key, "usher".to_owned(), at, 0, 0, Some(headers))
@@ -136,13 +136,13 @@ mod tests {
     fn message_with_headers(headers: &[(&'static str, Vec<u8>)]) -> OwnedMessage {
         let add =
             |all: OwnedHeaders, (name, value): &(&'static str, Vec<u8>)| all.insert(header(name, value));
-        message(headers.iter().fold(OwnedHeaders::new(), add))
+        kafka_message(headers.iter().fold(OwnedHeaders::new(), add))
     }
 
     /// Pins the format that existing topics contain.
     #[test]
     fn the_kafka_header_encoding_matches_the_expected_bytes() {
-        let written = encode(&record().headers, 0);
+        let written = encode(&sample_record().headers, 0);
         let written: Vec<(&str, String)> =
             written.iter().map(|header| (header.key, const_hex::encode(header.value.unwrap()))).collect();
         let fields = [
@@ -162,19 +162,22 @@ mod tests {
     #[test]
     fn headers_are_found_by_name_and_unknown_ones_are_left_alone() {
         let mut head = Vec::new();
-        wire::write_head(&record().headers, &mut head);
+        wire::write_head(&sample_record().headers, &mut head);
         let trace = ("trace", b"x".to_vec());
-        assert_eq!(decode(&message_with_headers(&[trace.clone(), (HEADER_NAME, head)])).unwrap(), record());
+        assert_eq!(
+            decode(&message_with_headers(&[trace.clone(), (HEADER_NAME, head)])).unwrap(),
+            sample_record()
+        );
         let mut separate = legacy_headers();
         separate.push(trace);
         separate.reverse();
-        assert_eq!(decode(&message_with_headers(&separate)).unwrap(), record());
+        assert_eq!(decode(&message_with_headers(&separate)).unwrap(), sample_record());
     }
 
     #[test]
     fn decoding_fails_if_a_header_field_is_missing_or_too_short() {
         let mut head = Vec::new();
-        wire::write_head(&record().headers, &mut head);
+        wire::write_head(&sample_record().headers, &mut head);
         head.pop();
         assert!(decode(&message_with_headers(&[(HEADER_NAME, head)])).is_err());
         for left_out in 0..legacy_headers().len() {

@@ -23,7 +23,7 @@ const LOG_TARGET: &str = "usher_log::kafka::contact";
 /// The minimum interval between log lines of the same kind.
 const LOG_THROTTLE_INTERVAL: Duration = Duration::from_secs(60);
 /// The maximum number of log line kinds that the throttle tracks.
-const MAX_LOG_KINDS: usize = 256;
+const MAX_THROTTLED_LOG_KINDS: usize = 256;
 /// The maximum number of client events handled in one call.
 const MAX_EVENTS_PER_DRAIN: usize = 256;
 /// How long a diagnosed cause is used to explain generic connection errors.
@@ -31,27 +31,27 @@ const FAILURE_CAUSE_TTL: Duration = Duration::from_secs(30);
 
 /// Broker reachability and log throttling, shared by all clients of one log. Cheap to clone.
 #[derive(Debug, Clone, Default)]
-pub(super) struct BrokerHealth(Arc<State>);
+pub(super) struct BrokerHealth(Arc<HealthState>);
 
 #[derive(Debug, Default)]
-struct State {
+struct HealthState {
     security: Security,
     is_unreachable: AtomicBool,
     throttles: Mutex<HashMap<String, LogThrottle>>,
     /// The latest diagnosed cause of a connection failure, with its time.
-    last_cause: Mutex<Option<(Instant, String)>>,
+    last_failure_cause: Mutex<Option<(Instant, String)>>,
 }
 
 #[derive(Debug)]
 struct LogThrottle {
-    at: Instant,
-    held_back: u64,
+    last_logged_at: Instant,
+    suppressed_count: u64,
 }
 
 impl BrokerHealth {
     /// Creates the state for clients that authenticate with `security`.
     pub(super) fn new(security: &Security) -> Self {
-        Self(Arc::new(State { security: security.clone(), ..State::default() }))
+        Self(Arc::new(HealthState { security: security.clone(), ..HealthState::default() }))
     }
 
     /// Records a response from a broker, and logs the end of an outage.
@@ -71,8 +71,8 @@ impl BrokerHealth {
     }
 
     /// The diagnosed cause of a recent connection failure, if any.
-    fn recent_cause(&self) -> Option<String> {
-        let why = self.0.last_cause.lock();
+    fn recent_failure_cause(&self) -> Option<String> {
+        let why = self.0.last_failure_cause.lock();
         why.as_ref().filter(|(at, _)| at.elapsed() < FAILURE_CAUSE_TTL).map(|(_, why)| why.clone())
     }
 
@@ -81,17 +81,17 @@ impl BrokerHealth {
         if let Some(held_back) = self.throttle_log(&why) {
             warn!(target: LOG_TARGET, held_back, "Kafka: {why}");
         }
-        *self.0.last_cause.lock() = Some((Instant::now(), why));
+        *self.0.last_failure_cause.lock() = Some((Instant::now(), why));
     }
 
     /// Whether a recent connection failure has a diagnosed cause.
-    pub(super) fn has_recent_cause(&self) -> bool {
-        self.recent_cause().is_some()
+    pub(super) fn has_recent_failure_cause(&self) -> bool {
+        self.recent_failure_cause().is_some()
     }
 
     /// Describes `fault`. librdkafka gives callers only a generic "transport failure", so this substitutes
     /// the cause from its callbacks.
-    pub(super) fn explain(&self, fault: &KafkaError) -> String {
+    pub(super) fn explain_error(&self, fault: &KafkaError) -> String {
         use RDKafkaErrorCode::{
             AllBrokersDown, Authentication, BrokerTransportFailure, OperationTimedOut, SSL,
         };
@@ -99,7 +99,7 @@ impl BrokerHealth {
             fault.rdkafka_error_code(),
             Some(AllBrokersDown | Authentication | BrokerTransportFailure | OperationTimedOut | SSL)
         );
-        self.recent_cause().filter(|_| is_connection_error).unwrap_or_else(|| fault.to_string())
+        self.recent_failure_cause().filter(|_| is_connection_error).unwrap_or_else(|| fault.to_string())
     }
 
     /// Returns `None` if this log line should be suppressed. Otherwise returns how many lines of its kind
@@ -111,17 +111,17 @@ impl BrokerHealth {
     fn throttle_log_at(&self, kind: &str, now: Instant) -> Option<u64> {
         let mut throttles = self.0.throttles.lock();
         if let Some(before) = throttles.get_mut(kind) {
-            if now.duration_since(before.at) < LOG_THROTTLE_INTERVAL {
-                before.held_back += 1;
+            if now.duration_since(before.last_logged_at) < LOG_THROTTLE_INTERVAL {
+                before.suppressed_count += 1;
                 return None;
             }
-            before.at = now;
-            return Some(std::mem::take(&mut before.held_back));
+            before.last_logged_at = now;
+            return Some(std::mem::take(&mut before.suppressed_count));
         }
-        if throttles.len() >= MAX_LOG_KINDS {
+        if throttles.len() >= MAX_THROTTLED_LOG_KINDS {
             throttles.clear();
         }
-        throttles.insert(kind.to_owned(), LogThrottle { at: now, held_back: 0 });
+        throttles.insert(kind.to_owned(), LogThrottle { last_logged_at: now, suppressed_count: 0 });
         Some(0)
     }
 }
@@ -137,7 +137,7 @@ impl ClientContext for BrokerHealth {
         use RDKafkaLogLevel::{Alert, Critical, Debug, Emerg, Error, Info, Notice, Warning};
         // Some failures appear only in log lines, not in the error callback.
         if facility == "FAIL"
-            && let Some(why) = reasons::diagnose(line)
+            && let Some(why) = reasons::diagnose_connection_error(line)
         {
             return self.record_refusal(why);
         }
@@ -165,12 +165,12 @@ impl ClientContext for BrokerHealth {
             self.0.security.notify_rejected();
         }
         if code == Some(RDKafkaErrorCode::AllBrokersDown) {
-            return self.mark_unreachable(self.recent_cause().as_deref().unwrap_or(reason));
+            return self.mark_unreachable(self.recent_failure_cause().as_deref().unwrap_or(reason));
         }
-        if let Some(why) = reasons::diagnose(reason) {
+        if let Some(why) = reasons::diagnose_connection_error(reason) {
             return self.record_refusal(why);
         }
-        *self.0.last_cause.lock() = None;
+        *self.0.last_failure_cause.lock() = None;
         match code {
             // An "all brokers down" error follows if this was the last reachable broker.
             Some(RDKafkaErrorCode::BrokerTransportFailure | RDKafkaErrorCode::Resolve) => {
@@ -199,7 +199,7 @@ pub(super) fn drain_events(client: &BaseConsumer<BrokerHealth>) {
 /// The number of clients that are closing in the background.
 static CLOSING_CLIENTS: (Mutex<usize>, Condvar) = (Mutex::new(0), Condvar::new());
 
-fn closing_count() -> MutexGuard<'static, usize> {
+fn lock_closing_client_count() -> MutexGuard<'static, usize> {
     CLOSING_CLIENTS.0.lock()
 }
 
@@ -208,14 +208,14 @@ struct ClosingGuard;
 
 impl Drop for ClosingGuard {
     fn drop(&mut self) {
-        *closing_count() -= 1;
+        *lock_closing_client_count() -= 1;
         CLOSING_CLIENTS.1.notify_all();
     }
 }
 
 /// Drops a client on its own thread, because dropping blocks until librdkafka's threads end.
 pub(super) fn drop_in_background<T: Send + 'static>(client: T) {
-    *closing_count() += 1;
+    *lock_closing_client_count() += 1;
     let (client, counted) = (client, ClosingGuard);
     let dropper = std::thread::Builder::new().name("usher-kafka-end".to_owned());
     let end = move || {
@@ -232,7 +232,7 @@ pub(super) fn drop_in_background<T: Send + 'static>(client: T) {
 /// Call this before the process exits. Exiting frees resources that librdkafka's threads still use, which
 /// would crash it.
 pub fn wait_for_closed_clients(timeout: Duration) -> bool {
-    let mut count = closing_count();
+    let mut count = lock_closing_client_count();
     CLOSING_CLIENTS.1.wait_while_for(&mut count, |count| *count > 0, timeout);
     *count == 0
 }
@@ -277,9 +277,9 @@ mod tests {
     #[test]
     fn the_log_throttle_tracks_a_bounded_number_of_kinds() {
         let (contact, now) = (BrokerHealth::default(), Instant::now());
-        for i in 0..10 * MAX_LOG_KINDS {
+        for i in 0..10 * MAX_THROTTLED_LOG_KINDS {
             assert_eq!(contact.throttle_log_at(&i.to_string(), now), Some(0));
         }
-        assert!(contact.0.throttles.lock().len() <= MAX_LOG_KINDS);
+        assert!(contact.0.throttles.lock().len() <= MAX_THROTTLED_LOG_KINDS);
     }
 }

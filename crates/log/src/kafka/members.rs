@@ -30,7 +30,7 @@ pub(super) fn client_id() -> String {
 }
 
 /// The newest log format that the member with `client_id` can read.
-fn format_of(client_id: &str) -> u32 {
+fn format_from_client_id(client_id: &str) -> u32 {
     client_id.strip_prefix(CLIENT_ID_PREFIX).and_then(|format| format.parse().ok()).unwrap_or(1)
 }
 
@@ -46,7 +46,8 @@ impl Members {
     }
 
     fn from_clients<'a>(members: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
-        let members: Vec<(u32, &str)> = members.map(|(client, host)| (format_of(client), host)).collect();
+        let members: Vec<(u32, &str)> =
+            members.map(|(client, host)| (format_from_client_id(client), host)).collect();
         // This build cannot write a format newer than its own.
         let format = members.iter().map(|(format, _)| *format).min().unwrap_or(1).min(formats::NEWEST);
         let mut oldest: Vec<String> = members

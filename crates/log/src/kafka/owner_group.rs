@@ -34,7 +34,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the member list is refreshed, in addition to after each rebalance.
 const MEMBER_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// The refresh interval after leaving, while waiting for other instances to take over.
-const MEMBER_REFRESH_AFTER_LEAVING: Duration = Duration::from_millis(200);
+const MEMBER_REFRESH_INTERVAL_AFTER_LEAVING: Duration = Duration::from_millis(200);
 
 /// The writers' consumer group could not be joined.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -57,18 +57,18 @@ pub enum Membership {
 /// immediately.
 #[derive(Debug)]
 pub struct OwnerGroup {
-    suggested: watch::Receiver<BTreeSet<Partition>>,
+    assigned_partitions: watch::Receiver<BTreeSet<Partition>>,
     members: watch::Receiver<Option<Members>>,
     membership: watch::Receiver<Membership>,
-    leaving: Arc<AtomicBool>,
-    ended: Arc<AtomicBool>,
+    is_leaving: Arc<AtomicBool>,
+    should_stop: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
 }
 
 /// The settings of a group member that reads nothing.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let session_ms = config.owners_session.as_millis().max(1);
-    let mut client = config.client();
+    let mut client = config.base_client_config();
     client
         .set("group.id", &config.owners_group)
         .set("client.id", members::client_id())
@@ -97,11 +97,11 @@ impl OwnerGroup {
         let moved = Arc::new(AtomicBool::new(false));
         let contact = BrokerHealth::new(&config.security);
         let context = GroupListener {
-            contact: contact.clone(),
+            broker_health: contact.clone(),
             suggest,
             membership: set_membership,
-            leaving: Arc::clone(&leaving),
-            moved: Arc::clone(&moved),
+            is_leaving: Arc::clone(&leaving),
+            has_rebalanced: Arc::clone(&moved),
         };
         let join = |config: &KafkaConfig, context: &GroupListener| {
             let consumer: Arc<BaseConsumer<GroupListener>> =
@@ -121,7 +121,7 @@ impl OwnerGroup {
                 drop(consumer.poll(POLL_INTERVAL));
                 // Rejoining causes a rebalance, so do it only if the brokers reject the old certificates.
                 let renewed = config.security.certificate_generation();
-                if !left && renewed != certificates && contact.has_recent_cause() {
+                if !left && renewed != certificates && contact.has_recent_failure_cause() {
                     match join(&config, &context) {
                         Ok(new) => health::drop_in_background(std::mem::replace(&mut consumer, new)),
                         Err(fault) => {
@@ -134,7 +134,7 @@ impl OwnerGroup {
                     consumer.unsubscribe();
                     left = true;
                 }
-                let every = if left { MEMBER_REFRESH_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
+                let every = if left { MEMBER_REFRESH_INTERVAL_AFTER_LEAVING } else { MEMBER_REFRESH_INTERVAL };
                 if moved.swap(false, Ordering::Relaxed) || refreshed_at.elapsed() >= every {
                     publish_members(Members::fetch(&consumer, &config.owners_group), &members_sender);
                     refreshed_at = Instant::now();
@@ -142,7 +142,14 @@ impl OwnerGroup {
             }
         });
         let thread = thread.map_err(|fault| JoinGroupError(fault.to_string()))?;
-        Ok(Self { suggested, members, membership, leaving, ended, thread: Some(thread) })
+        Ok(Self {
+            assigned_partitions: suggested,
+            members,
+            membership,
+            is_leaving: leaving,
+            should_stop: ended,
+            thread: Some(thread),
+        })
     }
 
     /// Whether the group has accepted this instance yet.
@@ -157,20 +164,20 @@ impl OwnerGroup {
 
     /// Watches the partitions that this instance should own.
     pub fn watch(&self) -> watch::Receiver<BTreeSet<Partition>> {
-        self.suggested.clone()
+        self.assigned_partitions.clone()
     }
 
     /// Leaves the group, so that others take over immediately. The last assignment stays visible, and
     /// `members` keeps reporting the other instances.
     pub fn leave(&self) {
-        self.leaving.store(true, Ordering::Relaxed);
+        self.is_leaving.store(true, Ordering::Relaxed);
     }
 }
 
 impl Drop for OwnerGroup {
     fn drop(&mut self) {
         self.leave();
-        self.ended.store(true, Ordering::Relaxed);
+        self.should_stop.store(true, Ordering::Relaxed);
         if self.thread.take().is_some_and(|thread| thread.join().is_err()) {
             error!(target: LOG_TARGET, "the consumer group thread panicked");
         }
@@ -196,39 +203,39 @@ fn publish_members(response: KafkaResult<Members>, members: &watch::Sender<Optio
 /// Handles the group's rebalances.
 #[derive(Clone)]
 struct GroupListener {
-    contact: BrokerHealth,
+    broker_health: BrokerHealth,
     suggest: watch::Sender<BTreeSet<Partition>>,
     membership: watch::Sender<Membership>,
-    leaving: Arc<AtomicBool>,
+    is_leaving: Arc<AtomicBool>,
     /// Set by a rebalance, and cleared when the member list is refreshed.
-    moved: Arc<AtomicBool>,
+    has_rebalanced: Arc<AtomicBool>,
 }
 
 impl ClientContext for GroupListener {
     const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
 
     fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
-        self.contact.generate_oauth_token(config)
+        self.broker_health.generate_oauth_token(config)
     }
 
     fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
-        self.contact.log(level, facility, line);
+        self.broker_health.log(level, facility, line);
     }
 
     fn error(&self, fault: KafkaError, reason: &str) {
-        if let Some(refusal) = refusal(&fault) {
+        if let Some(refusal) = join_refusal_reason(&fault) {
             self.membership.send_modify(|membership| {
                 if *membership != Membership::Joined {
                     *membership = Membership::Refused(refusal.to_owned());
                 }
             });
         }
-        self.contact.error(fault, reason);
+        self.broker_health.error(fault, reason);
     }
 }
 
 /// The cause and remedy of an error that keeps an instance out of the group until an operator acts.
-fn refusal(error: &KafkaError) -> Option<&'static str> {
+fn join_refusal_reason(error: &KafkaError) -> Option<&'static str> {
     match error.rdkafka_error_code()? {
         RDKafkaErrorCode::InvalidSessionTimeout => Some(
             "`kafka.session_timeout_ms` must be between the brokers' `group.min.session.timeout.ms` (6000 by \
@@ -243,7 +250,7 @@ fn refusal(error: &KafkaError) -> Option<&'static str> {
 
 impl ConsumerContext for GroupListener {
     fn rebalance(&self, consumer: &BaseConsumer<Self>, kind: RDKafkaRespErr, moved: &mut TopicPartitionList) {
-        self.moved.store(true, Ordering::Relaxed);
+        self.has_rebalanced.store(true, Ordering::Relaxed);
         let partitions: BTreeSet<Partition> =
             moved.elements().iter().filter_map(|moved| Partition::try_from(moved.partition()).ok()).collect();
         let settled = if kind == RDKafkaRespErr::RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS {
@@ -297,7 +304,7 @@ impl GroupListener {
         }
         if out_of_contact {
             warn!(target: LOG_TARGET, "lost contact with the writers' consumer group; keeping its last assignment");
-        } else if !self.leaving.load(Ordering::Relaxed) {
+        } else if !self.is_leaving.load(Ordering::Relaxed) {
             let left = self.suggest.borrow().difference(partitions).copied().collect();
             self.suggest(left);
         }

@@ -28,7 +28,7 @@ use rdkafka::message::Message as _;
 use rdkafka::producer::{BaseProducer, BaseRecord, DeliveryResult, ProducerContext};
 use tracing::error;
 
-use self::backlog::{Backlog, Message, Reports};
+use self::backlog::{Backlog, Message, PendingReports};
 use super::health::BrokerHealth;
 use super::{KafkaConfig, KafkaConfigError, kafka_partition};
 use crate::record::{Offset, Record};
@@ -42,7 +42,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The producer settings that the fencing protocol requires.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
-    let mut client = config.client();
+    let mut client = config.base_client_config();
     client
         .set("acks", "all")
         .set("enable.idempotence", "true")
@@ -60,26 +60,28 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 pub(super) struct PartitionProducer {
     /// The generation of the TLS certificates that the producer was created with.
     certificate_generation: u64,
-    producer: Option<Arc<BaseProducer<Deliveries>>>,
-    shared: Arc<Shared>,
-    poller: Option<JoinHandle<()>>,
+    producer: Option<Arc<BaseProducer<DeliveryListener>>>,
+    shared: Arc<SharedProducerState>,
+    poller_thread: Option<JoinHandle<()>>,
 }
 
 impl PartitionProducer {
     /// Creates the producer and starts its poller thread. It connects automatically.
     pub(super) fn start(config: &KafkaConfig, contact: BrokerHealth) -> Result<Self, KafkaConfigError> {
-        let shared = Arc::new(Shared { topic: config.topic.clone(), ..Shared::default() });
-        let context = Deliveries { contact, shared: Arc::clone(&shared) };
+        let shared =
+            Arc::new(SharedProducerState { topic: config.topic.clone(), ..SharedProducerState::default() });
+        let context = DeliveryListener { broker_health: contact, shared: Arc::clone(&shared) };
         let certificates = config.security.certificate_generation();
-        let producer: Arc<BaseProducer<Deliveries>> = config.create_client(&self::config(config), context)?;
+        let producer: Arc<BaseProducer<DeliveryListener>> =
+            config.create_client(&self::config(config), context)?;
         shared.producer.get_or_init(|| Arc::downgrade(&producer));
         let (polled, state, timeout) = (Arc::clone(&producer), Arc::clone(&shared), config.message_timeout);
         let poller = std::thread::Builder::new().name("usher-poller".to_owned()).spawn(move || {
-            while !state.stopping.load(Ordering::Relaxed) {
+            while !state.is_stopping.load(Ordering::Relaxed) {
                 polled.poll(POLL_INTERVAL);
                 // As in librdkafka, zero means no timeout.
                 if !timeout.is_zero() {
-                    state.expire(timeout);
+                    state.expire_records(timeout);
                 }
             }
         });
@@ -88,26 +90,32 @@ impl PartitionProducer {
             certificate_generation: certificates,
             producer: Some(producer),
             shared,
-            poller: Some(poller),
+            poller_thread: Some(poller),
         })
     }
 
     /// Whether the producer must be replaced: either its idempotent session failed fatally, or the
     /// certificates changed and it has no record in flight that a new producer could overtake.
     pub(super) fn needs_replacement(&self, certificates: u64) -> bool {
-        let idle = || self.shared.backlogs.lock().values().all(|backlog| backlog.records() == 0);
-        self.shared.failed.load(Ordering::Relaxed) || (self.certificate_generation != certificates && idle())
+        let idle = || self.shared.backlogs.lock().values().all(|backlog| backlog.record_count() == 0);
+        self.shared.has_fatal_error.load(Ordering::Relaxed)
+            || (self.certificate_generation != certificates && idle())
     }
 
     /// Queues `records` in order, and returns reports for those that are refused immediately. No record after
     /// the first refused one is sent.
-    pub(super) fn send(&self, partition: Partition, records: Vec<Record>, sink: &ReportSink) -> Reports {
+    pub(super) fn send(
+        &self,
+        partition: Partition,
+        records: Vec<Record>,
+        sink: &ReportSink,
+    ) -> PendingReports {
         let mut messages: Vec<_> = records.into_iter().map(Message::new).collect();
-        let (mut backlogs, mut reports) = (self.shared.backlogs.lock(), Reports::default());
-        let refused = messages.split_off(count_fitting(&messages, &backlogs));
+        let (mut backlogs, mut reports) = (self.shared.backlogs.lock(), PendingReports::default());
+        let refused = messages.split_off(count_fitting_messages(&messages, &backlogs));
         let backlog = backlogs.entry(partition).or_insert_with(|| Backlog::new(partition));
         backlog.push(messages, sink, Instant::now());
-        self.shared.dispatch(partition, backlog, &mut reports);
+        self.shared.send_next_batch(partition, backlog, &mut reports);
         for message in refused {
             let error = AppendError::Retryable("the producer's queue is full".to_owned());
             reports.add(sink, partition, message.record.stamp(), Err(error));
@@ -117,11 +125,11 @@ impl PartitionProducer {
 }
 
 /// How many of `messages` fit into the producer's queue.
-fn count_fitting(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) -> usize {
-    let records: usize = backlogs.values().map(Backlog::records).sum();
+fn count_fitting_messages(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) -> usize {
+    let records: usize = backlogs.values().map(Backlog::record_count).sum();
     let mut bytes: usize = backlogs.values().map(Backlog::queued_bytes).sum();
     let fits = |message: &&Message| {
-        bytes += message.bytes();
+        bytes += message.estimated_bytes();
         bytes <= MAX_QUEUED_BYTES
     };
     messages.iter().take(MAX_QUEUED_RECORDS.saturating_sub(records)).take_while(fits).count()
@@ -130,30 +138,30 @@ fn count_fitting(messages: &[Message], backlogs: &BTreeMap<Partition, Backlog>) 
 impl Drop for PartitionProducer {
     /// Abandons in-flight records. Each is still reported.
     fn drop(&mut self) {
-        self.shared.stopping.store(true, Ordering::Relaxed);
-        if self.poller.take().is_some_and(|poller| poller.join().is_err()) {
+        self.shared.is_stopping.store(true, Ordering::Relaxed);
+        if self.poller_thread.take().is_some_and(|poller| poller.join().is_err()) {
             error!("the Kafka producer's thread had panicked");
         }
         // Dropping the last handle purges librdkafka's queue and reports the purged records.
         drop(self.producer.take());
-        self.shared.expire(Duration::ZERO);
+        self.shared.expire_records(Duration::ZERO);
     }
 }
 
 /// The state shared between appending threads and the poller.
 #[derive(Default)]
-struct Shared {
+struct SharedProducerState {
     topic: String,
     /// Weak, because the producer's context owns this struct.
-    producer: OnceLock<Weak<BaseProducer<Deliveries>>>,
+    producer: OnceLock<Weak<BaseProducer<DeliveryListener>>>,
     backlogs: Mutex<BTreeMap<Partition, Backlog>>,
-    stopping: AtomicBool,
-    failed: AtomicBool,
+    is_stopping: AtomicBool,
+    has_fatal_error: AtomicBool,
 }
 
-impl Shared {
+impl SharedProducerState {
     /// Hands librdkafka the partition's next batch, if it has returned the last.
-    fn dispatch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut Reports) {
+    fn send_next_batch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut PendingReports) {
         let producer = self.producer.get().and_then(Weak::upgrade);
         backlog.dispatch(reports, |index, Message { record, headers }| {
             let closed = || AppendError::Retryable("the producer was closed".to_owned());
@@ -168,25 +176,25 @@ impl Shared {
             };
             producer.as_ref().ok_or_else(closed)?.send(message).map_err(|(error, _)| {
                 if error.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
-                    self.failed.store(true, Ordering::Relaxed);
+                    self.has_fatal_error.store(true, Ordering::Relaxed);
                 }
                 enqueue_error(&error)
             })
         });
     }
 
-    fn settle(&self, partition: Partition, index: usize, outcome: Result<Offset, AppendError>) {
-        let mut reports = Reports::default();
+    fn record_outcome(&self, partition: Partition, index: usize, outcome: Result<Offset, AppendError>) {
+        let mut reports = PendingReports::default();
         if let Some(backlog) = self.backlogs.lock().get_mut(&partition)
-            && backlog.settle(index, outcome, &mut reports)
+            && backlog.record_outcome(index, outcome, &mut reports)
         {
-            self.dispatch(partition, backlog, &mut reports);
+            self.send_next_batch(partition, backlog, &mut reports);
         }
         reports.deliver();
     }
 
-    fn expire(&self, timeout: Duration) {
-        let mut reports = Reports::default();
+    fn expire_records(&self, timeout: Duration) {
+        let mut reports = PendingReports::default();
         for backlog in self.backlogs.lock().values_mut() {
             backlog.expire(Instant::now(), timeout, &mut reports);
         }
@@ -195,44 +203,44 @@ impl Shared {
 }
 
 /// Receives delivery reports from librdkafka.
-struct Deliveries {
-    contact: BrokerHealth,
-    shared: Arc<Shared>,
+struct DeliveryListener {
+    broker_health: BrokerHealth,
+    shared: Arc<SharedProducerState>,
 }
 
-impl ClientContext for Deliveries {
+impl ClientContext for DeliveryListener {
     const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
 
     fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
-        self.contact.generate_oauth_token(config)
+        self.broker_health.generate_oauth_token(config)
     }
 
     fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
-        self.contact.log(level, facility, line);
+        self.broker_health.log(level, facility, line);
     }
 
     fn error(&self, error: KafkaError, reason: &str) {
         if error.rdkafka_error_code() == Some(RDKafkaErrorCode::Fatal) {
-            self.shared.failed.store(true, Ordering::Relaxed);
+            self.shared.has_fatal_error.store(true, Ordering::Relaxed);
         }
-        self.contact.error(error, reason);
+        self.broker_health.error(error, reason);
     }
 }
 
-impl ProducerContext for Deliveries {
+impl ProducerContext for DeliveryListener {
     /// The record's index in its partition's batch.
     type DeliveryOpaque = usize;
 
     fn delivery(&self, result: &DeliveryResult<'_>, index: usize) {
         let (message, outcome) = match result {
             Ok(message) => {
-                self.contact.mark_reachable();
+                self.broker_health.mark_reachable();
                 (message, delivered_offset(message.offset()))
             }
             Err((error, message)) => (message, Err(delivery_error(error))),
         };
         let partition = Partition::try_from(message.partition()).unwrap_or(Partition::MAX);
-        self.shared.settle(partition, index, outcome);
+        self.shared.record_outcome(partition, index, outcome);
     }
 }
 

@@ -20,7 +20,7 @@ use async_trait::async_trait;
 use rdkafka::ClientConfig;
 use tokio::sync::oneshot;
 
-use self::dispatcher::{Handle, Request, Response};
+use self::dispatcher::{DispatcherHandle, Request, Response};
 use super::KafkaConfig;
 use super::health::{self, BrokerHealth};
 use crate::record::{Offset, StoredRecord};
@@ -33,7 +33,7 @@ const TOKEN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The settings of a consumer whose partitions are assigned manually.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
-    let mut client = config.client();
+    let mut client = config.base_client_config();
     client
         // librdkafka requires a group id even for manual assignment. The group is never joined and nothing is
         // committed.
@@ -58,13 +58,13 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 /// The state shared by all readers of one log. Connects on the first read.
 pub(super) struct Readers {
     config: Arc<KafkaConfig>,
-    contact: BrokerHealth,
-    dispatcher: OnceLock<Handle>,
+    broker_health: BrokerHealth,
+    dispatcher: OnceLock<DispatcherHandle>,
 }
 
 impl Readers {
     pub(super) fn new(config: Arc<KafkaConfig>, contact: BrokerHealth) -> Arc<Self> {
-        Arc::new(Self { config, contact, dispatcher: OnceLock::new() })
+        Arc::new(Self { config, broker_health: contact, dispatcher: OnceLock::new() })
     }
 
     pub(super) fn read(self: &Arc<Self>, partition: Partition, from: Offset) -> Box<dyn LogReader> {
@@ -73,18 +73,18 @@ impl Readers {
             shared,
             partition,
             created_at: Instant::now(),
-            next: from,
-            pending: None,
-            fetched,
+            next_offset: from,
+            pending_response: None,
+            fetched_records: fetched,
         })
     }
 
-    async fn dispatcher(&self) -> Result<&Handle, ReadError> {
+    async fn dispatcher(&self) -> Result<&DispatcherHandle, ReadError> {
         if let Some(running) = self.dispatcher.get() {
             return Ok(running);
         }
         self.config.security.wait_for_token(TOKEN_TIMEOUT).await;
-        let started = Handle::start(Arc::clone(&self.config), self.contact.clone())
+        let started = DispatcherHandle::start(Arc::clone(&self.config), self.broker_health.clone())
             .map_err(|error| ReadError::Retryable(format!("cannot start the reader thread: {error}")))?;
         Ok(self.dispatcher.get_or_init(|| started))
     }
@@ -103,25 +103,25 @@ struct KafkaReader {
     partition: Partition,
     created_at: Instant,
     /// The offset after the last record that was fetched.
-    next: Offset,
+    next_offset: Offset,
     /// The outstanding request. It survives a cancelled call, so that the next call gets the response.
-    pending: Option<oneshot::Receiver<Response>>,
-    fetched: std::vec::IntoIter<StoredRecord>,
+    pending_response: Option<oneshot::Receiver<Response>>,
+    fetched_records: std::vec::IntoIter<StoredRecord>,
 }
 
 impl KafkaReader {
     async fn fetch(&mut self) -> Response {
-        let pending = match &mut self.pending {
+        let pending = match &mut self.pending_response {
             Some(pending) => pending,
             none => {
                 let (reply, response) = oneshot::channel();
-                let request = Request { offset: self.next, since: self.created_at, reply };
+                let request = Request { offset: self.next_offset, reader_created_at: self.created_at, reply };
                 self.shared.dispatcher().await?.send(self.partition, request);
                 none.insert(response)
             }
         };
         let response = pending.await;
-        self.pending = None;
+        self.pending_response = None;
         response.unwrap_or_else(|_| Err(ReadError::Retryable("the reader thread has ended".to_owned())))
     }
 }
@@ -130,11 +130,11 @@ impl KafkaReader {
 impl LogReader for KafkaReader {
     async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
         self.shared.config.check_partition(self.partition)?;
-        if self.fetched.as_slice().is_empty() {
+        if self.fetched_records.as_slice().is_empty() {
             let records = self.fetch().await?;
-            self.next = records.last().map_or(self.next, |last| last.offset + 1);
-            self.fetched = records.into_iter();
+            self.next_offset = records.last().map_or(self.next_offset, |last| last.offset + 1);
+            self.fetched_records = records.into_iter();
         }
-        Ok(self.fetched.by_ref().take(MAX_BATCH_RECORDS).collect())
+        Ok(self.fetched_records.by_ref().take(MAX_BATCH_RECORDS).collect())
     }
 }

@@ -41,11 +41,11 @@ fn diagnose_disconnect(protocol: &str, message: &str) -> Option<&'static str> {
 }
 
 /// The settings to check when a login is refused.
-const LOGIN_SETTINGS: &str = "`kafka.username` and `password`, or the token's client";
+const LOGIN_SETTINGS_HINT: &str = "`kafka.username` and `password`, or the token's client";
 
 /// Explains librdkafka's `reason`, prefixed with the broker's address. `None` if the broker is simply down or
 /// the cause is not recognised.
-pub(super) fn diagnose(reason: &str) -> Option<String> {
+pub(super) fn diagnose_connection_error(reason: &str) -> Option<String> {
     // librdkafka's log lines start with the thread name.
     let reason = reason
         .split_once("]: ")
@@ -63,7 +63,7 @@ pub(super) fn diagnose(reason: &str) -> Option<String> {
         format!("the broker does not support this SASL mechanism (`kafka.mechanism`), only {mechanisms}")
     } else if let Some((_, why)) = message.split_once("SASL authentication error: ") {
         let why = why.split(" (after ").next().unwrap_or(why);
-        format!("the broker refuses the login ({LOGIN_SETTINGS}): {why}")
+        format!("the broker refuses the login ({LOGIN_SETTINGS_HINT}): {why}")
     } else {
         let known = KNOWN_ERRORS.iter().find(|(fragment, _)| message.contains(fragment));
         known.map(|(_, meaning)| *meaning).or_else(|| diagnose_disconnect(protocol, message))?.to_owned()
@@ -103,19 +103,24 @@ mod tests {
                 "only SCRAM-SHA-256,SCRAM-SHA-512",
             ),
         ] {
-            let plain = diagnose(reason).unwrap();
+            let plain = diagnose_connection_error(reason).unwrap();
             assert!(
                 plain.starts_with(&format!("{address}: the broker ")) && plain.contains(expected),
                 "{plain}"
             );
         }
         let cut_off = |ms: u32| {
-            diagnose(&format!(
+            diagnose_connection_error(&format!(
                 "ssl://a:1/1: Disconnected: SSL connection closed by peer (after {ms}ms in state UP)"
             ))
         };
         assert!(cut_off(3).unwrap().contains("set `kafka.mechanism`"));
         assert_eq!(cut_off(60_000), None, "nobody had anything to say for a while");
-        assert_eq!(diagnose("broker:9092/1: Connect to ipv4#10.0.0.1:9092 failed: Connection refused"), None);
+        assert_eq!(
+            diagnose_connection_error(
+                "broker:9092/1: Connect to ipv4#10.0.0.1:9092 failed: Connection refused"
+            ),
+            None
+        );
     }
 }

@@ -71,16 +71,16 @@ pub struct Token {
 }
 
 /// Passes new credentials to one client. Returns false if the client has been dropped.
-type CredentialUpdater = Box<dyn Fn(&State) -> bool + Send>;
+type CredentialUpdater = Box<dyn Fn(&CredentialState) -> bool + Send>;
 
 /// The shared TLS and authentication state of a log's clients. Cheap to clone.
 #[derive(Clone, Default)]
-pub struct Security(Arc<Shared>);
+pub struct Security(Arc<SharedSecurityState>);
 
 #[derive(Default)]
-struct Shared {
-    state: Mutex<State>,
-    updaters: Mutex<Vec<CredentialUpdater>>,
+struct SharedSecurityState {
+    state: Mutex<CredentialState>,
+    credential_updaters: Mutex<Vec<CredentialUpdater>>,
     /// Incremented when the certificates change. A client keeps the certificates that it was created with.
     certificate_generation: AtomicU64,
     /// Notified when a token or a token error is set.
@@ -90,7 +90,7 @@ struct Shared {
 
 /// The current credentials.
 #[derive(Default)]
-pub(super) struct State {
+pub(super) struct CredentialState {
     access: Access,
     token: Option<Token>,
     /// Why the last token fetch failed.
@@ -106,8 +106,12 @@ impl fmt::Debug for Security {
 impl Security {
     /// Starts with `access`. `when_refused` is called, possibly often, when brokers reject the credentials.
     pub fn new(access: Access, when_refused: impl Fn() + Send + Sync + 'static) -> Self {
-        let state = Mutex::new(State { access, ..State::default() });
-        Self(Arc::new(Shared { state, on_rejected: Some(Box::new(when_refused)), ..Shared::default() }))
+        let state = Mutex::new(CredentialState { access, ..CredentialState::default() });
+        Self(Arc::new(SharedSecurityState {
+            state,
+            on_rejected: Some(Box::new(when_refused)),
+            ..SharedSecurityState::default()
+        }))
     }
 
     /// Replaces the credentials for new connections. Existing connections stay open.
@@ -138,7 +142,7 @@ impl Security {
         let waiting = async {
             loop {
                 let shown = self.0.token_changed.notified();
-                if self.state().is_token_settled() {
+                if self.state().is_token_wait_over() {
                     return;
                 }
                 shown.await;
@@ -165,13 +169,13 @@ impl Security {
         Ok(self.state().valid_token()?)
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn state(&self) -> MutexGuard<'_, CredentialState> {
         self.0.state.lock()
     }
 
     /// Passes the current credentials to all live clients.
     fn update_clients(&self) {
-        let mut followers = self.0.updaters.lock();
+        let mut followers = self.0.credential_updaters.lock();
         let state = self.state();
         followers.retain(|follower| follower(&state));
     }
@@ -185,7 +189,7 @@ impl Security {
             }
             None => false,
         });
-        let mut followers = self.0.updaters.lock();
+        let mut followers = self.0.credential_updaters.lock();
         // The credentials may have changed since the client was created.
         follower(&self.state());
         followers.push(follower);
@@ -206,8 +210,8 @@ impl Tls {
 #[error("no authentication token: {0}")]
 struct NoTokenError(String);
 
-impl State {
-    fn is_token_settled(&self) -> bool {
+impl CredentialState {
+    fn is_token_wait_over(&self) -> bool {
         let is_needed = matches!(self.access.login, Some(Login::Token));
         !is_needed || self.token.is_some() || self.token_error.is_some()
     }
@@ -262,11 +266,11 @@ impl State {
 
 /// A client whose credentials can be replaced while it runs.
 pub(super) trait UpdateCredentials: Send + Sync + 'static {
-    fn update_credentials(&self, state: &State);
+    fn update_credentials(&self, state: &CredentialState);
 }
 
 /// Updates a client's password. Tokens need no push, because clients request them.
-fn update_password<C: ClientContext>(client: &Client<C>, state: &State) {
+fn update_password<C: ClientContext>(client: &Client<C>, state: &CredentialState) {
     if let Some(Login::Password { username, password, .. }) = &state.access.login
         && let Err(fault) = client.sasl_set_credentials(username.expose_secret(), password.expose_secret())
     {
@@ -275,31 +279,31 @@ fn update_password<C: ClientContext>(client: &Client<C>, state: &State) {
 }
 
 impl<C: ConsumerContext + 'static> UpdateCredentials for BaseConsumer<C> {
-    fn update_credentials(&self, state: &State) {
+    fn update_credentials(&self, state: &CredentialState) {
         update_password(self.client(), state);
     }
 }
 
 impl<C: ConsumerContext + 'static> UpdateCredentials for StreamConsumer<C> {
-    fn update_credentials(&self, state: &State) {
+    fn update_credentials(&self, state: &CredentialState) {
         update_password(self.client(), state);
     }
 }
 
 impl<C: ProducerContext + 'static> UpdateCredentials for BaseProducer<C> {
-    fn update_credentials(&self, state: &State) {
+    fn update_credentials(&self, state: &CredentialState) {
         update_password(self.client(), state);
     }
 }
 
 impl<C: ClientContext + 'static> UpdateCredentials for FutureProducer<C> {
-    fn update_credentials(&self, state: &State) {
+    fn update_credentials(&self, state: &CredentialState) {
         update_password(self.client(), state);
     }
 }
 
 impl<C: ClientContext + 'static> UpdateCredentials for AdminClient<C> {
-    fn update_credentials(&self, state: &State) {
+    fn update_credentials(&self, state: &CredentialState) {
         update_password(self.inner(), state);
         if let (Some(Login::Token), Ok(token)) = (&state.access.login, state.valid_token())
             && let Err(fault) = usher_log_token::set_oauth_token(self.inner(), &token)
@@ -327,7 +331,7 @@ impl KafkaConfig {
     }
 
     /// Validates `settings` and the user's options, without needing credentials.
-    pub(super) fn check(&self, settings: &ClientConfig) -> Result<(), KafkaConfigError> {
+    pub(super) fn validate_settings(&self, settings: &ClientConfig) -> Result<(), KafkaConfigError> {
         let mut settings = settings.clone();
         settings.extend(self.user_options());
         settings.create_native_config().map(drop).map_err(|fault| KafkaConfigError::from_kafka(&fault))
@@ -402,7 +406,7 @@ impl KafkaConfigError {
 mod tests {
     use super::*;
 
-    fn password(password: &str) -> Access {
+    fn password_access(password: &str) -> Access {
         let login = Login::Password {
             mechanism: "SCRAM-SHA-512",
             username: "usher".into(),
@@ -423,14 +427,14 @@ mod tests {
         let client = config.with_security(client.set("linger.ms", "0")).unwrap();
         assert_eq!(client.get("linger.ms"), Some("5"));
         config.options = vec![("linger.ms".to_owned(), "a-secret".into())];
-        let fault = config.check(&ClientConfig::new()).unwrap_err().to_string();
+        let fault = config.validate_settings(&ClientConfig::new()).unwrap_err().to_string();
         assert!(fault.contains("linger.ms") && !fault.contains("a-secret"), "{fault}");
     }
 
     #[test]
     fn clients_that_are_made_later_have_the_new_password() {
-        let security = Security::new(password("old"), || {});
-        security.replace(password("new"));
+        let security = Security::new(password_access("old"), || {});
+        security.replace(password_access("new"));
         let client = config(&security).with_security(&ClientConfig::new()).unwrap();
         assert_eq!(client.get("sasl.password"), Some("new"));
         assert_eq!(client.get("security.protocol"), Some("sasl_plaintext"));

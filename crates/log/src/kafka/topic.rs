@@ -9,10 +9,10 @@ use crate::record::MAX_RECORD_BYTES;
 
 /// The values of `max.message.bytes` to ask for, until the brokers accept one.
 /// Amazon MSK Serverless allows 8 MiB.
-pub(super) const MESSAGE_LIMITS: [usize; 3] = [MAX_MESSAGE_BYTES, 8 * 1024 * 1024, MIN_MESSAGE_BYTES];
+pub(super) const MESSAGE_SIZE_LIMITS: [usize; 3] = [MAX_MESSAGE_BYTES, 8 * 1024 * 1024, MIN_MESSAGE_BYTES];
 /// Room in a message for the batch header, the key, and the headers of a record or
 /// of its dead letter.
-const MESSAGE_OVERHEAD: usize = 16 * 1024;
+const MESSAGE_OVERHEAD_BYTES: usize = 16 * 1024;
 
 /// A topic property that the log depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -131,18 +131,18 @@ pub struct TopicInfo {
 impl TopicInfo {
     /// The largest record value that the topic accepts, in bytes.
     pub fn max_record_bytes(&self) -> usize {
-        record_limit(self.max_message_bytes)
+        max_record_bytes_for(self.max_message_bytes)
     }
 }
 
-pub(super) fn record_limit(max_message_bytes: u64) -> usize {
+pub(super) fn max_record_bytes_for(max_message_bytes: u64) -> usize {
     let message = usize::try_from(max_message_bytes).unwrap_or(usize::MAX);
-    message.saturating_sub(MESSAGE_OVERHEAD).min(MAX_RECORD_BYTES)
+    message.saturating_sub(MESSAGE_OVERHEAD_BYTES).min(MAX_RECORD_BYTES)
 }
 
 /// A topic's partitions and replicas, from broker metadata.
 pub(super) struct TopicLayout {
-    pub(super) brokers: u32,
+    pub(super) broker_count: u32,
     pub(super) partitions: u32,
     /// The lowest replication factor of any partition.
     pub(super) replicas: u32,
@@ -154,13 +154,13 @@ pub(super) struct TopicLayout {
 pub(super) struct Settings(pub(super) ConfigResource);
 
 impl Settings {
-    fn text(&self, setting: Setting) -> &str {
+    fn text_value(&self, setting: Setting) -> &str {
         let entry = self.0.get(setting.name());
         entry.and_then(|entry| entry.value.as_deref()).unwrap_or("unknown")
     }
 
-    fn number(&self, setting: Setting) -> i64 {
-        self.text(setting).parse().unwrap_or(0)
+    fn numeric_value(&self, setting: Setting) -> i64 {
+        self.text_value(setting).parse().unwrap_or(0)
     }
 
     /// The settings that are overridden for this topic.
@@ -179,8 +179,8 @@ pub(super) fn topic_info(
     TopicInfo {
         partitions: layout.partitions,
         replicas: layout.replicas,
-        min_insync_replicas: u32::try_from(settings.number(Setting::MinInsyncReplicas)).unwrap_or(0),
-        max_message_bytes: u64::try_from(settings.number(Setting::MaxMessageBytes)).unwrap_or(0),
+        min_insync_replicas: u32::try_from(settings.numeric_value(Setting::MinInsyncReplicas)).unwrap_or(0),
+        max_message_bytes: u64::try_from(settings.numeric_value(Setting::MaxMessageBytes)).unwrap_or(0),
         warnings,
     }
 }
@@ -212,23 +212,24 @@ pub(super) fn find_problems(
         (UncleanLeaderElection, "false", "acknowledged records would be lost"),
         (TimestampType, "LogAppendTime", "a writer compares its clock with the log's"),
     ] {
-        let actual = settings.text(setting);
+        let actual = settings.text_value(setting);
         need(actual == expected, setting, expected, actual, Severity::Refuse, why);
     }
     let minimum = format!("at least {MIN_MESSAGE_BYTES}");
-    let fits = usize::try_from(settings.number(MaxMessageBytes)).is_ok_and(|max| max >= MIN_MESSAGE_BYTES);
-    let actual = settings.text(MaxMessageBytes);
+    let fits =
+        usize::try_from(settings.numeric_value(MaxMessageBytes)).is_ok_and(|max| max >= MIN_MESSAGE_BYTES);
+    let actual = settings.text_value(MaxMessageBytes);
     let why = "the largest timer event would not fit";
     need(fits, MaxMessageBytes, &minimum, actual, Severity::Refuse, why);
-    let (replicas, in_sync) = (i64::from(layout.replicas), settings.number(MinInsyncReplicas));
-    let (actual, count) = (settings.text(MinInsyncReplicas), layout.replicas.to_string());
+    let (replicas, in_sync) = (i64::from(layout.replicas), settings.numeric_value(MinInsyncReplicas));
+    let (actual, count) = (settings.text_value(MinInsyncReplicas), layout.replicas.to_string());
     let why = "losing one broker could lose acknowledged records";
     need(replicas < 3 || in_sync >= 2, MinInsyncReplicas, "at least 2", actual, Severity::Refuse, why);
     need(replicas >= 3, Replicas, "at least 3", &count, Severity::Warn, why);
     let why = "losing one broker stops all writes";
     let spare = replicas < 2 || in_sync < replicas;
     need(spare, MinInsyncReplicas, "fewer than the replicas", actual, Severity::Warn, why);
-    let actual = settings.text(CompressionType);
+    let actual = settings.text_value(CompressionType);
     let why = "the brokers recompress every record";
     need(actual == "producer", CompressionType, "producer", actual, Severity::Warn, why);
     problems

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use rdkafka::consumer::{BaseConsumer, Consumer};
-use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
+use rdkafka::topic_partition_list::{Offset as KafkaOffset, TopicPartitionList};
 use tokio::sync::oneshot;
 
 use super::health::{self, BrokerHealth};
@@ -20,7 +20,7 @@ use crate::Partition;
 /// The timeout of a batch, after which its partitions are looked up one by one.
 const BATCH_TIMEOUT: Duration = Duration::from_secs(1);
 /// The timeout for one partition.
-const TIMEOUT: Duration = Duration::from_secs(5);
+const SINGLE_LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A partition's first offset, and the offset after its last record.
 type OffsetRange = (i64, i64);
@@ -38,13 +38,13 @@ pub(super) enum WatermarkError {
 
 pub(super) struct Watermarks {
     config: Arc<KafkaConfig>,
-    contact: BrokerHealth,
+    broker_health: BrokerHealth,
     client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
-    pending: Mutex<Vec<(Partition, oneshot::Sender<OffsetRange>)>>,
+    pending_lookups: Mutex<Vec<(Partition, oneshot::Sender<OffsetRange>)>>,
     /// Held while a batch is in flight; the next one fills meanwhile.
-    in_flight: Mutex<()>,
+    batch_lock: Mutex<()>,
     /// Partitions to look up individually, because one without a leader fails a whole batch.
-    failing: Mutex<BTreeSet<Partition>>,
+    failing_partitions: Mutex<BTreeSet<Partition>>,
 }
 
 impl Watermarks {
@@ -54,27 +54,34 @@ impl Watermarks {
         client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Arc<Self> {
         let (pending, in_flight, failing) = Default::default();
-        Arc::new(Self { config, contact, client, pending, in_flight, failing })
+        Arc::new(Self {
+            config,
+            broker_health: contact,
+            client,
+            pending_lookups: pending,
+            batch_lock: in_flight,
+            failing_partitions: failing,
+        })
     }
 
     /// Fetches the start and end offsets of `partition`.
     pub(super) async fn fetch(self: &Arc<Self>, partition: Partition) -> Result<OffsetRange, WatermarkError> {
-        let is_failing = self.failing.lock().contains(&partition);
+        let is_failing = self.failing_partitions.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
             return Ok(marks);
         }
-        self.failing.lock().insert(partition);
+        self.failing_partitions.lock().insert(partition);
         let this = Arc::clone(self);
         let fetched = tokio::task::spawn_blocking(move || this.fetch_one(partition)).await;
         let marks = fetched??;
-        self.failing.lock().remove(&partition);
+        self.failing_partitions.lock().remove(&partition);
         Ok(marks)
     }
 
     /// Adds `partition` to the next batch. The sender is dropped if that fails.
     fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<OffsetRange> {
         let (reply, response) = oneshot::channel();
-        let mut pending = self.pending.lock();
+        let mut pending = self.pending_lookups.lock();
         pending.push((partition, reply));
         if pending.len() == 1 {
             let this = Arc::clone(self);
@@ -84,7 +91,8 @@ impl Watermarks {
     }
 
     fn client(&self) -> Result<Arc<BaseConsumer<BrokerHealth>>, WatermarkError> {
-        let make = || self.config.create_client(&self.config.metadata_client(), self.contact.clone());
+        let make =
+            || self.config.create_client(&self.config.metadata_client_config(), self.broker_health.clone());
         let client = self.client.get(&self.config.security, make)?;
         // The client may need a token before it can send requests.
         health::drain_events(&client);
@@ -92,13 +100,13 @@ impl Watermarks {
     }
 
     fn fetch_batch(&self) {
-        let _in_flight = self.in_flight.lock();
+        let _in_flight = self.batch_lock.lock();
         let client = self.client();
-        let batch = std::mem::take(&mut *self.pending.lock());
+        let batch = std::mem::take(&mut *self.pending_lookups.lock());
         let Ok(client) = client else { return };
         let partitions = batch.iter().map(|(partition, _)| kafka_partition(*partition)).collect();
-        let Some(lows) = self.list_offsets(&client, &partitions, At::Beginning) else { return };
-        let Some(highs) = self.list_offsets(&client, &partitions, At::End) else { return };
+        let Some(lows) = self.list_offsets(&client, &partitions, KafkaOffset::Beginning) else { return };
+        let Some(highs) = self.list_offsets(&client, &partitions, KafkaOffset::End) else { return };
         for (partition, reply) in batch {
             if let Some((low, high)) =
                 lows.get(&kafka_partition(partition)).zip(highs.get(&kafka_partition(partition)))
@@ -113,7 +121,7 @@ impl Watermarks {
         &self,
         client: &BaseConsumer<BrokerHealth>,
         partitions: &BTreeSet<i32>,
-        which: At,
+        which: KafkaOffset,
     ) -> Option<BTreeMap<i32, i64>> {
         let mut list = TopicPartitionList::with_capacity(partitions.len());
         for partition in partitions {
@@ -121,7 +129,7 @@ impl Watermarks {
         }
         let list = client.offsets_for_times(list, BATCH_TIMEOUT).ok()?;
         let found = list.elements().into_iter().filter_map(|entry| match (entry.error(), entry.offset()) {
-            (Ok(()), At::Offset(offset)) => Some((entry.partition(), offset)),
+            (Ok(()), KafkaOffset::Offset(offset)) => Some((entry.partition(), offset)),
             _ => None,
         });
         Some(found.collect())
@@ -129,11 +137,11 @@ impl Watermarks {
 
     fn fetch_one(&self, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let (client, topic) = (self.client()?, &self.config.topic);
-        client.fetch_watermarks(topic, kafka_partition(partition), TIMEOUT).map_err(|error| {
+        client.fetch_watermarks(topic, kafka_partition(partition), SINGLE_LOOKUP_TIMEOUT).map_err(|error| {
             // Refresh the metadata. Otherwise librdkafka keeps querying a dead leader for up to five minutes.
-            drop(client.fetch_metadata(Some(topic), TIMEOUT));
+            drop(client.fetch_metadata(Some(topic), SINGLE_LOOKUP_TIMEOUT));
             health::drain_events(&client);
-            WatermarkError::Broker(self.contact.explain(&error))
+            WatermarkError::Broker(self.broker_health.explain_error(&error))
         })
     }
 }

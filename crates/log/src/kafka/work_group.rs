@@ -23,7 +23,7 @@ use super::{KafkaConfig, KafkaConfigError, owner_group};
 use crate::Partition;
 
 /// A member that stops polling is expelled after its session timeout plus this.
-const POLL_GRACE: Duration = Duration::from_secs(10);
+const POLL_GRACE_PERIOD: Duration = Duration::from_secs(10);
 
 /// A member's partition assignment.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub enum Assignment {
 /// Membership of the group. Dropping it leaves the group.
 pub struct WorkGroup {
     /// `None` only during `drop`.
-    consumer: Option<Arc<StreamConsumer<Listener>>>,
+    consumer: Option<Arc<StreamConsumer<RebalanceListener>>>,
     assignment: watch::Receiver<Assignment>,
 }
 
@@ -50,10 +50,11 @@ impl WorkGroup {
         settings
             .set("group.id", group)
             .set("partition.assignment.strategy", "roundrobin")
-            .set("max.poll.interval.ms", (config.owners_session + POLL_GRACE).as_millis().to_string());
+            .set("max.poll.interval.ms", (config.owners_session + POLL_GRACE_PERIOD).as_millis().to_string());
         let (sender, assignment) = watch::channel(Assignment::Unknown);
-        let listener = Listener { contact: BrokerHealth::new(&config.security), assignment: sender };
-        let consumer: Arc<StreamConsumer<Listener>> = config.create_client(&settings, listener)?;
+        let listener =
+            RebalanceListener { broker_health: BrokerHealth::new(&config.security), assignment: sender };
+        let consumer: Arc<StreamConsumer<RebalanceListener>> = config.create_client(&settings, listener)?;
         consumer.subscribe(&[&config.topic]).map_err(|error| KafkaConfigError::from_kafka(&error))?;
         Ok(Self { consumer: Some(consumer), assignment })
     }
@@ -78,32 +79,32 @@ impl Drop for WorkGroup {
     }
 }
 
-struct Listener {
-    contact: BrokerHealth,
+struct RebalanceListener {
+    broker_health: BrokerHealth,
     assignment: watch::Sender<Assignment>,
 }
 
-impl ClientContext for Listener {
+impl ClientContext for RebalanceListener {
     const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
 
     fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
-        self.contact.generate_oauth_token(config)
+        self.broker_health.generate_oauth_token(config)
     }
 
     fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
-        self.contact.log(level, facility, line);
+        self.broker_health.log(level, facility, line);
     }
 
     fn error(&self, error: KafkaError, reason: &str) {
         if error.rdkafka_error_code() == Some(RDKafkaErrorCode::GroupAuthorizationFailed) {
             self.assignment.send_replace(Assignment::Denied);
         } else {
-            self.contact.error(error, reason);
+            self.broker_health.error(error, reason);
         }
     }
 }
 
-impl ConsumerContext for Listener {
+impl ConsumerContext for RebalanceListener {
     fn rebalance(&self, consumer: &BaseConsumer<Self>, kind: RDKafkaRespErr, list: &mut TopicPartitionList) {
         let acknowledged = if kind == RDKafkaRespErr::RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS {
             let entries = list.elements();

@@ -35,18 +35,18 @@ impl Default for WriterRules {
 
 /// The stage of a tenure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-enum Phase {
+enum TenurePhase {
     /// No takeover has been attempted; the instance only follows the log.
     #[default]
     Idle,
     /// The takeover has been sent but not acknowledged.
     TakingOver,
     /// The takeover is stored at offset `epoch`, and the records before it are being replayed.
-    Folding,
+    Replaying,
     /// The writer decides commands and appends their records.
     Serving,
     /// The tenure has ended permanently.
-    Over,
+    Ended,
 }
 
 /// What a delivery report changed.
@@ -72,7 +72,7 @@ pub enum Progress {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct TenureState {
     rules: WriterRules,
-    phase: Phase,
+    phase: TenurePhase,
     /// The takeover's random nonce.
     nonce: u64,
     /// The takeover's offset.
@@ -97,23 +97,25 @@ impl TenureState {
     /// Starts a takeover attempt with a fresh random nonce. Returns the token of the takeover record, which
     /// must be sent alone.
     pub fn take_over(&mut self, nonce: u64) -> FencingToken {
-        *self = Self { phase: Phase::TakingOver, nonce, ..Self::with_rules(self.rules) };
+        *self = Self { phase: TenurePhase::TakingOver, nonce, ..Self::with_rules(self.rules) };
         FencingToken { tenure: nonce, n: 0 }
     }
 
     /// Handles the report for one of this writer's records: its durable offset, or a failure.
     pub fn on_report(&mut self, tenure: u64, n: u64, outcome: Result<Offset, ()>) -> Progress {
         let own = if n == 0 { self.nonce } else { self.tenure() };
-        if tenure != own || matches!(self.phase, Phase::Idle | Phase::Over) {
+        if tenure != own || matches!(self.phase, TenurePhase::Idle | TenurePhase::Ended) {
             return Progress::Ignored;
         }
         match (self.phase, n, outcome) {
-            (Phase::TakingOver, 0, Ok(offset)) => {
-                self.phase = Phase::Folding;
+            (TenurePhase::TakingOver, 0, Ok(offset)) => {
+                self.phase = TenurePhase::Replaying;
                 self.epoch = offset;
                 Progress::TakenOver { offset }
             }
-            (Phase::Serving, 1.., Ok(offset)) if self.is_at_expected_offset(n, offset) => self.confirm(n),
+            (TenurePhase::Serving, 1.., Ok(offset)) if self.is_at_expected_offset(n, offset) => {
+                self.confirm(n)
+            }
             _ => self.fail(),
         }
     }
@@ -145,7 +147,7 @@ impl TenureState {
         if !self.rules.latch {
             return Progress::Ignored;
         }
-        self.phase = Phase::Over;
+        self.phase = TenurePhase::Ended;
         Progress::Over
     }
 
@@ -155,28 +157,28 @@ impl TenureState {
     /// The attempt ends if the takeover is not at its reported offset, because all of the tenure's offsets
     /// are derived from it.
     pub fn on_folded(&mut self, position: Offset, cursor: &Cursor) -> bool {
-        if self.phase != Phase::Folding || (self.rules.fold_first && position <= self.epoch) {
+        if self.phase != TenurePhase::Replaying || (self.rules.fold_first && position <= self.epoch) {
             return false;
         }
         let own = cursor.tenure == self.tenure() && cursor.n == 0 && cursor.open;
         if self.rules.fold_first && !own {
-            self.phase = Phase::Over;
+            self.phase = TenurePhase::Ended;
             return false;
         }
-        self.phase = Phase::Serving;
+        self.phase = TenurePhase::Serving;
         true
     }
 
     /// Ends the tenure, because another writer took over or the partition is being handed over.
     pub fn end(&mut self) {
-        if self.phase != Phase::Idle {
-            self.phase = Phase::Over;
+        if self.phase != TenurePhase::Idle {
+            self.phase = TenurePhase::Ended;
         }
     }
 
     /// Allocates the next record's fencing token. `None` unless serving.
     pub fn next_token(&mut self) -> Option<FencingToken> {
-        if self.phase != Phase::Serving {
+        if self.phase != TenurePhase::Serving {
             return None;
         }
         self.sent += 1;
@@ -185,12 +187,12 @@ impl TenureState {
 
     /// Whether commands may be decided.
     pub fn is_serving(&self) -> bool {
-        self.phase == Phase::Serving
+        self.phase == TenurePhase::Serving
     }
 
     /// Whether a takeover is in progress or the writer is serving.
     pub fn is_active(&self) -> bool {
-        matches!(self.phase, Phase::TakingOver | Phase::Folding | Phase::Serving)
+        matches!(self.phase, TenurePhase::TakingOver | TenurePhase::Replaying | TenurePhase::Serving)
     }
 
     /// The number of fencing tokens allocated since the takeover.
@@ -215,7 +217,7 @@ impl TenureState {
 
     /// The takeover's offset, once it is known and while the tenure lasts.
     pub fn epoch(&self) -> Option<Offset> {
-        matches!(self.phase, Phase::Folding | Phase::Serving).then_some(self.epoch)
+        matches!(self.phase, TenurePhase::Replaying | TenurePhase::Serving).then_some(self.epoch)
     }
 }
 
@@ -224,75 +226,82 @@ mod tests {
     use super::*;
 
     /// The offset of the takeover with nonce 7 in these tests.
-    const EPOCH: Offset = 10;
+    const TAKEOVER_OFFSET: Offset = 10;
 
     /// That takeover's tenure id: its nonce plus its offset.
-    const TENURE: u64 = 17;
+    const TENURE_ID: u64 = 17;
 
     /// The cursor of a follower that has just read a takeover.
-    fn after_takeover(nonce: u64, offset: Offset) -> Cursor {
+    fn cursor_after_takeover(nonce: u64, offset: Offset) -> Cursor {
         Cursor { tenure: tenure::tenure_id(nonce, offset), n: 0, open: true, ..Cursor::default() }
     }
 
-    fn taken_over() -> TenureState {
+    fn state_after_takeover() -> TenureState {
         let mut state = TenureState::new();
         state.take_over(7);
-        assert_eq!(state.on_report(7, 0, Ok(EPOCH)), Progress::TakenOver { offset: EPOCH });
+        assert_eq!(
+            state.on_report(7, 0, Ok(TAKEOVER_OFFSET)),
+            Progress::TakenOver { offset: TAKEOVER_OFFSET }
+        );
         state
     }
 
     /// A serving writer that has sent `sent` records, expected at offsets 11, 12 and so on.
-    fn serving(sent: u64) -> TenureState {
-        let mut state = taken_over();
-        assert!(state.on_folded(EPOCH + 1, &after_takeover(7, EPOCH)));
+    fn serving_state(sent: u64) -> TenureState {
+        let mut state = state_after_takeover();
+        assert!(state.on_folded(TAKEOVER_OFFSET + 1, &cursor_after_takeover(7, TAKEOVER_OFFSET)));
         for n in 1..=sent {
-            assert_eq!(state.next_token(), Some(FencingToken { tenure: TENURE, n }));
+            assert_eq!(state.next_token(), Some(FencingToken { tenure: TENURE_ID, n }));
         }
         state
     }
 
     #[test]
     fn a_record_is_confirmed_only_with_every_earlier_one() {
-        let mut state = serving(3);
-        assert_eq!(state.on_report(TENURE, 2, Ok(12)), Progress::Confirmed { through: 0 });
-        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Confirmed { through: 2 });
-        assert_eq!(state.on_report(TENURE, 3, Ok(13)), Progress::Confirmed { through: 3 });
+        let mut state = serving_state(3);
+        assert_eq!(state.on_report(TENURE_ID, 2, Ok(12)), Progress::Confirmed { through: 0 });
+        assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Confirmed { through: 2 });
+        assert_eq!(state.on_report(TENURE_ID, 3, Ok(13)), Progress::Confirmed { through: 3 });
     }
 
     #[test]
     fn an_acknowledgement_at_an_unexpected_offset_ends_the_tenure() {
         for wrong_offset in [0, 1, 10, 12, u64::MAX] {
-            let mut state = serving(2);
-            assert_eq!(state.on_report(TENURE, 1, Ok(wrong_offset)), Progress::Over);
-            assert_eq!(state.on_report(TENURE, 2, Ok(12)), Progress::Ignored, "nothing counts after the end");
+            let mut state = serving_state(2);
+            assert_eq!(state.on_report(TENURE_ID, 1, Ok(wrong_offset)), Progress::Over);
+            assert_eq!(
+                state.on_report(TENURE_ID, 2, Ok(12)),
+                Progress::Ignored,
+                "nothing counts after the end"
+            );
             assert_eq!((state.next_token(), state.confirmed()), (None, 0));
         }
     }
 
     #[test]
     fn an_unknown_outcome_ends_the_tenure_and_keeps_what_was_confirmed() {
-        let mut state = serving(3);
-        state.on_report(TENURE, 1, Ok(11));
-        assert_eq!(state.on_report(TENURE, 2, Err(())), Progress::Over);
-        assert_eq!(state.on_report(TENURE, 3, Ok(13)), Progress::Ignored);
+        let mut state = serving_state(3);
+        state.on_report(TENURE_ID, 1, Ok(11));
+        assert_eq!(state.on_report(TENURE_ID, 2, Err(())), Progress::Over);
+        assert_eq!(state.on_report(TENURE_ID, 3, Ok(13)), Progress::Ignored);
         assert_eq!((state.confirmed(), state.is_serving()), (1, false));
     }
 
     #[test]
     fn a_duplicate_report_or_one_for_an_unsent_record_ends_the_tenure() {
-        let mut state = serving(2);
-        state.on_report(TENURE, 1, Ok(11));
-        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Over);
-        assert_eq!(serving(2).on_report(TENURE, 3, Ok(13)), Progress::Over);
-        assert_eq!(serving(2).on_report(7, 0, Ok(10)), Progress::Over);
+        let mut state = serving_state(2);
+        state.on_report(TENURE_ID, 1, Ok(11));
+        assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Over);
+        assert_eq!(serving_state(2).on_report(TENURE_ID, 3, Ok(13)), Progress::Over);
+        assert_eq!(serving_state(2).on_report(7, 0, Ok(10)), Progress::Over);
     }
 
     #[test]
     fn reports_of_another_tenure_change_nothing() {
-        let mut state = serving(1);
+        let mut state = serving_state(1);
         assert_eq!(state.on_report(7, 1, Err(())), Progress::Ignored, "its takeover had landed elsewhere");
         assert_eq!(state.on_report(6, 0, Err(())), Progress::Ignored);
-        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Confirmed { through: 1 });
+        assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Confirmed { through: 1 });
     }
 
     #[test]
@@ -306,8 +315,8 @@ mod tests {
 
     #[test]
     fn a_writer_does_not_serve_until_it_has_replayed_its_takeover() {
-        let mut state = taken_over();
-        assert!(!state.on_folded(EPOCH, &Cursor::default()));
+        let mut state = state_after_takeover();
+        assert!(!state.on_folded(TAKEOVER_OFFSET, &Cursor::default()));
         assert_eq!(state.next_token(), None);
         assert!(state.is_active(), "it goes on folding");
     }
@@ -317,16 +326,16 @@ mod tests {
         let mut state = TenureState::new();
         state.take_over(7);
         state.on_report(7, 0, Ok(0));
-        assert!(!state.on_folded(EPOCH + 1, &after_takeover(7, EPOCH)));
+        assert!(!state.on_folded(TAKEOVER_OFFSET + 1, &cursor_after_takeover(7, TAKEOVER_OFFSET)));
         assert!(!state.is_active());
     }
 
     #[test]
     fn another_writers_record_after_the_takeover_ends_the_attempt() {
-        let closed = Cursor { open: false, ..after_takeover(7, EPOCH) };
-        let went_on = Cursor { n: 1, ..after_takeover(7, EPOCH) };
-        for cursor in [after_takeover(9, 11), after_takeover(7, 11), closed, went_on] {
-            let mut state = taken_over();
+        let closed = Cursor { open: false, ..cursor_after_takeover(7, TAKEOVER_OFFSET) };
+        let went_on = Cursor { n: 1, ..cursor_after_takeover(7, TAKEOVER_OFFSET) };
+        for cursor in [cursor_after_takeover(9, 11), cursor_after_takeover(7, 11), closed, went_on] {
+            let mut state = state_after_takeover();
             assert!(!state.on_folded(12, &cursor));
             assert!(!state.is_active());
         }
@@ -334,11 +343,11 @@ mod tests {
 
     #[test]
     fn a_new_takeover_resets_the_previous_tenures_state() {
-        let mut state = serving(2);
-        state.on_report(TENURE, 2, Ok(12));
+        let mut state = serving_state(2);
+        state.on_report(TENURE_ID, 2, Ok(12));
         assert_eq!(state.take_over(8), FencingToken { tenure: 8, n: 0 });
         assert_eq!((state.epoch(), state.is_serving(), state.is_active()), (None, false, true));
-        assert_eq!(state.on_report(TENURE, 1, Ok(11)), Progress::Ignored);
+        assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Ignored);
         assert_eq!((state.sent(), state.confirmed()), (0, 0));
     }
 }

@@ -6,7 +6,7 @@ use usher_log::Log;
 use usher_log::embedded::{EmbeddedLog, Frames, FramesError, RecordRange};
 use usher_log::record::{Offset, StoredRecord};
 
-use crate::contract::{ReportCollector, burst};
+use crate::contract::{ReportCollector, record_batch};
 use crate::disk::FaultyDisk;
 
 fn read_all_frames(frames: &mut Frames) -> Vec<StoredRecord> {
@@ -24,14 +24,14 @@ async fn a_read_only_reader_sees_existing_and_newly_appended_records() {
     let log = EmbeddedLog::open(&file, 2).unwrap();
     let mut frames = Frames::open(&file).unwrap();
     assert_eq!(read_all_frames(&mut frames), []);
-    log.append(0, burst(1, 0..3), &sink.sink);
-    log.append(1, burst(1, 0..2), &sink.sink);
-    sink.take(5).await;
+    log.append(0, record_batch(1, 0..3), &sink.sink);
+    log.append(1, record_batch(1, 0..2), &sink.sink);
+    sink.wait_for_reports(5).await;
     let read = read_all_frames(&mut frames);
     assert_eq!(offsets(&read), [0, 1, 2, 0, 1]);
     assert_eq!(read[..3], log.read(0, 0).next().await.unwrap());
-    log.append(0, burst(1, 3..4), &sink.sink);
-    sink.take(1).await;
+    log.append(0, record_batch(1, 3..4), &sink.sink);
+    sink.wait_for_reports(1).await;
     assert_eq!(offsets(&read_all_frames(&mut frames)), [3]);
 }
 
@@ -41,11 +41,11 @@ async fn a_reader_continues_after_preallocated_space_is_trimmed() {
     let (path, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&path, 1).unwrap();
     // More data than one read buffer holds.
-    let mut records = burst(1, 0..4);
+    let mut records = record_batch(1, 0..4);
     records.iter_mut().for_each(|record| record.value = vec![b' '; 400_000].into());
     for record in records {
         log.append(0, vec![record], &sink.sink);
-        sink.take(1).await;
+        sink.wait_for_reports(1).await;
     }
     let copy = dir.path().join("copy.usher");
     let mut bytes = std::fs::read(&path).unwrap();
@@ -61,12 +61,12 @@ async fn a_reader_continues_after_preallocated_space_is_trimmed() {
 async fn a_damaged_copy_is_readable_up_to_the_damage_and_lists_later_frames() {
     let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 2).unwrap();
-    log.append(0, burst(1, 0..2), &sink.sink);
-    sink.take(2).await;
+    log.append(0, record_batch(1, 0..2), &sink.sink);
+    sink.wait_for_reports(2).await;
     let before = disk.bytes().iter().rposition(|byte| *byte != 0).unwrap() + 1;
     for part in 0..3 {
-        log.append(1, burst(1, part * 5..part * 5 + 5), &sink.sink);
-        sink.take(5).await;
+        log.append(1, record_batch(1, part * 5..part * 5 + 5), &sink.sink);
+        sink.wait_for_reports(5).await;
     }
     let mut torn = disk.bytes();
     torn[before + 50..before + 90].fill(0);

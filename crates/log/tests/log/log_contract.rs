@@ -9,12 +9,12 @@ use usher_log::embedded::{EmbeddedLog, OpenError};
 use usher_log::simulated::{FaultRates, SimulatedLog};
 use usher_log::{AppendError, Log};
 
-use crate::contract::{self, ReportCollector, burst, takeover};
+use crate::contract::{self, ReportCollector, record_batch, takeover_record};
 use crate::disk::FaultyDisk;
 
 #[tokio::test]
 async fn the_simulated_log_passes_the_contract_suite() {
-    contract::suite(&|| {
+    contract::run_suite(&|| {
         let log = SimulatedLog::new(2);
         Box::new(move || Arc::new(log.node(0)) as Arc<dyn Log>)
     })
@@ -23,7 +23,7 @@ async fn the_simulated_log_passes_the_contract_suite() {
 
 #[tokio::test]
 async fn the_embedded_log_passes_the_contract_suite() {
-    contract::suite(&|| {
+    contract::run_suite(&|| {
         let dir = tempfile::tempdir().unwrap();
         Box::new(move || {
             Arc::new(EmbeddedLog::open(&dir.path().join("log.usher"), 2).unwrap()) as Arc<dyn Log>
@@ -43,23 +43,29 @@ async fn opening_an_embedded_log_twice_fails_as_locked() {
 /// Injects a failure into each of the log's disk operations in turn.
 #[tokio::test]
 async fn a_disk_failure_reports_an_unknown_outcome_and_refuses_later_appends() {
-    const APPENDS: u64 = 4;
-    const RECORDS: u64 = 3;
+    const APPEND_COUNT: u64 = 4;
+    const RECORDS_PER_APPEND: u64 = 3;
     for succeeding in 0.. {
         let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
         let log = EmbeddedLog::open_on(disk.clone(), 1).unwrap();
-        log.append(0, vec![takeover(1)], &sink.sink);
-        sink.take(1).await;
+        log.append(0, vec![takeover_record(1)], &sink.sink);
+        sink.wait_for_reports(1).await;
         disk.fail_after(succeeding);
         let mut outcomes = Vec::new();
-        for append in 0..APPENDS {
-            let first = 1 + append * RECORDS;
-            log.append(0, burst(1, first..first + RECORDS), &sink.sink);
-            outcomes.extend(sink.take(RECORDS as usize).await.into_iter().map(|report| report.outcome));
+        for append in 0..APPEND_COUNT {
+            let first = 1 + append * RECORDS_PER_APPEND;
+            log.append(0, record_batch(1, first..first + RECORDS_PER_APPEND), &sink.sink);
+            outcomes.extend(
+                sink.wait_for_reports(RECORDS_PER_APPEND as usize)
+                    .await
+                    .into_iter()
+                    .map(|report| report.outcome),
+            );
         }
         let acknowledged = outcomes.iter().take_while(|outcome| outcome.is_ok()).count();
-        let Some((unknown, behind)) = outcomes[acknowledged..].split_at_checked(RECORDS as usize) else {
-            assert!(succeeding > APPENDS as usize, "no append changed the disk");
+        let Some((unknown, behind)) = outcomes[acknowledged..].split_at_checked(RECORDS_PER_APPEND as usize)
+        else {
+            assert!(succeeding > APPEND_COUNT as usize, "no append changed the disk");
             return;
         };
         assert!(unknown.iter().all(|outcome| matches!(outcome, Err(AppendError::Unknown(_)))));
@@ -70,29 +76,29 @@ async fn a_disk_failure_reports_an_unknown_outcome_and_refuses_later_appends() {
         for left in disk.crash_states() {
             let log = EmbeddedLog::open_on(left, 1).unwrap();
             let end = log.end(0).await.unwrap();
-            let whole = [acknowledged, acknowledged + RECORDS];
+            let whole = [acknowledged, acknowledged + RECORDS_PER_APPEND];
             assert!(
                 whole.contains(&end),
                 "{end} records after change {succeeding}, {acknowledged} were told"
             );
-            let records = contract::read(&mut *log.read(0, 0), end as usize).await;
+            let records = contract::read_at_least(&mut *log.read(0, 0), end as usize).await;
             assert!(records.iter().map(|stored| stored.record.stamp().n).eq(0..end));
-            log.append(0, vec![takeover(2)], &sink.sink);
-            assert_eq!(sink.take(1).await[0].outcome, Ok(end), "it goes on");
+            log.append(0, vec![takeover_record(2)], &sink.sink);
+            assert_eq!(sink.wait_for_reports(1).await[0].outcome, Ok(end), "it goes on");
         }
     }
 }
 
 /// The bytes of a log with three appends of two records each, and its length without the last append.
-async fn three_appends() -> (Vec<u8>, usize) {
+async fn log_bytes_with_three_appends() -> (Vec<u8>, usize) {
     let (disk, mut sink) = (FaultyDisk::default(), ReportCollector::new());
     let log = EmbeddedLog::open_on(disk.clone(), 1).unwrap();
     let mut sizes = Vec::new();
     for append in 0..3 {
         let written = disk.bytes().iter().rposition(|byte| *byte != 0).unwrap();
         sizes.push(written + 1);
-        log.append(0, burst(1, append * 2..append * 2 + 2), &sink.sink);
-        sink.take(2).await;
+        log.append(0, record_batch(1, append * 2..append * 2 + 2), &sink.sink);
+        sink.wait_for_reports(2).await;
     }
     let mut bytes = disk.bytes();
     bytes.truncate(bytes.iter().rposition(|byte| *byte != 0).unwrap() + 1);
@@ -102,7 +108,7 @@ async fn three_appends() -> (Vec<u8>, usize) {
 /// Any damaged byte may mean a lost booking, so the operator must be alerted.
 #[tokio::test]
 async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
-    let (whole, last) = three_appends().await;
+    let (whole, last) = log_bytes_with_three_appends().await;
     for position in 0..last {
         let mut damaged = whole.clone();
         damaged[position] ^= 0x20;
@@ -115,7 +121,7 @@ async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
 
 #[tokio::test]
 async fn a_truncated_last_append_is_discarded() {
-    let (whole, last) = three_appends().await;
+    let (whole, last) = log_bytes_with_three_appends().await;
     for size in last..whole.len() {
         let log = EmbeddedLog::open_on(FaultyDisk::from_bytes(whole[..size].to_vec()), 1).unwrap();
         assert_eq!(log.end(0).await.unwrap(), 4, "cut to {size} bytes of {}", whole.len());

@@ -10,7 +10,7 @@ use usher_log::wire;
 use uuid::Uuid;
 
 /// A record whose fields all have distinct byte patterns.
-fn record() -> Record {
+fn sample_record() -> Record {
     let counting = |from: u8| std::array::from_fn(|i| from.wrapping_add(u8::try_from(i).unwrap()));
     Record {
         key: Some(OpeningId::new("concert-2026").unwrap()),
@@ -42,14 +42,14 @@ fn hex_fixture(fixture: &str) -> Vec<u8> {
 #[test]
 fn an_openings_record_encodes_to_the_golden_bytes() {
     let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1.hex"));
-    wire::write(&record(), &mut blob);
+    wire::write(&sample_record(), &mut blob);
     assert_eq!(const_hex::encode(blob), const_hex::encode(&expected));
-    assert_eq!(wire::read(&expected.into(), None).unwrap(), record());
+    assert_eq!(wire::read(&expected.into(), None).unwrap(), sample_record());
 }
 
 #[test]
 fn a_record_without_a_key_encodes_to_the_golden_bytes() {
-    let record = Record { key: None, ..record() };
+    let record = Record { key: None, ..sample_record() };
     let (mut blob, expected) = (Vec::new(), hex_fixture("record/v1-without-key.hex"));
     wire::write(&record, &mut blob);
     assert_eq!(const_hex::encode(blob), const_hex::encode(&expected));
@@ -69,7 +69,7 @@ fn a_blob_of_another_version_is_refused() {
 fn an_event_from_a_newer_build_is_distinguished_from_a_damaged_one() {
     let event = |value: &'static str| {
         let key = (!value.contains("Writer")).then(|| OpeningId::new("concert-2026").unwrap());
-        Record { key, value: Bytes::from_static(value.as_bytes()).into(), ..record() }.event()
+        Record { key, value: Bytes::from_static(value.as_bytes()).into(), ..sample_record() }.event()
     };
     for (newer, named) in [
         (r#"{"type":"OpeningPaused","v":2,"at":5,"until":6}"#, "OpeningPaused of version 2"),
@@ -90,17 +90,17 @@ const EXPECTED_CHAIN_VALUE: &str = "75457efa04b4be782bb4c973cc1f9b274f5ba2f4ada1
 
 #[test]
 fn a_records_chain_value_matches_the_golden_hash() {
-    let Record { key, value, headers } = record();
+    let Record { key, value, headers } = sample_record();
     let (key, previous) = (key.unwrap(), Hash([0xaa; 32]));
     assert_eq!(chain(&previous, &key, &value, &headers).to_string(), EXPECTED_CHAIN_VALUE);
 }
 
 #[test]
 fn the_chain_value_covers_every_field_except_the_fencing_token() {
-    let original = record();
+    let original = sample_record();
     let (key, previous) = (original.key.clone().unwrap(), Hash([0xaa; 32]));
     let of = |key: &OpeningId, previous: &Hash, change: &dyn Fn(&mut Record)| {
-        let mut changed = record();
+        let mut changed = sample_record();
         change(&mut changed);
         chain(previous, key, &changed.value, &changed.headers).to_string()
     };

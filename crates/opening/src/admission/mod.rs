@@ -15,38 +15,39 @@ pub(crate) use self::visits::Visits;
 use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
 impl Opening {
-    fn free_slots(&self) -> u32 {
-        self.policy.capacity.saturating_sub(self.queue.admitted_or_inside())
+    fn free_window_capacity(&self) -> u32 {
+        self.policy.capacity.saturating_sub(self.queue.admitted_or_inside_count())
     }
 
     /// How many more visitors, up to `max`, would each find a seat. Every admitted or inside visitor without
     /// a hold is assumed to take one. Returns `max` if the policy ignores seats or the opening sells none.
-    pub(crate) fn admissible_by_seats(&self, max: u32, now: Timestamp) -> u32 {
+    pub(crate) fn admissible_count_for_seats_left(&self, max: u32, now: Timestamp) -> u32 {
         if !self.policy.only_while_seats_last || self.inventory.is_empty() {
             return max;
         }
-        let choosing = self.queue.admitted_or_inside().saturating_sub(self.customers.holding()) as usize;
-        let available = self.inventory.available_up_to(choosing + max as usize, now, &self.policy);
+        let choosing =
+            self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count()) as usize;
+        let available = self.inventory.count_available_up_to(choosing + max as usize, now, &self.policy);
         u32::try_from(available.saturating_sub(choosing)).unwrap_or(max)
     }
 
     /// When the next automatic admission is due. `None` while nobody can be admitted or would find a seat.
-    pub(crate) fn admission_due(&self, now: Timestamp) -> Option<Timestamp> {
-        if !self.lifecycle.admits() || self.free_slots() == 0 || self.queue.present() == 0 {
+    pub(crate) fn next_admission_due_at(&self, now: Timestamp) -> Option<Timestamp> {
+        if !self.lifecycle.is_admitting() || self.free_window_capacity() == 0 || self.queue.present() == 0 {
             return None;
         }
-        if self.admissible_by_seats(1, now) == 0 {
+        if self.admissible_count_for_seats_left(1, now) == 0 {
             return self.inventory.next_wheelchair_release(now, &self.policy);
         }
         Some(self.admissions.next_automatic_at(&self.policy))
     }
 
     pub(crate) fn admit_next(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        if self.admission_due(now).is_none_or(|due| due > now) {
+        if self.next_admission_due_at(now).is_none_or(|due| due > now) {
             return Err(Refusal::NotDue);
         }
-        let count = self.admissible_by_seats(
-            self.admissions.allowed_by_rate(now, &self.policy).min(self.free_slots()),
+        let count = self.admissible_count_for_seats_left(
+            self.admissions.count_allowed_by_rate(now, &self.policy).min(self.free_window_capacity()),
             now,
         );
         let admitted = self.admissions.admit(now, None, count, &self.queue, &self.policy);
@@ -60,13 +61,13 @@ impl Opening {
         admission: AdmissionId,
         count: u32,
     ) -> Result<Decision, Refusal> {
-        if !self.lifecycle.admits() && self.state() != OpeningState::Paused {
+        if !self.lifecycle.is_admitting() && self.state() != OpeningState::Paused {
             return Err(Refusal::WrongState { state: self.state() });
         }
         if count == 0 || count as usize > MAX_MEMBERS {
             return Err(Refusal::invalid("count", format!("expected 1 to {MAX_MEMBERS}")));
         }
-        let free_slots = self.free_slots();
+        let free_slots = self.free_window_capacity();
         match self.admissions.admit(now, Some(admission), count.min(free_slots), &self.queue, &self.policy) {
             Some(admitted) => Ok(Decision::Accepted(admitted.into())),
             None => Err(Refusal::NothingToAdmit { free_slots, present: self.queue.present() }),
@@ -77,7 +78,7 @@ impl Opening {
     pub(crate) fn expire_admissions(&self, now: Timestamp) -> Result<Decision, Refusal> {
         let (mut away, mut spent) = (Vec::new(), Vec::new());
         for at in self.queue.expired_admissions(now).take(MAX_MEMBERS) {
-            let keeps_place = u32::from(self.queue.entry(at).misses) < self.policy.misses;
+            let keeps_place = u32::from(self.queue.entry(at).missed_admissions) < self.policy.misses;
             if keeps_place { &mut away } else { &mut spent }.push(self.queue.ticket_at(at));
         }
         if away.is_empty() && spent.is_empty() {
@@ -88,8 +89,8 @@ impl Opening {
 
     // --- applying events ---
 
-    pub(crate) fn admissions_started(&mut self, state: OpeningState, at: Timestamp) {
-        self.lifecycle.state_changed(state, at);
+    pub(crate) fn apply_admissions_started(&mut self, state: OpeningState, at: Timestamp) {
+        self.lifecycle.set_state(state, at);
         self.admissions.apply_started(at);
     }
 

@@ -69,8 +69,8 @@ impl Opening {
     }
 
     pub(crate) fn ended_visit(&self, ticket: Ticket, without_booking: TicketState) -> EndedVisit {
-        let booked = self.booked_seats(&ticket) > 0;
-        let holds = self.holds.get_all(self.customers.visit_holds(self.person(&ticket)));
+        let booked = self.booked_seat_count(&ticket) > 0;
+        let holds = self.holds.get_all(self.customers.visit_holds(self.person_of(&ticket)));
         let released = holds.map(|(id, hold)| hold.to_released(id, &self.inventory)).collect();
         EndedVisit { ticket, state: if booked { TicketState::Done } else { without_booking }, released }
     }
@@ -82,14 +82,14 @@ impl Opening {
         self.queue.apply_entered(event.ticket, event.leave_by)
     }
 
-    pub(crate) fn visit_ended(
+    pub(crate) fn apply_visit_ended(
         &mut self,
         ticket: Ticket,
         state: TicketState,
         released: &[ReleasedHold],
     ) -> Result<(), ApplyError> {
         for hold in released {
-            self.hold_ended(hold, HoldState::Released)?;
+            self.apply_hold_ended(hold, HoldState::Released)?;
         }
         self.visits.apply_ended(&ticket);
         self.queue.set_state_of(&ticket, state)

@@ -10,10 +10,10 @@ use usher_events::time::Timestamp;
 use crate::{CommandResult, Queue};
 
 /// The shortest interval between automatic admissions, so that under load one event admits many visitors.
-const BATCH_MS: i64 = 100;
+const MIN_BATCH_INTERVAL_MS: i64 = 100;
 /// The maximum unused time, including its own interval, that one admission batch may catch up on. This
 /// compensates for late timers.
-const BURST_MS: i64 = 1_000;
+const MAX_CATCH_UP_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
 
 /// Paces admissions with a virtual schedule, as in the generic cell rate algorithm of ITU-T I.371. Manual
@@ -35,17 +35,18 @@ impl Admissions {
 
     /// The earliest time for the next automatic admission.
     pub(super) fn next_automatic_at(&self, policy: &Policy) -> Timestamp {
-        let spaced = self.last_automatic_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
+        let spaced =
+            self.last_automatic_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + MIN_BATCH_INTERVAL_MS));
         if policy.admissions_per_minute.is_some() { spaced.max(self.next_at) } else { spaced }
     }
 
     /// How many admissions the rate allows at `now`.
-    pub(super) fn allowed_by_rate(&self, now: Timestamp, policy: &Policy) -> u32 {
+    pub(super) fn count_allowed_by_rate(&self, now: Timestamp, policy: &Policy) -> u32 {
         let Some(per_minute) = policy.admissions_per_minute else { return u32::MAX };
         if now < self.next_at {
             return 0;
         }
-        let unused_ms = now.ms_since(self.unused_since(now, per_minute));
+        let unused_ms = now.ms_since(self.rate_unused_since(now, per_minute));
         u32::try_from(1 + unused_ms * i64::from(per_minute) / MINUTE_MS).unwrap_or(u32::MAX)
     }
 
@@ -54,13 +55,13 @@ impl Admissions {
         let Some(per_minute) = policy.admissions_per_minute else { return now };
         let used = (i64::from(count) * MINUTE_MS).div_euclid(i64::from(per_minute));
         let exact = used * i64::from(per_minute) == i64::from(count) * MINUTE_MS;
-        Timestamp(self.unused_since(now, per_minute).0 + used + i64::from(!exact))
+        Timestamp(self.rate_unused_since(now, per_minute).0 + used + i64::from(!exact))
     }
 
     /// The start of the time that the rate has not used yet. It is capped at one burst minus one admission
     /// interval.
-    fn unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
-        let max_credit_ms = (BURST_MS - interval_ms(per_minute)).max(BATCH_MS);
+    fn rate_unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
+        let max_credit_ms = (MAX_CATCH_UP_MS - admission_interval_ms(per_minute)).max(MIN_BATCH_INTERVAL_MS);
         self.next_at.max(Timestamp(now.0 - max_credit_ms))
     }
 
@@ -90,7 +91,7 @@ impl Admissions {
         })
     }
 
-    pub(crate) fn resource(&self, admission: AdmissionId) -> CommandResult {
+    pub(crate) fn command_result(&self, admission: AdmissionId) -> CommandResult {
         let count = self.manual.get(&admission).copied().unwrap_or(0);
         CommandResult::Admission { admission, count, serving_number: self.serving_number }
     }
@@ -105,7 +106,7 @@ impl Admissions {
     /// A faster rate brings the next admission forward.
     pub(crate) fn policy_changed(&mut self, event: &PolicyChanged) {
         if let Some(per_minute) = event.policy.admissions_per_minute {
-            self.next_at = self.next_at.min(Timestamp(event.at.0 + interval_ms(per_minute)));
+            self.next_at = self.next_at.min(Timestamp(event.at.0 + admission_interval_ms(per_minute)));
         }
     }
 
@@ -124,6 +125,6 @@ fn admitted_count(admitted: &[Admitted]) -> u32 {
 }
 
 /// The interval between two admissions, rounded up.
-fn interval_ms(per_minute: u32) -> i64 {
+fn admission_interval_ms(per_minute: u32) -> i64 {
     i64::from(60_000_u32.div_ceil(per_minute.max(1)))
 }

@@ -32,7 +32,7 @@ impl Visits {
     }
 
     /// Whether `ticket` is inside and within the visit's own time limit.
-    pub(crate) fn has_time(&self, now: Timestamp, ticket: &Ticket) -> bool {
+    pub(crate) fn has_time_left(&self, now: Timestamp, ticket: &Ticket) -> bool {
         self.0.get(ticket).is_some_and(|visit| visit.ends_at > now)
     }
 
@@ -44,7 +44,7 @@ impl Visits {
         }
     }
 
-    pub(crate) fn check_choices(&self, ticket: &Ticket) -> Result<(), Refusal> {
+    pub(crate) fn check_selection_limit(&self, ticket: &Ticket) -> Result<(), Refusal> {
         let chosen = self.0.get(ticket).map_or(0, |visit| visit.choices);
         if chosen >= MAX_SELECTIONS_PER_VISIT {
             Err(Refusal::TooManyChoices { max_choices: MAX_SELECTIONS_PER_VISIT })
@@ -65,13 +65,13 @@ impl Visits {
         self.0.insert(event.ticket, Visit { ends_at: event.leave_by, choices: 0, extensions: 0 });
     }
 
-    pub(crate) fn count_choice(&mut self, ticket: &Ticket) {
+    pub(crate) fn record_selection(&mut self, ticket: &Ticket) {
         if let Some(visit) = self.0.get_mut(ticket) {
             visit.choices += 1;
         }
     }
 
-    pub(crate) fn count_extension(&mut self, ticket: &Ticket) {
+    pub(crate) fn record_extension(&mut self, ticket: &Ticket) {
         if let Some(visit) = self.0.get_mut(ticket) {
             visit.extensions += 1;
         }

@@ -17,7 +17,7 @@ pub(crate) struct Cancellation<'a> {
     /// Cancels only this seat.
     pub(crate) seat: Option<&'a SeatId>,
     /// If set, blocks the cancelled seats with this reason.
-    pub(crate) block: Option<&'a String>,
+    pub(crate) block_reason: Option<&'a String>,
 }
 
 impl Bookings {
@@ -26,7 +26,7 @@ impl Bookings {
         &self,
         now: Timestamp,
         actor: &Actor,
-        &Cancellation { booking, seat, block }: &Cancellation<'_>,
+        &Cancellation { booking, seat, block_reason: block }: &Cancellation<'_>,
         inventory: &Inventory,
         holds: &Holds,
         policy: &Policy,
@@ -51,7 +51,7 @@ impl Bookings {
         if matches!(actor, Actor::Visitor(_)) {
             found.check_not_checked_in(booking, &freed)?;
         }
-        let total = holds.get(found.hold).and_then(|hold| hold.total(&freed, &found.fares, inventory));
+        let total = holds.get(found.hold).and_then(|hold| hold.total_price(&freed, &found.fares, inventory));
         let cancelled = BookingCancelled {
             at: now,
             booking,

@@ -6,7 +6,7 @@ use usher_events::ids::{BookingId, CheckInId, SeatId, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::{Booking, Bookings};
-use crate::holds::{MAX_SEATS_PER_HOLD, check_size};
+use crate::holds::{MAX_SEATS_PER_HOLD, check_seat_count};
 use crate::inventory::Inventory;
 use crate::schedule::checks::{check_text, check_time};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
@@ -96,7 +96,7 @@ impl Bookings {
         let booking = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
         let found = match entered_at {
             Some(_) => self.require(booking)?,
-            None => self.require_active(self.find(reference)?)?,
+            None => self.require_active(self.find_by_reference(reference)?)?,
         };
         let showing = inventory.showing_id(found.showing);
         if expected.as_ref().is_some_and(|expected| *expected != showing) {
@@ -104,7 +104,7 @@ impl Bookings {
         }
         let booked = inventory.seat_ids(found.showing, &found.seats);
         if !seats.is_empty() {
-            check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+            check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
             inventory.require_seats(&showing, seats)?;
         }
         let mut seats = seats.clone();
@@ -161,7 +161,7 @@ impl Bookings {
         ))
     }
 
-    pub(crate) fn guests_resource(
+    pub(crate) fn check_in_result(
         &self,
         check_in: CheckInId,
         inventory: &Inventory,
@@ -172,7 +172,7 @@ impl Bookings {
             booking,
             reference: found.reference.clone(),
             showing: inventory.showing_id(found.showing),
-            seats: inventory.hall_of(found.showing)?.ids(&found.seats),
+            seats: inventory.hall_of(found.showing)?.seat_ids(&found.seats),
             places: inventory.named_seats(found.showing, &found.seats, &found.fares),
             check_ins: found.check_ins.clone(),
         })

@@ -70,12 +70,12 @@ impl Bookings {
         Ok(booking)
     }
 
-    pub(crate) fn owner(&self, id: BookingId) -> Result<Ticket, Refusal> {
+    pub(crate) fn owning_ticket(&self, id: BookingId) -> Result<Ticket, Refusal> {
         self.require(id).map(|booking| booking.ticket)
     }
 
     /// Finds a booking by its current reference, or by its id if it has none.
-    pub(crate) fn find(&self, reference: &str) -> Result<BookingId, Refusal> {
+    pub(crate) fn find_by_reference(&self, reference: &str) -> Result<BookingId, Refusal> {
         let id = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
         let current = self.by_id.get(&id).and_then(|booking| booking.reference.as_deref());
         if current.is_some_and(|current| current != reference) { Err(Refusal::CodeReplaced) } else { Ok(id) }
@@ -111,7 +111,7 @@ impl Bookings {
         Ok(Decision::Accepted(replaced.into()))
     }
 
-    pub(crate) fn resource(
+    pub(crate) fn command_result(
         &self,
         booking: BookingId,
         inventory: &Inventory,
@@ -164,7 +164,7 @@ impl Bookings {
         Ok(())
     }
 
-    pub(crate) fn reseat(&mut self, reseating: &Reseating) {
+    pub(crate) fn remap_seat_indexes(&mut self, reseating: &Reseating) {
         for booking in self.by_id.values_mut() {
             reseating.apply(booking.showing, &mut booking.seats);
         }

@@ -52,7 +52,7 @@ impl Bookings {
             let prices = hall
                 .labels_with_prices(seats.iter().copied(), &inventory.showing(at).prices)
                 .into_iter()
-                .map(price);
+                .map(price_sort_key);
             let mut priced: Vec<_> = prices.zip(seats).collect();
             priced.sort_by(|one, other| one.0.cmp(&other.0));
             priced.into_iter().unzip::<_, _, Vec<_>, Vec<_>>()
@@ -72,8 +72,8 @@ impl Bookings {
             ticket: found.ticket,
             payment_reference: found.payment_reference.clone(),
             showing,
-            left: hall.ids(&left),
-            taken: hall.ids(&taken),
+            left: hall.seat_ids(&left),
+            taken: hall.seat_ids(&taken),
             seats: seats.to_vec(),
             blocked: block.cloned(),
             fares,
@@ -101,6 +101,6 @@ impl Bookings {
     }
 }
 
-fn price(label: SeatLabel) -> Option<(u64, String)> {
+fn price_sort_key(label: SeatLabel) -> Option<(u64, String)> {
     label.price.map(|price| (price.amount, price.currency))
 }

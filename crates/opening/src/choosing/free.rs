@@ -15,26 +15,31 @@ const MAX_WHEELCHAIR_SPLIT_CANDIDATES: usize = 16;
 /// A showing's free seats, with the rules that apply to the requester.
 #[derive(Clone, Copy)]
 pub(crate) struct FreeSeats<'a> {
-    pub(crate) floor: &'a SeatGeometry,
+    pub(crate) geometry: &'a SeatGeometry,
     pub(crate) rules: SeatRules,
     pub(crate) vacancy: &'a Vacancy,
     /// Whether one of the seats must be a wheelchair space.
-    pub(crate) wheelchair: bool,
+    pub(crate) needs_wheelchair_space: bool,
 }
 
 impl FreeSeats<'_> {
     /// The best `count` seats: central and two thirds of the way back. Wheelchair spaces on general sale are
     /// chosen last.
-    pub(crate) fn best(&self, count: usize, category: Option<u16>, relax: Relaxation) -> Option<SeatChoice> {
-        self.closest_choice(count, category, relax, self.vacancy.distances(self.floor))
+    pub(crate) fn best_choice(
+        &self,
+        count: usize,
+        category: Option<u16>,
+        relax: Relaxation,
+    ) -> Option<SeatChoice> {
+        self.closest_choice(count, category, relax, self.vacancy.focal_distances(self.geometry))
     }
 
     /// The lowest relaxation level at which `count` seats are available, if any.
     pub(crate) fn required_relaxation(&self, count: usize, category: Option<u16>) -> Option<Relaxation> {
-        if self.wheelchair {
-            return self.best(count, category, Relaxation::Split).map(|choice| choice.relaxed());
+        if self.needs_wheelchair_space {
+            return self.best_choice(count, category, Relaxation::Split).map(|choice| choice.relaxation());
         }
-        self.search_passes(count, category).find_map(|ask| ask.least_relaxed())
+        self.search_passes(count, category).find_map(|ask| ask.min_relaxation())
     }
 
     fn closest_choice(
@@ -44,16 +49,21 @@ impl FreeSeats<'_> {
         relax: Relaxation,
         far: Distances<'_>,
     ) -> Option<SeatChoice> {
-        if self.wheelchair {
+        if self.needs_wheelchair_space {
             return self.best_with_wheelchair_space(count, category, relax, far);
         }
-        self.search_passes(count, category).find_map(|ask| ask.best(relax, far))
+        self.search_passes(count, category).find_map(|ask| ask.best_choice(relax, far))
     }
 
     /// The searches to try in order: ordinary seats only, then also special seats on general sale.
     fn search_passes(&self, count: usize, category: Option<u16>) -> impl Iterator<Item = SeatRequest<'_>> {
-        let is_opened = || self.floor.reserved().iter().any(|seat| self.is_unrestricted_special(*seat));
-        let ask = move |reserved| SeatRequest { free: self, count, category, allow_special: reserved };
+        let is_opened = || self.geometry.reserved().iter().any(|seat| self.is_unrestricted_special(*seat));
+        let ask = move |reserved| SeatRequest {
+            free_seats: self,
+            seat_count: count,
+            category,
+            allow_special: reserved,
+        };
         [false, true].into_iter().filter(move |reserved| !reserved || is_opened()).map(ask)
     }
 
@@ -65,7 +75,7 @@ impl FreeSeats<'_> {
         relax: Relaxation,
         far: Distances<'_>,
     ) -> Option<SeatChoice> {
-        let floor = self.floor;
+        let floor = self.geometry;
         let is_candidate = |place: &usize| self.is_free(*place) && self.may_fit_around(*place, count, relax);
         let mut places: Vec<usize> = floor.wheelchair_places().filter(is_candidate).collect();
         places.sort_by_key(|place| far.seats[*place]);
@@ -75,11 +85,11 @@ impl FreeSeats<'_> {
             let is_eligible =
                 |seat| seat == *place || party.contains(&seat) && !floor.is_wheelchair_place(seat);
             let free = |seat| self.is_free_ordinary(seat) || self.is_free(seat) && is_eligible(seat);
-            SeatSearch::around(*place, floor, category, |seat| far.seats[seat], free)
+            SeatSearch::around_seat(*place, floor, category, |seat| far.seats[seat], free)
         };
         let surveys: Vec<SeatSearch<'_>> = places.iter().map(around).collect();
         let best = |surveys: &[SeatSearch<'_>], relax| {
-            surveys.iter().filter_map(|survey| survey.best(count, relax)).min()
+            surveys.iter().filter_map(|survey| survey.best_choice(count, relax)).min()
         };
         let together = best(&surveys, relax.min(Relaxation::Single));
         together.or_else(|| best(&surveys[..surveys.len().min(MAX_WHEELCHAIR_SPLIT_CANDIDATES)], relax))
@@ -87,27 +97,27 @@ impl FreeSeats<'_> {
 
     /// Whether `count` seats might fit around the wheelchair space `place`.
     fn may_fit_around(&self, place: usize, count: usize, relax: Relaxation) -> bool {
-        let row = self.floor.row_of(place);
-        let may = |row, relax| self.vacancy.capacity(row, true).may_fit(count, relax);
+        let row = self.geometry.row_of(place);
+        let may = |row, relax| self.vacancy.row_capacity(row, true).may_fit(count, relax);
         may(row, Relaxation::Single)
             || relax == Relaxation::Split
                 && (row.saturating_sub(1)..=row).any(|row| may(row, Relaxation::Split))
     }
 
     /// Finds the same number of free seats as close as possible to `seats`, preferring the same category.
-    pub(crate) fn nearest(&self, seats: &[SeatIndex]) -> Option<Vec<SeatIndex>> {
+    pub(crate) fn nearest_alternative(&self, seats: &[SeatIndex]) -> Option<Vec<SeatIndex>> {
         if seats.len() > MAX_BEST_SEATS {
             return None;
         }
-        let far = self.floor.distances_from_seats(seats, |seat| self.is_free(seat));
-        let rows = self.vacancy.nearest_per_row(self.floor, &far);
+        let far = self.geometry.distances_from_seats(seats, |seat| self.is_free(seat));
+        let rows = self.vacancy.min_distance_per_row(self.geometry, &far);
         let far = Distances { seats: &far, rows: &rows };
         let best = |category| self.closest_choice(seats.len(), category, Relaxation::Split, far);
-        let category = self.floor.common_category(seats);
+        let category = self.geometry.common_category(seats);
         let found = category.and_then(|category| best(Some(category))).or_else(|| best(None))?.into_seats();
         // An alternative needs at least as many wheelchair spaces as were requested.
-        let enough =
-            !self.wheelchair || self.count_wheelchair_spaces(&found) >= self.count_wheelchair_spaces(seats);
+        let enough = !self.needs_wheelchair_space
+            || self.count_wheelchair_spaces(&found) >= self.count_wheelchair_spaces(seats);
         enough.then_some(found)
     }
 
@@ -117,35 +127,41 @@ impl FreeSeats<'_> {
         if !self.rules.no_single_seat {
             return Vec::new();
         }
-        let (floor, count, category) = (self.floor, seats.len(), self.floor.common_category(seats));
+        let (floor, count, category) = (self.geometry, seats.len(), self.geometry.common_category(seats));
         let rows: BTreeSet<usize> = seats.iter().map(|seat| floor.row_of(seat.position())).collect();
         let survey = |row| {
-            SeatSearch::over_range(floor, floor.row(row), None, |_| 0, |seat| self.is_free_ordinary(seat))
+            SeatSearch::over_range(
+                floor,
+                floor.seats_in_row(row),
+                None,
+                |_| 0,
+                |seat| self.is_free_ordinary(seat),
+            )
         };
-        let singles: Vec<u32> = rows.into_iter().flat_map(|row| survey(row).singles_left(seats)).collect();
-        let another = || match self.wheelchair {
-            true => self.best(count, category, Relaxation::Nothing).is_some(),
-            false => {
-                SeatRequest { free: self, count, category, allow_special: false }.exists(Relaxation::Nothing)
-            }
+        let singles: Vec<u32> =
+            rows.into_iter().flat_map(|row| survey(row).seats_left_isolated(seats)).collect();
+        let another = || match self.needs_wheelchair_space {
+            true => self.best_choice(count, category, Relaxation::Nothing).is_some(),
+            false => SeatRequest { free_seats: self, seat_count: count, category, allow_special: false }
+                .is_satisfiable_at(Relaxation::Nothing),
         };
         if singles.is_empty() || another() { singles } else { Vec::new() }
     }
 
     /// The number of seats that the requester can choose from.
-    pub(crate) fn count(&self, category: Option<u16>) -> u32 {
-        let floor = self.floor;
-        let is_eligible = |seat: &usize| match self.wheelchair {
-            true => self.is_free(*seat) && floor.is_special(*seat),
+    pub(crate) fn selectable_count(&self, category: Option<u16>) -> u32 {
+        let floor = self.geometry;
+        let is_eligible = |seat: &usize| match self.needs_wheelchair_space {
+            true => self.is_free(*seat) && floor.is_wheelchair_or_companion(*seat),
             false => self.is_unrestricted_special(*seat),
         };
-        if self.wheelchair && !floor.wheelchair_places().any(|place| self.is_free(place)) {
+        if self.needs_wheelchair_space && !floor.wheelchair_places().any(|place| self.is_free(place)) {
             return 0;
         }
         let wanted =
             |seat: &usize| category.is_none_or(|wanted_category| wanted_category == floor.category_of(*seat));
         let reserved = floor.reserved().iter().filter(|seat| wanted(seat) && is_eligible(seat)).count();
-        self.vacancy.count(category) + u32::try_from(reserved).unwrap_or(u32::MAX)
+        self.vacancy.free_ordinary_count(category) + u32::try_from(reserved).unwrap_or(u32::MAX)
     }
 
     fn is_free(&self, seat: usize) -> bool {
@@ -153,17 +169,17 @@ impl FreeSeats<'_> {
     }
 
     pub(super) fn is_free_ordinary(&self, seat: usize) -> bool {
-        self.vacancy.is_free_ordinary(self.floor, seat)
+        self.vacancy.is_free_ordinary(self.geometry, seat)
     }
 
     /// Whether `seat` is a free special seat that anyone may currently hold.
     pub(super) fn is_unrestricted_special(&self, seat: usize) -> bool {
-        !self.floor.is_ordinary(seat)
+        !self.geometry.is_ordinary(seat)
             && self.is_free(seat)
-            && self.rules.is_open_to_anyone(self.floor, self.vacancy, seat)
+            && self.rules.is_open_to_anyone(self.geometry, self.vacancy, seat)
     }
 
     fn count_wheelchair_spaces(&self, seats: &[SeatIndex]) -> usize {
-        seats.iter().filter(|seat| self.floor.is_wheelchair_place(seat.position())).count()
+        seats.iter().filter(|seat| self.geometry.is_wheelchair_place(seat.position())).count()
     }
 }

@@ -14,7 +14,7 @@ pub(super) const MAX_DISTANCE: u16 = 10_000;
 /// A gap counts as an aisle if it exceeds the zone's median seat gap by this factor.
 const AISLE_GAP_FACTOR: f64 = 1.5;
 /// A seat counts as behind another only within this multiple of the distance between their rows.
-const MAX_BEHIND_FACTOR: f64 = 1.25;
+const MAX_BEHIND_DISTANCE_FACTOR: f64 = 1.25;
 
 /// The positions and adjacency of a hall's seats, in plan order, at 24 bytes per seat.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -56,7 +56,8 @@ impl SeatGeometry {
             floor.add_zone(zone, plan, is_drawn);
         }
         floor.compute_focal_distances(plan.front());
-        floor.row_categories = (0..floor.rows()).map(|row| floor.category_of_all(floor.row(row))).collect();
+        floor.row_categories =
+            (0..floor.rows()).map(|row| floor.shared_category(floor.seats_in_row(row))).collect();
         floor.reserved = (0..floor.len()).filter(|seat| !floor.is_ordinary(*seat)).collect();
         floor
     }
@@ -79,7 +80,7 @@ impl SeatGeometry {
                 self.spots.push(SeatPosition {
                     x: x as f32,
                     y: y as f32,
-                    behind: behind[i].and_then(|at| index(first_behind + at)),
+                    behind: behind[i].and_then(|at| nonzero_seat_index(first_behind + at)),
                     category: category.and_then(|at| u16::try_from(at).ok()).unwrap_or(u16::MAX),
                     beside: i > 0 && distance(places[i - 1], places[i]) <= aisle,
                     kind: plan.details.kinds.get(&seat.seat_guid).copied(),
@@ -91,8 +92,8 @@ impl SeatGeometry {
     /// Computes each seat's distance from the focal point, which is centred and two thirds of the way back.
     /// Restricted-view seats get the maximum distance.
     fn compute_focal_distances(&mut self, front: Option<Front>) {
-        let (left, right) = extent(self.spots.iter().map(|spot| spot.x));
-        let (top, bottom) = extent(self.spots.iter().map(|spot| spot.y));
+        let (left, right) = min_and_max(self.spots.iter().map(|spot| spot.x));
+        let (top, bottom) = min_and_max(self.spots.iter().map(|spot| spot.y));
         let front = front.unwrap_or_else(|| {
             // Assume that the first row is at the front.
             let row = |row: Option<&u32>| row.map(|seat| self.spots[*seat as usize].y);
@@ -107,7 +108,7 @@ impl SeatGeometry {
             Front::Right => Point { x: back(right, left), y },
             Front::Middle => Point { x, y },
         };
-        self.far = self.distances(focal, |_| true);
+        self.far = self.scaled_distances_from(focal, |_| true);
         for (spot, far) in self.spots.iter().zip(&mut self.far) {
             if spot.kind == Some(SeatKind::RestrictedView) {
                 *far = MAX_DISTANCE;
@@ -117,7 +118,7 @@ impl SeatGeometry {
 
     /// Each seat's distance from `from`, scaled so that the farthest seat is at [`MAX_DISTANCE`]. Seats that
     /// the predicate rejects get the maximum.
-    fn distances(&self, from: Point, is_relevant: impl Fn(usize) -> bool) -> Vec<u16> {
+    fn scaled_distances_from(&self, from: Point, is_relevant: impl Fn(usize) -> bool) -> Vec<u16> {
         let squares = self.spots.iter().map(|spot| distance_squared(from, spot.point()));
         let farthest = squares.fold(0.0, f64::max).sqrt().max(f64::MIN_POSITIVE);
         let far = |(seat, spot): (usize, &SeatPosition)| match is_relevant(seat) {
@@ -142,7 +143,7 @@ impl SeatGeometry {
     }
 
     /// The index range of a row's seats. Within a zone, `row + 1` is the row behind.
-    pub(super) fn row(&self, row: usize) -> Range<usize> {
+    pub(super) fn seats_in_row(&self, row: usize) -> Range<usize> {
         let end = self.rows.get(row + 1).map_or(self.len(), |first| *first as usize);
         self.rows[row] as usize..end
     }
@@ -153,7 +154,7 @@ impl SeatGeometry {
     }
 
     /// Whether a row may have seats of a category.
-    pub(super) fn row_may_have(&self, row: usize, category: u16) -> bool {
+    pub(super) fn row_may_have_category(&self, row: usize, category: u16) -> bool {
         self.row_categories[row].is_none_or(|all| all == category)
     }
 
@@ -184,7 +185,7 @@ impl SeatGeometry {
     }
 
     /// Looks up a price category's index by name.
-    pub(crate) fn category(&self, name: &str) -> Option<u16> {
+    pub(crate) fn category_index(&self, name: &str) -> Option<u16> {
         let known = self.categories.iter().position(|known| text::eq_normalized(known, name));
         known.and_then(|at| u16::try_from(at).ok())
     }
@@ -200,10 +201,10 @@ impl SeatGeometry {
 
     /// The category that all `seats` share, if any.
     pub(super) fn common_category(&self, seats: &[impl Seat]) -> Option<u16> {
-        self.category_of_all(seats.iter().map(|seat| seat.position()))
+        self.shared_category(seats.iter().map(|seat| seat.position()))
     }
 
-    fn category_of_all(&self, seats: impl Iterator<Item = usize>) -> Option<u16> {
+    fn shared_category(&self, seats: impl Iterator<Item = usize>) -> Option<u16> {
         let mut categories = seats.map(|seat| self.category_of(seat));
         let first = categories.next()?;
         categories.all(|category| category == first).then_some(first)
@@ -218,26 +219,26 @@ impl SeatGeometry {
         let count = seats.len().max(1) as f64;
         let places = || seats.iter().map(|seat| self.spots[seat.position()].point());
         let (x, y) = (places().map(|at| at.x).sum::<f64>(), places().map(|at| at.y).sum::<f64>());
-        self.distances(Point { x: x / count, y: y / count }, is_relevant)
+        self.scaled_distances_from(Point { x: x / count, y: y / count }, is_relevant)
     }
 
-    pub(super) fn kind(&self, seat: usize) -> Option<SeatKind> {
+    pub(super) fn seat_kind(&self, seat: usize) -> Option<SeatKind> {
         self.spots[seat].kind
     }
 
     /// Whether a seat is not a wheelchair, companion or house seat.
     pub(super) fn is_ordinary(&self, seat: usize) -> bool {
-        !self.is_special(seat) && !self.is_house_seat(seat)
+        !self.is_wheelchair_or_companion(seat) && !self.is_house_seat(seat)
     }
 
     pub(crate) fn is_house_seat(&self, seat: usize) -> bool {
-        self.kind(seat) == Some(SeatKind::House)
+        self.seat_kind(seat) == Some(SeatKind::House)
     }
 
     /// The seats in the row of `seat` and in the rows directly before and after it.
     pub(super) fn nearby_rows(&self, seat: usize) -> Range<usize> {
         let row = self.row_of(seat);
-        self.row(row.saturating_sub(1)).start..self.row((row + 1).min(self.rows() - 1)).end
+        self.seats_in_row(row.saturating_sub(1)).start..self.seats_in_row((row + 1).min(self.rows() - 1)).end
     }
 
     /// The wheelchair, companion and house seats.
@@ -250,19 +251,21 @@ impl SeatGeometry {
     }
 
     pub(super) fn is_wheelchair_place(&self, seat: usize) -> bool {
-        self.kind(seat) == Some(SeatKind::Wheelchair)
+        self.seat_kind(seat) == Some(SeatKind::Wheelchair)
     }
 
     /// Whether a seat is a wheelchair space or a companion seat.
-    pub(crate) fn is_special(&self, seat: usize) -> bool {
-        matches!(self.kind(seat), Some(SeatKind::Wheelchair | SeatKind::Companion))
+    pub(crate) fn is_wheelchair_or_companion(&self, seat: usize) -> bool {
+        matches!(self.seat_kind(seat), Some(SeatKind::Wheelchair | SeatKind::Companion))
     }
 
     /// The run of adjacent wheelchair and companion seats that contains `seat`. A companion seat belongs to a
     /// wheelchair space in the same run.
     pub(super) fn accessible_group(&self, seat: usize) -> Range<usize> {
-        let before = (0..seat).rev().take_while(|at| self.beside(at + 1) && self.is_special(*at));
-        let after = (seat + 1..self.len()).take_while(|at| self.beside(*at) && self.is_special(*at));
+        let before =
+            (0..seat).rev().take_while(|at| self.beside(at + 1) && self.is_wheelchair_or_companion(*at));
+        let after =
+            (seat + 1..self.len()).take_while(|at| self.beside(*at) && self.is_wheelchair_or_companion(*at));
         seat - before.count()..seat + 1 + after.count()
     }
 }
@@ -319,14 +322,14 @@ fn seats_behind(row: &[Point], next: &[Point]) -> Vec<Option<usize>> {
         at = (at + 1).min(next.len() - 1);
     }
     let apart = nearest.iter().map(|(_, far)| *far).fold(f64::INFINITY, f64::min);
-    nearest.iter().map(|(at, far)| (*far <= apart * MAX_BEHIND_FACTOR).then_some(*at)).collect()
+    nearest.iter().map(|(at, far)| (*far <= apart * MAX_BEHIND_DISTANCE_FACTOR).then_some(*at)).collect()
 }
 
-fn index(seat: usize) -> Option<NonZeroU32> {
+fn nonzero_seat_index(seat: usize) -> Option<NonZeroU32> {
     NonZeroU32::new(u32::try_from(seat).ok()?)
 }
 
-fn extent(along: impl Iterator<Item = f32>) -> (f64, f64) {
+fn min_and_max(along: impl Iterator<Item = f32>) -> (f64, f64) {
     let (min, max) = along.fold((f32::MAX, f32::MIN), |(min, max), at| (min.min(at), max.max(at)));
     (f64::from(min), f64::from(max))
 }

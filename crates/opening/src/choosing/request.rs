@@ -10,8 +10,8 @@ const RELAXATION_LEVELS: [Relaxation; 3] = [Relaxation::Nothing, Relaxation::Sin
 
 /// A search for `count` seats among the free ones.
 pub(super) struct SeatRequest<'a> {
-    pub(super) free: &'a FreeSeats<'a>,
-    pub(super) count: usize,
+    pub(super) free_seats: &'a FreeSeats<'a>,
+    pub(super) seat_count: usize,
     pub(super) category: Option<u16>,
     /// Whether special seats that are on general sale may be chosen, as a last resort.
     pub(super) allow_special: bool,
@@ -19,23 +19,23 @@ pub(super) struct SeatRequest<'a> {
 
 impl SeatRequest<'_> {
     /// The best seats within the relaxation level `relax`. Ties go to the seats that come first in the plan.
-    pub(super) fn best(&self, relax: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
+    pub(super) fn best_choice(&self, relax: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
         let allowed = RELAXATION_LEVELS.into_iter().take_while(|level| *level <= relax);
-        allowed.into_iter().find_map(|level| self.best_with(level, far))
+        allowed.into_iter().find_map(|level| self.best_at_level(level, far))
     }
 
     /// The lowest relaxation level at which the request can be met, if any.
-    pub(super) fn least_relaxed(&self) -> Option<Relaxation> {
-        RELAXATION_LEVELS.into_iter().find(|level| self.exists(*level))
+    pub(super) fn min_relaxation(&self) -> Option<Relaxation> {
+        RELAXATION_LEVELS.into_iter().find(|level| self.is_satisfiable_at(*level))
     }
 
     /// Whether the request can be met at exactly this relaxation level.
-    pub(super) fn exists(&self, level: Relaxation) -> bool {
-        let far = self.free.vacancy.distances(self.free.floor);
+    pub(super) fn is_satisfiable_at(&self, level: Relaxation) -> bool {
+        let far = self.free_seats.vacancy.focal_distances(self.free_seats.geometry);
         self.candidate_rows(level).any(|row| self.best_in_row(row, level, far).is_some())
     }
 
-    fn best_with(&self, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
+    fn best_at_level(&self, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
         // Start with the most promising row, so that its score prunes most others.
         let first = self.candidate_rows(level).min_by_key(|row| nearest_seat_distance(*row, level, far))?;
         let mut best = self.best_in_row(first, level, far);
@@ -49,32 +49,35 @@ impl SeatRequest<'_> {
 
     /// The rows that may satisfy the request. For a split, each row stands for itself and the next.
     fn candidate_rows(&self, level: Relaxation) -> impl Iterator<Item = usize> {
-        let FreeSeats { floor, vacancy, .. } = *self.free;
-        let rows = if level == Relaxation::Split && self.count < 2 { 0 } else { floor.rows() };
+        let FreeSeats { geometry: floor, vacancy, .. } = *self.free_seats;
+        let rows = if level == Relaxation::Split && self.seat_count < 2 { 0 } else { floor.rows() };
         // Some special seats may be unavailable, so the real runs may be shorter than the row's summary says.
         let level = if self.allow_special { level.max(Relaxation::Single) } else { level };
         (0..rows)
-            .filter(move |row| vacancy.capacity(*row, self.allow_special).may_fit(self.count, level))
-            .filter(move |row| self.category.is_none_or(|wanted| floor.row_may_have(*row, wanted)))
+            .filter(move |row| vacancy.row_capacity(*row, self.allow_special).may_fit(self.seat_count, level))
+            .filter(move |row| self.category.is_none_or(|wanted| floor.row_may_have_category(*row, wanted)))
     }
 
     /// The best seats in one row or, for a split, in that row and the next.
     fn best_in_row(&self, row: usize, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
-        let (floor, free) = (self.free.floor, self.free);
+        let (floor, free) = (self.free_seats.geometry, self.free_seats);
         let is_free =
             |seat| free.is_free_ordinary(seat) || self.allow_special && free.is_unrestricted_special(seat);
         let distance = |seat| if floor.is_ordinary(seat) { far.seats[seat] } else { MAX_DISTANCE };
         let survey = |seats| SeatSearch::over_range(floor, seats, self.category, distance, is_free);
         let choice = match level {
-            Relaxation::Split => survey(floor.row(row).start..floor.row(row + 1).end).split(self.count),
-            Relaxation::Nothing | Relaxation::Single => survey(floor.row(row)).best_in_one_row(self.count),
+            Relaxation::Split => survey(floor.seats_in_row(row).start..floor.seats_in_row(row + 1).end)
+                .best_in_two_rows(self.seat_count),
+            Relaxation::Nothing | Relaxation::Single => {
+                survey(floor.seats_in_row(row)).best_in_one_row(self.seat_count)
+            }
         };
-        choice.filter(|choice| choice.relaxed() == level)
+        choice.filter(|choice| choice.relaxation() == level)
     }
 
     /// A lower bound on the score of any choice in `row`.
     fn score_lower_bound(&self, row: usize, level: Relaxation, far: Distances<'_>) -> Score {
-        let count = self.count as u32;
+        let count = self.seat_count as u32;
         let (alone, singles) = match level {
             Relaxation::Nothing => (0, 0),
             Relaxation::Single => (0, 1),
@@ -82,9 +85,9 @@ impl SeatRequest<'_> {
             Relaxation::Split => (4_u32.saturating_sub(count), 0),
         };
         Score {
-            relaxed: level,
-            lone_guests: alone,
-            singles,
+            relaxation: level,
+            lone_guest_count: alone,
+            isolated_seats: singles,
             distance: count * u32::from(nearest_seat_distance(row, level, far)),
         }
     }

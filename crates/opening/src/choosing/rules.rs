@@ -47,7 +47,7 @@ pub(crate) struct SeatRules {
 impl SeatRules {
     /// The rules that `policy` imposes at `now`. Companion seats go on general sale together with wheelchair
     /// spaces.
-    pub(crate) fn in_force(policy: &Policy, showing: &Showing, now: Timestamp) -> Self {
+    pub(crate) fn from_policy_at(policy: &Policy, showing: &Showing, now: Timestamp) -> Self {
         let reserved = policy.wheelchair_until(showing.starts_at).map(|until| now < until);
         Self {
             no_single_seat: policy.no_single_seat,
@@ -71,7 +71,7 @@ impl SeatRules {
         seats: &[S],
         wheelchair: bool,
     ) -> Vec<(S, SeatRule)> {
-        let broken = |seat: &S| match floor.kind(seat.position()) {
+        let broken = |seat: &S| match floor.seat_kind(seat.position()) {
             Some(SeatKind::Wheelchair) if self.wheelchair_reserved && !wheelchair => {
                 Some((*seat, SeatRule::WheelchairKept))
             }

@@ -18,11 +18,11 @@ thread_local! {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Score {
     /// The relaxation level that the choice needs.
-    pub(super) relaxed: Relaxation,
+    pub(super) relaxation: Relaxation,
     /// The number of guests who would sit alone in their row.
-    pub(super) lone_guests: u32,
+    pub(super) lone_guest_count: u32,
     /// The number of isolated free seats that the choice leaves.
-    pub(super) singles: u32,
+    pub(super) isolated_seats: u32,
     /// The sum of the seats' distances from the focal point.
     pub(super) distance: u32,
 }
@@ -36,8 +36,8 @@ pub(crate) struct SeatChoice {
 
 impl SeatChoice {
     /// The relaxation level that this choice needs.
-    pub(crate) fn relaxed(&self) -> Relaxation {
-        self.score.relaxed
+    pub(crate) fn relaxation(&self) -> Relaxation {
+        self.score.relaxation
     }
 
     pub(crate) fn into_seats(self) -> Vec<SeatIndex> {
@@ -47,15 +47,15 @@ impl SeatChoice {
 
 /// A search over a range of seats, with precomputed free runs and prefix sums.
 pub(super) struct SeatSearch<'a> {
-    floor: &'a SeatGeometry,
+    geometry: &'a SeatGeometry,
     /// The range of seats to search.
     seats: Range<usize>,
     /// The runs of adjacent free seats.
-    runs: Vec<Range<usize>>,
+    free_runs: Vec<Range<usize>>,
     /// Prefix sums of the seats' distances.
     distance_sums: Vec<u32>,
     /// Prefix counts of the seats outside the requested category.
-    mismatch_sums: Vec<u32>,
+    wrong_category_sums: Vec<u32>,
     /// A seat that every choice must include, if any.
     required_seat: Option<usize>,
     /// Every choice has a block in this range: the required seat's run, or else all seats.
@@ -74,7 +74,7 @@ impl SeatBlock {
         Self(u64::from(singles) << 60 | u64::from(far) << 32 | start as u64)
     }
 
-    fn singles(self) -> u32 {
+    fn isolated_seat_count(self) -> u32 {
         (self.0 >> 60) as u32
     }
 
@@ -90,7 +90,7 @@ impl SeatBlock {
 
 impl<'a> SeatSearch<'a> {
     /// Prepares a search of the nearby rows for choices that include the free seat `seat`.
-    pub(super) fn around(
+    pub(super) fn around_seat(
         seat: usize,
         floor: &'a SeatGeometry,
         category: Option<u16>,
@@ -125,11 +125,11 @@ impl<'a> SeatSearch<'a> {
         all_unwanted.push(unwanted);
         let (runs, home) = (floor.free_runs(seats.clone(), is_free), seats.clone());
         Self {
-            floor,
+            geometry: floor,
             seats,
-            runs,
+            free_runs: runs,
             distance_sums: all_far,
-            mismatch_sums: all_unwanted,
+            wrong_category_sums: all_unwanted,
             required_seat: None,
             anchor_range: home,
         }
@@ -137,13 +137,13 @@ impl<'a> SeatSearch<'a> {
 
     /// The best `count` seats within the relaxation level `relax`. Ties go to the seats that come first in
     /// the plan.
-    pub(super) fn best(&self, count: usize, relax: Relaxation) -> Option<SeatChoice> {
-        let together = self.best_in_one_row(count).filter(|choice| choice.score.relaxed <= relax);
-        together.or_else(|| if relax >= Relaxation::Split { self.split(count) } else { None })
+    pub(super) fn best_choice(&self, count: usize, relax: Relaxation) -> Option<SeatChoice> {
+        let together = self.best_in_one_row(count).filter(|choice| choice.score.relaxation <= relax);
+        together.or_else(|| if relax >= Relaxation::Split { self.best_in_two_rows(count) } else { None })
     }
 
     /// The free seats that taking `seats` would newly leave without a free neighbour.
-    pub(super) fn singles_left(&self, seats: &[impl Seat]) -> Vec<u32> {
+    pub(super) fn seats_left_isolated(&self, seats: &[impl Seat]) -> Vec<u32> {
         let stays = |seat: usize, run: &Range<usize>| {
             run.contains(&seat) && seats.iter().all(|taken| taken.position() != seat)
         };
@@ -152,7 +152,9 @@ impl<'a> SeatSearch<'a> {
             let Some(run) = self.run_containing(seat) else { continue };
             let left = seat.checked_sub(1).filter(|left| !stays(left.wrapping_sub(1), run));
             let right = Some(seat + 1).filter(|right| !stays(right + 1, run));
-            singles.extend(indexes([left, right].into_iter().flatten().filter(|single| stays(*single, run))));
+            singles.extend(to_u32_indexes(
+                [left, right].into_iter().flatten().filter(|single| stays(*single, run)),
+            ));
         }
         singles.sort_unstable();
         singles.dedup();
@@ -161,25 +163,25 @@ impl<'a> SeatSearch<'a> {
 
     /// The run of adjacent free seats that contains `seat`.
     fn run_containing(&self, seat: usize) -> Option<&Range<usize>> {
-        let next = self.runs.partition_point(|run| run.end <= seat);
-        self.runs.get(next).filter(|run| run.contains(&seat))
+        let next = self.free_runs.partition_point(|run| run.end <= seat);
+        self.free_runs.get(next).filter(|run| run.contains(&seat))
     }
 
     /// Every eligible block of `count` adjacent free seats.
-    fn blocks(&self, count: usize) -> impl Iterator<Item = SeatBlock> {
-        let long = self.runs.iter().filter(move |run| run.len() >= count);
+    fn candidate_blocks(&self, count: usize) -> impl Iterator<Item = SeatBlock> {
+        let long = self.free_runs.iter().filter(move |run| run.len() >= count);
         let parts = long.flat_map(move |run| {
-            (run.start..=run.end - count).map(move |start| self.block(run, start..start + count))
+            (run.start..=run.end - count).map(move |start| self.score_block(run, start..start + count))
         });
         parts.filter(|part| *part != SeatBlock::NONE)
     }
 
     /// Scores the block `seats` within `run`. Returns `NONE` if a seat has the wrong category, or if the run
     /// contains the required seat and the block does not.
-    fn block(&self, run: &Range<usize>, seats: Range<usize>) -> SeatBlock {
+    fn score_block(&self, run: &Range<usize>, seats: Range<usize>) -> SeatBlock {
         let of = |sums: &[u32]| sums[seats.end - self.seats.start] - sums[seats.start - self.seats.start];
         let misses = self.required_seat.is_some_and(|seat| run.contains(&seat) && !seats.contains(&seat));
-        if misses || of(&self.mismatch_sums) > 0 {
+        if misses || of(&self.wrong_category_sums) > 0 {
             return SeatBlock::NONE;
         }
         let singles = u32::from(seats.start - run.start == 1) + u32::from(run.end - seats.end == 1);
@@ -189,15 +191,20 @@ impl<'a> SeatSearch<'a> {
     /// The best `count` seats in one row.
     pub(super) fn best_in_one_row(&self, count: usize) -> Option<SeatChoice> {
         let at_home = |part: &SeatBlock| self.anchor_range.contains(&part.seats(count).start);
-        let best = self.blocks(count).filter(at_home).min()?;
-        let relaxed = if best.singles() == 0 { Relaxation::Nothing } else { Relaxation::Single };
-        let score = Score { relaxed, lone_guests: 0, singles: best.singles(), distance: best.distance() };
-        Some(SeatChoice { score, seats: indexes(best.seats(count)).collect() })
+        let best = self.candidate_blocks(count).filter(at_home).min()?;
+        let relaxed = if best.isolated_seat_count() == 0 { Relaxation::Nothing } else { Relaxation::Single };
+        let score = Score {
+            relaxation: relaxed,
+            lone_guest_count: 0,
+            isolated_seats: best.isolated_seat_count(),
+            distance: best.distance(),
+        };
+        Some(SeatChoice { score, seats: to_u32_indexes(best.seats(count)).collect() })
     }
 
     /// The best `count` seats in two rows.
-    pub(super) fn split(&self, count: usize) -> Option<SeatChoice> {
-        let longest = self.runs.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
+    pub(super) fn best_in_two_rows(&self, count: usize) -> Option<SeatChoice> {
+        let longest = self.free_runs.iter().map(ExactSizeIterator::len).max().unwrap_or(0);
         let fits = |front: &usize| *front <= longest && count - front <= longest;
         (1..count).filter(fits).filter_map(|front| self.best_split_into(front, count - front)).min()
     }
@@ -209,26 +216,41 @@ impl<'a> SeatSearch<'a> {
         // Store each block at its last seat. The sliding minimum then gives, for each seat, the best block
         // that contains it.
         let mut parts = vec![SeatBlock::NONE; self.seats.len()];
-        for part in self.blocks(back) {
+        for part in self.candidate_blocks(back) {
             parts[part.seats(back).end - 1 - first] = part;
         }
         sliding_minimum(back, &mut parts);
         let behind = |seat: usize| {
-            let other = self.floor.behind(seat).filter(|other| self.seats.contains(other))?;
+            let other = self.geometry.behind(seat).filter(|other| self.seats.contains(other))?;
             let at_home = self.anchor_range.contains(&seat) || self.anchor_range.contains(&other);
             at_home.then(|| parts[other - first])
         };
         let mut behind: Vec<SeatBlock> =
             self.seats.clone().map(|seat| behind(seat).unwrap_or(SeatBlock::NONE)).collect();
         sliding_minimum(front, &mut behind);
-        let pairs = self.blocks(front).map(|part| (part, behind[part.seats(front).start - first]));
+        let pairs = self.candidate_blocks(front).map(|part| (part, behind[part.seats(front).start - first]));
         let scored = pairs.filter(|(_, other)| *other != SeatBlock::NONE).map(|(part, other)| {
-            let (singles, far) = (part.singles() + other.singles(), part.distance() + other.distance());
+            let (singles, far) = (
+                part.isolated_seat_count() + other.isolated_seat_count(),
+                part.distance() + other.distance(),
+            );
             let alone = u32::from(front == 1) + u32::from(back == 1);
-            (Score { relaxed: Relaxation::Split, lone_guests: alone, singles, distance: far }, part, other)
+            (
+                Score {
+                    relaxation: Relaxation::Split,
+                    lone_guest_count: alone,
+                    isolated_seats: singles,
+                    distance: far,
+                },
+                part,
+                other,
+            )
         });
         let (score, part, other) = scored.min_by_key(|(score, part, _)| (*score, part.seats(front).start))?;
-        Some(SeatChoice { score, seats: indexes(part.seats(front).chain(other.seats(back))).collect() })
+        Some(SeatChoice {
+            score,
+            seats: to_u32_indexes(part.seats(front).chain(other.seats(back))).collect(),
+        })
     }
 }
 
@@ -244,6 +266,6 @@ fn sliding_minimum(count: usize, parts: &mut [SeatBlock]) {
     }
 }
 
-fn indexes(seats: impl Iterator<Item = usize>) -> impl Iterator<Item = u32> {
+fn to_u32_indexes(seats: impl Iterator<Item = usize>) -> impl Iterator<Item = u32> {
     seats.filter_map(|seat| u32::try_from(seat).ok())
 }

@@ -14,20 +14,20 @@ use super::{FreeSeats, Relaxation, SeatGeometry, SeatRule, SeatRules, Vacancy};
 /// A seat of a random hall.
 #[derive(Debug, Clone, Copy)]
 struct SeatSpec {
-    taken: bool,
-    aisle_before: bool,
-    prime: bool,
+    is_taken: bool,
+    has_aisle_before: bool,
+    is_prime_category: bool,
     kind: Option<SeatKind>,
 }
 
 #[derive(Debug, Clone)]
-struct Hall {
+struct GeneratedHall {
     rows: Vec<Vec<SeatSpec>>,
     /// Each row's horizontal offset. The step size ensures that no seat is equally far from two seats of the
     /// next row.
-    offsets: Vec<u8>,
+    row_offsets: Vec<u8>,
     /// Whether the screen, and so the first row, is at the bottom of the drawing.
-    screen_below: bool,
+    is_screen_below: bool,
 }
 
 fn any_seat_spec() -> impl Strategy<Value = SeatSpec> {
@@ -38,18 +38,24 @@ fn any_seat_spec() -> impl Strategy<Value = SeatSpec> {
         1 => Just(Some(SeatKind::RestrictedView)),
         1 => Just(Some(SeatKind::House)),
     ];
-    (any::<bool>(), prop::bool::weighted(0.15), any::<bool>(), kind)
-        .prop_map(|(taken, aisle_before, prime, kind)| SeatSpec { taken, aisle_before, prime, kind })
+    (any::<bool>(), prop::bool::weighted(0.15), any::<bool>(), kind).prop_map(
+        |(taken, aisle_before, prime, kind)| SeatSpec {
+            is_taken: taken,
+            has_aisle_before: aisle_before,
+            is_prime_category: prime,
+            kind,
+        },
+    )
 }
 
-fn any_small_hall() -> impl Strategy<Value = Hall> {
+fn any_small_hall() -> impl Strategy<Value = GeneratedHall> {
     // Generate both heavily fragmented halls and mostly empty ones.
     let rows = vec(vec(any_seat_spec(), 1..=5), 1..=3);
     (rows, vec(0u8..8, 3), any::<[bool; 2]>()).prop_map(|(mut rows, offsets, [early, screen_below])| {
         for seat in rows.iter_mut().flatten() {
-            seat.taken &= !early || seat.prime;
+            seat.is_taken &= !early || seat.is_prime_category;
         }
-        Hall { rows, offsets, screen_below }
+        GeneratedHall { rows, row_offsets: offsets, is_screen_below: screen_below }
     })
 }
 
@@ -58,18 +64,19 @@ struct PlacedSeat {
     row: usize,
     x: f64,
     y: f64,
-    any_seat_spec: SeatSpec,
+    seat_spec: SeatSpec,
 }
 
-impl Hall {
+impl GeneratedHall {
     fn seats(&self) -> Vec<PlacedSeat> {
         let mut seen = Vec::new();
         for (row, sketches) in self.rows.iter().enumerate() {
-            let mut x = f64::from(self.offsets[row]) * 4.0;
+            let mut x = f64::from(self.row_offsets[row]) * 4.0;
             for (i, sketch) in sketches.iter().enumerate() {
-                x += if i == 0 { 0.0 } else { 25.0 } + if sketch.aisle_before && i > 0 { 25.0 } else { 0.0 };
-                let down = if self.screen_below { self.rows.len() - 1 - row } else { row };
-                seen.push(PlacedSeat { row, x, y: down as f64 * 30.0, any_seat_spec: *sketch });
+                x += if i == 0 { 0.0 } else { 25.0 }
+                    + if sketch.has_aisle_before && i > 0 { 25.0 } else { 0.0 };
+                let down = if self.is_screen_below { self.rows.len() - 1 - row } else { row };
+                seen.push(PlacedSeat { row, x, y: down as f64 * 30.0, seat_spec: *sketch });
             }
         }
         seen
@@ -80,10 +87,10 @@ impl Hall {
         let mut rows: Vec<Vec<serde_json::Value>> = vec![vec![]; self.rows.len()];
         for (i, seat) in self.seats().iter().enumerate() {
             let guid = format!("s{i}");
-            if let Some(kind) = seat.any_seat_spec.kind {
+            if let Some(kind) = seat.seat_spec.kind {
                 kinds.insert(guid.clone(), serde_json::to_value(kind).unwrap());
             }
-            let category = if seat.any_seat_spec.prime { "Prime" } else { "Rest" };
+            let category = if seat.seat_spec.is_prime_category { "Prime" } else { "Rest" };
             let position = serde_json::json!({"x": seat.x, "y": seat.y});
             rows[seat.row]
                 .push(serde_json::json!({"seat_guid": guid, "position": position, "category": category}));
@@ -97,9 +104,9 @@ impl Hall {
     }
 }
 
-fn is_open(sketch: &SeatSpec) -> bool {
+fn is_free_ordinary(sketch: &SeatSpec) -> bool {
     let for_all = matches!(sketch.kind, None | Some(SeatKind::RestrictedView));
-    !sketch.taken && for_all
+    !sketch.is_taken && for_all
 }
 
 fn seat_distance(a: &PlacedSeat, b: &PlacedSeat) -> f64 {
@@ -110,13 +117,13 @@ fn seat_distance(a: &PlacedSeat, b: &PlacedSeat) -> f64 {
 struct BruteForce {
     seats: Vec<PlacedSeat>,
     /// For each seat, whether the requester may choose it.
-    open: Vec<bool>,
-    usual_gap: f64,
-    far: Vec<u32>,
+    selectable: Vec<bool>,
+    median_gap: f64,
+    focal_distances: Vec<u32>,
 }
 
 impl BruteForce {
-    fn new(hall: &Hall) -> Self {
+    fn new(hall: &GeneratedHall) -> Self {
         let seats = hall.seats();
         let pairs = seats.windows(2).filter(|pair| pair[0].row == pair[1].row);
         let mut gaps: Vec<f64> = pairs.map(|pair| seat_distance(&pair[0], &pair[1])).collect();
@@ -129,19 +136,19 @@ impl BruteForce {
         let from_focal: Vec<f64> =
             seats.iter().map(|s| ((s.x - x) * (s.x - x) + (s.y - y) * (s.y - y)).sqrt()).collect();
         let farthest = from_focal.iter().copied().fold(f64::MIN_POSITIVE, f64::max);
-        let far = |(seat, far): (&PlacedSeat, &f64)| match seat.any_seat_spec.kind {
+        let far = |(seat, far): (&PlacedSeat, &f64)| match seat.seat_spec.kind {
             Some(SeatKind::RestrictedView) => 10_000,
             _ => (far / farthest * 10_000.0).round() as u32,
         };
         let far = seats.iter().zip(&from_focal).map(far).collect();
-        let open = seats.iter().map(|seat| is_open(&seat.any_seat_spec)).collect();
-        Self { seats, open, usual_gap, far }
+        let open = seats.iter().map(|seat| is_free_ordinary(&seat.seat_spec)).collect();
+        Self { seats, selectable: open, median_gap: usual_gap, focal_distances: far }
     }
 
-    fn neighbours(&self, a: usize, b: usize) -> bool {
+    fn are_neighbours(&self, a: usize, b: usize) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let (left, right) = (&self.seats[a], &self.seats[b]);
-        a + 1 == b && left.row == right.row && seat_distance(left, right) <= 1.5 * self.usual_gap
+        a + 1 == b && left.row == right.row && seat_distance(left, right) <= 1.5 * self.median_gap
     }
 
     /// Whether `back` is the seat behind `front`.
@@ -161,51 +168,65 @@ impl BruteForce {
         let mut parts: Vec<Vec<usize>> = Vec::new();
         for seat in chosen {
             match parts.last_mut() {
-                Some(part) if self.neighbours(*part.last().unwrap(), *seat) => part.push(*seat),
+                Some(part) if self.are_neighbours(*part.last().unwrap(), *seat) => part.push(*seat),
                 _ => parts.push(vec![*seat]),
             }
         }
-        let singles = (0..self.seats.len()).filter(|s| self.is_left_single(*s, chosen)).count() as u32;
+        let singles = (0..self.seats.len()).filter(|s| self.is_left_isolated(*s, chosen)).count() as u32;
         let alone = parts.iter().filter(|part| part.len() == 1).count() as u32;
-        let far = chosen.iter().map(|seat| self.far[*seat]).sum();
+        let far = chosen.iter().map(|seat| self.focal_distances[*seat]).sum();
         match parts.as_slice() {
-            [_] if singles == 0 => {
-                Some(Score { relaxed: Relaxation::Nothing, lone_guests: 0, singles, distance: far })
-            }
-            [_] => Some(Score { relaxed: Relaxation::Single, lone_guests: 0, singles, distance: far }),
+            [_] if singles == 0 => Some(Score {
+                relaxation: Relaxation::Nothing,
+                lone_guest_count: 0,
+                isolated_seats: singles,
+                distance: far,
+            }),
+            [_] => Some(Score {
+                relaxation: Relaxation::Single,
+                lone_guest_count: 0,
+                isolated_seats: singles,
+                distance: far,
+            }),
             [front, back] if front.iter().any(|f| back.iter().any(|b| self.is_behind(*f, *b))) => {
-                Some(Score { relaxed: Relaxation::Split, lone_guests: alone, singles, distance: far })
+                Some(Score {
+                    relaxation: Relaxation::Split,
+                    lone_guest_count: alone,
+                    isolated_seats: singles,
+                    distance: far,
+                })
             }
             _ => None,
         }
     }
 
-    fn is_left_single(&self, seat: usize, chosen: &[usize]) -> bool {
-        let is_left = |s: usize| self.open[s] && !chosen.contains(&s);
-        let beside: Vec<usize> = (0..self.seats.len()).filter(|s| self.neighbours(seat, *s)).collect();
+    fn is_left_isolated(&self, seat: usize, chosen: &[usize]) -> bool {
+        let is_left = |s: usize| self.selectable[s] && !chosen.contains(&s);
+        let beside: Vec<usize> = (0..self.seats.len()).filter(|s| self.are_neighbours(seat, *s)).collect();
         is_left(seat) && beside.iter().any(|s| chosen.contains(s)) && !beside.iter().any(|s| is_left(*s))
     }
 
     /// The best score among all combinations of `count` seats.
-    fn best(&self, count: usize, prime: bool, relax: Relaxation) -> Option<Score> {
-        self.best_with(count, prime, relax, |_| true)
+    fn best_score(&self, count: usize, prime: bool, relax: Relaxation) -> Option<Score> {
+        self.best_score_where(count, prime, relax, |_| true)
     }
 
     /// The best score among the combinations that `may` accepts.
-    fn best_with(
+    fn best_score_where(
         &self,
         count: usize,
         prime: bool,
         relax: Relaxation,
         may: impl Fn(&[usize]) -> bool,
     ) -> Option<Score> {
-        let wanted = |s: &usize| self.open[*s] && (!prime || self.seats[*s].any_seat_spec.prime);
+        let wanted =
+            |s: &usize| self.selectable[*s] && (!prime || self.seats[*s].seat_spec.is_prime_category);
         let candidates: Vec<usize> = (0..self.seats.len()).filter(wanted).collect();
         combinations(&candidates, count)
             .iter()
             .filter(|chosen| may(chosen))
             .filter_map(|chosen| self.score(chosen))
-            .filter(|score| score.relaxed <= relax)
+            .filter(|score| score.relaxation <= relax)
             .min()
     }
 }
@@ -222,9 +243,9 @@ fn combinations(items: &[usize], count: usize) -> Vec<Vec<usize>> {
     }
 }
 
-fn vacancy(floor: &SeatGeometry, hall: &BruteForce) -> Vacancy {
+fn build_vacancy(floor: &SeatGeometry, hall: &BruteForce) -> Vacancy {
     let taken: Vec<u32> =
-        (0..).zip(&hall.seats).filter(|(_, seat)| seat.any_seat_spec.taken).map(|(at, _)| at).collect();
+        (0..).zip(&hall.seats).filter(|(_, seat)| seat.seat_spec.is_taken).map(|(at, _)| at).collect();
     Vacancy::new(floor, &taken)
 }
 
@@ -252,25 +273,25 @@ proptest! {
     ) {
         let mut exhaustive = BruteForce::new(&hall);
         let floor = SeatGeometry::new(&hall.plan());
-        let vacancy = vacancy(&floor, &exhaustive);
-        let category = prime.then(|| floor.category("Prime").unwrap());
-        let seats = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
-        let found = seats.best(count, category, relax);
-        let mut best = exhaustive.best(count, prime, relax);
+        let vacancy = build_vacancy(&floor, &exhaustive);
+        let category = prime.then(|| floor.category_index("Prime").unwrap());
+        let seats = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: false };
+        let found = seats.best_choice(count, category, relax);
+        let mut best = exhaustive.best_score(count, prime, relax);
         if best.is_none() {
             for seat in 0..exhaustive.seats.len() {
-                let SeatSpec { taken, .. } = exhaustive.seats[seat].any_seat_spec;
-                if !taken && !exhaustive.open[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
-                    exhaustive.open[seat] = true;
-                    exhaustive.far[seat] = 10_000;
+                let SeatSpec { is_taken: taken, .. } = exhaustive.seats[seat].seat_spec;
+                if !taken && !exhaustive.selectable[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
+                    exhaustive.selectable[seat] = true;
+                    exhaustive.focal_distances[seat] = 10_000;
                 }
             }
-            best = exhaustive.best(count, prime, relax);
+            best = exhaustive.best_score(count, prime, relax);
         }
         prop_assert_eq!(found.as_ref().map(|choice| choice.score), best);
         if let Some(choice) = found {
             let seats: Vec<usize> = choice.seats.iter().map(|seat| *seat as usize).collect();
-            prop_assert!(seats.iter().all(|seat| exhaustive.open[*seat]), "{:?}", seats);
+            prop_assert!(seats.iter().all(|seat| exhaustive.selectable[*seat]), "{:?}", seats);
             prop_assert_eq!(exhaustive.score(&seats), Some(choice.score), "{:?}", seats);
         }
     }
@@ -279,11 +300,11 @@ proptest! {
 /// The companion seats of a wheelchair space: those connected to it by adjacent wheelchair or companion
 /// seats.
 fn companions_of(hall: &BruteForce, place: usize) -> Vec<usize> {
-    let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
+    let kind = |s: usize| hall.seats[s].seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
     let linked = |a: usize, b: usize| {
         let (a, b) = (a.min(b), a.max(b));
-        (a..=b).all(special) && (a..b).all(|s| hall.neighbours(s, s + 1))
+        (a..=b).all(special) && (a..b).all(|s| hall.are_neighbours(s, s + 1))
     };
     let all = 0..hall.seats.len();
     all.filter(|s| kind(*s) == Some(SeatKind::Companion) && linked(*s, place)).collect()
@@ -297,21 +318,21 @@ proptest! {
         hall in any_small_hall(), count in 1usize..=4, prime in any::<bool>(), relax in any_relaxation(),
     ) {
         let floor = SeatGeometry::new(&hall.plan());
-        let vacancy = vacancy(&floor, &BruteForce::new(&hall));
-        let category = prime.then(|| floor.category("Prime").unwrap());
+        let vacancy = build_vacancy(&floor, &BruteForce::new(&hall));
+        let category = prime.then(|| floor.category_index("Prime").unwrap());
         let rules = SeatRules::default();
-        let seats = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: true };
-        let found = seats.best(count, category, relax);
+        let seats = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: true };
+        let found = seats.best_choice(count, category, relax);
         let mut best = None;
         for place in floor.wheelchair_places() {
             let mut exhaustive = BruteForce::new(&hall);
-            if exhaustive.seats[place].any_seat_spec.taken {
+            if exhaustive.seats[place].seat_spec.is_taken {
                 continue;
             }
             for s in companions_of(&exhaustive, place).into_iter().chain([place]) {
-                exhaustive.open[s] = !exhaustive.seats[s].any_seat_spec.taken;
+                exhaustive.selectable[s] = !exhaustive.seats[s].seat_spec.is_taken;
             }
-            let score = exhaustive.best_with(count, prime, relax, |chosen| chosen.contains(&place));
+            let score = exhaustive.best_score_where(count, prime, relax, |chosen| chosen.contains(&place));
             best = best.into_iter().chain(score).min();
         }
         prop_assert_eq!(found.as_ref().map(|choice| choice.score), best);
@@ -329,12 +350,12 @@ fn expected_violations(
     chosen: &[usize],
     wheelchair: bool,
 ) -> Vec<(u32, SeatRule)> {
-    let kind = |s: usize| hall.seats[s].any_seat_spec.kind;
+    let kind = |s: usize| hall.seats[s].seat_spec.kind;
     let special = |s: usize| matches!(kind(s), Some(SeatKind::Wheelchair | SeatKind::Companion));
     // Whether two seats are connected by adjacent wheelchair or companion seats.
     let linked = |a: usize, b: usize| {
         let (a, b) = (a.min(b), a.max(b));
-        (a..=b).all(special) && (a..b).all(|s| hall.neighbours(s, s + 1))
+        (a..=b).all(special) && (a..b).all(|s| hall.are_neighbours(s, s + 1))
     };
     let its_places = |companion: usize| -> Vec<usize> {
         let all = 0..hall.seats.len();
@@ -377,8 +398,8 @@ proptest! {
         );
 
         let free: Vec<usize> =
-            chosen.iter().copied().filter(|seat| !exhaustive.seats[*seat].any_seat_spec.taken).collect();
-        let prime: Vec<bool> = free.iter().map(|seat| exhaustive.seats[*seat].any_seat_spec.prime).collect();
+            chosen.iter().copied().filter(|seat| !exhaustive.seats[*seat].seat_spec.is_taken).collect();
+        let prime: Vec<bool> = free.iter().map(|seat| exhaustive.seats[*seat].seat_spec.is_prime_category).collect();
         let category = match prime.as_slice() {
             [] => return Ok(()),
             all if all.iter().all(|prime| *prime) => Some("Prime"),
@@ -386,36 +407,36 @@ proptest! {
             _ => None,
         };
         let seats: Vec<u32> = free.iter().map(|seat| *seat as u32).collect();
-        prop_assert_eq!(floor.common_category(&seats), category.map(|name| floor.category(name).unwrap()));
-        let is_free = |seat: usize| is_open(&exhaustive.seats[seat].any_seat_spec);
+        prop_assert_eq!(floor.common_category(&seats), category.map(|name| floor.category_index(name).unwrap()));
+        let is_free = |seat: usize| is_free_ordinary(&exhaustive.seats[seat].seat_spec);
         let all = 0..exhaustive.seats.len();
         let candidates: Vec<usize> = all
             .clone()
             .filter(|s| is_free(*s))
-            .filter(|s| category.is_none_or(|name| (name == "Prime") == exhaustive.seats[*s].any_seat_spec.prime))
+            .filter(|s| category.is_none_or(|name| (name == "Prime") == exhaustive.seats[*s].seat_spec.is_prime_category))
             .collect();
         let clean = |set: &Vec<usize>| {
-            exhaustive.score(set).is_some_and(|score| score.relaxed == Relaxation::Nothing)
+            exhaustive.score(set).is_some_and(|score| score.relaxation == Relaxation::Nothing)
         };
         let another = combinations(&candidates, free.len()).iter().any(clean);
         // Only ordinary seats count for the single-seat rule.
         let taken_now: Vec<usize> = free.iter().copied().filter(|seat| is_free(*seat)).collect();
-        let left = all.filter(|s| exhaustive.is_left_single(*s, &taken_now)).map(|s| s as u32);
+        let left = all.filter(|s| exhaustive.is_left_isolated(*s, &taken_now)).map(|s| s as u32);
         let expected: Vec<u32> = if rules.no_single_seat && another { left.collect() } else { vec![] };
-        let vacancy = vacancy(&floor, &exhaustive);
-        let free = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
+        let vacancy = build_vacancy(&floor, &exhaustive);
+        let free = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: false };
         prop_assert_eq!(free.forbidden_single_seats(&seats), expected);
     }
 }
 
 /// Generates a hall that is too large for brute force.
-fn any_large_hall() -> impl Strategy<Value = Hall> {
+fn any_large_hall() -> impl Strategy<Value = GeneratedHall> {
     let row = prop_oneof![20 => vec(any_seat_spec(), 1..=40), 1 => vec(any_seat_spec(), 257..=300)];
     let rows = vec(row, 1..=12);
-    (rows, vec(0u8..8, 12), any::<bool>()).prop_map(|(rows, offsets, screen_below)| Hall {
+    (rows, vec(0u8..8, 12), any::<bool>()).prop_map(|(rows, offsets, screen_below)| GeneratedHall {
         rows,
-        offsets,
-        screen_below,
+        row_offsets: offsets,
+        is_screen_below: screen_below,
     })
 }
 
@@ -427,17 +448,17 @@ proptest! {
         hall in any_large_hall(), count in 1usize..=12, prime in any::<bool>(), relax in any_relaxation(), rules in any_rules(),
     ) {
         let floor = SeatGeometry::new(&hall.plan());
-        let vacancy = vacancy(&floor, &BruteForce::new(&hall));
-        let category = prime.then(|| floor.category("Prime").unwrap());
-        let free = FreeSeats { floor: &floor, rules, vacancy: &vacancy, wheelchair: false };
+        let vacancy = build_vacancy(&floor, &BruteForce::new(&hall));
+        let category = prime.then(|| floor.category_index("Prime").unwrap());
+        let free = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: false };
         let far = |seat| if floor.is_ordinary(seat) { floor.far()[seat] } else { MAX_DISTANCE };
         let whole = |opened: bool, relax| {
             let is_free = |seat| free.is_free_ordinary(seat) || opened && free.is_unrestricted_special(seat);
-            SeatSearch::over_range(&floor, 0..floor.len(), category, far, is_free).best(count, relax)
+            SeatSearch::over_range(&floor, 0..floor.len(), category, far, is_free).best_choice(count, relax)
         };
         let expected = |relax| whole(false, relax).or_else(|| whole(true, relax));
-        prop_assert_eq!(free.best(count, category, relax), expected(relax));
-        prop_assert_eq!(free.required_relaxation(count, category), expected(Relaxation::Split).map(|choice| choice.relaxed()));
+        prop_assert_eq!(free.best_choice(count, category, relax), expected(relax));
+        prop_assert_eq!(free.required_relaxation(count, category), expected(Relaxation::Split).map(|choice| choice.relaxation()));
     }
 
     #[test]
@@ -450,7 +471,7 @@ proptest! {
         for (picks, free) in changes {
             let seats: Vec<u32> = picks.iter().map(|pick| pick.index(floor.len()) as u32).collect();
             let before = (Arc::clone(&vacancy), Vacancy::clone(&vacancy));
-            Vacancy::set(&mut vacancy, &floor, &seats, free);
+            Vacancy::set_free(&mut vacancy, &floor, &seats, free);
             for seat in seats {
                 if free { taken.remove(&seat) } else { taken.insert(seat) };
             }

@@ -12,7 +12,7 @@ use super::geometry::MAX_DISTANCE;
 use super::{Relaxation, Seat, SeatGeometry, SeatRules};
 
 /// Run lengths are tracked exactly below this size. Longer runs share one bit.
-const MAX_TRACKED_RUN: usize = 31;
+const MAX_TRACKED_RUN_LEN: usize = 31;
 /// Longer rows, such as standing areas, are not summarized, because each hold would rescan the whole row.
 /// Searches scan them directly.
 const MAX_INDEXED_ROW_SEATS: usize = 256;
@@ -72,18 +72,18 @@ impl Vacancy {
             }
         }
         vacancy.rows = (0..floor.rows()).map(|row| vacancy.summarize_row(floor, row)).collect();
-        vacancy.near = vacancy.nearest_per_row(floor, floor.far());
+        vacancy.near = vacancy.min_distance_per_row(floor, floor.far());
         vacancy
     }
 
     /// Marks seats as free or taken. Copies on write, so other holders of the `Arc` keep their snapshot.
-    pub(crate) fn set(shared: &mut Arc<Self>, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
+    pub(crate) fn set_free(shared: &mut Arc<Self>, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
         if seats.iter().any(|seat| shared.is_free(seat.position()) != free) {
-            Arc::make_mut(shared).change(floor, seats, free);
+            Arc::make_mut(shared).update_seats(floor, seats, free);
         }
     }
 
-    fn change(&mut self, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
+    fn update_seats(&mut self, floor: &SeatGeometry, seats: &[impl Seat], free: bool) {
         let mut rows = Vec::new();
         for seat in seats.iter().map(|seat| seat.position()) {
             if self.is_free(seat) == free {
@@ -102,7 +102,7 @@ impl Vacancy {
         rows.dedup();
         for row in rows {
             self.rows[row] = self.summarize_row(floor, row);
-            self.near[row] = self.nearest_in_row(floor, row, floor.far());
+            self.near[row] = self.min_distance_in_row(floor, row, floor.far());
         }
     }
 
@@ -114,15 +114,15 @@ impl Vacancy {
     }
 
     /// For each row, the distance of its nearest free ordinary seat.
-    pub(super) fn nearest_per_row(&self, floor: &SeatGeometry, far: &[u16]) -> Vec<u16> {
-        (0..floor.rows()).map(|row| self.nearest_in_row(floor, row, far)).collect()
+    pub(super) fn min_distance_per_row(&self, floor: &SeatGeometry, far: &[u16]) -> Vec<u16> {
+        (0..floor.rows()).map(|row| self.min_distance_in_row(floor, row, far)).collect()
     }
 
-    fn nearest_in_row(&self, floor: &SeatGeometry, row: usize, far: &[u16]) -> u16 {
+    fn min_distance_in_row(&self, floor: &SeatGeometry, row: usize, far: &[u16]) -> u16 {
         if is_unindexed_row(floor, row) {
             return 0;
         }
-        let free = floor.row(row).filter(|seat| self.is_free_ordinary(floor, *seat));
+        let free = floor.seats_in_row(row).filter(|seat| self.is_free_ordinary(floor, *seat));
         free.map(|seat| far[seat]).min().unwrap_or(MAX_DISTANCE)
     }
 
@@ -140,7 +140,7 @@ impl Vacancy {
     }
 
     /// The number of free ordinary seats, in one category or in all.
-    pub(super) fn count(&self, category: Option<u16>) -> u32 {
+    pub(super) fn free_ordinary_count(&self, category: Option<u16>) -> u32 {
         match category {
             Some(category) => self.by_category[usize::from(category)],
             None => self.by_category.iter().sum(),
@@ -150,21 +150,22 @@ impl Vacancy {
     /// The number of free seats that any visitor may hold.
     pub(crate) fn available_count(&self, floor: &SeatGeometry, rules: SeatRules) -> usize {
         let free = floor.reserved().iter().filter(|seat| self.is_free(**seat));
-        self.count(None) as usize + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
+        self.free_ordinary_count(None) as usize
+            + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
     }
 
     /// Whether [`Self::available_count`] is above zero.
     pub(crate) fn has_available(&self, floor: &SeatGeometry, rules: SeatRules) -> bool {
-        self.count(None) > 0 || self.available_count(floor, rules) > 0
+        self.free_ordinary_count(None) > 0 || self.available_count(floor, rules) > 0
     }
 
     /// A row's capacity, with or without its special seats.
-    pub(super) fn capacity(&self, row: usize, reserved: bool) -> RowCapacity {
+    pub(super) fn row_capacity(&self, row: usize, reserved: bool) -> RowCapacity {
         if reserved { self.rows[row].for_any } else { self.rows[row].for_all }
     }
 
     /// The distances of all seats and rows from the focal point.
-    pub(super) fn distances<'a>(&'a self, floor: &'a SeatGeometry) -> Distances<'a> {
+    pub(super) fn focal_distances<'a>(&'a self, floor: &'a SeatGeometry) -> Distances<'a> {
         Distances { seats: floor.far(), rows: &self.near }
     }
 }
@@ -175,11 +176,11 @@ impl RowCapacity {
         if is_unindexed_row(floor, row) || has_next && is_unindexed_row(floor, row + 1) {
             return Self { together: u32::MAX, parted: if has_next { u8::MAX } else { 0 } };
         }
-        let runs = floor.free_runs(floor.row(row), &is_free);
+        let runs = floor.free_runs(floor.seats_in_row(row), &is_free);
         if runs.is_empty() {
             return Self::default();
         }
-        let behind = if has_next { floor.free_runs(floor.row(row + 1), &is_free) } else { vec![] };
+        let behind = if has_next { floor.free_runs(floor.seats_in_row(row + 1), &is_free) } else { vec![] };
         let behind = |seat: usize| {
             let seat = floor.behind(seat)?;
             let run = behind.get(behind.partition_point(|run| run.end <= seat))?;
@@ -187,17 +188,17 @@ impl RowCapacity {
         };
         let parted = |run: &Range<usize>| run.clone().filter_map(behind).max().map(|other| run.len() + other);
         let parted = runs.iter().filter_map(parted).max().unwrap_or(0);
-        let together = runs.iter().fold(0, |lengths, run| lengths | 1 << run.len().min(MAX_TRACKED_RUN));
+        let together = runs.iter().fold(0, |lengths, run| lengths | 1 << run.len().min(MAX_TRACKED_RUN_LEN));
         Self { together, parted: u8::try_from(parted).unwrap_or(u8::MAX) }
     }
 
     /// Whether `count` seats may fit at this relaxation level. False positives occur only with a category
     /// filter or with runs and rows that are too long to track.
     pub(super) fn may_fit(self, count: usize, relaxed: Relaxation) -> bool {
-        let as_many = 1 << count.min(MAX_TRACKED_RUN);
+        let as_many = 1 << count.min(MAX_TRACKED_RUN_LEN);
         match relaxed {
             Relaxation::Nothing => {
-                self.together & (as_many | u32::MAX << (count + 2).min(MAX_TRACKED_RUN)) != 0
+                self.together & (as_many | u32::MAX << (count + 2).min(MAX_TRACKED_RUN_LEN)) != 0
             }
             Relaxation::Single => self.together >= as_many,
             Relaxation::Split => usize::from(self.parted) >= count.min(usize::from(u8::MAX)),
@@ -206,5 +207,5 @@ impl RowCapacity {
 }
 
 fn is_unindexed_row(floor: &SeatGeometry, row: usize) -> bool {
-    floor.row(row).len() > MAX_INDEXED_ROW_SEATS
+    floor.seats_in_row(row).len() > MAX_INDEXED_ROW_SEATS
 }

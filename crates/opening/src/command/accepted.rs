@@ -24,7 +24,11 @@ struct AcceptedCommand {
 
 impl AcceptedCommands {
     /// The outcome of a retry, or of a client's id that is reused with other content. `None` for a new command.
-    pub(crate) fn duplicate(&self, request: &Request, queue: &Queue) -> Option<Result<Decision, Refusal>> {
+    pub(crate) fn duplicate_outcome(
+        &self,
+        request: &Request,
+        queue: &Queue,
+    ) -> Option<Result<Decision, Refusal>> {
         let earlier = self.0.get(&request.id)?;
         if earlier.digest == request.digest {
             return Some(Ok(Decision::Repeated));
@@ -45,14 +49,14 @@ impl AcceptedCommands {
 
     pub(crate) fn record(&mut self, fact: &EventEnvelope, queue: &Queue) {
         if Command::needs_deduplication(&fact.event) {
-            let visitor = visitor_of(&fact.event).and_then(|ticket| queue.find(ticket));
+            let visitor = resource_owner(&fact.event).and_then(|ticket| queue.find(ticket));
             self.0.entry(fact.command_id).or_insert(AcceptedCommand { digest: fact.digest, visitor });
         }
     }
 }
 
 /// The owner of the resource that `event` concerns. Reusing its id gets them `IdReused`, and others `IdInUse`.
-fn visitor_of(event: &Event) -> Option<&Ticket> {
+fn resource_owner(event: &Event) -> Option<&Ticket> {
     let (Event::SeatsHeld(SeatsHeld { ticket, .. })
     | Event::HoldSwapped(HoldSwapped { ticket, .. })
     | Event::HoldExtended(HoldExtended { ticket, .. })

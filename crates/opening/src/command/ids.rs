@@ -9,25 +9,25 @@ use super::Command;
 /// Where a command's id comes from.
 enum IdSource {
     /// The id that the client chose for the resource.
-    Resource(Uuid),
+    ResourceId(Uuid),
     /// The sender's `Idempotency-Key`.
-    Sender,
+    IdempotencyKey,
     /// Derived from the request's digest.
-    Digest,
+    RequestDigest,
     /// Derived from the opening's id by [`schedule_id`].
-    Opening,
+    ScheduledOpening,
 }
 
 impl Command {
     fn id_source(&self) -> IdSource {
         match self {
-            Self::Schedule(_) => IdSource::Opening,
-            Self::AdmitByHand { admission, .. } => IdSource::Resource(admission.0),
-            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdSource::Resource(hold.0),
-            Self::Extend { extension, .. } => IdSource::Resource(extension.0),
-            Self::StartPayment { payment, .. } => IdSource::Resource(payment.0),
-            Self::Confirm { booking, .. } => IdSource::Resource(booking.0),
-            Self::CheckIn { check_in, .. } => IdSource::Resource(check_in.0),
+            Self::Schedule(_) => IdSource::ScheduledOpening,
+            Self::AdmitByHand { admission, .. } => IdSource::ResourceId(admission.0),
+            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdSource::ResourceId(hold.0),
+            Self::Extend { extension, .. } => IdSource::ResourceId(extension.0),
+            Self::StartPayment { payment, .. } => IdSource::ResourceId(payment.0),
+            Self::Confirm { booking, .. } => IdSource::ResourceId(booking.0),
+            Self::CheckIn { check_in, .. } => IdSource::ResourceId(check_in.0),
             Self::Reschedule { .. }
             | Self::ChangeShowing { .. }
             | Self::BlockSeats { .. }
@@ -40,7 +40,7 @@ impl Command {
             | Self::Pause
             | Self::Resume
             | Self::Drain
-            | Self::Close => IdSource::Sender,
+            | Self::Close => IdSource::IdempotencyKey,
             Self::AddPlan { .. }
             | Self::AddShowing { .. }
             | Self::CallOff { .. }
@@ -83,7 +83,7 @@ impl Command {
             | Self::Return { .. }
             | Self::DrainOnTime
             | Self::CloseOnTime
-            | Self::CountRefusals { .. } => IdSource::Digest,
+            | Self::CountRefusals { .. } => IdSource::RequestDigest,
         }
     }
 
@@ -91,16 +91,16 @@ impl Command {
     /// needs an `Idempotency-Key`, or for `Schedule`.
     pub fn own_id(&self, digest: &Hash) -> Option<CommandId> {
         match self.id_source() {
-            IdSource::Resource(id) => Some(CommandId(id)),
-            IdSource::Digest => Some(derived_id(digest)),
-            IdSource::Sender | IdSource::Opening => None,
+            IdSource::ResourceId(id) => Some(CommandId(id)),
+            IdSource::RequestDigest => Some(derived_id(digest)),
+            IdSource::IdempotencyKey | IdSource::ScheduledOpening => None,
         }
     }
 
     /// Whether the sender chose the id, so that reusing it with other content is refused. Derived ids are
     /// predictable, so claiming one first must not block anyone.
     pub(crate) fn has_chosen_id(&self) -> bool {
-        matches!(self.id_source(), IdSource::Resource(_) | IdSource::Sender)
+        matches!(self.id_source(), IdSource::ResourceId(_) | IdSource::IdempotencyKey)
     }
 
     /// A timer command's id, derived from the opening, the command's name and its due time.

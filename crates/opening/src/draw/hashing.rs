@@ -7,7 +7,7 @@ use usher_events::draw::{drawn_indices, merkle_root};
 use usher_events::event::BeaconValue;
 use usher_events::ids::{CommandId, Hash, Ticket};
 
-use crate::queue::Cohort;
+use crate::queue::DrawTickets;
 use crate::{Command, DrawResult, Numbering};
 
 /// The inputs from which a seed is derived.
@@ -22,35 +22,38 @@ pub struct SeedInputs {
 /// The hashing that a command needs. A million tickets take a second, so it can run on another thread.
 #[derive(Debug)]
 pub struct HashJob {
-    cohort: Cohort,
+    lobby_tickets: DrawTickets,
     /// `None` if the job closes the lobby.
     draw: Option<DrawJob>,
 }
 
 #[derive(Debug)]
 struct DrawJob {
-    needed: SeedInputs,
-    cohort_root: Hash,
+    seed_inputs: SeedInputs,
+    lobby_root: Hash,
     beacon: Option<BeaconValue>,
 }
 
 impl HashJob {
-    pub(crate) fn close_lobby(cohort: Cohort) -> Self {
-        Self { cohort, draw: None }
+    pub(crate) fn for_closing_lobby(cohort: DrawTickets) -> Self {
+        Self { lobby_tickets: cohort, draw: None }
     }
 
     pub(super) fn draw(
-        cohort: Cohort,
+        cohort: DrawTickets,
         needed: SeedInputs,
         cohort_root: Hash,
         beacon: Option<BeaconValue>,
     ) -> Self {
-        Self { cohort, draw: Some(DrawJob { needed, cohort_root, beacon }) }
+        Self {
+            lobby_tickets: cohort,
+            draw: Some(DrawJob { seed_inputs: needed, lobby_root: cohort_root, beacon }),
+        }
     }
 
     /// The number of tickets to hash.
     pub fn len(&self) -> usize {
-        self.cohort.len() as usize
+        self.lobby_tickets.len() as usize
     }
 
     /// Whether the lobby is empty.
@@ -60,26 +63,26 @@ impl HashJob {
 
     /// The inputs of the seed, if this job is the draw.
     pub fn needs_seed(&self) -> Option<&SeedInputs> {
-        self.draw.as_ref().map(|draw| &draw.needed)
+        self.draw.as_ref().map(|draw| &draw.seed_inputs)
     }
 
     /// Computes the lobby's Merkle root or, given the seed, the drawn order.
     pub fn run(self, seed: Option<Hash>) -> Command {
         match (self.draw, seed) {
-            (Some(draw), Some(seed)) => draw.run(seed, &self.cohort),
+            (Some(draw), Some(seed)) => draw.run(seed, &self.lobby_tickets),
             _ => {
-                let (_, mut tickets) = self.cohort.list();
+                let (_, mut tickets) = self.lobby_tickets.indexes_and_tickets();
                 sort_in_buckets(&mut tickets, |ticket| ticket.0[0]);
-                Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.cohort.len() }
+                Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.lobby_tickets.len() }
             }
         }
     }
 }
 
 impl DrawJob {
-    fn run(self, seed: Hash, cohort: &Cohort) -> Command {
-        let Self { cohort_root, beacon, .. } = self;
-        let (indexes, tickets) = cohort.list();
+    fn run(self, seed: Hash, cohort: &DrawTickets) -> Command {
+        let Self { lobby_root: cohort_root, beacon, .. } = self;
+        let (indexes, tickets) = cohort.indexes_and_tickets();
         let randomness = beacon.as_ref().map(|value| &value.randomness);
         let shuffled = drawn_indices(&seed, &cohort_root, randomness, &tickets);
         let order: Vec<Ticket> = yield_periodically(&shuffled).map(|at| tickets[*at as usize]).collect();

@@ -27,7 +27,7 @@ pub struct PendingDraw {
 impl Opening {
     /// The pending draw, if there is one.
     pub fn pending_draw(&self) -> Option<PendingDraw> {
-        self.draw.pending(&self.lifecycle)
+        self.draw.to_pending_draw(&self.lifecycle)
     }
 
     /// The beacon round that the draw is waiting for, once the lobby has closed.
@@ -39,7 +39,7 @@ impl Opening {
     pub fn hashes_for(&self, command: &Command) -> Option<HashJob> {
         match command {
             Command::BringBeacon { beacon, drawn: None }
-                if self.draw.awaits(beacon, self.state()) == Ok(true) =>
+                if self.draw.is_awaiting_round(beacon, self.state()) == Ok(true) =>
             {
                 self.draw_job(Some(beacon.clone()))
             }
@@ -49,12 +49,12 @@ impl Opening {
 
     /// The number of tickets in the draw so far.
     pub fn to_be_drawn(&self) -> usize {
-        self.queue.cohort_len() as usize
+        self.queue.draw_ticket_count() as usize
     }
 
     /// The hashing that the draw needs, once the lobby has closed.
     pub fn draw_job(&self, beacon: Option<BeaconValue>) -> Option<HashJob> {
-        self.draw.job(self.lifecycle.scheduled_by()?, &self.queue, beacon)
+        self.draw.hash_job(self.lifecycle.scheduled_by()?, &self.queue, beacon)
     }
 
     pub(crate) fn close_lobby(
@@ -65,7 +65,7 @@ impl Opening {
     ) -> Result<Decision, Refusal> {
         let is_due = self.lifecycle.lobby_closes_at().is_some_and(|at| at <= now);
         // A root that was computed for a different cohort proves nothing.
-        if !is_due || self.queue.cohort_len() != count {
+        if !is_due || self.queue.draw_ticket_count() != count {
             return Err(Refusal::NotDue);
         }
         Ok(Decision::Accepted(LobbyClosed { at: now, cohort_root, count }.into()))
@@ -74,9 +74,9 @@ impl Opening {
     // --- applying events ---
 
     pub(crate) fn lobby_closed(&mut self, event: &LobbyClosed) {
-        self.lifecycle.state_changed(OpeningState::Drawing, event.at);
-        self.draw.lobby_closed(event);
-        self.queue.lobby_closed();
+        self.lifecycle.set_state(OpeningState::Drawing, event.at);
+        self.draw.apply_lobby_closed(event);
+        self.queue.apply_lobby_closed();
     }
 
     pub(crate) fn draw_held(&mut self, event: &DrawHeld, numbering: Option<&Numbering>) {
@@ -84,7 +84,7 @@ impl Opening {
         match numbering {
             Some(numbering) => self.queue.apply_draw(numbering),
             None => {
-                let numbering = self.draw.numbering(event, &self.queue.cohort());
+                let numbering = self.draw.compute_numbering(event, &self.queue.cohort());
                 self.queue.apply_draw(&numbering);
             }
         }

@@ -6,14 +6,14 @@ use usher_events::time::Timestamp;
 pub const SOURCE: &str = "drand-quicknet";
 
 /// When round 1 was published.
-const GENESIS: Timestamp = Timestamp(1_692_803_367_000);
+const FIRST_ROUND_AT: Timestamp = Timestamp(1_692_803_367_000);
 /// The interval between rounds.
-const PERIOD_MS: u64 = 3_000;
+const ROUND_INTERVAL_MS: u64 = 3_000;
 
 /// When `round` is published. `None` for round 0 or if the time overflows.
 pub fn time_of(round: u64) -> Option<Timestamp> {
-    let since = round.checked_sub(1)?.checked_mul(PERIOD_MS)?;
-    GENESIS.0.checked_add_unsigned(since).map(Timestamp)
+    let since = round.checked_sub(1)?.checked_mul(ROUND_INTERVAL_MS)?;
+    FIRST_ROUND_AT.0.checked_add_unsigned(since).map(Timestamp)
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 use super::{HashJob, PendingDraw, SeedInputs};
-use crate::queue::Cohort;
+use crate::queue::DrawTickets;
 use crate::schedule::Lifecycle;
 use crate::{Decision, DrawResult, Numbering, Queue, Refusal};
 
@@ -43,7 +43,7 @@ impl Draw {
         &self.seed_commitment
     }
 
-    pub(super) fn pending(&self, lifecycle: &Lifecycle) -> Option<PendingDraw> {
+    pub(super) fn to_pending_draw(&self, lifecycle: &Lifecycle) -> Option<PendingDraw> {
         let scheduled_by = lifecycle.scheduled_by()?;
         (!self.is_held() && !lifecycle.is_closed()).then(|| PendingDraw {
             draw_key_id: self.key_id.clone(),
@@ -63,7 +63,7 @@ impl Draw {
     }
 
     /// The hashing that the draw needs. `None` while the lobby is open.
-    pub(super) fn job(
+    pub(super) fn hash_job(
         &self,
         scheduled_by: CommandId,
         queue: &Queue,
@@ -76,7 +76,11 @@ impl Draw {
 
     /// Refuses new times unless the beacon round is published after `opens_at` and, until the draw is held,
     /// before `closes_at`.
-    pub(crate) fn check_times(&self, opens_at: Timestamp, closes_at: Timestamp) -> Result<(), Refusal> {
+    pub(crate) fn check_beacon_timing(
+        &self,
+        opens_at: Timestamp,
+        closes_at: Timestamp,
+    ) -> Result<(), Refusal> {
         let Some(Beacon { round_at, .. }) = self.beacon else { return Ok(()) };
         if round_at <= opens_at {
             return Err(Refusal::invalid("opens_at", "must be before the beacon round is published"));
@@ -94,7 +98,7 @@ impl Draw {
         lifecycle: &Lifecycle,
     ) -> Result<Decision, Refusal> {
         self.due_at(lifecycle).ok_or(Refusal::NotDue)?;
-        self.reveal(now, drawn, None)
+        self.reveal_seed(now, drawn, None)
     }
 
     /// Holds the draw with a beacon round that the caller has verified.
@@ -107,15 +111,19 @@ impl Draw {
         drawn: Option<&DrawResult>,
         state: OpeningState,
     ) -> Result<Decision, Refusal> {
-        match (self.awaits(beacon, state)?, drawn) {
+        match (self.is_awaiting_round(beacon, state)?, drawn) {
             (false, _) => Ok(Decision::Repeated),
-            (true, Some(drawn)) => self.reveal(now, drawn, Some(beacon)),
+            (true, Some(drawn)) => self.reveal_seed(now, drawn, Some(beacon)),
             (true, None) => Err(Refusal::NotDue),
         }
     }
 
     /// Whether the draw is waiting for this round. False once it has been held.
-    pub(super) fn awaits(&self, beacon: &BeaconValue, state: OpeningState) -> Result<bool, Refusal> {
+    pub(super) fn is_awaiting_round(
+        &self,
+        beacon: &BeaconValue,
+        state: OpeningState,
+    ) -> Result<bool, Refusal> {
         let announced = self.beacon.as_ref().ok_or(Refusal::NoBeacon)?;
         if (&announced.source, announced.round) != (&beacon.source, beacon.round) {
             let problem = format!("the draw requires round {}", announced.round);
@@ -128,7 +136,7 @@ impl Draw {
         }
     }
 
-    fn reveal(
+    fn reveal_seed(
         &self,
         now: Timestamp,
         drawn: &DrawResult,
@@ -143,7 +151,7 @@ impl Draw {
 
     // --- applying events ---
 
-    pub(super) fn lobby_closed(&mut self, event: &LobbyClosed) {
+    pub(super) fn apply_lobby_closed(&mut self, event: &LobbyClosed) {
         self.cohort_root = Some(event.cohort_root);
     }
 
@@ -152,9 +160,9 @@ impl Draw {
     }
 
     /// Recomputes the numbers of a draw, which its event does not list.
-    pub(super) fn numbering(&self, event: &DrawHeld, cohort: &Cohort) -> Numbering {
+    pub(super) fn compute_numbering(&self, event: &DrawHeld, cohort: &DrawTickets) -> Numbering {
         let beacon = event.beacon.as_ref().map(|value| &value.randomness);
-        let (indexes, tickets) = cohort.list();
+        let (indexes, tickets) = cohort.indexes_and_tickets();
         let order = drawn_indices(&event.seed, &self.cohort_root.unwrap_or_default(), beacon, &tickets);
         Numbering::new(order.into_iter().map(|at| indexes[at as usize]).collect())
     }

@@ -26,7 +26,7 @@ struct Customer {
 }
 
 impl Customers {
-    pub(crate) fn holding(&self) -> u32 {
+    pub(crate) fn holding_count(&self) -> u32 {
         self.holding
     }
 
@@ -34,15 +34,15 @@ impl Customers {
         self.by_person.get(&person).map_or(&[], |customer| &customer.visit_holds)
     }
 
-    pub(crate) fn slow_holds(&self, person: Person) -> &[HoldId] {
+    pub(crate) fn slow_payment_holds(&self, person: Person) -> &[HoldId] {
         self.by_person.get(&person).map_or(&[], |customer| &customer.slow_holds)
     }
 
-    pub(crate) fn booked_seats(&self, person: Person) -> u32 {
+    pub(crate) fn booked_seat_count(&self, person: Person) -> u32 {
         self.by_person.get(&person).map_or(0, |customer| customer.booked_seats)
     }
 
-    pub(crate) fn lost_showing(&self, person: Person) -> bool {
+    pub(crate) fn has_lost_showing(&self, person: Person) -> bool {
         self.by_person.get(&person).is_some_and(|customer| customer.lost_showing)
     }
 
@@ -56,19 +56,19 @@ impl Customers {
     }
 
     pub(super) fn slow_payment_started(&mut self, person: Person, ticket: Ticket, id: HoldId) {
-        self.unlist(person, ticket, id).slow_holds.push(id);
+        self.remove_hold(person, ticket, id).slow_holds.push(id);
     }
 
     pub(super) fn slow_payments_ended(&mut self, person: Person, ticket: Ticket, id: HoldId) {
-        self.unlist(person, ticket, id);
+        self.remove_hold(person, ticket, id);
         self.add_visit_hold(person, ticket, id);
     }
 
     pub(crate) fn hold_ended(&mut self, person: Person, ticket: Ticket, id: HoldId) {
-        self.unlist(person, ticket, id);
+        self.remove_hold(person, ticket, id);
     }
 
-    fn unlist(&mut self, person: Person, ticket: Ticket, id: HoldId) -> &mut Customer {
+    fn remove_hold(&mut self, person: Person, ticket: Ticket, id: HoldId) -> &mut Customer {
         let customer = self.by_person.entry(person).or_default();
         let was_holding = !customer.visit_holds.is_empty() && ticket != Ticket::HOUSE;
         customer.visit_holds.retain(|hold| *hold != id);

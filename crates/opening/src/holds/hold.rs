@@ -111,7 +111,12 @@ impl Hold {
     }
 
     /// The total price of `seats`, which may be any seats of the hold's showing.
-    pub(crate) fn total(&self, seats: &[SeatId], fares: &Fares, inventory: &Inventory) -> Option<Money> {
+    pub(crate) fn total_price(
+        &self,
+        seats: &[SeatId],
+        fares: &Fares,
+        inventory: &Inventory,
+    ) -> Option<Money> {
         fares.total(seats, |seat| match self.former_labels.iter().find(|label| label.seat == *seat) {
             Some(former) => former.price.clone(),
             None => inventory.plan_price(self.showing, seat),
@@ -121,13 +126,13 @@ impl Hold {
     /// Whether the hold's seats plus its owner's `booked` seats are within the limit per person. The limit at
     /// the time of selection applies if it is higher, so a stricter policy takes nothing from someone who is
     /// paying.
-    pub(super) fn fits_limit(&self, booked: u32, policy: &Policy) -> bool {
+    pub(super) fn fits_seat_limit(&self, booked: u32, policy: &Policy) -> bool {
         let max_seats = self.max_seats.max(policy.max_seats);
         self.ticket == Ticket::HOUSE || booked as usize + self.seats.len() <= max_seats as usize
     }
 
     /// The hold's deadline for a slow payment that is due by `pay_by`. The deadline never moves earlier.
-    pub(super) fn slow_deadline(
+    pub(super) fn slow_payment_deadline(
         &self,
         now: Timestamp,
         actor: &Actor,
@@ -148,7 +153,7 @@ impl Hold {
         is_inside: bool,
     ) -> Option<PaymentEnded> {
         let can_keep_hold = is_inside || self.ticket == Ticket::HOUSE;
-        let ordinary = self.slow.as_ref().and_then(|slow| slow.deadline_without(payment));
+        let ordinary = self.slow.as_ref().and_then(|slow| slow.restored_deadline_after(payment));
         let expires_at = ordinary.map(|deadline| if can_keep_hold { deadline.max(now) } else { now });
         let ended = PaymentEnded { at: now, hold: id, ticket: self.ticket, payment, expires_at };
         self.payments.contains(&payment).then_some(ended)
@@ -181,7 +186,7 @@ impl Hold {
             HoldState::Expired if !self.seats.iter().all(|seat| inventory.is_free(self.showing, *seat)) => {
                 Err(RefundReason::SeatsTaken)
             }
-            _ if !self.fits_limit(booked, policy) => Err(RefundReason::TooManySeats),
+            _ if !self.fits_seat_limit(booked, policy) => Err(RefundReason::TooManySeats),
             HoldState::Live => Ok(false),
             HoldState::Expired => Ok(true),
         }
@@ -206,7 +211,7 @@ impl Hold {
         ((!are_held || self.state == HoldState::Live).then_some(seats), fares)
     }
 
-    pub(super) fn resource(
+    pub(super) fn command_result(
         &self,
         id: HoldId,
         extension: Option<ExtensionId>,
@@ -260,7 +265,7 @@ impl Hold {
         inventory: &Inventory,
         policy: &Policy,
     ) {
-        self.repriced = self.repriced.max(self.repriced_by(event, inventory));
+        self.repriced = self.repriced.max(self.repricing_by_swap(event, inventory));
         self.seats = seats;
         self.max_seats = policy.max_seats;
         self.swapped = true;
@@ -268,8 +273,8 @@ impl Hold {
     }
 
     /// How a swap that is not yet applied changes the total.
-    fn repriced_by(&self, swap: &HoldSwapped, inventory: &Inventory) -> Repriced {
-        let total = |seats: &[SeatId], fares: &Fares| self.total(seats, fares, inventory);
+    fn repricing_by_swap(&self, swap: &HoldSwapped, inventory: &Inventory) -> Repriced {
+        let total = |seats: &[SeatId], fares: &Fares| self.total_price(seats, fares, inventory);
         let before = self.seat_ids(inventory);
         let retained: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
         if total(&retained, &self.fares) != total(&retained, &swap.fares) {
@@ -313,7 +318,7 @@ impl Hold {
         self.payments = Vec::new();
     }
 
-    pub(super) fn reseat(&mut self, reseating: &Reseating) {
+    pub(super) fn remap_seat_indexes(&mut self, reseating: &Reseating) {
         if let Some(labels) = reseating.dropped_labels(self.showing, &self.seats) {
             self.former_labels = labels.into();
         }

@@ -31,7 +31,7 @@ pub(crate) const MAX_SEATS_PER_HOLD: usize = MAX_MEMBERS / 2;
 /// The seats that a hold or a swap requests.
 pub(crate) struct Selection<'a> {
     pub(crate) seats: &'a [SeatId],
-    pub(crate) wheelchair: bool,
+    pub(crate) has_wheelchair_user: bool,
     pub(crate) ticket_types: &'a BTreeMap<SeatId, String>,
 }
 
@@ -47,10 +47,10 @@ impl Opening {
         hold: HoldId,
         ticket: Ticket,
         showing: &ShowingId,
-        &Selection { seats, wheelchair, ticket_types }: &Selection<'_>,
+        &Selection { seats, has_wheelchair_user: wheelchair, ticket_types }: &Selection<'_>,
     ) -> Result<Decision, Refusal> {
         self.check_may_hold(now, &ticket)?;
-        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+        check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         self.check_seat_limit(&ticket, seats.len(), None)?;
         let (at, indexes) = self.inventory.require_seats(showing, seats)?;
         self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
@@ -72,7 +72,7 @@ impl Opening {
     ) -> Result<Decision, Refusal> {
         self.check_may_hold(now, &ticket)?;
         let count = best.count as usize;
-        check_size("best.count", count, MAX_BEST_SEATS)?;
+        check_seat_count("best.count", count, MAX_BEST_SEATS)?;
         if !ticket_types.is_empty() && ticket_types.len() != count {
             return Err(Refusal::invalid("best.ticket_types", "expected one type for each seat"));
         }
@@ -98,14 +98,14 @@ impl Opening {
         fares: Fares,
     ) -> Decision {
         let expires_at = now.plus_s(self.policy.hold_for_s);
-        let (leave_by, showing) = (self.leave_by(&ticket, expires_at), showing.clone());
+        let (leave_by, showing) = (self.visit_deadline_with_hold(&ticket, expires_at), showing.clone());
         Decision::Accepted(
             SeatsHeld { at: now, hold, ticket, showing, seats, expires_at, leave_by, fares }.into(),
         )
     }
 
     /// When a visit ends if it has a hold until `expires_at`.
-    fn leave_by(&self, ticket: &Ticket, expires_at: Timestamp) -> Timestamp {
+    fn visit_deadline_with_hold(&self, ticket: &Ticket, expires_at: Timestamp) -> Timestamp {
         self.queue.get(ticket).map_or(expires_at, |entry| entry.deadline.max(expires_at))
     }
 
@@ -117,7 +117,7 @@ impl Opening {
         }
         self.lifecycle.check_not_closed()?;
         match self.queue.require(ticket)?.state {
-            TicketState::Inside => self.visits.check_choices(ticket),
+            TicketState::Inside => self.visits.check_selection_limit(ticket),
             state if state.is_final() => Err(Refusal::Gone { state }),
             state => Err(Refusal::NotInside { state }),
         }
@@ -139,49 +139,49 @@ impl Opening {
         if *ticket == Ticket::HOUSE {
             return Ok(());
         }
-        let has = self.held_seats(ticket, replaced) + self.booked_seats(ticket);
+        let has = self.held_seat_count(ticket, replaced) + self.booked_seat_count(ticket);
         if has as usize + requested <= self.policy.max_seats as usize {
             return Ok(());
         }
-        Err(self.too_many_seats(ticket, replaced))
+        Err(self.too_many_seats_refusal(ticket, replaced))
     }
 
-    pub(crate) fn too_many_seats(&self, ticket: &Ticket, except: Option<HoldId>) -> Refusal {
+    pub(crate) fn too_many_seats_refusal(&self, ticket: &Ticket, except: Option<HoldId>) -> Refusal {
         Refusal::TooManySeats {
             max_seats: self.policy.max_seats,
-            held: self.held_seats(ticket, except),
-            booked: self.booked_seats(ticket),
+            held: self.held_seat_count(ticket, except),
+            booked: self.booked_seat_count(ticket),
         }
     }
 
-    fn held_seats(&self, ticket: &Ticket, except: Option<HoldId>) -> u32 {
-        let person = self.person(ticket);
-        let lists = [self.customers.visit_holds(person), self.customers.slow_holds(person)];
+    fn held_seat_count(&self, ticket: &Ticket, except: Option<HoldId>) -> u32 {
+        let person = self.person_of(ticket);
+        let lists = [self.customers.visit_holds(person), self.customers.slow_payment_holds(person)];
         let holds =
             lists.into_iter().flat_map(|ids| self.holds.get_all(ids)).filter(|(id, _)| Some(*id) != except);
         holds.map(|(_, hold)| u32::try_from(hold.seats().len()).unwrap_or(u32::MAX)).sum()
     }
 
     /// How many seats the person with `ticket` has booked, with any of their tickets.
-    pub(crate) fn booked_seats(&self, ticket: &Ticket) -> u32 {
-        self.customers.booked_seats(self.person(ticket))
+    pub(crate) fn booked_seat_count(&self, ticket: &Ticket) -> u32 {
+        self.customers.booked_seat_count(self.person_of(ticket))
     }
 
     /// Replaces the seats of a live hold with `seats`, which may include some of them. The showing and the deadline
     /// stay. Refuses as for a new hold, and the hold then keeps its seats.
-    pub(crate) fn swap(
+    pub(crate) fn swap_seats(
         &self,
         now: Timestamp,
         hold: HoldId,
         ticket: Ticket,
-        &Selection { seats, wheelchair, ticket_types }: &Selection<'_>,
+        &Selection { seats, has_wheelchair_user: wheelchair, ticket_types }: &Selection<'_>,
     ) -> Result<Decision, Refusal> {
         let found = self.holds.live_and_owned_by(ticket, hold)?;
         self.check_may_choose(&ticket)?;
         if found.is_paying() {
             return Err(Refusal::PaymentUnderWay { hold });
         }
-        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+        check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         self.check_seat_limit(&ticket, seats.len(), Some(hold))?;
         let (showing, held) = (self.inventory.showing_id(found.showing()), found.seats());
         let (at, indexes) = self.inventory.require_seats(&showing, seats)?;
@@ -213,7 +213,7 @@ impl Opening {
 
     /// Extends a live hold, within the policy's limit for the whole visit. The shop may extend any visitor's hold,
     /// within the same limit.
-    pub(crate) fn extend(
+    pub(crate) fn extend_hold(
         &self,
         now: Timestamp,
         actor: &Actor,
@@ -237,12 +237,12 @@ impl Opening {
 
     fn accept_extension(&self, now: Timestamp, id: HoldId, hold: &Hold, extension: ExtensionId) -> Decision {
         let (ticket, expires_at) = (hold.ticket(), hold.expires_at().plus_s(self.policy.hold_for_s));
-        let leave_by = self.leave_by(&ticket, expires_at);
+        let leave_by = self.visit_deadline_with_hold(&ticket, expires_at);
         Decision::Accepted(HoldExtended { at: now, hold: id, ticket, extension, expires_at, leave_by }.into())
     }
 
     /// Releases a live hold. The shop and staff may release a visitor's while it waits for a slow payment.
-    pub(crate) fn release(
+    pub(crate) fn release_hold(
         &self,
         now: Timestamp,
         actor: &Actor,
@@ -269,7 +269,7 @@ impl Opening {
     }
 
     pub(crate) fn expire_holds(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let due = self.holds.due(now).filter(|(_, hold)| !self.extends_for_payment(hold));
+        let due = self.holds.due_to_expire(now).filter(|(_, hold)| !self.should_extend_for_payment(hold));
         let expired = due.map(|(id, hold)| ExpiredHold {
             ticket: hold.ticket(),
             released: hold.to_released(id, &self.inventory),
@@ -281,15 +281,15 @@ impl Opening {
         Ok(Decision::Accepted(HoldsExpired { at: now, holds }.into()))
     }
 
-    pub(crate) fn hold_resource(&self, id: HoldId, extension: Option<ExtensionId>) -> Option<CommandResult> {
+    pub(crate) fn hold_result(&self, id: HoldId, extension: Option<ExtensionId>) -> Option<CommandResult> {
         let hold = self.holds.get(id)?;
         let extensions_left = self.visits.extensions_left(&hold.ticket(), &self.policy);
-        Some(hold.resource(id, extension, extensions_left, &self.inventory))
+        Some(hold.command_result(id, extension, extensions_left, &self.inventory))
     }
 }
 
 /// Refuses a seat count of zero or above `max`.
-pub(crate) fn check_size(field: &str, seats: usize, max: usize) -> Result<(), Refusal> {
+pub(crate) fn check_seat_count(field: &str, seats: usize, max: usize) -> Result<(), Refusal> {
     match seats {
         0 => Err(Refusal::invalid(field, "expected at least one seat")),
         seats if seats > max => Err(Refusal::invalid(field, format!("expected at most {max} seats"))),

@@ -23,12 +23,13 @@ impl Opening {
             // After the visit, its selection limit no longer bounds how many payments a visitor could start.
             return Err(Refusal::Gone { state: self.queue.require(&ticket)?.state });
         }
-        self.visits.check_choices(&ticket)?;
-        if !found.fits_limit(self.booked_seats(&ticket), &self.policy) {
-            return Err(self.too_many_seats(&ticket, Some(hold)));
+        self.visits.check_selection_limit(&ticket)?;
+        if !found.fits_seat_limit(self.booked_seat_count(&ticket), &self.policy) {
+            return Err(self.too_many_seats_refusal(&ticket, Some(hold)));
         }
-        let pay_by =
-            pay_by.map(|requested| found.slow_deadline(now, actor, requested, &self.policy)).transpose()?;
+        let pay_by = pay_by
+            .map(|requested| found.slow_payment_deadline(now, actor, requested, &self.policy))
+            .transpose()?;
         Ok(Decision::Accepted(PaymentStarted { at: now, hold, ticket, payment, pay_by }.into()))
     }
 
@@ -46,11 +47,11 @@ impl Opening {
 
     /// The first hold that is due to expire but gets an extension instead.
     pub(crate) fn next_payment_extension(&self, now: Timestamp) -> Option<(HoldId, &Hold)> {
-        self.holds.due(now).find(|(_, hold)| self.extends_for_payment(hold))
+        self.holds.due_to_expire(now).find(|(_, hold)| self.should_extend_for_payment(hold))
     }
 
     /// A hold that is being paid for uses a remaining extension automatically, because the bank may be slow.
-    pub(super) fn extends_for_payment(&self, hold: &Hold) -> bool {
+    pub(super) fn should_extend_for_payment(&self, hold: &Hold) -> bool {
         hold.is_paying()
             && !hold.has_slow_payment()
             && !self.inventory.showing(hold.showing()).cancelled

@@ -49,7 +49,7 @@ impl SlowPayments {
     }
 
     /// The hold's ordinary deadline, if `payment` is the only one left.
-    pub(super) fn deadline_without(&self, payment: PaymentId) -> Option<Timestamp> {
+    pub(super) fn restored_deadline_after(&self, payment: PaymentId) -> Option<Timestamp> {
         (self.payments == [payment]).then_some(self.ordinary_deadline)
     }
 

@@ -61,12 +61,12 @@ impl Holds {
     }
 
     /// The live holds, by deadline.
-    pub(crate) fn live(&self) -> impl Iterator<Item = (HoldId, &Hold)> {
-        self.due(Timestamp(i64::MAX))
+    pub(crate) fn live_holds(&self) -> impl Iterator<Item = (HoldId, &Hold)> {
+        self.due_to_expire(Timestamp(i64::MAX))
     }
 
     /// The live holds whose deadline is `now` or earlier.
-    pub(super) fn due(&self, now: Timestamp) -> impl Iterator<Item = (HoldId, &Hold)> {
+    pub(super) fn due_to_expire(&self, now: Timestamp) -> impl Iterator<Item = (HoldId, &Hold)> {
         let due = self.deadlines.iter().take_while(move |(deadline, _)| *deadline <= now);
         due.filter_map(|(_, id)| Some((*id, self.get(*id)?)))
     }
@@ -102,13 +102,16 @@ impl Holds {
     }
 
     /// Returns the hold's owner if the payment is slow.
-    pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<Option<Ticket>, ApplyError> {
+    pub(super) fn apply_payment_started(
+        &mut self,
+        event: &PaymentStarted,
+    ) -> Result<Option<Ticket>, ApplyError> {
         self.require_mut(event.hold)?.payment_started(event);
         event.pay_by.map(|pay_by| self.move_deadline(event.hold, pay_by)).transpose()
     }
 
     /// Returns the hold's owner if this was its last slow payment.
-    pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<Option<Ticket>, ApplyError> {
+    pub(super) fn apply_payment_ended(&mut self, event: &PaymentEnded) -> Result<Option<Ticket>, ApplyError> {
         self.require_mut(event.hold)?.payment_ended(event);
         event.expires_at.map(|expires_at| self.move_deadline(event.hold, expires_at)).transpose()
     }
@@ -123,7 +126,7 @@ impl Holds {
 
     /// Postpones every deadline that is before `floor` to `floor`.
     pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
-        let early: Vec<HoldId> = self.due(floor).map(|(id, _)| id).collect();
+        let early: Vec<HoldId> = self.due_to_expire(floor).map(|(id, _)| id).collect();
         for id in early {
             // Cannot fail, because the hold was just found.
             drop(self.move_deadline(id, floor));
@@ -131,17 +134,17 @@ impl Holds {
     }
 
     /// Makes the live holds of a cancelled showing expire at `at`. Returns their owners.
-    pub(crate) fn showing_cancelled(
+    pub(crate) fn expire_for_cancelled_showing(
         &mut self,
         showing: ShowingIndex,
         at: Timestamp,
     ) -> Result<Vec<Ticket>, ApplyError> {
         let ids: Vec<HoldId> =
-            self.live().filter(|(_, hold)| hold.showing() == showing).map(|(id, _)| id).collect();
+            self.live_holds().filter(|(_, hold)| hold.showing() == showing).map(|(id, _)| id).collect();
         ids.into_iter().map(|id| self.move_deadline(id, at)).collect()
     }
 
-    pub(crate) fn reseat(&mut self, reseating: &Reseating) {
-        self.by_id.values_mut().for_each(|hold| hold.reseat(reseating));
+    pub(crate) fn remap_seat_indexes(&mut self, reseating: &Reseating) {
+        self.by_id.values_mut().for_each(|hold| hold.remap_seat_indexes(reseating));
     }
 }

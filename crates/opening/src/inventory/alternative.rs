@@ -30,11 +30,11 @@ pub struct Search {
     pub(super) vacancy: Arc<Vacancy>,
     pub(super) prices: Prices,
     /// The requester's own seats, which count as free.
-    pub(super) own: Vec<SeatIndex>,
+    pub(super) own_seats: Vec<SeatIndex>,
     pub(super) rules: SeatRules,
-    pub(super) wheelchair: bool,
+    pub(super) needs_wheelchair_space: bool,
     /// The refused seats.
-    pub(super) seats: Vec<SeatIndex>,
+    pub(super) refused_seats: Vec<SeatIndex>,
 }
 
 impl Alternative {
@@ -55,7 +55,10 @@ impl Alternative {
     pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<SeatLabel> {
         let Some(Search { hall, prices, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
         let found = if let Self::Sought(_, Some(found)) = self { found.as_slice() } else { &[] };
-        hall.labels_with_prices(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)), prices)
+        hall.labels_with_prices(
+            refused.into_iter().chain(found).filter_map(|seat| hall.find_seat(seat)),
+            prices,
+        )
     }
 
     fn search(&self) -> Option<&Arc<Search>> {
@@ -91,11 +94,15 @@ impl Serialize for Alternative {
 
 impl Search {
     fn run(&self) -> Option<Vec<SeatId>> {
-        let Self { hall, rules, wheelchair, .. } = self;
+        let Self { hall, rules, needs_wheelchair_space: wheelchair, .. } = self;
         let mut vacancy = Arc::clone(&self.vacancy);
-        Vacancy::set(&mut vacancy, &hall.floor, &self.own, true);
-        let free =
-            FreeSeats { floor: &hall.floor, rules: *rules, vacancy: &vacancy, wheelchair: *wheelchair };
-        free.nearest(&self.seats).map(|seats| hall.ids(&seats))
+        Vacancy::set_free(&mut vacancy, &hall.floor, &self.own_seats, true);
+        let free = FreeSeats {
+            geometry: &hall.floor,
+            rules: *rules,
+            vacancy: &vacancy,
+            needs_wheelchair_space: *wheelchair,
+        };
+        free.nearest_alternative(&self.refused_seats).map(|seats| hall.seat_ids(&seats))
     }
 }

@@ -19,17 +19,17 @@ pub(super) struct AvailableShowings(OnceLock<[ShowingsByStart; 2]>);
 type ShowingsByStart = BTreeSet<(Timestamp, ShowingIndex)>;
 
 /// A time before any wheelchair space goes on general sale, and one after all have.
-const BEFORE_AND_AFTER_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
+const TIMES_AROUND_WHEELCHAIR_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
 
 impl Inventory {
     /// The number of available seats in all showings. Stops counting at `limit`.
-    pub(crate) fn available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
+    pub(crate) fn count_available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
         let [early, late] = self.available_showings(policy);
-        let on_sale = key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
-        let reserved = key_after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
+        let on_sale = sort_key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
+        let reserved = sort_key_after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
         let mut available = 0;
         for (_, at) in late.range(on_sale..reserved).chain(early.range(reserved..)) {
-            available += self.available_in(*at, now, policy);
+            available += self.count_available_in(*at, now, policy);
             if available >= limit {
                 return limit;
             }
@@ -40,7 +40,7 @@ impl Inventory {
     /// Whether there are showings, and none has an available seat.
     pub(crate) fn is_sold_out(&self, now: Timestamp, policy: &Policy) -> bool {
         let mut showings = (0..self.showings.len()).map(ShowingIndex::new);
-        !self.is_empty() && showings.all(|at| self.available_in(at, now, policy) == 0)
+        !self.is_empty() && showings.all(|at| self.count_available_in(at, now, policy) == 0)
     }
 
     pub(crate) fn is_on_sale(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> bool {
@@ -49,34 +49,34 @@ impl Inventory {
     }
 
     /// The number of seats in a showing that any visitor may hold.
-    pub(crate) fn available_in(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> usize {
+    pub(crate) fn count_available_in(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> usize {
         if !self.is_on_sale(at, now, policy) {
             return 0;
         }
-        let rules = SeatRules::in_force(policy, self.showing(at), now);
-        self.hall_of(at).map_or(0, |hall| self.seats(at).vacancy.available_count(&hall.floor, rules))
+        let rules = SeatRules::from_policy_at(policy, self.showing(at), now);
+        self.hall_of(at).map_or(0, |hall| self.showing_seats(at).vacancy.available_count(&hall.floor, rules))
     }
 
     /// When wheelchair spaces next go on general sale, in a showing that then has available seats.
     pub(crate) fn next_wheelchair_release(&self, now: Timestamp, policy: &Policy) -> Option<Timestamp> {
         let [_, late] = self.available_showings(policy);
-        let (starts_at, _) = late.range(key_after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
+        let (starts_at, _) = late.range(sort_key_after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
         policy.wheelchair_until(*starts_at)
     }
 
     fn available_showings(&self, policy: &Policy) -> &[ShowingsByStart; 2] {
         self.available.0.get_or_init(|| {
-            BEFORE_AND_AFTER_RELEASE.map(|time| {
+            TIMES_AROUND_WHEELCHAIR_RELEASE.map(|time| {
                 let showings = self.showings.iter().enumerate();
-                let available = showings.filter(|(_, seats)| self.has_available(seats, time, policy));
+                let available = showings.filter(|(_, seats)| self.has_available_seat(seats, time, policy));
                 available.map(|(at, seats)| (seats.showing.starts_at, ShowingIndex::new(at))).collect()
             })
         })
     }
 
     /// Whether a showing has a seat that any visitor may hold under the seating rules at `time`.
-    fn has_available(&self, seats: &ShowingSeats, time: Timestamp, policy: &Policy) -> bool {
-        let rules = SeatRules::in_force(policy, &seats.showing, time);
+    fn has_available_seat(&self, seats: &ShowingSeats, time: Timestamp, policy: &Policy) -> bool {
+        let rules = SeatRules::from_policy_at(policy, &seats.showing, time);
         let hall = self.halls.get(&seats.showing.plan).filter(|_| !seats.showing.cancelled);
         hall.is_some_and(|hall| seats.vacancy.has_available(&hall.floor, rules))
     }
@@ -92,10 +92,10 @@ impl Inventory {
     /// Updates the availability index for a showing that is new or whose seats changed.
     pub(super) fn update_availability(&mut self, at: ShowingIndex, policy: &Policy) {
         let Some(mut available) = self.available.0.take() else { return };
-        let seats = self.seats(at);
+        let seats = self.showing_seats(at);
         let key = (seats.showing.starts_at, at);
-        for (showings, time) in available.iter_mut().zip(BEFORE_AND_AFTER_RELEASE) {
-            if self.has_available(seats, time, policy) {
+        for (showings, time) in available.iter_mut().zip(TIMES_AROUND_WHEELCHAIR_RELEASE) {
+            if self.has_available_seat(seats, time, policy) {
                 showings.insert(key);
             } else {
                 showings.remove(&key);
@@ -106,6 +106,6 @@ impl Inventory {
 }
 
 /// A key that sorts after the showings that start at `time` or earlier.
-fn key_after(time: Timestamp) -> (Timestamp, ShowingIndex) {
+fn sort_key_after(time: Timestamp) -> (Timestamp, ShowingIndex) {
     (time, u32::MAX.into())
 }

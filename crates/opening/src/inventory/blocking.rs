@@ -11,7 +11,7 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use super::{Hall, Inventory};
-use crate::holds::check_size;
+use crate::holds::check_seat_count;
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::check_text;
 use crate::{
@@ -31,11 +31,11 @@ impl Inventory {
         seats: &[SeatId],
         reason: &str,
     ) -> Result<Decision, Refusal> {
-        check_size("block", seats.len(), MAX_MEMBERS)?;
+        check_seat_count("block", seats.len(), MAX_MEMBERS)?;
         check_text("reason", reason)?;
         let (at, indexes) = self.require_seats(showing, seats)?;
         let conflict = |(seat, index): (&SeatId, &SeatIndex)| {
-            let why = match self.seats(at).states[index.position()] {
+            let why = match self.showing_seats(at).states[index.position()] {
                 SeatState::Held => SeatProblem::Held,
                 SeatState::Booked => SeatProblem::Booked,
                 SeatState::Free | SeatState::Blocked => return None,
@@ -65,10 +65,10 @@ impl Inventory {
         showing: &ShowingId,
         seats: &[SeatId],
     ) -> Result<Decision, Refusal> {
-        check_size("free", seats.len(), MAX_MEMBERS)?;
+        check_seat_count("free", seats.len(), MAX_MEMBERS)?;
         let hall = self.hall_of(self.require(showing)?).ok_or(Refusal::UnknownPlan)?;
         let (at, indexes) = self.require_seats(showing, seats)?;
-        let before = self.seats(at);
+        let before = self.showing_seats(at);
         let mut after = before.showing.clone();
         after
             .released
@@ -97,22 +97,22 @@ impl Inventory {
     }
 
     /// Whether any blocked seats are scheduled to go on sale at `start`.
-    pub(crate) fn is_scheduled(&self, start: &SaleStart) -> bool {
+    pub(crate) fn is_sale_scheduled(&self, start: &SaleStart) -> bool {
         self.sold_later.contains_key(start)
     }
 
     /// If `start` is due, builds the event that unblocks its seats, up to as many as one event can list.
-    pub(crate) fn start_sale(&self, now: Timestamp, start: SaleStart) -> Option<SeatsUnblocked> {
+    pub(crate) fn unblock_due_seats(&self, now: Timestamp, start: SaleStart) -> Option<SeatsUnblocked> {
         let (time, at) = start;
         let seats = self.sold_later.get(&start).filter(|_| time <= now)?;
-        let seats = self.hall_of(at)?.ids(&take_within_event_limit(seats.iter().copied(), |_| 1));
+        let seats = self.hall_of(at)?.seat_ids(&take_within_event_limit(seats.iter().copied(), |_| 1));
         Some(SeatsUnblocked { at: now, showing: self.showing_id(at), seats, by_hand: false })
     }
 
     // --- applying events ---
 
     /// Schedules the sale of the seats that have an `opens_at` in the plan and are new to the showing.
-    pub(super) fn schedule_sales(
+    pub(super) fn schedule_delayed_seats(
         &mut self,
         at: ShowingIndex,
         hall: &Hall,
@@ -145,7 +145,7 @@ impl Inventory {
         policy: &Policy,
     ) -> Result<(), ApplyError> {
         let (at, seats) = self.resolve_seats(showing, seats)?;
-        self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free }, policy);
+        self.set_seat_states(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free }, policy);
         let seats: HashSet<SeatIndex> = seats.into_iter().collect();
         self.sold_later.retain(|(_, of), waiting| {
             if *of == at {
@@ -161,12 +161,16 @@ impl Inventory {
         event: &HouseSeatsReleased,
         policy: &Policy,
     ) -> Result<(), ApplyError> {
-        self.set_released(&event.showing, policy)?;
+        self.set_released_house_seats(&event.showing, policy)?;
         self.set_blocked(&event.showing.showing, &event.unblocked, false, policy)
     }
 
     /// Copies from `showing` which house seats are on general sale.
-    pub(super) fn set_released(&mut self, showing: &Showing, policy: &Policy) -> Result<(), ApplyError> {
+    pub(super) fn set_released_house_seats(
+        &mut self,
+        showing: &Showing,
+        policy: &Policy,
+    ) -> Result<(), ApplyError> {
         let (at, released) =
             self.resolve_seats(&showing.showing, &Vec::from_iter(showing.released.iter().cloned()))?;
         let seats = &mut self.showings[at.position()];

@@ -27,7 +27,7 @@ impl Inventory {
         }
         let invalid = |seat: &SeatId, problem| Refusal::invalid(format!("ticket_types.{seat}"), problem);
         if let Some(seat) =
-            ticket_types.keys().find(|seat| hall.find(seat).is_none_or(|at| !seats.contains(&at)))
+            ticket_types.keys().find(|seat| hall.find_seat(seat).is_none_or(|at| !seats.contains(&at)))
         {
             return Err(invalid(seat, "this seat is not in `seats`".to_owned()));
         }
@@ -63,6 +63,6 @@ impl Inventory {
     /// A seat's price in the plan, ignoring the showing's own prices.
     pub(crate) fn plan_price(&self, at: ShowingIndex, seat: &SeatId) -> Option<Money> {
         let hall = self.hall_of(at)?;
-        hall.labels(hall.find(seat)).pop()?.price
+        hall.labels(hall.find_seat(seat)).pop()?.price
     }
 }

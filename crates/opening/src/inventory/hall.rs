@@ -16,7 +16,7 @@ use crate::choosing::{SeatGeometry, Vacancy};
 use crate::indexes::SeatIndex;
 
 /// The maximum number of per-seat price overrides in a showing. Every waiting room page loads them.
-const MAX_SEAT_PRICES: usize = 2_000;
+const MAX_SEAT_PRICE_OVERRIDES: usize = 2_000;
 
 /// A plan's seats, indexed for lookup and search. It stores seat positions but no other drawing data.
 /// Immutable, and shared between showings and openings.
@@ -72,21 +72,21 @@ impl Hall {
         states
     }
 
-    pub(super) fn find(&self, seat: &SeatId) -> Option<SeatIndex> {
+    pub(super) fn find_seat(&self, seat: &SeatId) -> Option<SeatIndex> {
         self.index.get(seat).copied()
     }
 
-    pub(super) fn id(&self, seat: SeatIndex) -> SeatId {
+    pub(super) fn seat_id(&self, seat: SeatIndex) -> SeatId {
         self.seats[seat.position()].clone()
     }
 
-    pub(crate) fn ids(&self, seats: &[SeatIndex]) -> Vec<SeatId> {
-        seats.iter().map(|seat| self.id(*seat)).collect()
+    pub(crate) fn seat_ids(&self, seats: &[SeatIndex]) -> Vec<SeatId> {
+        seats.iter().map(|seat| self.seat_id(*seat)).collect()
     }
 
     /// The labels of `seats`, with the plan's prices.
     pub(crate) fn labels(&self, seats: impl IntoIterator<Item = SeatIndex>) -> Vec<SeatLabel> {
-        seats.into_iter().filter_map(|seat| self.names.label(seat.position(), self.id(seat))).collect()
+        seats.into_iter().filter_map(|seat| self.names.label(seat.position(), self.seat_id(seat))).collect()
     }
 
     /// The labels of `seats`, with the standard prices of a showing that has `prices`.
@@ -103,12 +103,13 @@ impl Hall {
         if showing.prices.is_empty() {
             return Ok(());
         }
-        if showing.prices.seat_prices.len() > MAX_SEAT_PRICES {
-            let problem = format!("expected at most {MAX_SEAT_PRICES} seats; use categories for more");
+        if showing.prices.seat_prices.len() > MAX_SEAT_PRICE_OVERRIDES {
+            let problem =
+                format!("expected at most {MAX_SEAT_PRICE_OVERRIDES} seats; use categories for more");
             return Err(Refusal::invalid(format!("{field}.seat_prices"), problem));
         }
-        let has_category = |name: &str| self.floor.category(name).is_some();
-        let errors = showing.prices.errors(&self.prices, |seat| self.find(seat).is_some(), has_category);
+        let has_category = |name: &str| self.floor.category_index(name).is_some();
+        let errors = showing.prices.errors(&self.prices, |seat| self.find_seat(seat).is_some(), has_category);
         let first = errors.into_iter().next().map(|error| error.within(field));
         first.map_or(Ok(()), |error| Err(Refusal::invalid(error.path, error.problem)))
     }

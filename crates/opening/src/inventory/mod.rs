@@ -28,7 +28,7 @@ pub use self::hall::{Hall, NamedSeats};
 pub(crate) use self::reseating::Reseating;
 use crate::choosing::Vacancy;
 use crate::indexes::{SeatIndex, ShowingIndex};
-use crate::schedule::checks::{check_plan, check_plans, check_showings};
+use crate::schedule::checks::{check_plan, check_plan_limits, check_showing_limits};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
 
 /// The state of every seat in every showing. All changes go through [`Self::set_seats`], which keeps the
@@ -70,7 +70,7 @@ impl Inventory {
     }
 
     /// When the last showing starts.
-    pub(crate) fn last_start(&self) -> Option<Timestamp> {
+    pub(crate) fn last_showing_start(&self) -> Option<Timestamp> {
         self.showings.iter().map(|seats| seats.showing.starts_at).max()
     }
 
@@ -82,12 +82,12 @@ impl Inventory {
         self.find(showing).ok_or_else(|| Refusal::UnknownShowing { showing: showing.clone() })
     }
 
-    fn seats(&self, at: ShowingIndex) -> &ShowingSeats {
+    fn showing_seats(&self, at: ShowingIndex) -> &ShowingSeats {
         &self.showings[at.position()]
     }
 
     pub(crate) fn showing(&self, at: ShowingIndex) -> &Showing {
-        &self.seats(at).showing
+        &self.showing_seats(at).showing
     }
 
     pub(crate) fn showing_id(&self, at: ShowingIndex) -> ShowingId {
@@ -100,7 +100,7 @@ impl Inventory {
     }
 
     pub(crate) fn seat_ids(&self, at: ShowingIndex, seats: &[SeatIndex]) -> Vec<SeatId> {
-        self.hall_of(at).map(|hall| hall.ids(seats)).unwrap_or_default()
+        self.hall_of(at).map(|hall| hall.seat_ids(seats)).unwrap_or_default()
     }
 
     pub(crate) fn named_seats(&self, at: ShowingIndex, seats: &[SeatIndex], fares: &Fares) -> NamedSeats {
@@ -108,11 +108,11 @@ impl Inventory {
     }
 
     pub(crate) fn is_free(&self, at: ShowingIndex, seat: SeatIndex) -> bool {
-        self.seats(at).states.get(seat.position()) == Some(&SeatState::Free)
+        self.showing_seats(at).states.get(seat.position()) == Some(&SeatState::Free)
     }
 
     pub(crate) fn has_held_seats(&self, at: ShowingIndex) -> bool {
-        self.seats(at).states.contains(&SeatState::Held)
+        self.showing_seats(at).states.contains(&SeatState::Held)
     }
 
     fn require_hall(&self, showing: &ShowingId) -> Result<(ShowingIndex, &Hall), Refusal> {
@@ -130,7 +130,7 @@ impl Inventory {
         let mut found = Vec::with_capacity(seats.len());
         let mut missing = Vec::new();
         for (i, seat) in seats.iter().enumerate() {
-            match hall.find(seat) {
+            match hall.find_seat(seat) {
                 Some(index) if found.contains(&index) => {
                     let problem = format!("seat `{seat}` is requested twice");
                     return Err(Refusal::invalid(format!("seats[{i}]"), problem));
@@ -152,24 +152,24 @@ impl Inventory {
         }
         check_plan(plan, "seating.", "details")?;
         let seats: usize = self.halls.values().map(|hall| hall.seats.len()).sum();
-        check_plans("plan", self.halls.len() + 1, seats + plan.seating.seats().count())?;
+        check_plan_limits("plan", self.halls.len() + 1, seats + plan.seating.seats().count())?;
         Ok(Decision::Accepted(PlanAdded { at: now, name: name.clone(), plan: plan.clone() }.into()))
     }
 
     /// Adds a valid showing with a new id.
     pub(crate) fn add_showing(&self, now: Timestamp, showing: &Showing) -> Result<Decision, Refusal> {
         let hall = self.halls.get(&showing.plan).ok_or(Refusal::UnknownPlan)?;
-        check_showings("showing", self.showings.len() + 1, self.seat_count() + hall.seats.len())?;
+        check_showing_limits("showing", self.showings.len() + 1, self.seat_count() + hall.seats.len())?;
         hall.check_prices("prices", showing)?;
         Ok(Decision::Accepted(ShowingAdded { at: now, showing: showing.clone() }.into()))
     }
 
-    pub(crate) fn plan_resource(&self, plan: &PlanName) -> Option<CommandResult> {
+    pub(crate) fn plan_result(&self, plan: &PlanName) -> Option<CommandResult> {
         Some(CommandResult::Plan { seats: self.halls.get(plan)?.seats.len(), plan: plan.clone() })
     }
 
-    pub(crate) fn showing_resource(&self, showing: &ShowingId) -> Option<CommandResult> {
-        let ShowingSeats { showing, states, .. } = self.seats(self.find(showing)?);
+    pub(crate) fn showing_result(&self, showing: &ShowingId) -> Option<CommandResult> {
+        let ShowingSeats { showing, states, .. } = self.showing_seats(self.find(showing)?);
         Some(CommandResult::Showing {
             shown: Box::new(showing.into()),
             plan: showing.plan.clone(),
@@ -218,7 +218,7 @@ impl Inventory {
     ) -> Result<(ShowingIndex, Vec<SeatIndex>), ApplyError> {
         let at = self.resolve_showing(showing)?;
         let hall = self.hall_of(at).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
-        let find = |seat| hall.find(seat).ok_or_else(|| ApplyError::Seat(showing.clone(), seat.clone()));
+        let find = |seat| hall.find_seat(seat).ok_or_else(|| ApplyError::Seat(showing.clone(), seat.clone()));
         Ok((at, seats.iter().map(find).collect::<Result<_, _>>()?))
     }
 
@@ -229,7 +229,7 @@ impl Inventory {
     pub(crate) fn showing_added(&mut self, showing: &Showing, policy: &Policy) -> Result<(), ApplyError> {
         let hall = self.halls.get(&showing.plan).ok_or_else(|| ApplyError::Plan(showing.plan.clone()))?;
         let (hall, at) = (Arc::clone(hall), ShowingIndex::new(self.showings.len()));
-        self.schedule_sales(at, &hall, |_| true);
+        self.schedule_delayed_seats(at, &hall, |_| true);
         self.by_id.insert(showing.showing.clone(), at);
         self.showings.push(ShowingSeats::new(showing, &hall));
         self.update_availability(at, policy);
@@ -244,7 +244,7 @@ impl Inventory {
         Ok((showing.cancelled && !before.cancelled).then_some(at))
     }
 
-    pub(crate) fn set_seats(
+    pub(crate) fn set_seat_states(
         &mut self,
         at: ShowingIndex,
         seats: &[SeatIndex],
@@ -256,7 +256,7 @@ impl Inventory {
         for seat in seats {
             states[seat.position()] = state;
         }
-        Vacancy::set(vacancy, &hall.floor, seats, state == SeatState::Free);
+        Vacancy::set_free(vacancy, &hall.floor, seats, state == SeatState::Free);
         self.update_availability(at, policy);
     }
 }

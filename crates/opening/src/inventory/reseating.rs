@@ -12,7 +12,7 @@ use usher_events::time::Timestamp;
 
 use super::{Hall, Inventory, ShowingSeats};
 use crate::indexes::{SeatIndex, ShowingIndex};
-use crate::schedule::checks::check_showings;
+use crate::schedule::checks::check_showing_limits;
 use crate::{ApplyError, Decision, Refusal};
 
 /// Maps a showing's seat indexes from its old hall to its new one. Every part that stores them must apply it.
@@ -58,9 +58,13 @@ impl Inventory {
         if showing.cancelled {
             return Err(Refusal::invalid("plan", "the hall of a cancelled showing cannot be changed"));
         }
-        check_showings("plan", self.showings.len(), self.seat_count() - old.seats.len() + new.seats.len())?;
+        check_showing_limits(
+            "plan",
+            self.showings.len(),
+            self.seat_count() - old.seats.len() + new.seats.len(),
+        )?;
         new.check_prices("prices", &showing)?;
-        let differs = |at, seat| old.labels([SeatIndex::new(at)]) != new.labels(new.find(seat));
+        let differs = |at, seat| old.labels([SeatIndex::new(at)]) != new.labels(new.find_seat(seat));
         if is_unsold {
             showing.released.clear();
         } else if let Some((_, seat)) = old.seats.iter().enumerate().find(|(at, seat)| differs(*at, seat)) {
@@ -79,7 +83,8 @@ impl Inventory {
         let (at, plan) = (self.resolve_showing(&event.showing.showing)?, &event.showing.plan);
         let halls = self.hall_of(at).cloned().zip(self.halls.get(plan).map(Arc::clone));
         let (old_hall, new) = halls.ok_or_else(|| ApplyError::Plan(plan.clone()))?;
-        let new_indexes = old_hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
+        let new_indexes =
+            old_hall.seats.iter().map(|seat| new.find_seat(seat).filter(|_| !event.fresh)).collect();
         let reseating = Reseating { showing: at, old_hall, is_fresh: event.fresh, new_indexes };
 
         self.invalidate_availability();
@@ -87,16 +92,16 @@ impl Inventory {
             std::mem::replace(&mut self.showings[at.position()], ShowingSeats::new(&event.showing, &new));
         for state in SeatState::ALL {
             let seats = before.states.iter().zip(&reseating.new_indexes).filter(|(was, _)| **was == state);
-            self.set_seats(at, &seats.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state, policy);
+            self.set_seat_states(at, &seats.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state, policy);
         }
-        self.set_released(&event.showing, policy)?;
+        self.set_released_house_seats(&event.showing, policy)?;
 
         self.sold_later.retain(|(_, showing), seats| {
             reseating.apply(*showing, seats);
             !seats.is_empty()
         });
         let stayed: HashSet<SeatIndex> = reseating.new_indexes.iter().flatten().copied().collect();
-        self.schedule_sales(at, &new, |seat| !stayed.contains(&seat));
+        self.schedule_delayed_seats(at, &new, |seat| !stayed.contains(&seat));
         Ok(reseating)
     }
 }

@@ -24,7 +24,7 @@ impl Inventory {
     ) -> SeatRules {
         match ticket {
             Ticket::HOUSE => SeatRules::unrestricted(),
-            _ => SeatRules::in_force(policy, self.showing(at), now),
+            _ => SeatRules::from_policy_at(policy, self.showing(at), now),
         }
     }
 
@@ -56,23 +56,36 @@ impl Inventory {
         wheelchair: bool,
     ) -> Result<(), Refusal> {
         let Some(hall) = self.hall_of(at) else { return Ok(()) };
-        let (ShowingSeats { showing, states, vacancy }, floor) = (self.seats(at), &hall.floor);
+        let (ShowingSeats { showing, states, vacancy }, floor) = (self.showing_seats(at), &hall.floor);
         let reserved = rules.violations(floor, vacancy, seats, wheelchair);
-        let conflicts = conflicts(hall, states, own, seats, &reserved);
-        let wheelchair = wheelchair && seats.iter().any(|seat| floor.is_special(seat.position()));
+        let conflicts = seat_conflicts(hall, states, own, seats, &reserved);
+        let wheelchair =
+            wheelchair && seats.iter().any(|seat| floor.is_wheelchair_or_companion(seat.position()));
         let id = || showing.showing.clone();
         let alternative = || {
             let (hall, vacancy) = (Arc::clone(hall), Arc::clone(vacancy));
             let (own, seats, prices) = (own.to_vec(), seats.to_vec(), showing.prices.clone());
-            Alternative::Unsought(Search { hall, vacancy, prices, own, rules, wheelchair, seats }.into())
+            Alternative::Unsought(
+                Search {
+                    hall,
+                    vacancy,
+                    prices,
+                    own_seats: own,
+                    rules,
+                    needs_wheelchair_space: wheelchair,
+                    refused_seats: seats,
+                }
+                .into(),
+            )
         };
         if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
             return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });
         }
         let violations: Vec<(SeatIndex, SeatRule)> = if reserved.is_empty() && rules.no_single_seat {
             let mut vacancy = Arc::clone(vacancy);
-            Vacancy::set(&mut vacancy, floor, own, true);
-            let free = FreeSeats { floor, rules, vacancy: &vacancy, wheelchair };
+            Vacancy::set_free(&mut vacancy, floor, own, true);
+            let free =
+                FreeSeats { geometry: floor, rules, vacancy: &vacancy, needs_wheelchair_space: wheelchair };
             free.forbidden_single_seats(seats)
                 .into_iter()
                 .map(|seat| (seat.into(), SeatRule::NoSingleSeat))
@@ -81,8 +94,10 @@ impl Inventory {
             reserved
         };
         let Some((_, rule)) = violations.first().copied() else { return Ok(()) };
-        let seats =
-            violations.iter().map(|&(seat, rule)| RestrictedSeat { seat: hall.id(seat), rule }).collect();
+        let seats = violations
+            .iter()
+            .map(|&(seat, rule)| RestrictedSeat { seat: hall.seat_id(seat), rule })
+            .collect();
         Err(Refusal::PlaceRule { showing: id(), rule, seats, alternative: alternative() })
     }
 
@@ -98,18 +113,19 @@ impl Inventory {
         let (at, hall) = self.require_hall(showing)?;
         let category = best.category.as_ref().map(|name| {
             let unknown = || Refusal::invalid("best.category", format!("unknown category `{name}`"));
-            hall.floor.category(name).ok_or_else(unknown)
+            hall.floor.category_index(name).ok_or_else(unknown)
         });
         let (count, category) = (best.count as usize, category.transpose()?);
         self.check_on_sale(at, ticket, now, policy)?;
-        let (rules, vacancy) = (self.rules_for(at, ticket, now, policy), &*self.seats(at).vacancy);
-        let free = FreeSeats { floor: &hall.floor, rules, vacancy, wheelchair: best.wheelchair };
-        match free.best(count, category, best.relax) {
+        let (rules, vacancy) = (self.rules_for(at, ticket, now, policy), &*self.showing_seats(at).vacancy);
+        let free =
+            FreeSeats { geometry: &hall.floor, rules, vacancy, needs_wheelchair_space: best.wheelchair };
+        match free.best_choice(count, category, best.relax) {
             Some(choice) => Ok((at, choice.into_seats())),
             None => Err(Refusal::NoSuchChoice {
                 showing: showing.clone(),
                 count: best.count,
-                free: free.count(category),
+                free: free.selectable_count(category),
                 would_do: if best.relax == Relaxation::Split {
                     None
                 } else {
@@ -121,7 +137,7 @@ impl Inventory {
 }
 
 /// The seats that cannot be held, with the reason for each.
-fn conflicts(
+fn seat_conflicts(
     hall: &Hall,
     states: &[SeatState],
     own: &[SeatIndex],
@@ -138,6 +154,7 @@ fn conflicts(
         SeatState::Booked => Some(SeatProblem::Booked),
         SeatState::Blocked => Some(SeatProblem::Blocked),
     };
-    let conflict = |seat: &SeatIndex| problem(*seat).map(|why| SeatConflict { seat: hall.id(*seat), why });
+    let conflict =
+        |seat: &SeatIndex| problem(*seat).map(|why| SeatConflict { seat: hall.seat_id(*seat), why });
     seats.iter().filter_map(conflict).collect()
 }

@@ -10,7 +10,7 @@ use crate::indexes::TicketIndex;
 use crate::{Joiner, Opening, Pseudonyms, Refusal};
 
 impl Opening {
-    pub(crate) fn person(&self, ticket: &Ticket) -> Person {
+    pub(crate) fn person_of(&self, ticket: &Ticket) -> Person {
         self.subjects.person(ticket, &self.queue)
     }
 
@@ -49,9 +49,9 @@ impl Opening {
 
     /// Whether a person whose newest ticket has ended may join again although they had their turn.
     fn may_rejoin(&self, at: TicketIndex) -> bool {
-        let person = self.person(&self.queue.ticket_at(at));
-        let has_room = self.policy.rejoin && self.customers.booked_seats(person) < self.policy.max_seats;
-        (self.customers.lost_showing(person) || has_room) && !self.queue.is_removed(at)
+        let person = self.person_of(&self.queue.ticket_at(at));
+        let has_room = self.policy.rejoin && self.customers.booked_seat_count(person) < self.policy.max_seats;
+        (self.customers.has_lost_showing(person) || has_room) && !self.queue.is_removed(at)
     }
 
     /// Transfers the subject's place to the new ticket `to`. `None` if they have no place, and join at the back.
@@ -59,7 +59,7 @@ impl Opening {
     /// A person who left may join again: the back of the queue is no advantage, and their seats count together.
     /// One who booked, had their turn or missed it too often may do so only if the policy allows it or the venue
     /// cancelled their showing. A visit is never transferred, because it may hold seats.
-    pub(super) fn transfer(
+    pub(super) fn transfer_place(
         &self,
         now: Timestamp,
         subject: Hash,
@@ -79,7 +79,7 @@ impl Opening {
             }
             _ if may_rejoin => return Ok(None),
             // The person's payment arrived after they had left.
-            TicketState::Left if self.booked_seats(&from) > 0 => {
+            TicketState::Left if self.booked_seat_count(&from) > 0 => {
                 return Err(Refusal::AlreadyServed { state: TicketState::Done });
             }
             TicketState::Left => return Ok(None),

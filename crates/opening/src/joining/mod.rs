@@ -70,7 +70,7 @@ impl Opening {
         }
         let Pseudonyms { subject, source } = self.recorded_pseudonyms(joiner)?;
         if let Some(subject) = subject
-            && let Some(moved) = self.transfer(now, subject, ticket)?
+            && let Some(moved) = self.transfer_place(now, subject, ticket)?
         {
             return Ok(Decision::Accepted(moved.into()));
         }
@@ -101,7 +101,7 @@ impl Opening {
             _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
             _ if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
-            TicketState::Waiting if self.admissible_by_seats(1, now) > 0 => refused("seats-left"),
+            TicketState::Waiting if self.admissible_count_for_seats_left(1, now) > 0 => refused("seats-left"),
             TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
             _ => refused("not-waiting"),
         }
@@ -110,18 +110,18 @@ impl Opening {
     /// Marks the waiting tickets among `indexes` as away.
     pub(crate) fn mark_away(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
         let waits = |state| matches!(state, TicketState::Lobby | TicketState::Waiting);
-        let tickets = self.presence_changes(indexes, waits)?;
+        let tickets = self.tickets_changing_presence(indexes, waits)?;
         Ok(Decision::Accepted(VisitorsWentAway { at: now, tickets }.into()))
     }
 
     /// Returns the away tickets among `indexes` to their places.
     pub(crate) fn mark_returned(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
-        let tickets = self.presence_changes(indexes, |state| state == TicketState::Away)?;
+        let tickets = self.tickets_changing_presence(indexes, |state| state == TicketState::Away)?;
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
     }
 
     pub(crate) fn source_report(&self) -> CommandResult {
-        let holds = self.holds.live().map(|(_, hold)| hold);
+        let holds = self.holds.live_holds().map(|(_, hold)| hold);
         let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket())?, hold.seats().len())));
         CommandResult::Sources {
             tickets: self.queue.live_count(),
@@ -129,12 +129,12 @@ impl Opening {
         }
     }
 
-    fn presence_changes(
+    fn tickets_changing_presence(
         &self,
         indexes: &[u32],
         matches: impl Fn(TicketState) -> bool,
     ) -> Result<Vec<Ticket>, Refusal> {
-        let tickets = self.queue.select_watched_tickets(indexes, matches);
+        let tickets = self.queue.select_presence_tracked_tickets(indexes, matches);
         // A closed opening no longer tracks presence.
         let nothing = tickets.is_empty() || self.lifecycle.is_closed();
         if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }

@@ -9,12 +9,17 @@ use crate::schedule::checks::check_text;
 use crate::{ApplyError, Decision, Opening, Refusal, take_within_event_limit};
 
 impl Opening {
-    pub(crate) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
+    pub(crate) fn remove_ticket(
+        &self,
+        now: Timestamp,
+        ticket: Ticket,
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
         match self.queue.entry(at).state {
             _ if self.queue.is_removed(at) => Ok(Decision::Repeated),
             state if state.is_final() => Err(Refusal::Gone { state }),
-            _ => self.removal(now, [ticket].into_iter(), None, reason),
+            _ => self.decide_removal(now, [ticket].into_iter(), None, reason),
         }
     }
 
@@ -30,12 +35,12 @@ impl Opening {
         let live = self
             .queue
             .sources()
-            .tickets(&source, signed_in)
+            .ticket_indexes(&source, signed_in)
             .filter(|at| !self.queue.entry(*at).state.is_final());
-        self.removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)
+        self.decide_removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)
     }
 
-    fn removal(
+    fn decide_removal(
         &self,
         now: Timestamp,
         tickets: impl Iterator<Item = Ticket>,
@@ -43,17 +48,19 @@ impl Opening {
         reason: &str,
     ) -> Result<Decision, Refusal> {
         check_text("reason", reason)?;
-        let visits =
-            take_within_event_limit(tickets.map(|ticket| self.removed_visit(ticket)), visit_item_count);
+        let visits = take_within_event_limit(
+            tickets.map(|ticket| self.ended_visit_for_removal(ticket)),
+            visit_item_count,
+        );
         if visits.is_empty() {
             return Ok(Decision::Already);
         }
         Ok(Decision::Accepted(TicketsRemoved { at: now, visits, source, reason: reason.to_owned() }.into()))
     }
 
-    fn removed_visit(&self, ticket: Ticket) -> EndedVisit {
+    fn ended_visit_for_removal(&self, ticket: Ticket) -> EndedVisit {
         let mut visit = self.ended_visit(ticket, TicketState::Spent);
-        let slow = self.holds.get_all(self.customers.slow_holds(self.person(&ticket)));
+        let slow = self.holds.get_all(self.customers.slow_payment_holds(self.person_of(&ticket)));
         let slow = slow.filter(|(_, hold)| hold.ticket() == ticket);
         visit.released.extend(slow.map(|(id, hold)| hold.to_released(id, &self.inventory)));
         visit
@@ -61,9 +68,9 @@ impl Opening {
 
     // --- applying events ---
 
-    pub(crate) fn tickets_removed(&mut self, event: &TicketsRemoved) -> Result<(), ApplyError> {
+    pub(crate) fn apply_tickets_removed(&mut self, event: &TicketsRemoved) -> Result<(), ApplyError> {
         event.visits.iter().try_for_each(|visit| {
-            self.visit_ended(visit.ticket, visit.state, &visit.released)?;
+            self.apply_visit_ended(visit.ticket, visit.state, &visit.released)?;
             self.queue.mark_removed(&visit.ticket)
         })
     }

@@ -30,7 +30,7 @@ impl Subjects {
 
     /// A subject's newest ticket, and whether they may have another.
     pub(super) fn newest_ticket(&self, subject: &Hash) -> Option<(TicketIndex, bool)> {
-        let entry = &self.newest.entries[self.newest.find(&truncate(subject))?];
+        let entry = &self.newest.entries[self.newest.find(&to_subject_key(subject))?];
         Some((entry.at, entry.tickets < MAX_TICKETS_PER_SUBJECT))
     }
 
@@ -44,9 +44,9 @@ impl Subjects {
     }
 
     /// Makes `ticket`, which is in the queue, the newest one of `subject`.
-    pub(crate) fn link(&mut self, ticket: &Ticket, subject: &Hash, queue: &Queue) {
+    pub(crate) fn link_ticket(&mut self, ticket: &Ticket, subject: &Hash, queue: &Queue) {
         let Some(at) = queue.find(ticket) else { return };
-        if let Some(earlier) = self.newest.replace(truncate(subject), at) {
+        if let Some(earlier) = self.newest.replace(to_subject_key(subject), at) {
             let first = self.first_tickets.get(&earlier).copied().unwrap_or(earlier);
             self.first_tickets.insert(at, first);
         }
@@ -75,7 +75,8 @@ struct SubjectEntry {
 
 impl NewestTickets {
     fn find(&self, subject: &SubjectKey) -> Option<usize> {
-        let found = self.table.find(hash(subject), |index| self.entries[*index as usize].subject == *subject);
+        let found =
+            self.table.find(table_hash(subject), |index| self.entries[*index as usize].subject == *subject);
         found.map(|index| *index as usize)
     }
 
@@ -89,7 +90,7 @@ impl NewestTickets {
         let Self { entries, table } = self;
         let new = u32::try_from(entries.len()).unwrap_or(u32::MAX);
         entries.push(SubjectEntry { subject, at, tickets: 1 });
-        table.insert_unique(hash(&subject), new, |index| hash(&entries[*index as usize].subject));
+        table.insert_unique(table_hash(&subject), new, |index| table_hash(&entries[*index as usize].subject));
         None
     }
 }
@@ -98,7 +99,9 @@ impl From<Vec<SubjectEntry>> for NewestTickets {
     fn from(entries: Vec<SubjectEntry>) -> Self {
         let mut table = HashTable::with_capacity(entries.len());
         for (index, entry) in (0..).zip(&entries) {
-            table.insert_unique(hash(&entry.subject), index, |index| hash(&entries[*index as usize].subject));
+            table.insert_unique(table_hash(&entry.subject), index, |index| {
+                table_hash(&entries[*index as usize].subject)
+            });
         }
         Self { entries, table }
     }
@@ -111,11 +114,11 @@ impl From<NewestTickets> for Vec<SubjectEntry> {
 }
 
 /// A subject is already a keyed hash, so its first bytes serve as the table hash.
-fn hash(subject: &SubjectKey) -> u64 {
+fn table_hash(subject: &SubjectKey) -> u64 {
     subject.iter().take(8).fold(0, |hash, byte| hash << 8 | u64::from(*byte))
 }
 
-fn truncate(subject: &Hash) -> SubjectKey {
+fn to_subject_key(subject: &Hash) -> SubjectKey {
     let mut half = [0; 16];
     half.copy_from_slice(&subject.0[..16]);
     half

@@ -18,7 +18,7 @@ pub(crate) struct Entry {
     /// The ticket's number, or 0 in the lobby.
     pub(crate) number: u32,
     pub(crate) state: TicketState,
-    pub(crate) misses: u8,
+    pub(crate) missed_admissions: u8,
 }
 
 /// All entries, by ticket index, with one vector per field. A draw numbers up to two million tickets while the
@@ -45,14 +45,14 @@ impl Entries {
             deadline: self.deadlines[at],
             number: self.numbers[at],
             state: self.states[at],
-            misses: self.misses[at],
+            missed_admissions: self.misses[at],
         }
     }
 }
 
 /// The ticket that has each number.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct ByNumber {
+pub(super) struct TicketsByNumber {
     /// The drawn order, from number 1. Shared between clones.
     drawn: Arc<[TicketIndex]>,
     /// Drawn numbers that were transferred to another ticket.
@@ -63,14 +63,14 @@ pub(super) struct ByNumber {
     later: Vec<TicketIndex>,
 }
 
-impl ByNumber {
+impl TicketsByNumber {
     /// Reserves the first `lobby` numbers for the draw.
     pub(super) fn close_lobby(&mut self, lobby: u32) {
         self.lobby = lobby;
     }
 
-    pub(super) fn draw(&mut self, drawn: &Numbering) {
-        self.drawn = Arc::clone(&drawn.order);
+    pub(super) fn apply_draw(&mut self, drawn: &Numbering) {
+        self.drawn = Arc::clone(&drawn.drawn_order);
     }
 
     pub(super) fn set(&mut self, number: u32, at: TicketIndex) {
@@ -86,7 +86,7 @@ impl ByNumber {
     }
 
     /// The index of the ticket with `number`, which must have been assigned.
-    pub(super) fn at(&self, number: u32) -> TicketIndex {
+    pub(super) fn ticket_index(&self, number: u32) -> TicketIndex {
         match number.checked_sub(self.lobby + 1) {
             Some(later) => self.later[later as usize],
             None => self.moved.get(&number).copied().unwrap_or_else(|| self.drawn[number as usize - 1]),
@@ -99,7 +99,7 @@ impl ByNumber {
 #[derive(Debug, Default, PartialEq)]
 pub struct Numbering {
     /// The ticket that has each number, from number 1.
-    pub(super) order: Arc<[TicketIndex]>,
+    pub(super) drawn_order: Arc<[TicketIndex]>,
     /// Each ticket's number, by ticket index, or 0 if it was not in the draw.
     pub(super) numbers: Arc<[u32]>,
 }
@@ -112,7 +112,7 @@ impl Numbering {
         for (number, at) in yield_periodically((1..).zip(&order)) {
             numbers[at.position()] = number;
         }
-        Self { order: order.into(), numbers: numbers.into() }
+        Self { drawn_order: order.into(), numbers: numbers.into() }
     }
 
     /// Each ticket's number, by ticket index, or 0 if it was not in the draw.

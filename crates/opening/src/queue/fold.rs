@@ -12,29 +12,29 @@ use crate::indexes::TicketIndex;
 impl Queue {
     pub(crate) fn apply_joined(&mut self, event: &VisitorJoined) {
         let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
-        let at = self.add(event.ticket, event.number.unwrap_or(0), state);
+        let at = self.add_ticket(event.ticket, event.number.unwrap_or(0), state);
         if let Some(source) = event.source {
             self.sources.apply_joined(at, source, event.subject.is_some());
         }
     }
 
     pub(crate) fn apply_waitlisted(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
-        self.waitlist.insert(self.resolve(ticket)?.into());
+        self.waitlist.insert(self.resolve_ticket(ticket)?.into());
         Ok(())
     }
 
     pub(crate) fn mark_removed(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
-        let at = self.resolve(ticket)?;
+        let at = self.resolve_ticket(ticket)?;
         self.removed.insert(at.into());
         self.sources.apply_removed(at);
         Ok(())
     }
 
-    pub(crate) fn source_ruled(&mut self, event: &SourceRuled) {
+    pub(crate) fn apply_source_rule(&mut self, event: &SourceRuled) {
         self.sources.apply_rule(event);
     }
 
-    fn add(&mut self, ticket: Ticket, number: u32, state: TicketState) -> TicketIndex {
+    fn add_ticket(&mut self, ticket: Ticket, number: u32, state: TicketState) -> TicketIndex {
         let at = TicketIndex::new(self.tickets.len());
         self.lookup.insert(&ticket, at);
         self.tickets.push(ticket);
@@ -97,12 +97,12 @@ impl Queue {
         order.insert((deadline, at));
     }
 
-    fn resolve(&self, ticket: &Ticket) -> Result<TicketIndex, ApplyError> {
+    fn resolve_ticket(&self, ticket: &Ticket) -> Result<TicketIndex, ApplyError> {
         self.find(ticket).ok_or(ApplyError::Ticket(*ticket))
     }
 
     pub(crate) fn set_state_of(&mut self, ticket: &Ticket, state: TicketState) -> Result<(), ApplyError> {
-        self.set_state(self.resolve(ticket)?, state);
+        self.set_state(self.resolve_ticket(ticket)?, state);
         Ok(())
     }
 
@@ -112,15 +112,15 @@ impl Queue {
         }
     }
 
-    pub(crate) fn moved(&mut self, event: &TicketMoved) -> Result<(), ApplyError> {
-        let from = self.resolve(&event.from)?;
+    pub(crate) fn apply_ticket_moved(&mut self, event: &TicketMoved) -> Result<(), ApplyError> {
+        let from = self.resolve_ticket(&event.from)?;
         let to = match self.find(&event.to) {
             Some(to) => to,
-            None => self.add(event.to, 0, TicketState::Lobby),
+            None => self.add_ticket(event.to, 0, TicketState::Lobby),
         };
         self.sources.apply_moved(from, to);
         self.set_state(from, TicketState::Left);
-        let Entry { number, misses, deadline, .. } = self.entry(from);
+        let Entry { number, missed_admissions: misses, deadline, .. } = self.entry(from);
         if number == 0 {
             self.moved.remove(&to);
             self.moved.insert(from, to);
@@ -132,7 +132,7 @@ impl Queue {
         Ok(())
     }
 
-    pub(crate) fn lobby_closed(&mut self) {
+    pub(crate) fn apply_lobby_closed(&mut self) {
         self.lobby_closed = true;
         self.last_number = self.cohort.len();
         self.by_number.close_lobby(self.last_number);
@@ -140,8 +140,8 @@ impl Queue {
 
     /// Assigns the drawn numbers to the cohort.
     pub(crate) fn apply_draw(&mut self, drawn: &Numbering) {
-        let last = u32::try_from(drawn.order.len()).unwrap_or(u32::MAX);
-        self.by_number.draw(drawn);
+        let last = u32::try_from(drawn.drawn_order.len()).unwrap_or(u32::MAX);
+        self.by_number.apply_draw(drawn);
         let Entries { numbers, states, .. } = &mut self.entries;
         let mut woken = 0;
         for ((number, state), drawn) in numbers.iter_mut().zip(states.iter_mut()).zip(drawn.numbers.iter()) {
@@ -174,7 +174,7 @@ impl Queue {
 
     pub(crate) fn apply_admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
         for admitted in &event.admitted {
-            let at = self.resolve(&admitted.ticket)?;
+            let at = self.resolve_ticket(&admitted.ticket)?;
             self.set_state(at, TicketState::Admitted);
             self.set_deadline(at, event.enter_by);
         }
@@ -193,7 +193,7 @@ impl Queue {
         spent: &[Ticket],
     ) -> Result<(), ApplyError> {
         for ticket in away {
-            let at = self.resolve(ticket)?;
+            let at = self.resolve_ticket(ticket)?;
             self.set_state(at, TicketState::Away);
             let misses = &mut self.entries.misses[at.position()];
             *misses = misses.saturating_add(1);
@@ -207,7 +207,7 @@ impl Queue {
 
     pub(crate) fn apply_returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
         for ticket in tickets {
-            let at = self.resolve(ticket)?;
+            let at = self.resolve_ticket(ticket)?;
             let numbered = self.entries.numbers[at.position()] > 0;
             self.set_state(at, if numbered { TicketState::Waiting } else { TicketState::Lobby });
         }

@@ -12,15 +12,15 @@ use crate::indexes::TicketIndex;
 /// tickets.
 #[derive(Debug, Clone, Default)]
 pub(super) struct TicketLookup {
-    table: HashTable<Slot>,
+    table: HashTable<TableEntry>,
     hasher: DefaultHashBuilder,
 }
 
 /// Stores half of the ticket's hash, so that the table can grow without rehashing a million tickets.
 #[derive(Debug, Clone, Copy)]
-struct Slot {
-    at: TicketIndex,
-    hash: u32,
+struct TableEntry {
+    ticket_index: TicketIndex,
+    short_hash: u32,
 }
 
 impl TicketLookup {
@@ -34,13 +34,18 @@ impl TicketLookup {
 
     pub(super) fn find(&self, tickets: &Tickets, ticket: &Ticket) -> Option<TicketIndex> {
         let hash = self.hash(ticket);
-        let same = |slot: &Slot| slot.hash == hash && tickets.at(slot.at.into()) == ticket;
-        self.table.find(widen(hash), same).map(|slot| slot.at)
+        let same =
+            |slot: &TableEntry| slot.short_hash == hash && tickets.at(slot.ticket_index.into()) == ticket;
+        self.table.find(widen_hash(hash), same).map(|slot| slot.ticket_index)
     }
 
     pub(super) fn insert(&mut self, ticket: &Ticket, at: TicketIndex) {
         let hash = self.hash(ticket);
-        self.table.insert_unique(widen(hash), Slot { at, hash }, |slot| widen(slot.hash));
+        self.table.insert_unique(
+            widen_hash(hash),
+            TableEntry { ticket_index: at, short_hash: hash },
+            |slot| widen_hash(slot.short_hash),
+        );
     }
 
     fn hash(&self, ticket: &Ticket) -> u32 {
@@ -48,6 +53,6 @@ impl TicketLookup {
     }
 }
 
-fn widen(hash: u32) -> u64 {
+fn widen_hash(hash: u32) -> u64 {
     u64::from(hash) << 32 | u64::from(hash)
 }

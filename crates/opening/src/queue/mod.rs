@@ -17,11 +17,11 @@ use usher_events::time::Timestamp;
 
 pub(crate) use self::entries::Entry;
 pub use self::entries::Numbering;
-use self::entries::{ByNumber, Entries};
+use self::entries::{Entries, TicketsByNumber};
 use self::lookup::TicketLookup;
 use self::sources::Sources;
 pub use self::sources::{ReportedSource, SourceFigures};
-pub(crate) use self::tickets::Cohort;
+pub(crate) use self::tickets::DrawTickets;
 use self::tickets::{IndexSet, Tickets};
 use crate::indexes::TicketIndex;
 use crate::presence::TicketSnapshot;
@@ -32,13 +32,13 @@ type Deadlines = BTreeSet<(Timestamp, TicketIndex)>;
 
 /// All queue tickets of one opening. Its counts, ranks and deadlines always match the tickets' states.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[serde(from = "Snapshot")]
+#[serde(from = "QueueSnapshot")]
 pub struct Queue {
     tickets: Tickets,
     entries: Entries,
     #[serde(skip)]
     lookup: TicketLookup,
-    by_number: ByNumber,
+    by_number: TicketsByNumber,
     /// The numbers of the waiting visitors who are present.
     present: Ranks,
     /// The number of tickets in each state.
@@ -63,10 +63,10 @@ pub struct Queue {
 
 /// The serialised queue. The lookup table is rebuilt on loading.
 #[derive(Deserialize)]
-struct Snapshot {
+struct QueueSnapshot {
     tickets: Tickets,
     entries: Entries,
-    by_number: ByNumber,
+    by_number: TicketsByNumber,
     present: Ranks,
     counts: [u32; 8],
     entering: Deadlines,
@@ -80,8 +80,8 @@ struct Snapshot {
     removed: IndexSet,
 }
 
-impl From<Snapshot> for Queue {
-    fn from(snapshot: Snapshot) -> Self {
+impl From<QueueSnapshot> for Queue {
+    fn from(snapshot: QueueSnapshot) -> Self {
         Self {
             lookup: TicketLookup::from_tickets(&snapshot.tickets),
             tickets: snapshot.tickets,
@@ -147,10 +147,10 @@ impl Queue {
             Some(_) => TicketIndex::new(self.tickets.len() - 1),
             None => self.find(ticket)?,
         };
-        Some(self.status(at, ticket))
+        Some(self.status_at(at, ticket))
     }
 
-    fn status(&self, at: TicketIndex, ticket: &Ticket) -> TicketSnapshot {
+    fn status_at(&self, at: TicketIndex, ticket: &Ticket) -> TicketSnapshot {
         let Entry { number, state, .. } = self.entry(at);
         TicketSnapshot {
             index: at.into(),
@@ -163,7 +163,7 @@ impl Queue {
 
     /// The current status of every ticket.
     pub fn all_statuses(&self) -> impl Iterator<Item = TicketSnapshot> {
-        (0_u32..).zip(self.tickets.iter()).map(|(at, ticket)| self.status(at.into(), ticket))
+        (0_u32..).zip(self.tickets.iter()).map(|(at, ticket)| self.status_at(at.into(), ticket))
     }
 
     /// The tickets that took over another ticket's place before the draw.
@@ -221,16 +221,16 @@ impl Queue {
         self.last_number + 1
     }
 
-    pub(crate) fn cohort_len(&self) -> u32 {
+    pub(crate) fn draw_ticket_count(&self) -> u32 {
         self.cohort.len()
     }
 
-    pub(crate) fn cohort(&self) -> Cohort {
-        Cohort::new(self.tickets.clone(), self.cohort.clone())
+    pub(crate) fn cohort(&self) -> DrawTickets {
+        DrawTickets::new(self.tickets.clone(), self.cohort.clone())
     }
 
     /// The number of visitors who count against the seat window's capacity.
-    pub(crate) fn admitted_or_inside(&self) -> u32 {
+    pub(crate) fn admitted_or_inside_count(&self) -> u32 {
         self.count(TicketState::Admitted) + self.count(TicketState::Inside)
     }
 
@@ -238,7 +238,8 @@ impl Queue {
     /// either all on the waitlist or all off it.
     pub(crate) fn next_to_admit(&self, count: u32) -> Vec<Admitted> {
         let numbers = (0..).map_while(|skip| self.present.nth(skip)).take((count as usize).min(MAX_MEMBERS));
-        let admitted = |number| Admitted { ticket: self.ticket_at(self.by_number.at(number)), number };
+        let admitted =
+            |number| Admitted { ticket: self.ticket_at(self.by_number.ticket_index(number)), number };
         let mut next = numbers.map(admitted).peekable();
         let waitlist = next.peek().is_some_and(|first| self.is_waitlisted(&first.ticket));
         next.take_while(|next| self.is_waitlisted(&next.ticket) == waitlist).collect()
@@ -246,7 +247,7 @@ impl Queue {
 
     /// The tickets at `indexes` whose state matches, each once and as many as one event can list. Unknown indexes
     /// and tickets on the waitlist are skipped.
-    pub(crate) fn select_watched_tickets(
+    pub(crate) fn select_presence_tracked_tickets(
         &self,
         indexes: &[u32],
         matches: impl Fn(TicketState) -> bool,
@@ -275,15 +276,15 @@ impl Queue {
 
     /// The admitted tickets that did not enter in time.
     pub(crate) fn expired_admissions(&self, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
-        due(&self.entering, now)
+        tickets_past_deadline(&self.entering, now)
     }
 
     /// The tickets whose time in the seat window is over.
     pub(crate) fn expired_visits(&self, now: Timestamp) -> impl Iterator<Item = Ticket> {
-        due(&self.leaving, now).map(|at| self.ticket_at(at))
+        tickets_past_deadline(&self.leaving, now).map(|at| self.ticket_at(at))
     }
 }
 
-fn due(deadlines: &Deadlines, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
+fn tickets_past_deadline(deadlines: &Deadlines, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
     deadlines.iter().take_while(move |(deadline, _)| *deadline <= now).map(|(_, at)| *at)
 }

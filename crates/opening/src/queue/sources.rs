@@ -42,10 +42,10 @@ pub struct ReportedSource {
 /// Packs a ticket's source index plus one into the high bits, and whether it has a claim into bit 0. Zero
 /// means no source.
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
-struct Origin(u32);
+struct TicketOrigin(u32);
 
-impl Origin {
-    fn index(self) -> Option<usize> {
+impl TicketOrigin {
+    fn source_index(self) -> Option<usize> {
         (self.0 >> 1).checked_sub(1).map(|index| index as usize)
     }
 
@@ -60,7 +60,7 @@ pub(crate) struct Sources {
     figures: Vec<SourceFigures>,
     index: HashMap<Source, u32>,
     /// Each ticket's source, by ticket index.
-    origins: Vec<Origin>,
+    origins: Vec<TicketOrigin>,
 }
 
 impl Sources {
@@ -68,15 +68,21 @@ impl Sources {
         self.figures.get(*self.index.get(source)? as usize)
     }
 
-    fn origin(&self, ticket: TicketIndex) -> Origin {
+    fn origin(&self, ticket: TicketIndex) -> TicketOrigin {
         self.origins.get(ticket.position()).copied().unwrap_or_default()
     }
 
     /// The indexes of a source's tickets, in any state.
-    pub(crate) fn tickets(&self, source: &Source, with_claims: bool) -> impl Iterator<Item = TicketIndex> {
+    pub(crate) fn ticket_indexes(
+        &self,
+        source: &Source,
+        with_claims: bool,
+    ) -> impl Iterator<Item = TicketIndex> {
         let index = self.index.get(source).map(|index| *index as usize);
         let origins = self.origins.iter().enumerate();
-        let wanted = move |origin: &Origin| origin.index() == index && (with_claims || !origin.has_claim());
+        let wanted = move |origin: &TicketOrigin| {
+            origin.source_index() == index && (with_claims || !origin.has_claim())
+        };
         origins
             .filter(move |(_, origin)| index.is_some() && wanted(origin))
             .map(|(at, _)| TicketIndex::new(at))
@@ -138,7 +144,7 @@ impl Sources {
 
         let mut held = HashMap::<usize, usize>::new();
         for (ticket, seats) in holds {
-            if let Some(index) = self.origin(ticket).index() {
+            if let Some(index) = self.origin(ticket).source_index() {
                 *held.entry(index).or_default() += seats;
             }
         }
@@ -158,18 +164,18 @@ impl Sources {
             figures.push(SourceFigures { source, ..SourceFigures::default() });
             u32::try_from(figures.len() - 1).unwrap_or(0)
         });
-        self.track_ticket(ticket, Origin((index + 1) << 1 | u32::from(has_claim)));
+        self.track_ticket(ticket, TicketOrigin((index + 1) << 1 | u32::from(has_claim)));
     }
 
     /// A transferred ticket keeps the source of the original join.
     pub(super) fn apply_moved(&mut self, from: TicketIndex, to: TicketIndex) {
-        if self.origin(from).index().is_some() {
+        if self.origin(from).source_index().is_some() {
             self.track_ticket(to, self.origin(from));
         }
     }
 
-    fn track_ticket(&mut self, ticket: TicketIndex, origin: Origin) {
-        self.origins.resize(self.origins.len().max(ticket.position() + 1), Origin::default());
+    fn track_ticket(&mut self, ticket: TicketIndex, origin: TicketOrigin) {
+        self.origins.resize(self.origins.len().max(ticket.position() + 1), TicketOrigin::default());
         self.origins[ticket.position()] = origin;
         if let Some(live) = self.live_count_mut(ticket) {
             *live += 1;
@@ -183,14 +189,14 @@ impl Sources {
     }
 
     pub(super) fn apply_removed(&mut self, ticket: TicketIndex) {
-        if let Some(index) = self.origin(ticket).index() {
+        if let Some(index) = self.origin(ticket).source_index() {
             self.figures[index].removed += 1;
         }
     }
 
     fn live_count_mut(&mut self, ticket: TicketIndex) -> Option<&mut u32> {
         let origin = self.origin(ticket);
-        let figures = &mut self.figures[origin.index()?];
+        let figures = &mut self.figures[origin.source_index()?];
         Some(if origin.has_claim() { &mut figures.signed_in } else { &mut figures.tickets })
     }
 

@@ -110,12 +110,12 @@ impl IndexSet {
 
 /// The tickets in a draw. Cheap to create, so that the slow listing can run on another thread.
 #[derive(Debug, Clone)]
-pub(crate) struct Cohort {
+pub(crate) struct DrawTickets {
     tickets: Tickets,
     members: IndexSet,
 }
 
-impl Cohort {
+impl DrawTickets {
     pub(super) fn new(tickets: Tickets, members: IndexSet) -> Self {
         Self { tickets, members }
     }
@@ -125,7 +125,7 @@ impl Cohort {
     }
 
     /// The members' indexes and tickets, in joining order.
-    pub(crate) fn list(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
+    pub(crate) fn indexes_and_tickets(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
         let indexes: Vec<TicketIndex> =
             yield_periodically(self.members.iter()).map(TicketIndex::from).collect();
         let tickets = yield_periodically(&indexes).map(|at| *self.tickets.at((*at).into())).collect();
@@ -137,7 +137,7 @@ impl Cohort {
 mod tests {
     use super::*;
 
-    fn ticket(i: u32) -> Ticket {
+    fn sample_ticket(i: u32) -> Ticket {
         let mut bytes = [0; 32];
         bytes[..4].copy_from_slice(&i.to_be_bytes());
         Ticket(bytes)
@@ -149,20 +149,20 @@ mod tests {
         let mut tickets = Tickets::default();
         for i in 0..count {
             assert_eq!(tickets.len(), i as usize);
-            tickets.push(ticket(i));
-            assert_eq!(tickets.last(), Some(&ticket(i)));
+            tickets.push(sample_ticket(i));
+            assert_eq!(tickets.last(), Some(&sample_ticket(i)));
         }
-        assert!((0..count).all(|i| *tickets.at(i) == ticket(i)));
-        assert!(tickets.iter().copied().eq((0..count).map(ticket)));
+        assert!((0..count).all(|i| *tickets.at(i) == sample_ticket(i)));
+        assert!(tickets.iter().copied().eq((0..count).map(sample_ticket)));
         assert_eq!(Tickets::from(Vec::from(tickets.clone())), tickets);
     }
 
     #[test]
     fn pushing_a_ticket_does_not_affect_an_earlier_clone() {
         let mut tickets = Tickets::default();
-        tickets.push(ticket(1));
+        tickets.push(sample_ticket(1));
         let copy = tickets.clone();
-        tickets.push(ticket(2));
+        tickets.push(sample_ticket(2));
         assert_eq!((copy.len(), tickets.len()), (1, 2));
     }
 

@@ -13,9 +13,9 @@ impl Opening {
     /// Refuses another person's booking as unknown, so that its existence is not revealed. Its owner may use any of
     /// their tickets.
     pub(crate) fn check_booking_access(&self, actor: &Actor, booking: BookingId) -> Result<(), Refusal> {
-        let owner = self.bookings.owner(booking)?;
+        let owner = self.bookings.owning_ticket(booking)?;
         match actor {
-            Actor::Visitor(ticket) if self.person(ticket) != self.person(&owner) => {
+            Actor::Visitor(ticket) if self.person_of(ticket) != self.person_of(&owner) => {
                 Err(Refusal::UnknownBooking)
             }
             _ => Ok(()),
@@ -28,7 +28,7 @@ impl Opening {
         actor: &Actor,
         request: &Cancellation<'_>,
     ) -> Result<Decision, Refusal> {
-        request.block.map_or(Ok(()), |reason| check_text("block", reason))?;
+        request.block_reason.map_or(Ok(()), |reason| check_text("block", reason))?;
         self.check_booking_access(actor, request.booking)?;
         self.bookings.cancel(now, actor, request, &self.inventory, &self.holds, &self.policy)
     }
@@ -42,26 +42,26 @@ impl Opening {
         if self.bookings.next_to_cancel() != Some(booking) {
             return Err(Refusal::NotDue);
         }
-        self.cancel(now, &Actor::Timer("call-off"), &Cancellation { booking, seat: None, block: None })
+        self.cancel(now, &Actor::Timer("call-off"), &Cancellation { booking, seat: None, block_reason: None })
     }
 
     // --- applying events ---
 
-    pub(crate) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
+    pub(crate) fn apply_booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
         let (showing, freed) = self.inventory.resolve_seats(&event.showing, &event.freed)?;
         let state = if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free };
-        self.inventory.set_seats(showing, &freed, state, &self.policy);
-        self.returns.seats_cancelled(showing, &freed);
+        self.inventory.set_seat_states(showing, &freed, state, &self.policy);
+        self.returns.record_cancelled_seats(showing, &freed);
         self.bookings.apply_cancelled(event, &freed)?;
-        self.customers.seats_cancelled(self.person(&event.ticket), freed.len());
-        self.settlements.booking_cancelled(event);
+        self.customers.seats_cancelled(self.person_of(&event.ticket), freed.len());
+        self.settlements.apply_booking_cancelled(event);
         Ok(())
     }
 
-    pub(crate) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
+    pub(crate) fn apply_booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
         let (showing, seats) = self.inventory.resolve_seats(&event.showing, &event.seats)?;
         self.inventory.set_blocked(&event.showing, &event.left, event.blocked.is_some(), &self.policy)?;
-        self.inventory.set_seats(showing, &seats, SeatState::Booked, &self.policy);
+        self.inventory.set_seat_states(showing, &seats, SeatState::Booked, &self.policy);
         self.bookings.apply_moved(event, seats)
     }
 }

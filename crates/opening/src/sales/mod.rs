@@ -14,7 +14,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
 pub(crate) use self::settlements::Settlements;
-use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_size, same_seats};
+use crate::holds::{Hold, MAX_SEATS_PER_HOLD, check_seat_count, same_seats};
 use crate::inventory::Inventory;
 use crate::{ApplyError, Decision, Opening, Refusal};
 
@@ -33,9 +33,9 @@ impl PaymentReport<'_> {
             if priced.is_empty() {
                 return Ok(None);
             }
-            return check_size("paid", priced.len(), MAX_SEATS_PER_HOLD).map(|()| Some(priced));
+            return check_seat_count("paid", priced.len(), MAX_SEATS_PER_HOLD).map(|()| Some(priced));
         };
-        check_size("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
+        check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         if !priced.is_empty() && !same_seats(seats, &priced) {
             return Err(Refusal::invalid("paid", "expected one amount for each of `seats`"));
         }
@@ -103,9 +103,9 @@ impl Opening {
             false => payment.fares(found, &self.inventory)?,
         };
         let settled =
-            found.settle(now, seats, self.booked_seats(&found.ticket()), &self.inventory, &self.policy);
+            found.settle(now, seats, self.booked_seat_count(&found.ticket()), &self.inventory, &self.policy);
         if by_visitor {
-            self.check_unpaid(hold, found, settled)?;
+            self.check_unpaid_confirmation(hold, found, settled)?;
         }
         let late = match settled {
             Ok(late) => late,
@@ -116,13 +116,13 @@ impl Opening {
                 let refund =
                     RefundDue { at: now, booking, hold, ticket, payment_reference, reason, seats, fares };
                 if self.refund_amount(&refund).is_some_and(|amount| amount.amount == 0) {
-                    self.check_unpaid(hold, found, settled)?;
+                    self.check_unpaid_confirmation(hold, found, settled)?;
                 }
                 return Ok(Decision::Accepted(refund.into()));
             }
         };
         let others_live =
-            self.customers.visit_holds(self.person(&found.ticket())).iter().any(|id| *id != hold);
+            self.customers.visit_holds(self.person_of(&found.ticket())).iter().any(|id| *id != hold);
         let visit_continues = others_live || self.may_book_again(now, found);
         let inside = self.queue.get(&found.ticket()).is_some_and(|entry| entry.state == TicketState::Inside);
         Ok(Decision::Accepted(
@@ -147,22 +147,22 @@ impl Opening {
     fn refund_amount(&self, refund: &RefundDue) -> Option<Money> {
         let hold = self.holds.get(refund.hold)?;
         match &refund.seats {
-            Some(seats) => hold.total(seats, &refund.fares, &self.inventory),
+            Some(seats) => hold.total_price(seats, &refund.fares, &self.inventory),
             None if refund.reason == RefundReason::OtherSeats => None,
-            None => hold.total(&hold.payable_seats(&self.inventory), &refund.fares, &self.inventory),
+            None => hold.total_price(&hold.payable_seats(&self.inventory), &refund.fares, &self.inventory),
         }
     }
 
     /// Whether the visit continues once `hold` is booked, so that its visitor may book more.
     fn may_book_again(&self, now: Timestamp, hold: &Hold) -> bool {
-        let booked = self.booked_seats(&hold.ticket()) as usize + hold.seats().len();
-        let has_time = self.visits.has_time(now, &hold.ticket());
+        let booked = self.booked_seat_count(&hold.ticket()) as usize + hold.seats().len();
+        let has_time = self.visits.has_time_left(now, &hold.ticket());
         self.policy.books_again && has_time && booked < self.policy.max_seats as usize
     }
 
     /// Refuses an unpaid confirmation that cannot be booked, since there is nothing to refund. A late booking
     /// counts against the seat limit like a new hold.
-    fn check_unpaid(
+    fn check_unpaid_confirmation(
         &self,
         id: HoldId,
         hold: &Hold,
@@ -173,7 +173,7 @@ impl Opening {
             Ok(true) => self.check_seat_limit(&hold.ticket(), hold.seats().len(), None),
             Err(RefundReason::AlreadyBooked) => Err(Refusal::HoldBooked { hold: id }),
             Err(RefundReason::OtherSeats) => Err(Refusal::invalid("seats", "the hold has different seats")),
-            Err(RefundReason::TooManySeats) => Err(self.too_many_seats(&hold.ticket(), Some(id))),
+            Err(RefundReason::TooManySeats) => Err(self.too_many_seats_refusal(&hold.ticket(), Some(id))),
             Err(RefundReason::HoldReleased | RefundReason::TooLate | RefundReason::SeatsTaken) => {
                 Err(Refusal::HoldOver { hold: id, expired_at: Some(hold.expires_at()) })
             }
@@ -182,25 +182,25 @@ impl Opening {
 
     // --- applying events ---
 
-    pub(crate) fn booking_confirmed(
+    pub(crate) fn apply_booking_confirmed(
         &mut self,
         event: &BookingConfirmed,
         by_visitor: bool,
     ) -> Result<(), ApplyError> {
         let hold = self.holds.end(event.hold, HoldState::Booked)?;
         let (owner, seats) = (hold.ticket(), hold.seats().len());
-        self.inventory.set_seats(hold.showing(), hold.seats(), SeatState::Booked, &self.policy);
+        self.inventory.set_seat_states(hold.showing(), hold.seats(), SeatState::Booked, &self.policy);
         self.bookings.apply_confirmed(event, hold, by_visitor);
-        self.customers.hold_ended(self.person(&owner), owner, event.hold);
-        self.customers.seats_booked(self.person(&event.ticket), seats);
-        self.settlements.booking_confirmed(event);
+        self.customers.hold_ended(self.person_of(&owner), owner, event.hold);
+        self.customers.seats_booked(self.person_of(&event.ticket), seats);
+        self.settlements.apply_booking_confirmed(event);
         if event.visit_ended {
-            self.visit_ended(event.ticket, TicketState::Done, &[])?;
+            self.apply_visit_ended(event.ticket, TicketState::Done, &[])?;
         }
         Ok(())
     }
 
-    pub(crate) fn refund_due(&mut self, event: &RefundDue) {
-        self.settlements.refund_due(event, self.refund_amount(event));
+    pub(crate) fn apply_refund_due(&mut self, event: &RefundDue) {
+        self.settlements.apply_refund_due(event, self.refund_amount(event));
     }
 }

@@ -50,7 +50,7 @@ impl Settlements {
     }
 
     /// The refund or the booking that a payment led to, under whichever booking id it was first reported.
-    pub(crate) fn resource(
+    pub(crate) fn payment_result(
         &self,
         hold: HoldId,
         payment_reference: &PaymentReference,
@@ -62,18 +62,18 @@ impl Settlements {
         Some(CommandResult::Refund { refund, booking, hold, payment_reference, reason, amount })
     }
 
-    pub(crate) fn paid_refund_resource(&self, refund: RefundId) -> Option<CommandResult> {
+    pub(crate) fn paid_refund_result(&self, refund: RefundId) -> Option<CommandResult> {
         Some(CommandResult::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
     }
 
     // --- applying events ---
 
-    pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) {
+    pub(super) fn apply_booking_confirmed(&mut self, event: &BookingConfirmed) {
         let settlement = Settlement { booking: event.booking, refund: None };
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
     }
 
-    pub(super) fn refund_due(&mut self, event: &RefundDue, amount: Option<Money>) {
+    pub(super) fn apply_refund_due(&mut self, event: &RefundDue, amount: Option<Money>) {
         let settlement = Settlement { booking: event.booking, refund: Some((event.reason, amount)) };
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
         self.add_refund(
@@ -83,7 +83,7 @@ impl Settlements {
         );
     }
 
-    pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) {
+    pub(super) fn apply_booking_cancelled(&mut self, event: &BookingCancelled) {
         if !event.unpaid {
             let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
             self.add_refund(
@@ -99,7 +99,7 @@ impl Settlements {
         self.refunds.insert(id, refund);
     }
 
-    pub(crate) fn refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {
+    pub(crate) fn apply_refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {
         let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
         refund.paid_at = Some(event.at);
         Ok(())

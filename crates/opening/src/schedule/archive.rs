@@ -8,7 +8,7 @@ use crate::Opening;
 impl Opening {
     /// When the last showing starts, or the opening closes if it has none.
     pub fn over_at(&self) -> Timestamp {
-        self.lifecycle.over_at(self.inventory.last_start())
+        self.lifecycle.over_at(self.inventory.last_showing_start())
     }
 
     /// The number of tickets and seats that the opening stores.

@@ -73,7 +73,7 @@ pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
 
 /// Validates translated titles, whose keys must be language tags such as `ko` or `zh-Hant`.
 pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
-    check_max(field, titles.len(), "languages", MAX_LANGUAGES)?;
+    check_count_limit(field, titles.len(), "languages", MAX_LANGUAGES)?;
     for (tag, title) in titles {
         let mut parts = tag.split('-');
         let language = parts.next().unwrap_or_default();
@@ -142,18 +142,18 @@ pub(crate) fn check_beacon(
 
 /// Limits an opening's plans and their seats, which determine its memory use in the writer and the views at
 /// every start. The limits apply only to commands; replay accepts any size.
-pub(crate) fn check_plans(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
-    check_max(field, plans, "plans", MAX_PLANS)?;
-    check_max(field, seats, "seats in all its plans", MAX_TOTAL_PLAN_SEATS)
+pub(crate) fn check_plan_limits(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
+    check_count_limit(field, plans, "plans", MAX_PLANS)?;
+    check_count_limit(field, seats, "seats in all its plans", MAX_TOTAL_PLAN_SEATS)
 }
 
 /// Limits an opening's showings and their total seats.
-pub(crate) fn check_showings(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
-    check_max(field, showings, "showings", MAX_SHOWINGS)?;
-    check_max(field, seats, "seats in all its showings", MAX_TOTAL_SHOWING_SEATS)
+pub(crate) fn check_showing_limits(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
+    check_count_limit(field, showings, "showings", MAX_SHOWINGS)?;
+    check_count_limit(field, seats, "seats in all its showings", MAX_TOTAL_SHOWING_SEATS)
 }
 
-fn check_max(field: &str, count: usize, what: &str, max: usize) -> Result<(), Refusal> {
+fn check_count_limit(field: &str, count: usize, what: &str, max: usize) -> Result<(), Refusal> {
     let problem = || {
         format!(
             "the opening would have {count} {what}, but the limit is {max}; put the rest into another \

@@ -55,7 +55,7 @@ impl Lifecycle {
     }
 
     /// Whether visitors are admitted automatically.
-    pub(crate) fn admits(&self) -> bool {
+    pub(crate) fn is_admitting(&self) -> bool {
         matches!(self.state, OpeningState::Open | OpeningState::Draining)
     }
 
@@ -78,12 +78,12 @@ impl Lifecycle {
         (self.state == OpeningState::Scheduled).then_some(self.opens_at)
     }
 
-    pub(crate) fn drain_due(&self) -> Option<Timestamp> {
+    pub(crate) fn drain_due_at(&self) -> Option<Timestamp> {
         self.drains_at.filter(|_| matches!(self.state, OpeningState::Open | OpeningState::Paused))
     }
 
     /// When the opening closes automatically: at `closes_at`, or immediately once it is draining and empty.
-    pub(crate) fn close_due(&self, is_empty: impl FnOnce() -> bool) -> Option<Timestamp> {
+    pub(crate) fn close_due_at(&self, is_empty: impl FnOnce() -> bool) -> Option<Timestamp> {
         match self.state {
             OpeningState::Closed | OpeningState::Scheduled => None,
             OpeningState::Draining if is_empty() => Some(Timestamp::default()),
@@ -129,7 +129,7 @@ impl Lifecycle {
             return Ok(Decision::Already);
         }
         check_times(now, event.opens_at, event.drains_at, event.closes_at)?;
-        draw.check_times(event.opens_at, event.closes_at)?;
+        draw.check_beacon_timing(event.opens_at, event.closes_at)?;
         Ok(Decision::Accepted(event.into()))
     }
 
@@ -176,7 +176,7 @@ impl Lifecycle {
         }
     }
 
-    pub(crate) fn resource(&self, policy: &Policy) -> CommandResult {
+    pub(crate) fn command_result(&self, policy: &Policy) -> CommandResult {
         CommandResult::Opening {
             opening: None,
             state: self.state,
@@ -208,11 +208,11 @@ impl Lifecycle {
         (self.opens_at, self.drains_at, self.closes_at) = (event.opens_at, event.drains_at, event.closes_at);
     }
 
-    pub(crate) fn message_changed(&mut self, event: &MessageChanged) {
+    pub(crate) fn apply_message_changed(&mut self, event: &MessageChanged) {
         self.message.clone_from(&event.message);
     }
 
-    pub(crate) fn state_changed(&mut self, state: OpeningState, at: Timestamp) {
+    pub(crate) fn set_state(&mut self, state: OpeningState, at: Timestamp) {
         self.state = state;
         if self.is_closed() {
             self.closed_at = at;

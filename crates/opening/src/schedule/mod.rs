@@ -15,8 +15,8 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 use self::checks::{
-    check_beacon, check_plan, check_plans, check_policy, check_poster, check_showing, check_showings,
-    check_text, check_times, check_titles,
+    check_beacon, check_plan, check_plan_limits, check_policy, check_poster, check_showing,
+    check_showing_limits, check_text, check_times, check_titles,
 };
 pub(crate) use self::lifecycle::Lifecycle;
 use self::phases::check_phases;
@@ -46,12 +46,12 @@ impl Opening {
         let seats = |plan: &Plan| plan.seating.seats().count();
         let seats: BTreeMap<&PlanName, usize> =
             schedule.plans.iter().map(|(name, plan)| (name, seats(plan))).collect();
-        check_plans("plans", seats.len(), seats.values().sum())?;
+        check_plan_limits("plans", seats.len(), seats.values().sum())?;
         for (name, plan) in &schedule.plans {
             check_plan(plan, &format!("plans.{name}."), &format!("details.{name}"))?;
         }
         let seats_per_showing = schedule.showings.iter().filter_map(|showing| seats.get(&showing.plan));
-        check_showings("showings", schedule.showings.len(), seats_per_showing.sum())?;
+        check_showing_limits("showings", schedule.showings.len(), seats_per_showing.sum())?;
         let (mut halls, mut ids) = (BTreeMap::new(), HashSet::new());
         for (i, showing) in schedule.showings.iter().enumerate() {
             check_showing(&format!("showings[{i}]."), showing)?;
@@ -137,7 +137,7 @@ impl Opening {
     }
 
     /// Applies a new policy. Existing deadlines do not move.
-    pub(crate) fn policy_changed(&mut self, event: &PolicyChanged) {
+    pub(crate) fn apply_policy_changed(&mut self, event: &PolicyChanged) {
         self.policy = event.policy.clone();
         self.admissions.policy_changed(event);
         self.inventory.invalidate_availability();

@@ -10,7 +10,7 @@ use usher_events::plan::{Showing, Titles};
 use usher_events::prices::Prices;
 use usher_events::time::Timestamp;
 
-pub(crate) use self::returns::Returns;
+pub(crate) use self::returns::ReturnedSeats;
 use crate::indexes::ShowingIndex;
 use crate::inventory::SaleStart;
 use crate::schedule::checks::check_showing;
@@ -125,32 +125,32 @@ impl Opening {
         }
     }
 
-    pub(crate) fn open_seats(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let unblocked = self.next_sale_start().and_then(|start| self.inventory.start_sale(now, start));
+    pub(crate) fn put_due_seats_on_sale(&self, now: Timestamp) -> Result<Decision, Refusal> {
+        let unblocked = self.next_sale_start().and_then(|start| self.inventory.unblock_due_seats(now, start));
         Ok(Decision::Accepted(unblocked.ok_or(Refusal::NotDue)?.into()))
     }
 
     // --- applying events ---
 
-    pub(crate) fn showing_changed(&mut self, event: &ShowingChanged) -> Result<(), ApplyError> {
+    pub(crate) fn apply_showing_changed(&mut self, event: &ShowingChanged) -> Result<(), ApplyError> {
         let Some(cancelled) = self.inventory.showing_changed(&event.showing)? else { return Ok(()) };
-        let holders = self.holds.showing_cancelled(cancelled, event.at)?;
+        let holders = self.holds.expire_for_cancelled_showing(cancelled, event.at)?;
         for ticket in holders.into_iter().chain(self.bookings.showing_cancelled(cancelled)) {
-            self.customers.showing_cancelled(self.person(&ticket));
+            self.customers.showing_cancelled(self.person_of(&ticket));
         }
         Ok(())
     }
 
-    pub(crate) fn hall_changed(&mut self, event: &HallChanged) -> Result<(), ApplyError> {
+    pub(crate) fn apply_hall_changed(&mut self, event: &HallChanged) -> Result<(), ApplyError> {
         let reseating = self.inventory.hall_changed(event, &self.policy)?;
-        self.holds.reseat(&reseating);
-        self.bookings.reseat(&reseating);
+        self.holds.remap_seat_indexes(&reseating);
+        self.bookings.remap_seat_indexes(&reseating);
         Ok(())
     }
 
-    pub(crate) fn seats_blocked(&mut self, event: &SeatsBlocked) -> Result<(), ApplyError> {
+    pub(crate) fn apply_seats_blocked(&mut self, event: &SeatsBlocked) -> Result<(), ApplyError> {
         let start = self.inventory.apply_blocked(event, &self.policy)?;
-        self.returns.seats_blocked(start, &self.inventory);
+        self.returns.record_blocked_seats(start, &self.inventory);
         Ok(())
     }
 }

@@ -21,7 +21,7 @@ const WITHHOLD_REASON: &str = "returned; on sale again after a random delay";
 /// Tracks returned seats to withhold. After each event, all pending seats are free and in a showing that is
 /// on sale.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Returns {
+pub(crate) struct ReturnedSeats {
     /// The seats that the current event frees from visitors' holds, and how many it frees from all holds.
     #[serde(skip)]
     released: BTreeMap<ShowingIndex, (Vec<SeatIndex>, usize)>,
@@ -32,7 +32,7 @@ pub(crate) struct Returns {
     scheduled: BTreeSet<SaleStart>,
 }
 
-impl Returns {
+impl ReturnedSeats {
     pub(crate) fn has_pending(&self) -> bool {
         !self.pending.is_empty()
     }
@@ -56,7 +56,7 @@ impl Returns {
         let withheld = SeatsBlocked {
             at: now,
             showing: inventory.showing_id(*showing),
-            seats: hall.ids(&take_within_event_limit(seats.iter().copied(), |_| 1)),
+            seats: hall.seat_ids(&take_within_event_limit(seats.iter().copied(), |_| 1)),
             reason: WITHHOLD_REASON.to_owned(),
             until: Some(Timestamp(from.0 + delay_ms)),
             kept: Vec::new(),
@@ -66,14 +66,14 @@ impl Returns {
 
     /// When withheld seats next go on sale.
     pub(super) fn next_sale_start(&self, inventory: &Inventory) -> Option<SaleStart> {
-        self.scheduled.iter().copied().find(|start| inventory.is_scheduled(start))
+        self.scheduled.iter().copied().find(|start| inventory.is_sale_scheduled(start))
     }
 
     // --- applying events ---
 
     /// Records seats freed by a hold of `owner`. The venue's own are never withheld, but they count when
     /// deciding whether the showing was sold out.
-    pub(crate) fn seats_released(
+    pub(crate) fn record_released_seats(
         &mut self,
         showing: ShowingIndex,
         seats: &[SeatIndex],
@@ -88,14 +88,14 @@ impl Returns {
     }
 
     /// Records seats freed by a cancellation.
-    pub(crate) fn seats_cancelled(&mut self, showing: ShowingIndex, seats: &[SeatIndex]) {
+    pub(crate) fn record_cancelled_seats(&mut self, showing: ShowingIndex, seats: &[SeatIndex]) {
         self.pending.entry(showing).or_default().extend(seats);
     }
 
     /// Records that the inventory blocked seats. If `start` is set, they are returned seats that go on sale
     /// again then.
-    pub(super) fn seats_blocked(&mut self, start: Option<SaleStart>, inventory: &Inventory) {
-        self.scheduled.retain(|start| inventory.is_scheduled(start));
+    pub(super) fn record_blocked_seats(&mut self, start: Option<SaleStart>, inventory: &Inventory) {
+        self.scheduled.retain(|start| inventory.is_sale_scheduled(start));
         self.scheduled.extend(start);
     }
 
@@ -111,7 +111,7 @@ impl Returns {
             return;
         }
         for (showing, (seats, freed)) in std::mem::take(&mut self.released) {
-            let was_sold_out = inventory.available_in(showing, at, policy) <= freed;
+            let was_sold_out = inventory.count_available_in(showing, at, policy) <= freed;
             if was_sold_out {
                 self.pending.entry(showing).or_default().extend(seats);
             }

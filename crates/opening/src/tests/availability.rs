@@ -11,14 +11,18 @@ use crate::{Command, Schedule};
 /// One hall of seven seats, with a seat window capacity of ten.
 fn seven_seat_schedule() -> Schedule {
     let policy = Policy { capacity: 10, max_seats: 7, only_while_seats_last: true, ..policy() };
-    Schedule { policy, showings: vec![showing(EVENING)], ..schedule() }
+    Schedule { policy, showings: vec![showing(EVENING_SHOWING)], ..schedule() }
 }
 
 /// Four visitors have joined. Ann is inside and holds the given seats.
-fn ann_holds(schedule: Schedule, names: &[&str]) -> Scenario {
-    let mut events = open_as(schedule);
-    events.extend([joined(ANN, 1), joined(BEN, 2), joined(CAT, 3), joined(DAN, 4)]);
-    events.extend([admitted(at(1), &[(ANN, 1)]), entered(ANN, at(1)), held(at(2), 1, ANN, names)]);
+fn scenario_where_ann_holds(schedule: Schedule, names: &[&str]) -> Scenario {
+    let mut events = open_events_with_schedule(schedule);
+    events.extend([joined_event(ANN, 1), joined_event(BEN, 2), joined_event(CAT, 3), joined_event(DAN, 4)]);
+    events.extend([
+        admitted_event(at(1), &[(ANN, 1)]),
+        entered_event(ANN, at(1)),
+        held_event(at(2), 1, ANN, names),
+    ]);
     given(events)
 }
 
@@ -26,32 +30,32 @@ const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 
 #[test]
 fn nobody_is_admitted_automatically_when_sold_out() {
-    let sold_out = ann_holds(seven_seat_schedule(), &ALL_SEATS).at(at(3));
+    let sold_out = scenario_where_ann_holds(seven_seat_schedule(), &ALL_SEATS).at(at(3));
     sold_out.when(Command::AdmitNext).then_refused(Refusal::NotDue);
     assert_eq!(sold_out.opening.next_due(at(3)), Some(at(302)), "what is held may come back");
-    let booked = BookingConfirmed { visit_ended: false, ..booked(at(4), 1, ANN, &ALL_SEATS) };
+    let booked = BookingConfirmed { visit_ended: false, ..booked_event(at(4), 1, ANN, &ALL_SEATS) };
     let gone = sold_out.and(booked.into()).at(at(5));
     gone.when(Command::AdmitNext).then_refused(Refusal::NotDue);
-    gone.when(admit(1, 1)).event();
+    gone.when(admit_manually_command(1, 1)).then_accepted();
 }
 
 #[test]
 fn one_visitor_is_admitted_per_freed_seat() {
-    let swap = swapped(at(3), 1, ANN, &ALL_SEATS[..2], &ALL_SEATS[2..]);
-    let two_free = ann_holds(seven_seat_schedule(), &ALL_SEATS).and(swap);
-    two_free.when(Command::AdmitNext).then(admitted(at(3), &[(BEN, 2), (CAT, 3)]));
-    let both_admitted = two_free.and(admitted(at(3), &[(BEN, 2), (CAT, 3)])).at(at(4));
+    let swap = swapped_event(at(3), 1, ANN, &ALL_SEATS[..2], &ALL_SEATS[2..]);
+    let two_free = scenario_where_ann_holds(seven_seat_schedule(), &ALL_SEATS).and(swap);
+    two_free.when(Command::AdmitNext).then(admitted_event(at(3), &[(BEN, 2), (CAT, 3)]));
+    let both_admitted = two_free.and(admitted_event(at(3), &[(BEN, 2), (CAT, 3)])).at(at(4));
     both_admitted.when(Command::AdmitNext).then_refused(Refusal::NotDue);
-    let ben_left = both_admitted.and(left(at(5), BEN));
-    ben_left.when(Command::AdmitNext).then(admitted(at(5), &[(DAN, 4)]));
+    let ben_left = both_admitted.and(left_event(at(5), BEN));
+    ben_left.when(Command::AdmitNext).then(admitted_event(at(5), &[(DAN, 4)]));
 }
 
 #[test]
 fn nobody_is_admitted_after_the_showings_sale_ends() {
     let mut schedule = seven_seat_schedule();
     schedule.policy.sold_until_s = -86_300;
-    let queue = ann_holds(schedule, &ALL_SEATS[..1]);
-    queue.when(Command::AdmitNext).event();
+    let queue = scenario_where_ann_holds(schedule, &ALL_SEATS[..1]);
+    queue.when(Command::AdmitNext).then_accepted();
     queue.at(at(100)).when(Command::AdmitNext).then_refused(Refusal::NotDue);
 }
 
@@ -62,22 +66,23 @@ fn reserved_wheelchair_spaces_and_house_seats_do_not_trigger_admissions() {
     let kinds = [("B2", SeatKind::House), ("B3", SeatKind::Wheelchair)];
     let hall = schedule.plans.get_mut(&plan_name("hall")).unwrap();
     hall.details.kinds = kinds.map(|(name, kind)| (seats(&[name]).remove(0), kind)).into();
-    let queue = ann_holds(schedule, &ALL_SEATS[..5]);
+    let queue = scenario_where_ann_holds(schedule, &ALL_SEATS[..5]);
     queue.when(Command::AdmitNext).then_refused(Refusal::NotDue);
     assert_eq!(queue.opening.next_due(queue.now), Some(at(100)));
-    queue.at(at(100)).when(Command::AdmitNext).then(admitted(at(100), &[(BEN, 2)]));
+    queue.at(at(100)).when(Command::AdmitNext).then(admitted_event(at(100), &[(BEN, 2)]));
 }
 
 #[test]
 fn an_opening_without_showings_admits_up_to_its_capacity() {
     let requested = Schedule { showings: vec![], plans: [].into(), ..seven_seat_schedule() };
-    let queue = given(open_as(requested)).and(joined(ANN, 1)).and(joined(BEN, 2));
-    queue.when(Command::AdmitNext).then(admitted(at(0), &[(ANN, 1), (BEN, 2)]));
+    let queue =
+        given(open_events_with_schedule(requested)).and(joined_event(ANN, 1)).and(joined_event(BEN, 2));
+    queue.when(Command::AdmitNext).then(admitted_event(at(0), &[(ANN, 1), (BEN, 2)]));
 }
 
 #[test]
 fn admissions_follow_the_showings_and_seats_that_change_during_the_sale() {
-    let mut queue = ann_holds(
+    let mut queue = scenario_where_ann_holds(
         Schedule {
             policy: Policy { sold_until_s: 600, ..seven_seat_schedule().policy },
             ..seven_seat_schedule()

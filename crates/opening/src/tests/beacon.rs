@@ -9,13 +9,15 @@ use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
 use crate::{Command, Opening, Schedule};
 
-const LOBBY: [usher_events::ids::Ticket; 4] = [DAN, BEN, ANN, CAT];
+const LOBBY_TICKETS: [usher_events::ids::Ticket; 4] = [DAN, BEN, ANN, CAT];
 
 /// An opening whose lobby is closed, and whose beacon round is published a minute after it opens.
 fn awaiting_beacon() -> Scenario {
     let requested = Schedule { beacon: Some(beacon_at(60)), ..schedule() };
-    let lobby = LOBBY.iter().fold(given([scheduled_as(requested)]), |given, who| given.and(in_lobby(*who)));
-    lobby.and(lobby_closed(&LOBBY))
+    let lobby = LOBBY_TICKETS
+        .iter()
+        .fold(given([scheduled_event_from(requested)]), |given, who| given.and(joined_lobby_event(*who)));
+    lobby.and(lobby_closed_event(&LOBBY_TICKETS))
 }
 
 fn beacon_value(round: u64) -> BeaconValue {
@@ -31,33 +33,38 @@ fn announced_round() -> BeaconValue {
 fn bring_beacon_command(opening: &Opening, beacon: BeaconValue) -> Command {
     let command = Command::BringBeacon { beacon, drawn: None };
     match opening.hashes_for(&command) {
-        Some(job) => job.run(Some(SEED)),
+        Some(job) => job.run(Some(DRAW_SEED)),
         None => command,
     }
 }
 
-fn drawn_with_round() -> Event {
-    let root = cohort_root(&LOBBY);
-    let order = drawn_order(&SEED, &root, Some(&announced_round().randomness), &LOBBY);
+fn beacon_draw_event() -> Event {
+    let root = lobby_merkle_root(&LOBBY_TICKETS);
+    let order = drawn_order(&DRAW_SEED, &root, Some(&announced_round().randomness), &LOBBY_TICKETS);
     let order_root = merkle_root(&order);
-    DrawHeld { at: at(60), seed: SEED, beacon: Some(announced_round()), order_root }.into()
+    DrawHeld { at: at(60), seed: DRAW_SEED, beacon: Some(announced_round()), order_root }.into()
 }
 
 #[test]
 fn the_announced_beacon_round_triggers_the_draw() {
     let waiting = awaiting_beacon().at(at(60));
     let command = bring_beacon_command(&waiting.opening, announced_round());
-    waiting.when(command).then(drawn_with_round());
+    waiting.when(command).then(beacon_draw_event());
 }
 
 #[test]
 fn the_drawn_order_depends_on_the_beacon_round() {
     let mut with = awaiting_beacon();
     with.execute(bring_beacon_command(&with.opening, announced_round()));
-    let order = drawn_order(&SEED, &cohort_root(&LOBBY), Some(&announced_round().randomness), &LOBBY);
-    assert_ne!(order, expected_order(&LOBBY));
+    let order = drawn_order(
+        &DRAW_SEED,
+        &lobby_merkle_root(&LOBBY_TICKETS),
+        Some(&announced_round().randomness),
+        &LOBBY_TICKETS,
+    );
+    assert_ne!(order, expected_order(&LOBBY_TICKETS));
     for (number, ticket) in (1..).zip(order) {
-        assert_eq!(with.ticket(ticket), (TicketState::Waiting, Some(number)));
+        assert_eq!(with.state_and_number(ticket), (TicketState::Waiting, Some(number)));
     }
 }
 
@@ -75,26 +82,26 @@ fn any_beacon_round_but_the_announced_one_is_refused() {
 #[test]
 fn a_beacon_round_is_refused_during_the_lobby_and_after_the_close() {
     let requested = Schedule { beacon: Some(beacon_at(60)), ..schedule() };
-    let lobby = given([scheduled_as(requested), in_lobby(ANN)]).at(at(-1));
+    let lobby = given([scheduled_event_from(requested), joined_lobby_event(ANN)]).at(at(-1));
     let refused = Refusal::WrongState { state: OpeningState::Scheduled };
     lobby.when(bring_beacon_command(&lobby.opening, announced_round())).then_refused(refused);
-    let over = awaiting_beacon().and(closed(at(70)));
+    let over = awaiting_beacon().and(closed_event(at(70)));
     let refused = Refusal::WrongState { state: OpeningState::Closed };
     over.when(bring_beacon_command(&over.opening, announced_round())).then_refused(refused);
 }
 
 #[test]
 fn a_beacon_round_is_refused_if_the_opening_has_no_beacon() {
-    let drawing = given([scheduled(), in_lobby(ANN), lobby_closed(&[ANN])]);
+    let drawing = given([scheduled_event(), joined_lobby_event(ANN), lobby_closed_event(&[ANN])]);
     drawing.when(bring_beacon_command(&drawing.opening, announced_round())).then_refused(Refusal::NoBeacon);
 }
 
 #[test]
 fn resending_the_beacon_round_changes_nothing_even_after_the_close() {
-    let drawn = awaiting_beacon().and(drawn_with_round());
+    let drawn = awaiting_beacon().and(beacon_draw_event());
     drawn.when(bring_beacon_command(&drawn.opening, announced_round())).then_repeated();
     drawn.when(bring_beacon_command(&drawn.opening, beacon_value(7))).then_invalid("round");
-    let over = drawn.and(closed(at(90)));
+    let over = drawn.and(closed_event(at(90)));
     over.when(bring_beacon_command(&over.opening, announced_round())).then_repeated();
 }
 
@@ -104,9 +111,9 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
     assert!(waiting.opening.due(waiting.now).is_none());
     assert_eq!(waiting.opening.awaited_beacon(), Some(&beacon_at(60)));
     // Neither a timer's draw without the round, nor the round without a precomputed draw, is accepted.
-    let without = given([scheduled(), lobby_closed(&[])]);
+    let without = given([scheduled_event(), lobby_closed_event(&[])]);
     let Some(crate::DueTimer::Hash(job)) = without.opening.due(at(0)) else { panic!("a draw is due") };
-    waiting.when(job.run(Some(SEED))).then_refused(Refusal::NotDue);
+    waiting.when(job.run(Some(DRAW_SEED))).then_refused(Refusal::NotDue);
     waiting
         .when(Command::BringBeacon { beacon: announced_round(), drawn: None })
         .then_refused(Refusal::NotDue);
@@ -123,17 +130,17 @@ fn a_seed_that_does_not_match_the_commitment_is_refused() {
 #[test]
 fn a_join_while_awaiting_the_beacon_is_numbered_behind_the_lobby() {
     let mut waiting = awaiting_beacon().at(at(10));
-    let late = visitor(5);
+    let late = visitor_ticket(5);
     waiting.execute(Command::Join { ticket: late });
-    assert_eq!(waiting.ticket(late), (TicketState::Waiting, Some(5)));
+    assert_eq!(waiting.state_and_number(late), (TicketState::Waiting, Some(5)));
     waiting.execute(bring_beacon_command(&waiting.opening, announced_round()));
-    assert_eq!(waiting.ticket(late), (TicketState::Waiting, Some(5)));
+    assert_eq!(waiting.state_and_number(late), (TicketState::Waiting, Some(5)));
 }
 
 #[test]
 fn an_opening_closes_on_time_if_its_beacon_round_never_arrives() {
     let mut waiting = awaiting_beacon().at(at(36_000));
-    assert_eq!(waiting.run_due_timers(), [closed(at(36_000))]);
+    assert_eq!(waiting.run_due_timers(), [closed_event(at(36_000))]);
     assert_eq!(waiting.opening.awaited_beacon(), None);
 }
 

@@ -14,7 +14,7 @@ use crate::{BestSeatsRequest, Command, Relaxation, Schedule};
 
 /// Five rows of ten seats with row A in front, an aisle after seat 5, and a wheelchair space at the end of
 /// row E. The focal point is between D5 and D6.
-pub(super) fn cinema() -> Plan {
+pub(super) fn cinema_plan() -> Plan {
     let seat = |row: &str, number: i32| {
         let x = number * 20 + if number > 5 { 20 } else { 0 };
         let category = if row == "A" { "Front" } else { "Prime" };
@@ -35,23 +35,23 @@ pub(super) fn cinema() -> Plan {
     .unwrap()
 }
 
-fn cinema_where_ben_has(names: &[&str]) -> Scenario {
-    cinema_with(policy(), names)
+fn cinema_where_ben_holds(names: &[&str]) -> Scenario {
+    cinema_scenario(policy(), names)
 }
 
 /// Ann and Ben are inside the seat window, and Ben holds the given cinema seats.
-pub(super) fn cinema_with(policy: Policy, names: &[&str]) -> Scenario {
-    inside_with(policy, cinema(), names)
+pub(super) fn cinema_scenario(policy: Policy, names: &[&str]) -> Scenario {
+    scenario_with_plan(policy, cinema_plan(), names)
 }
 
 /// Like `cinema_with`, but for any plan.
-pub(super) fn inside_with(policy: Policy, plan: Plan, names: &[&str]) -> Scenario {
+pub(super) fn scenario_with_plan(policy: Policy, plan: Plan, names: &[&str]) -> Scenario {
     let plans = [(plan_name("hall"), plan)].into();
-    let mut events = open_as(Schedule { plans, policy, ..schedule() });
-    events.extend([joined(ANN, 1), joined(BEN, 2), admitted(at(1), &[(ANN, 1), (BEN, 2)])]);
-    events.extend([entered(ANN, at(1)), entered(BEN, at(1))]);
+    let mut events = open_events_with_schedule(Schedule { plans, policy, ..schedule() });
+    events.extend([joined_event(ANN, 1), joined_event(BEN, 2), admitted_event(at(1), &[(ANN, 1), (BEN, 2)])]);
+    events.extend([entered_event(ANN, at(1)), entered_event(BEN, at(1))]);
     if !names.is_empty() {
-        events.push(held(at(1), 9, BEN, names));
+        events.push(held_event(at(1), 9, BEN, names));
     }
     given(events)
 }
@@ -65,10 +65,12 @@ fn best_seats_depend_on_which_side_the_stage_is() {
         (Front::Left, ["C6", "C7"]),
         (Front::Middle, ["C5", "C6"]),
     ] {
-        let mut plan = cinema();
+        let mut plan = cinema_plan();
         plan.details.front = Some(front);
-        let hall = inside_with(policy(), plan, &[]);
-        let Event::SeatsHeld(held) = hall.when(hold_best(1)).event() else { panic!("seats are held") };
+        let hall = scenario_with_plan(policy(), plan, &[]);
+        let Event::SeatsHeld(held) = hall.when(hold_best(1)).then_accepted() else {
+            panic!("seats are held")
+        };
         assert!(middle.contains(&held.seats[0].as_str()), "{front:?}: {}", held.seats[0]);
     }
 }
@@ -78,7 +80,7 @@ fn hold_best_with(count: u32, category: Option<&str>, relax: Relaxation) -> Comm
     Command::HoldBest {
         hold: hold_id(1),
         ticket: ANN,
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         best,
         ticket_types: Default::default(),
     }
@@ -89,73 +91,77 @@ fn hold_best(count: u32) -> Command {
 }
 
 fn held_by_ann(names: &[&str]) -> Event {
-    held(at(1), 1, ANN, names)
+    held_event(at(1), 1, ANN, names)
 }
 
-fn only_free(names: &[&str]) -> Scenario {
-    only_free_with(policy(), names)
+fn cinema_with_free_seats(names: &[&str]) -> Scenario {
+    cinema_with_policy_and_free_seats(policy(), names)
 }
 
 /// The cinema with only the given seats free.
-pub(super) fn only_free_with(policy: Policy, names: &[&str]) -> Scenario {
+pub(super) fn cinema_with_policy_and_free_seats(policy: Policy, names: &[&str]) -> Scenario {
     let taken: Vec<String> = "ABCDE"
         .chars()
         .flat_map(|row| (1..=10).map(move |number| format!("{row}{number}")))
         .filter(|seat| !names.contains(&seat.as_str()))
         .collect();
-    cinema_with(policy, &taken.iter().map(String::as_str).collect::<Vec<_>>())
+    cinema_scenario(policy, &taken.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-fn no_such_choice(count: u32, free: u32, would_do: Option<Relaxation>) -> Refusal {
-    Refusal::NoSuchChoice { showing: showing_id(EVENING), count, free, would_do }
+fn no_such_choice_refusal(count: u32, free: u32, would_do: Option<Relaxation>) -> Refusal {
+    Refusal::NoSuchChoice { showing: showing_id(EVENING_SHOWING), count, free, would_do }
 }
 
 #[test]
 fn best_seats_are_adjacent_central_and_two_thirds_back() {
-    cinema_where_ben_has(&[]).when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
-    cinema_where_ben_has(&["D4", "D5"]).when(hold_best(2)).then(held_by_ann(&["D6", "D7"]));
+    cinema_where_ben_holds(&[]).when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
+    cinema_where_ben_holds(&["D4", "D5"]).when(hold_best(2)).then(held_by_ann(&["D6", "D7"]));
 }
 
 #[test]
 fn seats_across_an_aisle_are_not_adjacent() {
-    only_free(&["D5", "D6"]).when(hold_best(2)).then_refused(no_such_choice(2, 2, None));
+    cinema_with_free_seats(&["D5", "D6"]).when(hold_best(2)).then_refused(no_such_choice_refusal(2, 2, None));
 }
 
 #[test]
 fn the_best_seats_leave_no_single_seat_unless_it_is_allowed() {
-    only_free(&["D1", "D2", "D3", "A1", "A2"]).when(hold_best(2)).then(held_by_ann(&["A1", "A2"]));
-    let three_left = only_free(&["D1", "D2", "D3"]);
-    three_left.when(hold_best(2)).then_refused(no_such_choice(2, 3, Some(Relaxation::Single)));
+    cinema_with_free_seats(&["D1", "D2", "D3", "A1", "A2"])
+        .when(hold_best(2))
+        .then(held_by_ann(&["A1", "A2"]));
+    let three_left = cinema_with_free_seats(&["D1", "D2", "D3"]);
+    three_left.when(hold_best(2)).then_refused(no_such_choice_refusal(2, 3, Some(Relaxation::Single)));
     three_left.when(hold_best_with(2, None, Relaxation::Single)).then(held_by_ann(&["D2", "D3"]));
     three_left.when(hold_best(3)).then(held_by_ann(&["D1", "D2", "D3"]));
 }
 
 #[test]
 fn best_seats_are_split_across_adjacent_rows_only_if_allowed() {
-    let in_pairs = only_free(&["B1", "B2", "C2", "C3", "D9", "D10", "A9", "A10"]);
-    in_pairs.when(hold_best_with(4, None, Relaxation::Single)).then_refused(no_such_choice(
+    let in_pairs = cinema_with_free_seats(&["B1", "B2", "C2", "C3", "D9", "D10", "A9", "A10"]);
+    in_pairs.when(hold_best_with(4, None, Relaxation::Single)).then_refused(no_such_choice_refusal(
         4,
         8,
         Some(Relaxation::Split),
     ));
     in_pairs.when(hold_best_with(4, None, Relaxation::Split)).then(held_by_ann(&["B1", "B2", "C2", "C3"]));
-    only_free(&["B1", "B2", "D1", "D2"])
+    cinema_with_free_seats(&["B1", "B2", "D1", "D2"])
         .when(hold_best_with(4, None, Relaxation::Split))
-        .then_refused(no_such_choice(4, 4, None));
+        .then_refused(no_such_choice_refusal(4, 4, None));
 }
 
 #[test]
 fn best_seats_use_the_lowest_possible_relaxation_level() {
-    let some = only_free(&["D1", "D2", "D3", "A1", "A2"]);
+    let some = cinema_with_free_seats(&["D1", "D2", "D3", "A1", "A2"]);
     some.when(hold_best_with(2, None, Relaxation::Split)).then(held_by_ann(&["A1", "A2"]));
 }
 
 #[test]
 fn best_seats_are_in_the_requested_category() {
     let front = || hold_best_with(2, Some("Front"), Relaxation::Nothing);
-    cinema_where_ben_has(&[]).when(front()).then(held_by_ann(&["A4", "A5"]));
-    only_free(&["D1", "D2", "A1"]).when(front()).then_refused(no_such_choice(2, 1, None));
-    cinema_where_ben_has(&[])
+    cinema_where_ben_holds(&[]).when(front()).then(held_by_ann(&["A4", "A5"]));
+    cinema_with_free_seats(&["D1", "D2", "A1"])
+        .when(front())
+        .then_refused(no_such_choice_refusal(2, 1, None));
+    cinema_where_ben_holds(&[])
         .when(hold_best_with(2, Some("Gold"), Relaxation::Nothing))
         .then_invalid("best.category");
 }
@@ -163,39 +169,39 @@ fn best_seats_are_in_the_requested_category() {
 #[test]
 fn best_seats_exclude_reserved_wheelchair_and_companion_seats() {
     let reserved = Policy { companion_with_wheelchair: true, ..wheelchair_reserved_policy() };
-    only_free_with(reserved.clone(), &["E9", "E10"])
+    cinema_with_policy_and_free_seats(reserved.clone(), &["E9", "E10"])
         .when(hold_best(2))
-        .then_refused(no_such_choice(2, 0, None));
-    let later = only_free_with(reserved, &["E9", "E10"]).at(at(100));
-    later.when(hold_best(2)).then(held(at(100), 1, ANN, &["E9", "E10"]));
+        .then_refused(no_such_choice_refusal(2, 0, None));
+    let later = cinema_with_policy_and_free_seats(reserved, &["E9", "E10"]).at(at(100));
+    later.when(hold_best(2)).then(held_event(at(100), 1, ANN, &["E9", "E10"]));
 }
 
 #[test]
 fn unreserved_wheelchair_and_companion_seats_are_chosen_last() {
-    only_free(&["E7", "E8", "E9", "E10"]).when(hold_best(2)).then(held_by_ann(&["E7", "E8"]));
-    only_free(&["E9", "E10", "A1", "B1"])
+    cinema_with_free_seats(&["E7", "E8", "E9", "E10"]).when(hold_best(2)).then(held_by_ann(&["E7", "E8"]));
+    cinema_with_free_seats(&["E9", "E10", "A1", "B1"])
         .when(hold_best_with(2, None, Relaxation::Split))
         .then(held_by_ann(&["A1", "B1"]));
-    only_free(&["E9", "E10", "A1", "B1"]).when(hold_best(2)).then(held_by_ann(&["E9", "E10"]));
+    cinema_with_free_seats(&["E9", "E10", "A1", "B1"]).when(hold_best(2)).then(held_by_ann(&["E9", "E10"]));
 }
 
 #[test]
 fn a_plan_without_seat_positions_is_treated_as_a_grid() {
-    let mut undrawn = cinema();
+    let mut undrawn = cinema_plan();
     for row in &mut undrawn.seating.zones[0].rows {
         row.position = Point::default();
         row.seats.iter_mut().for_each(|seat| seat.position = Point::default());
     }
-    inside_with(policy(), undrawn, &[]).when(hold_best(2)).then(held_by_ann(&["D5", "D6"]));
+    scenario_with_plan(policy(), undrawn, &[]).when(hold_best(2)).then(held_by_ann(&["D5", "D6"]));
 }
 
 #[test]
 fn the_first_row_is_the_front_even_if_drawn_at_the_bottom() {
-    let mut upside_down = cinema();
+    let mut upside_down = cinema_plan();
     for row in &mut upside_down.seating.zones[0].rows {
         row.position.y = 120.0 - row.position.y;
     }
-    let inside = inside_with(policy(), upside_down, &[]);
+    let inside = scenario_with_plan(policy(), upside_down, &[]);
     inside.when(hold_best(2)).then(held_by_ann(&["D4", "D5"]));
 }
 
@@ -206,34 +212,34 @@ fn a_wheelchair_request_gets_one_wheelchair_space_and_adjacent_seats() {
         Command::HoldBest {
             hold: hold_id(1),
             ticket: ANN,
-            showing: showing_id(EVENING),
+            showing: showing_id(EVENING_SHOWING),
             best,
             ticket_types: Default::default(),
         }
     };
     let nothing = Relaxation::Nothing;
-    cinema_where_ben_has(&[]).when(with(1, Relaxation::Single)).then(held_by_ann(&["E10"]));
-    cinema_where_ben_has(&[]).when(with(2, nothing)).then(held_by_ann(&["E9", "E10"]));
-    cinema_where_ben_has(&[]).when(with(3, nothing)).then(held_by_ann(&["E8", "E9", "E10"]));
-    only_free(&["E10", "E9", "D9", "D10"]).when(with(3, nothing)).then_refused(no_such_choice(
-        3,
-        4,
-        Some(Relaxation::Split),
-    ));
-    only_free(&["E10", "E9", "D9", "D10"])
+    cinema_where_ben_holds(&[]).when(with(1, Relaxation::Single)).then(held_by_ann(&["E10"]));
+    cinema_where_ben_holds(&[]).when(with(2, nothing)).then(held_by_ann(&["E9", "E10"]));
+    cinema_where_ben_holds(&[]).when(with(3, nothing)).then(held_by_ann(&["E8", "E9", "E10"]));
+    cinema_with_free_seats(&["E10", "E9", "D9", "D10"])
+        .when(with(3, nothing))
+        .then_refused(no_such_choice_refusal(3, 4, Some(Relaxation::Split)));
+    cinema_with_free_seats(&["E10", "E9", "D9", "D10"])
         .when(with(3, Relaxation::Split))
         .then(held_by_ann(&["D9", "E9", "E10"]));
-    cinema_where_ben_has(&["E10"]).when(with(2, Relaxation::Split)).then_refused(no_such_choice(2, 0, None));
+    cinema_where_ben_holds(&["E10"])
+        .when(with(2, Relaxation::Split))
+        .then_refused(no_such_choice_refusal(2, 0, None));
 }
 
 #[test]
 fn a_best_seats_request_has_the_same_limits_as_a_normal_hold() {
-    cinema_where_ben_has(&[]).when(hold_best(0)).then_invalid("best.count");
+    cinema_where_ben_holds(&[]).when(hold_best(0)).then_invalid("best.count");
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 0 };
-    cinema_where_ben_has(&[]).when(hold_best(5)).then_refused(refusal.clone());
-    cinema_where_ben_has(&[]).when(hold_best(100)).then_refused(refusal);
+    cinema_where_ben_holds(&[]).when(hold_best(5)).then_refused(refusal.clone());
+    cinema_where_ben_holds(&[]).when(hold_best(100)).then_refused(refusal);
     for more in [101, u32::MAX] {
-        cinema_where_ben_has(&[]).when(hold_best(more)).then_invalid("best.count");
+        cinema_where_ben_holds(&[]).when(hold_best(more)).then_invalid("best.count");
     }
     let showing = showing_id("never");
     let request =
@@ -245,21 +251,21 @@ fn a_best_seats_request_has_the_same_limits_as_a_normal_hold() {
         best: request.clone(),
         ticket_types: Default::default(),
     };
-    let inside = cinema_where_ben_has(&[]);
+    let inside = cinema_where_ben_holds(&[]);
     inside.when(command(ANN, showing.clone())).then_refused(Refusal::UnknownShowing { showing });
-    inside.when(command(CAT, showing_id(EVENING))).then_refused(Refusal::UnknownTicket);
+    inside.when(command(CAT, showing_id(EVENING_SHOWING))).then_refused(Refusal::UnknownTicket);
 }
 
 #[test]
 fn retrying_a_best_seats_request_holds_no_more_seats() {
-    let mut inside = cinema_where_ben_has(&[]);
+    let mut inside = cinema_where_ben_holds(&[]);
     inside.execute(hold_best(2));
     inside.when(hold_best(2)).then_repeated();
     inside.when(hold_best(1)).then_refused(Refusal::IdReused);
 }
 
 /// A hall of 100 rows of 40 seats, in which only the middle pair of every second row is free.
-fn arena() -> Scenario {
+fn nearly_full_arena() -> Scenario {
     let name = |row: usize, number: usize| format!("{row}-{number}");
     let seat =
         |row, number| json!({"seat_guid": name(row, number), "position": {"x": number * 20, "y": row * 30}});
@@ -270,7 +276,7 @@ fn arena() -> Scenario {
     let taken = all.filter(|(row, number)| row % 2 == 1 || !(19..21).contains(number));
     let taken: Vec<String> = taken.map(|(row, number)| name(row, number)).collect();
     let taken: Vec<&str> = taken.iter().map(String::as_str).collect();
-    inside_with(policy(), serde_json::from_value(plan).unwrap(), &taken)
+    scenario_with_plan(policy(), serde_json::from_value(plan).unwrap(), &taken)
 }
 
 /// Decides `command`, and also returns the number of seats that the search scanned.
@@ -282,17 +288,17 @@ fn decide_counting_scans(given: &Scenario, command: Command) -> (super::Outcome,
 
 #[test]
 fn an_impossible_best_seats_request_is_refused_without_scanning_seats() {
-    let arena = arena();
+    let arena = nearly_full_arena();
     for relax in [Relaxation::Nothing, Relaxation::Split] {
         let (refused, seats) = decide_counting_scans(&arena, hold_best_with(3, None, relax));
-        refused.then_refused(no_such_choice(3, 100, None));
+        refused.then_refused(no_such_choice_refusal(3, 100, None));
         assert_eq!(seats, 0, "{relax:?}");
     }
 }
 
 #[test]
 fn best_seats_search_skips_rows_that_cannot_be_better() {
-    let (found, seats) = decide_counting_scans(&arena(), hold_best(2));
+    let (found, seats) = decide_counting_scans(&nearly_full_arena(), hold_best(2));
     found.then(held_by_ann(&["66-19", "66-20"]));
     assert_eq!(seats, 40, "one row");
 }

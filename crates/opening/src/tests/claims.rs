@@ -9,8 +9,8 @@ use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
 use crate::{Command, Schedule};
 
-const KIM: Hash = Hash([0x6b; 32]);
-const LEE: Hash = Hash([0x1e; 32]);
+const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
+const LEE_SUBJECT: Hash = Hash([0x1e; 32]);
 
 fn claim_policy() -> Policy {
     Policy { join: Join::Claim, ..policy() }
@@ -20,73 +20,82 @@ fn join_as(ticket: Ticket, subject: Hash) -> Command {
     Command::JoinAs { ticket, subject }
 }
 
-fn joined_as(ticket: Ticket, number: Option<u32>, subject: Hash) -> Event {
+fn joined_with_claim_event(ticket: Ticket, number: Option<u32>, subject: Hash) -> Event {
     VisitorJoined { at: at(0), ticket, number, subject: Some(subject), source: None }.into()
 }
 
-fn moved(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState) -> TicketMoved {
-    TicketMoved { at: at(1), from, to, number, state, subject: KIM }
+fn ticket_moved_event(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState) -> TicketMoved {
+    TicketMoved { at: at(1), from, to, number, state, subject: KIM_SUBJECT }
 }
 
 /// An open opening that requires claims. Kim is number 1 with Ann's ticket, and Lee is number 2 with Ben's.
-fn two_queued() -> Scenario {
-    let mut events = open_with(claim_policy());
-    events.extend([joined_as(ANN, Some(1), KIM), joined_as(BEN, Some(2), LEE)]);
+fn two_queued_with_claims() -> Scenario {
+    let mut events = open_events_with_policy(claim_policy());
+    events.extend([
+        joined_with_claim_event(ANN, Some(1), KIM_SUBJECT),
+        joined_with_claim_event(BEN, Some(2), LEE_SUBJECT),
+    ]);
     given(events).at(at(1))
 }
 
-fn lobby() -> Scenario {
+fn lobby_with_claims() -> Scenario {
     let opening = Schedule { policy: claim_policy(), ..schedule() };
-    given([scheduled_as(opening), joined_as(ANN, None, KIM), joined_as(BEN, None, LEE)]).at(at(-5))
+    given([
+        scheduled_event_from(opening),
+        joined_with_claim_event(ANN, None, KIM_SUBJECT),
+        joined_with_claim_event(BEN, None, LEE_SUBJECT),
+    ])
+    .at(at(-5))
 }
 
 #[test]
 fn joining_without_a_required_claim_is_refused() {
-    two_queued().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
+    two_queued_with_claims().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
     let third =
         VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
-    two_queued().when(join_as(CAT, Hash([3; 32]))).then(third);
+    two_queued_with_claims().when(join_as(CAT, Hash([3; 32]))).then(third);
 }
 
 #[test]
 fn retrying_a_join_needs_no_claim() {
-    two_queued().when(Command::Join { ticket: ANN }).then_repeated();
-    two_queued().when(join_as(ANN, LEE)).then_repeated();
+    two_queued_with_claims().when(Command::Join { ticket: ANN }).then_repeated();
+    two_queued_with_claims().when(join_as(ANN, LEE_SUBJECT)).then_repeated();
 }
 
 #[test]
 fn no_subject_is_recorded_if_anyone_may_join() {
-    let third = VisitorJoined { at: at(0), ticket: visitor(5), number: Some(5), subject: None, source: None };
-    given(four_queued()).when(join_as(visitor(5), KIM)).then(third);
+    let third =
+        VisitorJoined { at: at(0), ticket: visitor_ticket(5), number: Some(5), subject: None, source: None };
+    given(four_queued()).when(join_as(visitor_ticket(5), KIM_SUBJECT)).then(third);
 }
 
 #[test]
 fn a_persons_second_ticket_takes_over_their_place_and_number() {
-    let expected = moved(ANN, CAT, Some(1), TicketState::Waiting);
-    two_queued().when(join_as(CAT, KIM)).then(expected.clone());
-    let after = two_queued().and(expected.into());
-    assert_eq!(after.ticket(ANN), (TicketState::Left, Some(1)));
-    assert_eq!(after.ticket(CAT), (TicketState::Waiting, Some(1)));
+    let expected = ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting);
+    two_queued_with_claims().when(join_as(CAT, KIM_SUBJECT)).then(expected.clone());
+    let after = two_queued_with_claims().and(expected.into());
+    assert_eq!(after.state_and_number(ANN), (TicketState::Left, Some(1)));
+    assert_eq!(after.state_and_number(CAT), (TicketState::Waiting, Some(1)));
     assert_eq!(after.opening.queue().present(), 2);
-    after.when(join_as(CAT, KIM)).then_repeated();
+    after.when(join_as(CAT, KIM_SUBJECT)).then_repeated();
     // A further transfer starts from the newest ticket.
-    after.when(join_as(DAN, KIM)).then(moved(CAT, DAN, Some(1), TicketState::Waiting));
+    after.when(join_as(DAN, KIM_SUBJECT)).then(ticket_moved_event(CAT, DAN, Some(1), TicketState::Waiting));
 }
 
 #[test]
 fn an_away_visitor_is_present_again_after_a_ticket_transfer() {
-    let away = two_queued().and(went_away(at(1), &[ANN]));
-    away.when(join_as(CAT, KIM)).then(moved(ANN, CAT, Some(1), TicketState::Waiting));
-    let away = lobby().and(went_away(at(-5), &[ANN]));
-    let expected = TicketMoved { at: at(-5), ..moved(ANN, CAT, None, TicketState::Lobby) };
-    away.when(join_as(CAT, KIM)).then(expected);
+    let away = two_queued_with_claims().and(went_away_event(at(1), &[ANN]));
+    away.when(join_as(CAT, KIM_SUBJECT)).then(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting));
+    let away = lobby_with_claims().and(went_away_event(at(-5), &[ANN]));
+    let expected = TicketMoved { at: at(-5), ..ticket_moved_event(ANN, CAT, None, TicketState::Lobby) };
+    away.when(join_as(CAT, KIM_SUBJECT)).then(expected);
 }
 
 #[test]
 fn a_ticket_transfer_keeps_the_admission_and_its_deadline() {
-    let mut admitted = two_queued().and(admitted(at(1), &[(ANN, 1)]));
-    let expected = moved(ANN, CAT, Some(1), TicketState::Admitted);
-    admitted.when(join_as(CAT, KIM)).then(expected.clone());
+    let mut admitted = two_queued_with_claims().and(admitted_event(at(1), &[(ANN, 1)]));
+    let expected = ticket_moved_event(ANN, CAT, Some(1), TicketState::Admitted);
+    admitted.when(join_as(CAT, KIM_SUBJECT)).then(expected.clone());
     admitted = admitted.and(expected.into()).at(at(121));
     let missed = AdmissionsExpired { at: at(121), away: vec![CAT], spent: vec![] };
     assert!(admitted.run_due_timers().contains(&missed.into()));
@@ -94,89 +103,100 @@ fn a_ticket_transfer_keeps_the_admission_and_its_deadline() {
 
 #[test]
 fn after_a_transfer_in_the_lobby_only_the_new_ticket_is_drawn() {
-    let expected = TicketMoved { at: at(-5), ..moved(ANN, CAT, None, TicketState::Lobby) };
-    lobby().when(join_as(CAT, KIM)).then(expected.clone());
-    let mut lobby = lobby().and(expected.into()).at(at(0));
-    assert_eq!(lobby.run_due_timers().first(), Some(&lobby_closed(&[CAT, BEN])));
+    let expected = TicketMoved { at: at(-5), ..ticket_moved_event(ANN, CAT, None, TicketState::Lobby) };
+    lobby_with_claims().when(join_as(CAT, KIM_SUBJECT)).then(expected.clone());
+    let mut lobby = lobby_with_claims().and(expected.into()).at(at(0));
+    assert_eq!(lobby.run_due_timers().first(), Some(&lobby_closed_event(&[CAT, BEN])));
 }
 
 #[test]
 fn a_transfer_after_the_lobby_closed_inherits_the_old_tickets_drawn_number() {
-    let closed = lobby().and(lobby_closed(&[ANN, BEN])).at(at(1));
-    let expected = moved(ANN, CAT, None, TicketState::Lobby);
-    closed.when(join_as(CAT, KIM)).then(expected.clone());
-    let drawn = closed.and(expected.into()).and(drawn(&[ANN, BEN]));
-    let (_, number) = drawn.ticket(ANN);
-    assert_eq!(drawn.ticket(ANN), (TicketState::Left, number));
-    assert_eq!(drawn.ticket(CAT), (TicketState::Waiting, number));
+    let closed = lobby_with_claims().and(lobby_closed_event(&[ANN, BEN])).at(at(1));
+    let expected = ticket_moved_event(ANN, CAT, None, TicketState::Lobby);
+    closed.when(join_as(CAT, KIM_SUBJECT)).then(expected.clone());
+    let drawn = closed.and(expected.into()).and(draw_event(&[ANN, BEN]));
+    let (_, number) = drawn.state_and_number(ANN);
+    assert_eq!(drawn.state_and_number(ANN), (TicketState::Left, number));
+    assert_eq!(drawn.state_and_number(CAT), (TicketState::Waiting, number));
 }
 
 #[test]
 fn a_ticket_inside_the_seat_window_cannot_be_transferred() {
-    let inside = two_queued().and(admitted(at(1), &[(ANN, 1)])).and(entered(ANN, at(1)));
-    inside.when(join_as(CAT, KIM)).then_refused(Refusal::InsideElsewhere);
+    let inside =
+        two_queued_with_claims().and(admitted_event(at(1), &[(ANN, 1)])).and(entered_event(ANN, at(1)));
+    inside.when(join_as(CAT, KIM_SUBJECT)).then_refused(Refusal::InsideElsewhere);
 }
 
 #[test]
 fn a_person_with_a_done_or_spent_ticket_cannot_join_again() {
     for state in [TicketState::Done, TicketState::Spent] {
-        let inside = two_queued().and(admitted(at(1), &[(ANN, 1)])).and(entered(ANN, at(1)));
-        let after = inside.and(visit_ended(at(1), ANN, state));
-        after.when(join_as(CAT, KIM)).then_refused(Refusal::AlreadyServed { state });
+        let inside =
+            two_queued_with_claims().and(admitted_event(at(1), &[(ANN, 1)])).and(entered_event(ANN, at(1)));
+        let after = inside.and(visit_ended_event(at(1), ANN, state));
+        after.when(join_as(CAT, KIM_SUBJECT)).then_refused(Refusal::AlreadyServed { state });
     }
     let spent = AdmissionsExpired { at: at(1), away: vec![], spent: vec![ANN] };
-    let after = two_queued().and(admitted(at(1), &[(ANN, 1)])).and(spent.into());
-    after.when(join_as(CAT, KIM)).then_refused(Refusal::AlreadyServed { state: TicketState::Spent });
+    let after = two_queued_with_claims().and(admitted_event(at(1), &[(ANN, 1)])).and(spent.into());
+    after.when(join_as(CAT, KIM_SUBJECT)).then_refused(Refusal::AlreadyServed { state: TicketState::Spent });
 }
 
 #[test]
 fn a_person_who_left_may_rejoin_at_the_back() {
-    let after = two_queued().and(left(at(1), ANN));
-    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(KIM), source: None };
-    after.when(join_as(CAT, KIM)).then(third.clone());
-    after.and(third.into()).when(join_as(DAN, KIM)).then(moved(CAT, DAN, Some(3), TicketState::Waiting));
+    let after = two_queued_with_claims().and(left_event(at(1), ANN));
+    let third =
+        VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(KIM_SUBJECT), source: None };
+    after.when(join_as(CAT, KIM_SUBJECT)).then(third.clone());
+    after.and(third.into()).when(join_as(DAN, KIM_SUBJECT)).then(ticket_moved_event(
+        CAT,
+        DAN,
+        Some(3),
+        TicketState::Waiting,
+    ));
 }
 
 #[test]
 fn a_person_is_limited_to_16_tickets() {
-    let mut queue = two_queued();
+    let mut queue = two_queued_with_claims();
     let mut from = ANN;
     for number in 100..115 {
-        let to = visitor(number);
-        queue = queue.and(moved(from, to, Some(1), TicketState::Waiting).into());
+        let to = visitor_ticket(number);
+        queue = queue.and(ticket_moved_event(from, to, Some(1), TicketState::Waiting).into());
         from = to;
     }
     let refusal = Refusal::TooManyTickets { max_tickets: 16 };
-    queue.when(join_as(CAT, KIM)).then_refused(refusal.clone());
-    let queue = queue.and(left(at(1), from));
-    queue.when(join_as(CAT, KIM)).then_refused(refusal);
-    queue.when(join_as(CAT, Hash([3; 32]))).event();
+    queue.when(join_as(CAT, KIM_SUBJECT)).then_refused(refusal.clone());
+    let queue = queue.and(left_event(at(1), from));
+    queue.when(join_as(CAT, KIM_SUBJECT)).then_refused(refusal);
+    queue.when(join_as(CAT, Hash([3; 32]))).then_accepted();
 }
 
 #[test]
 fn ticket_transfers_work_while_full_or_draining_but_not_after_the_close() {
     let full = Policy { max_tickets: 2, ..claim_policy() };
-    let mut events = open_with(full);
-    events.extend([joined_as(ANN, Some(1), KIM), joined_as(BEN, Some(2), LEE)]);
+    let mut events = open_events_with_policy(full);
+    events.extend([
+        joined_with_claim_event(ANN, Some(1), KIM_SUBJECT),
+        joined_with_claim_event(BEN, Some(2), LEE_SUBJECT),
+    ]);
     let full = given(events).at(at(1));
     full.when(join_as(CAT, Hash([3; 32]))).then_refused(Refusal::Full { max_tickets: 2 });
-    let expected = moved(ANN, CAT, Some(1), TicketState::Waiting);
-    full.when(join_as(CAT, KIM)).then(expected.clone());
-    let draining = two_queued().and(OpeningDrained { at: at(1) }.into());
-    draining.when(join_as(CAT, KIM)).then(expected);
-    let closed = two_queued().and(closed(at(1)));
+    let expected = ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting);
+    full.when(join_as(CAT, KIM_SUBJECT)).then(expected.clone());
+    let draining = two_queued_with_claims().and(OpeningDrained { at: at(1) }.into());
+    draining.when(join_as(CAT, KIM_SUBJECT)).then(expected);
+    let closed = two_queued_with_claims().and(closed_event(at(1)));
     let refusal = Refusal::WrongState { state: OpeningState::Closed };
-    closed.when(join_as(CAT, KIM)).then_refused(refusal.clone());
+    closed.when(join_as(CAT, KIM_SUBJECT)).then_refused(refusal.clone());
     closed.when(Command::Join { ticket: CAT }).then_refused(refusal);
 }
 
 #[test]
 fn subjects_survive_a_snapshot_and_similar_hashes_stay_distinct() {
-    let queue = two_queued();
+    let queue = two_queued_with_claims();
     let snapshot = serde_json::to_string(&queue.opening).unwrap();
     let queue = Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..queue };
-    queue.when(join_as(CAT, KIM)).then(moved(ANN, CAT, Some(1), TicketState::Waiting));
-    let mut close = KIM;
+    queue.when(join_as(CAT, KIM_SUBJECT)).then(ticket_moved_event(ANN, CAT, Some(1), TicketState::Waiting));
+    let mut close = KIM_SUBJECT;
     close.0[15] ^= 1;
     let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(close), source: None };
     queue.when(join_as(CAT, close)).then(third);

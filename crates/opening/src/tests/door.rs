@@ -5,17 +5,17 @@ use usher_events::ids::{Actor, CheckInId};
 use uuid::Uuid;
 
 use super::fixtures::*;
-use super::staff::{move_to, with_booking_and_hold};
+use super::staff::{move_booking_command, with_booking_and_hold};
 use super::{Command, CommandResult, Refusal, Scenario, at};
 use crate::Arrival;
 
-fn id(id: u128) -> CheckInId {
+fn check_in_id(id: u128) -> CheckInId {
     CheckInId(Uuid::from_u128(0x5000 + id))
 }
 
 /// A check-in for the given seats of Ann's booking, or for all of them if none are given.
 fn check_in_command(scan: u128, names: &[&str], offline_s: Option<i64>) -> Command {
-    let (showing, door) = (Some(showing_id(EVENING)), format!("Door {scan}"));
+    let (showing, door) = (Some(showing_id(EVENING_SHOWING)), format!("Door {scan}"));
     let arrival = Arrival {
         reference: nth_reference(0),
         showing,
@@ -23,69 +23,70 @@ fn check_in_command(scan: u128, names: &[&str], offline_s: Option<i64>) -> Comma
         seats: seats(names),
         entered_at: offline_s.map(at),
     };
-    Command::CheckIn { check_in: id(scan), arrival }
+    Command::CheckIn { check_in: check_in_id(scan), arrival }
 }
 
 impl Scenario {
     /// Asserts that `command` is refused as already checked in, and returns the door of the first check-in.
     #[track_caller]
-    fn already_checked_in_at(&self, actor: Actor, command: Command) -> String {
-        match self.when_by(actor, command).decided {
+    fn door_of_earlier_check_in(&self, actor: Actor, command: Command) -> String {
+        match self.when_by(actor, command).decision {
             Err(Refusal::AlreadyIn { first, .. }) => first.door,
             other => panic!("{other:?}"),
         }
     }
 }
 
-fn staff() -> Actor {
+fn staff_actor() -> Actor {
     Actor::Operator("desk".into())
 }
 
 #[test]
 fn a_second_check_in_is_refused_online_but_recorded_if_offline() {
-    let mut doors = with_booking_and_hold().and(closed(at(100)));
+    let mut doors = with_booking_and_hold().and(closed_event(at(100)));
     doors.execute(check_in_command(1, &[], None));
     // The response was lost, so the scanner admitted the guests offline and resends the same id.
     doors.when(check_in_command(1, &[], Some(100))).then_repeated();
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(2, &[], None)), "Door 1");
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(2, &[], None)), "Door 1");
     doors.execute(check_in_command(3, &[], Some(90)));
-    let CommandResult::Guests { check_ins, .. } = doors.resource(&check_in_command(3, &[], None)) else {
+    let CommandResult::Guests { check_ins, .. } = doors.command_result(&check_in_command(3, &[], None))
+    else {
         panic!()
     };
     assert_eq!(
         check_ins.iter().map(|it| (it.check_in, it.at)).collect::<Vec<_>>(),
-        [(id(1), at(100)), (id(3), at(90))]
+        [(check_in_id(1), at(100)), (check_in_id(3), at(90))]
     );
     (4..18).for_each(|scan| drop(doors.execute(check_in_command(scan, &[], Some(90)))));
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(18, &[], Some(90))), "Door 3");
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(18, &[], Some(90))), "Door 3");
 }
 
 #[test]
 fn seats_check_in_separately_and_stay_checked_in_after_a_move() {
     let mut doors = with_booking_and_hold();
     assert!(matches!(
-        doors.when(check_in_command(1, &["A3"], None)).decided,
+        doors.when(check_in_command(1, &["A3"], None)).decision,
         Err(Refusal::UnknownSeats { .. })
     ));
     doors.execute(check_in_command(1, &["A1"], None));
-    doors.execute_with_fresh_id(move_to(&["B1", "A2"], None));
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(2, &["B1"], None)), "Door 1");
+    doors.execute_with_fresh_id(move_booking_command(&["B1", "A2"], None));
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(2, &["B1"], None)), "Door 1");
     assert!(
         matches!(doors.execute(check_in_command(3, &[], None)), Event::CheckedIn(rest) if rest.seats == seats(&["A2"]))
     );
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(4, &[], None)), "Door 1");
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(4, &[], None)), "Door 1");
 }
 
 #[test]
 fn guests_can_check_in_again_after_an_undo() {
     let mut doors = with_booking_and_hold();
-    let undo = || Command::UndoCheckIn { check_in: id(1) };
+    let undo = || Command::UndoCheckIn { check_in: check_in_id(1) };
     doors.when(undo()).then_refused(Refusal::UnknownCheckIn);
     doors.execute(check_in_command(1, &[], None));
     doors.execute(undo());
     doors.execute(check_in_command(2, &[], None));
     doors.when(undo()).then_repeated();
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(3, &[], None)), "Door 2");
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(3, &[], None)), "Door 2");
 }
 
 #[test]
@@ -94,10 +95,10 @@ fn a_visitor_cancels_only_seats_that_are_not_checked_in_and_staff_cancel_any() {
     doors.execute_with_fresh_id(change_policy(serde_json::json!({"cancel_until_s": 0})));
     doors.execute(check_in_command(1, &["A1"], None));
     for command in [cancel(1), cancel_seat(1, "A1")] {
-        assert_eq!(doors.already_checked_in_at(Actor::Visitor(ANN), command), "Door 1");
+        assert_eq!(doors.door_of_earlier_check_in(Actor::Visitor(ANN), command), "Door 1");
     }
     doors.execute_as(Actor::Visitor(ANN), cancel_seat(1, "A2"));
-    doors.execute_as(staff(), cancel(1));
+    doors.execute_as(staff_actor(), cancel(1));
 }
 
 #[test]
@@ -119,8 +120,8 @@ fn replaced_codes_and_cancelled_bookings_allow_only_offline_check_ins() {
 #[test]
 fn an_offline_check_in_counts_for_the_seat_that_its_guest_was_moved_to() {
     let mut doors = with_booking_and_hold();
-    doors.execute_with_fresh_id(move_to(&["B1", "A2"], None));
-    doors.execute_with_fresh_id(move_to(&["B2", "A2"], None));
+    doors.execute_with_fresh_id(move_booking_command(&["B1", "A2"], None));
+    doors.execute_with_fresh_id(move_booking_command(&["B2", "A2"], None));
     doors.execute(check_in_command(1, &["A1"], Some(4)));
-    assert_eq!(doors.already_checked_in_at(staff(), check_in_command(2, &["B2"], None)), "Door 1");
+    assert_eq!(doors.door_of_earlier_check_in(staff_actor(), check_in_command(2, &["B2"], None)), "Door 1");
 }

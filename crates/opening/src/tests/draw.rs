@@ -8,17 +8,17 @@ use super::fixtures::*;
 use super::{DueTimer, Refusal, Scenario, at, given, schedule_id};
 use crate::{Command, HashJob};
 
-const LOBBY: [usher_events::ids::Ticket; 4] = [DAN, BEN, ANN, CAT];
+const LOBBY_TICKETS: [usher_events::ids::Ticket; 4] = [DAN, BEN, ANN, CAT];
 
-fn full_lobby() -> Vec<Event> {
-    let mut events = vec![scheduled()];
-    events.extend(LOBBY.map(in_lobby));
+fn events_with_four_in_lobby() -> Vec<Event> {
+    let mut events = vec![scheduled_event()];
+    events.extend(LOBBY_TICKETS.map(joined_lobby_event));
     events
 }
 
-fn drawing() -> Vec<Event> {
-    let mut events = full_lobby();
-    events.push(lobby_closed(&LOBBY));
+fn events_until_lobby_closed() -> Vec<Event> {
+    let mut events = events_with_four_in_lobby();
+    events.push(lobby_closed_event(&LOBBY_TICKETS));
     events
 }
 
@@ -31,17 +31,17 @@ fn due_hash_job(given: &Scenario) -> HashJob {
 
 #[test]
 fn the_lobby_closes_when_the_opening_opens_and_not_before() {
-    let lobby = given(full_lobby());
+    let lobby = given(events_with_four_in_lobby());
     assert_eq!(lobby.opening.next_due(lobby.now), Some(at(0)));
-    let early = given(full_lobby()).at(just_before(at(0)));
+    let early = given(events_with_four_in_lobby()).at(just_before(at(0)));
     assert!(early.opening.due(early.now).is_none());
-    let command = Command::CloseLobby { cohort_root: cohort_root(&LOBBY), count: 4 };
+    let command = Command::CloseLobby { cohort_root: lobby_merkle_root(&LOBBY_TICKETS), count: 4 };
     early.when(command).then_refused(Refusal::NotDue);
 }
 
 #[test]
 fn the_lobby_root_covers_the_remaining_tickets_in_ascending_order() {
-    let lobby = given(full_lobby()).and(left(at(-10), BEN)).at(at(0));
+    let lobby = given(events_with_four_in_lobby()).and(left_event(at(-10), BEN)).at(at(0));
     let job = due_hash_job(&lobby);
     assert_eq!((job.len(), job.needs_seed()), (3, None));
     let event = LobbyClosed { at: at(0), cohort_root: merkle_root(&[ANN, CAT, DAN]), count: 3 };
@@ -50,99 +50,109 @@ fn the_lobby_root_covers_the_remaining_tickets_in_ascending_order() {
 
 #[test]
 fn closing_the_lobby_with_a_stale_root_is_refused() {
-    let lobby = given(full_lobby()).at(at(0));
+    let lobby = given(events_with_four_in_lobby()).at(at(0));
     let stale = due_hash_job(&lobby).run(None);
-    lobby.and(left(at(0), ANN)).when(stale).then_refused(Refusal::NotDue);
+    lobby.and(left_event(at(0), ANN)).when(stale).then_refused(Refusal::NotDue);
 }
 
 #[test]
 fn a_lobby_closes_once() {
-    let command = Command::CloseLobby { cohort_root: cohort_root(&LOBBY), count: 4 };
-    given(drawing()).when(command).then_refused(Refusal::NotDue);
+    let command = Command::CloseLobby { cohort_root: lobby_merkle_root(&LOBBY_TICKETS), count: 4 };
+    given(events_until_lobby_closed()).when(command).then_refused(Refusal::NotDue);
 }
 
 #[test]
 fn the_draw_numbers_the_cohort_in_the_order_of_keyed_hashes() {
-    let mut drawing = given(drawing());
+    let mut drawing = given(events_until_lobby_closed());
     let job = due_hash_job(&drawing);
     let needed = job.needs_seed().expect("a draw needs its seed");
     assert_eq!(needed.draw_key_id, "key-1");
     assert_eq!(needed.scheduled_by, schedule_id(&super::opening_id()));
-    drawing.execute(job.run(Some(SEED)));
-    for (number, ticket) in (1..).zip(expected_order(&LOBBY)) {
-        assert_eq!(drawing.ticket(ticket), (TicketState::Waiting, Some(number)));
+    drawing.execute(job.run(Some(DRAW_SEED)));
+    for (number, ticket) in (1..).zip(expected_order(&LOBBY_TICKETS)) {
+        assert_eq!(drawing.state_and_number(ticket), (TicketState::Waiting, Some(number)));
     }
 }
 
 #[test]
 fn precomputed_and_replayed_draws_give_the_same_numbers() {
-    let mut with = given(drawing());
-    let command = due_hash_job(&with).run(Some(SEED));
+    let mut with = given(events_until_lobby_closed());
+    let command = due_hash_job(&with).run(Some(DRAW_SEED));
     with.execute(command);
-    let without = given(drawing()).and(drawn(&LOBBY));
-    for ticket in LOBBY {
-        assert_eq!(with.ticket(ticket), without.ticket(ticket));
+    let without = given(events_until_lobby_closed()).and(draw_event(&LOBBY_TICKETS));
+    for ticket in LOBBY_TICKETS {
+        assert_eq!(with.state_and_number(ticket), without.state_and_number(ticket));
     }
 }
 
 #[test]
 fn a_seed_that_does_not_match_the_commitment_is_refused() {
-    let drawing = given(drawing());
+    let drawing = given(events_until_lobby_closed());
     let forged = due_hash_job(&drawing).run(Some(Hash([8; 32])));
     drawing.when(forged).then_refused(Refusal::WrongSeed);
 }
 
 #[test]
 fn a_draw_is_held_once_and_never_before_the_lobby_is_closed() {
-    let command = due_hash_job(&given(drawing())).run(Some(SEED));
-    given(full_lobby()).at(at(0)).when(command.clone()).then_refused(Refusal::NotDue);
-    given(drawing()).and(drawn(&LOBBY)).when(command).then_refused(Refusal::NotDue);
+    let command = due_hash_job(&given(events_until_lobby_closed())).run(Some(DRAW_SEED));
+    given(events_with_four_in_lobby()).at(at(0)).when(command.clone()).then_refused(Refusal::NotDue);
+    given(events_until_lobby_closed())
+        .and(draw_event(&LOBBY_TICKETS))
+        .when(command)
+        .then_refused(Refusal::NotDue);
 }
 
 #[test]
 fn a_visitor_who_leaves_just_before_the_draw_is_numbered_but_does_not_queue() {
-    let drawn = given(drawing()).and(left(at(0), ANN)).and(drawn(&LOBBY));
-    let (state, number) = drawn.ticket(ANN);
+    let drawn =
+        given(events_until_lobby_closed()).and(left_event(at(0), ANN)).and(draw_event(&LOBBY_TICKETS));
+    let (state, number) = drawn.state_and_number(ANN);
     assert_eq!((state, number.is_some()), (TicketState::Left, true));
     assert_eq!(drawn.opening.queue().present(), 3);
 }
 
 #[test]
 fn an_away_visitor_gets_a_number_in_the_draw_and_stays_away() {
-    let lobby = given(full_lobby()).and(went_away(at(-5), &[ANN]));
-    let drawn = lobby.and(lobby_closed(&LOBBY)).and(drawn(&LOBBY));
-    let (state, number) = drawn.ticket(ANN);
+    let lobby = given(events_with_four_in_lobby()).and(went_away_event(at(-5), &[ANN]));
+    let drawn = lobby.and(lobby_closed_event(&LOBBY_TICKETS)).and(draw_event(&LOBBY_TICKETS));
+    let (state, number) = drawn.state_and_number(ANN);
     assert_eq!((state, number.is_some()), (TicketState::Away, true));
     assert_eq!(drawn.opening.queue().present(), 3);
 }
 
 #[test]
 fn a_visitor_who_joins_during_the_draw_queues_behind_the_lobby() {
-    let mut opened = given(drawing()).and(joined(visitor(5), 5)).and(drawn(&LOBBY));
+    let mut opened = given(events_until_lobby_closed())
+        .and(joined_event(visitor_ticket(5), 5))
+        .and(draw_event(&LOBBY_TICKETS));
     opened.run_due_timers();
-    let first = expected_order(&LOBBY);
-    assert_eq!(opened.ticket(first[0]).0, TicketState::Admitted);
-    assert_eq!(opened.ticket(first[1]).0, TicketState::Admitted);
-    assert_eq!(opened.ticket(visitor(5)), (TicketState::Waiting, Some(5)));
+    let first = expected_order(&LOBBY_TICKETS);
+    assert_eq!(opened.state_and_number(first[0]).0, TicketState::Admitted);
+    assert_eq!(opened.state_and_number(first[1]).0, TicketState::Admitted);
+    assert_eq!(opened.state_and_number(visitor_ticket(5)), (TicketState::Waiting, Some(5)));
 }
 
 #[test]
 fn chained_transfers_before_the_draw_inherit_the_original_tickets_number() {
-    let (from, to, subject) = (ANN, visitor(9), Hash([9; 32]));
+    let (from, to, subject) = (ANN, visitor_ticket(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: None, state: TicketState::Lobby, subject };
-    let again = TicketMoved { from: to, to: visitor(10), ..moved.clone() };
-    let drawn = given(drawing()).and(moved.into()).and(again.into()).and(drawn(&LOBBY));
-    let number = expected_order(&LOBBY).iter().position(|ticket| *ticket == ANN).map(|at| at as u32 + 1);
-    assert_eq!(drawn.ticket(visitor(10)), (TicketState::Waiting, number));
-    assert_eq!(drawn.ticket(ANN), (TicketState::Left, number));
+    let again = TicketMoved { from: to, to: visitor_ticket(10), ..moved.clone() };
+    let drawn = given(events_until_lobby_closed())
+        .and(moved.into())
+        .and(again.into())
+        .and(draw_event(&LOBBY_TICKETS));
+    let number =
+        expected_order(&LOBBY_TICKETS).iter().position(|ticket| *ticket == ANN).map(|at| at as u32 + 1);
+    assert_eq!(drawn.state_and_number(visitor_ticket(10)), (TicketState::Waiting, number));
+    assert_eq!(drawn.state_and_number(ANN), (TicketState::Left, number));
     assert_eq!(drawn.opening.queue().present(), 4);
 }
 
 #[test]
 fn the_queue_reports_tickets_transferred_before_the_draw_with_their_numbers() {
-    let (from, to, subject) = (expected_order(&LOBBY)[2], visitor(9), Hash([9; 32]));
+    let (from, to, subject) = (expected_order(&LOBBY_TICKETS)[2], visitor_ticket(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: None, state: TicketState::Lobby, subject };
-    let after = given(drawing()).and(moved.into()).and(drawn(&LOBBY));
+    let after = given(events_until_lobby_closed()).and(moved.into()).and(draw_event(&LOBBY_TICKETS));
     let queue = after.opening.queue();
     assert_eq!(queue.transferred_before_draw().collect::<Vec<_>>(), [to]);
     let now = queue.ticket_status(&to).unwrap();
@@ -151,35 +161,38 @@ fn the_queue_reports_tickets_transferred_before_the_draw_with_their_numbers() {
 
 #[test]
 fn a_ticket_transferred_after_the_draw_is_admitted_by_the_original_number() {
-    let (from, to, subject) = (expected_order(&LOBBY)[0], visitor(9), Hash([9; 32]));
+    let (from, to, subject) = (expected_order(&LOBBY_TICKETS)[0], visitor_ticket(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(0), from, to, number: Some(1), state: TicketState::Waiting, subject };
-    let mut opened = given(drawing()).and(drawn(&LOBBY)).and(moved.into());
+    let mut opened = given(events_until_lobby_closed()).and(draw_event(&LOBBY_TICKETS)).and(moved.into());
     opened.run_due_timers();
-    assert_eq!(opened.ticket(to), (TicketState::Admitted, Some(1)));
-    assert_eq!(opened.ticket(from), (TicketState::Left, Some(1)));
+    assert_eq!(opened.state_and_number(to), (TicketState::Admitted, Some(1)));
+    assert_eq!(opened.state_and_number(from), (TicketState::Left, Some(1)));
 }
 
 #[test]
 fn a_transfer_in_the_lobby_puts_the_new_ticket_into_the_draw() {
-    let (from, to, subject) = (ANN, visitor(9), Hash([9; 32]));
+    let (from, to, subject) = (ANN, visitor_ticket(9), Hash([9; 32]));
     let moved = TicketMoved { at: at(-5), from, to, number: None, state: TicketState::Lobby, subject };
-    let lobby = given(full_lobby()).and(moved.into()).at(at(0));
-    let event = lobby.when(due_hash_job(&lobby).run(None)).event();
-    assert_eq!(event, lobby_closed(&[visitor(9), BEN, CAT, DAN]));
+    let lobby = given(events_with_four_in_lobby()).and(moved.into()).at(at(0));
+    let event = lobby.when(due_hash_job(&lobby).run(None)).then_accepted();
+    assert_eq!(event, lobby_closed_event(&[visitor_ticket(9), BEN, CAT, DAN]));
 }
 
 #[test]
 fn an_empty_lobby_is_drawn_too_and_the_opening_opens() {
-    let mut empty = given([scheduled()]).at(at(0));
+    let mut empty = given([scheduled_event()]).at(at(0));
     let opened = OpeningOpened { at: at(0) };
-    assert_eq!(empty.run_due_timers(), [lobby_closed(&[]), drawn(&[]), opened.into()]);
+    assert_eq!(empty.run_due_timers(), [lobby_closed_event(&[]), draw_event(&[]), opened.into()]);
 }
 
 #[test]
 fn a_draw_is_pending_until_it_is_held_or_the_opening_closes() {
-    let undrawn = given(drawing()).opening.pending_draw().expect("not drawn yet");
-    assert_eq!(undrawn.seed_commitment, commitment(&SEED));
-    assert_eq!(given(drawing()).and(drawn(&LOBBY)).opening.pending_draw(), None);
-    assert_eq!(given([scheduled(), closed(at(-5))]).opening.pending_draw(), None);
+    let undrawn = given(events_until_lobby_closed()).opening.pending_draw().expect("not drawn yet");
+    assert_eq!(undrawn.seed_commitment, commitment(&DRAW_SEED));
+    assert_eq!(
+        given(events_until_lobby_closed()).and(draw_event(&LOBBY_TICKETS)).opening.pending_draw(),
+        None
+    );
+    assert_eq!(given([scheduled_event(), closed_event(at(-5))]).opening.pending_draw(), None);
     assert_eq!(given([]).opening.pending_draw(), None);
 }

@@ -10,15 +10,15 @@ use usher_events::prices::MAX_AMOUNT;
 use usher_events::time::Timestamp;
 
 use super::fixtures::*;
-use super::staff::move_to;
+use super::staff::move_booking_command;
 use super::{Command, CommandResult, Refusal, Scenario, given};
 use crate::ShowingPatch;
 
-fn won(amount: u64) -> Money {
+fn korean_won(amount: u64) -> Money {
     Money { amount, currency: "KRW".to_owned() }
 }
 
-fn by_seat<T>(pairs: impl IntoIterator<Item = (&'static str, T)>) -> BTreeMap<SeatId, T> {
+fn map_by_seat_id<T>(pairs: impl IntoIterator<Item = (&'static str, T)>) -> BTreeMap<SeatId, T> {
     pairs.into_iter().map(|(seat, value)| (SeatId::new(seat).unwrap(), value)).collect()
 }
 
@@ -29,12 +29,13 @@ fn add_prices(plan: &mut Plan) {
     for (row, category) in plan.seating.zones[0].rows.iter_mut().zip(["Prime", "Standard"]) {
         row.seats.iter_mut().for_each(|seat| seat.category = category.to_owned());
     }
-    let types = json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Standard": won(8_000)}}]);
-    let prices = json!({"Prime": won(20_000), "Standard": won(10_000)});
+    let types =
+        json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Standard": korean_won(8_000)}}]);
+    let prices = json!({"Prime": korean_won(20_000), "Standard": korean_won(10_000)});
     plan.details = serde_json::from_value(json!({"category_prices": prices, "ticket_types": types})).unwrap();
 }
 
-fn on_sale() -> Scenario {
+fn priced_sale_scenario() -> Scenario {
     let mut sale = given(ann_and_ben_inside());
     let change = sale.prepare_hall_change("priced", add_prices);
     sale.execute_with_fresh_id(change);
@@ -43,7 +44,7 @@ fn on_sale() -> Scenario {
 
 fn with_ticket_types(mut command: Command, types: &[(&'static str, &str)]) -> Command {
     if let Command::Hold { ticket_types, .. } | Command::Swap { ticket_types, .. } = &mut command {
-        *ticket_types = by_seat(types.iter().map(|(seat, name)| (*seat, (*name).to_owned())));
+        *ticket_types = map_by_seat_id(types.iter().map(|(seat, name)| (*seat, (*name).to_owned())));
     }
     command
 }
@@ -51,24 +52,27 @@ fn with_ticket_types(mut command: Command, types: &[(&'static str, &str)]) -> Co
 fn confirm_with_amounts(booking: u8, amounts: impl IntoIterator<Item = (&'static str, Money)>) -> Command {
     let mut command = confirm(booking, 1, &format!("pay-{booking}"));
     if let Command::Confirm { paid, .. } = &mut command {
-        *paid = by_seat(amounts);
+        *paid = map_by_seat_id(amounts);
     }
     command
 }
 
-fn change(patch: ShowingPatch) -> Command {
-    Command::ChangeShowing { showing: showing_id(EVENING), patch }
+fn change_showing_command(patch: ShowingPatch) -> Command {
+    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
 }
 
-fn reprice(prices: Value) -> Command {
-    change(ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() })
+fn reprice_command(prices: Value) -> Command {
+    change_showing_command(ShowingPatch {
+        prices: Some(serde_json::from_value(prices).unwrap()),
+        ..ShowingPatch::default()
+    })
 }
 
 impl Scenario {
     /// Formats the seat, ticket type and price of each seat in a command's hold or booking.
     fn describe_fares(&self, command: &Command) -> String {
         let (CommandResult::Hold { places, .. } | CommandResult::Booking { places, .. }) =
-            self.resource(command)
+            self.command_result(command)
         else {
             panic!()
         };
@@ -80,16 +84,18 @@ impl Scenario {
 
     /// Executes a payment that must end in a refund, and returns the refund's amount.
     #[track_caller]
-    fn refund_of(&mut self, command: Command) -> Option<u64> {
+    fn execute_and_get_refund(&mut self, command: Command) -> Option<u64> {
         self.execute(command.clone());
-        let CommandResult::Refund { amount, .. } = self.resource(&command) else { panic!("it was booked") };
+        let CommandResult::Refund { amount, .. } = self.command_result(&command) else {
+            panic!("it was booked")
+        };
         amount.map(|amount| amount.amount)
     }
 }
 
 #[test]
 fn ticket_type_defaults_to_the_first_and_must_be_sold_in_the_category() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     for (seat, name) in [("B1", "Martian"), ("A1", "Youth"), ("B3", "Youth")] {
         sale.when(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[(seat, name)]))
             .then_invalid(&format!("ticket_types.{seat}"));
@@ -102,12 +108,12 @@ fn ticket_type_defaults_to_the_first_and_must_be_sold_in_the_category() {
 
 #[test]
 fn holds_and_bookings_keep_their_prices_after_repricing() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     sale.execute(hold(1, ANN, &["B1"]));
-    sale.execute_with_fresh_id(reprice(json!({"category_prices": {"Standard": won(12_000)}})));
+    sale.execute_with_fresh_id(reprice_command(json!({"category_prices": {"Standard": korean_won(12_000)}})));
     sale.execute_with_fresh_id(swap(1, ANN, &["B1", "B2"]));
     sale.execute(confirm(1, 1, "card"));
-    sale.execute_with_fresh_id(reprice(json!({})));
+    sale.execute_with_fresh_id(reprice_command(json!({})));
     assert_eq!(sale.describe_fares(&cancel(1)), "B1 Adult 10000, B2 Adult 12000");
     sale.execute(hold(2, BEN, &["B3"]));
     assert_eq!(sale.describe_fares(&release(2, BEN)), "B3 Adult 10000");
@@ -115,10 +121,10 @@ fn holds_and_bookings_keep_their_prices_after_repricing() {
 
 #[test]
 fn paid_amounts_survive_a_move_and_zero_amounts_are_not_refunded() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     sale.execute(with_ticket_types(hold(1, ANN, &["A1", "B1"]), &[("B1", "Youth")]));
-    sale.execute(confirm_with_amounts(1, [("A1", won(18_000)), ("B1", won(0))]));
-    sale.execute_with_fresh_id(move_to(&["B2", "A2"], None));
+    sale.execute(confirm_with_amounts(1, [("A1", korean_won(18_000)), ("B1", korean_won(0))]));
+    sale.execute_with_fresh_id(move_booking_command(&["B2", "A2"], None));
     assert_eq!(sale.describe_fares(&cancel(1)), "B2 Youth 0, A2 Adult 18000");
     assert_eq!(sale.execute(cancel_seat(1, "B2")).refund(), None);
     assert!(sale.execute(cancel(1)).refund().is_some());
@@ -126,11 +132,11 @@ fn paid_amounts_survive_a_move_and_zero_amounts_are_not_refunded() {
 
 #[test]
 fn cancelling_refunds_shop_confirmed_bookings_but_not_visitor_confirmed_ones() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     sale.execute_with_fresh_id(change_policy(json!({"payment": "none"})));
     sale.execute(hold(1, ANN, &["A1"]));
     sale.execute(hold(2, BEN, &["A2"]));
-    sale.when_by(Actor::Visitor(ANN), confirm_with_amounts(1, [("A1", won(1))])).then_invalid("paid");
+    sale.when_by(Actor::Visitor(ANN), confirm_with_amounts(1, [("A1", korean_won(1))])).then_invalid("paid");
     sale.execute_as(Actor::Visitor(ANN), confirm(1, 1, "typed"));
     sale.execute(confirm(2, 2, "card"));
     assert_eq!([1, 2].map(|booking| sale.execute(cancel(booking)).refund().is_some()), [false, true]);
@@ -138,7 +144,7 @@ fn cancelling_refunds_shop_confirmed_bookings_but_not_visitor_confirmed_ones() {
 
 #[test]
 fn a_refund_amount_is_either_what_was_paid_or_unknown() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     sale.execute(hold(1, ANN, &["B1"]));
     let payment = usher_events::ids::PaymentId(uuid::Uuid::from_u128(0x6000));
     sale.execute(Command::StartPayment { hold: hold_id(1), payment, pay_by: None });
@@ -147,15 +153,18 @@ fn a_refund_amount_is_either_what_was_paid_or_unknown() {
     sale.execute(release(1, ANN));
     let dearer = sale.prepare_hall_change("dearer", |plan| {
         add_prices(plan);
-        plan.details.category_prices.insert("Prime".to_owned(), won(50_000));
+        plan.details.category_prices.insert("Prime".to_owned(), korean_won(50_000));
     });
     sale.execute_with_fresh_id(dearer);
-    assert_eq!(sale.refund_of(confirm(1, 1, "for the old seat or the new ones")), None);
-    assert_eq!(sale.refund_of(confirm_for(2, 1, "old", &["B1"])), None);
-    assert_eq!(sale.refund_of(confirm_for(3, 1, "new", &["A2", "A1"])), Some(40_000));
-    assert_eq!(sale.refund_of(confirm_with_amounts(4, [("B1", won(9_000))])), Some(9_000));
+    assert_eq!(sale.execute_and_get_refund(confirm(1, 1, "for the old seat or the new ones")), None);
+    assert_eq!(sale.execute_and_get_refund(confirm_with_seats(2, 1, "old", &["B1"])), None);
+    assert_eq!(sale.execute_and_get_refund(confirm_with_seats(3, 1, "new", &["A2", "A1"])), Some(40_000));
+    assert_eq!(
+        sale.execute_and_get_refund(confirm_with_amounts(4, [("B1", korean_won(9_000))])),
+        Some(9_000)
+    );
     assert!(matches!(
-        sale.when(confirm_with_amounts(5, [("B1", won(0))])).decided,
+        sale.when(confirm_with_amounts(5, [("B1", korean_won(0))])).decision,
         Err(Refusal::HoldOver { .. })
     ));
 }
@@ -168,12 +177,12 @@ fn a_refund_amount_is_unknown_if_a_swap_changed_the_total() {
         (with_ticket_types(swap(1, ANN, &["B1"]), &[("B1", "Adult")]), [None, None], "B1"),
     ];
     for (swap, expected, seat) in by_swap {
-        let mut sale = on_sale();
+        let mut sale = priced_sale_scenario();
         sale.execute(with_ticket_types(hold(1, ANN, &["B1"]), &[("B1", "Youth")]));
         sale.execute_with_fresh_id(swap);
         sale.execute(release(1, ANN));
-        let payments = [confirm(1, 1, "unnamed"), confirm_for(2, 1, "named", &[seat])];
-        assert_eq!(payments.map(|payment| sale.refund_of(payment)), expected, "{seat}");
+        let payments = [confirm(1, 1, "unnamed"), confirm_with_seats(2, 1, "named", &[seat])];
+        assert_eq!(payments.map(|payment| sale.execute_and_get_refund(payment)), expected, "{seat}");
     }
 }
 
@@ -182,11 +191,11 @@ fn a_hold_never_has_two_currencies() {
     let mut sale = given(ann_and_ben_inside());
     let in_currency = |currency| {
         let price = json!({"amount": 2_000, "currency": currency});
-        reprice(json!({"seat_prices": {"A1": price, "A2": price}}))
+        reprice_command(json!({"seat_prices": {"A1": price, "A2": price}}))
     };
     sale.execute_with_fresh_id(in_currency("EUR"));
     sale.execute(hold(1, ANN, &["B1"]));
-    sale.when(confirm_with_amounts(1, [("B1", won(1))])).then_invalid("paid.B1.currency");
+    sale.when(confirm_with_amounts(1, [("B1", korean_won(1))])).then_invalid("paid.B1.currency");
     sale.execute_with_fresh_id(swap(1, ANN, &["A1"]));
     sale.execute_with_fresh_id(in_currency("KRW"));
     sale.when(swap(1, ANN, &["A1", "A2"])).then_invalid("seats");
@@ -194,24 +203,26 @@ fn a_hold_never_has_two_currencies() {
 
 #[test]
 fn invalid_amounts_currencies_types_and_dates_are_refused_with_the_field() {
-    let mut sale = on_sale();
+    let mut sale = priced_sale_scenario();
     sale.execute(hold(1, ANN, &["A1"]));
     let money = |currency: &str| Money { amount: 1, currency: currency.to_owned() };
     for (amount, field) in
-        [(won(MAX_AMOUNT + 1), "amount"), (money("EUR"), "currency"), (money("WON"), "currency")]
+        [(korean_won(MAX_AMOUNT + 1), "amount"), (money("EUR"), "currency"), (money("WON"), "currency")]
     {
         sale.when(confirm_with_amounts(1, [("A1", amount.clone())]))
             .then_invalid(&format!("paid.A1.{field}"));
-        sale.when(reprice(json!({"category_prices": {"Prime": amount}})))
+        sale.when(reprice_command(json!({"category_prices": {"Prime": amount}})))
             .then_invalid(&format!("prices.category_prices.Prime.{field}"));
     }
-    sale.when(reprice(json!({"category_prices": {"Gold": won(1)}}))).then_invalid("prices.category_prices");
-    sale.when(reprice(json!({"ticket_types": [{"name": "A"}, {"name": "A"}]})))
+    sale.when(reprice_command(json!({"category_prices": {"Gold": korean_won(1)}})))
+        .then_invalid("prices.category_prices");
+    sale.when(reprice_command(json!({"ticket_types": [{"name": "A"}, {"name": "A"}]})))
         .then_invalid("prices.ticket_types[1].name");
     let starts_at = Some(Timestamp::parse_rfc3339("-009000-01-01T00:00:00Z").unwrap());
-    sale.when(change(ShowingPatch { starts_at, ..ShowingPatch::default() })).then_invalid("starts_at");
-    let mut plan = hall();
-    plan.details.seat_prices = by_seat([("A1", money("WON"))]);
+    sale.when(change_showing_command(ShowingPatch { starts_at, ..ShowingPatch::default() }))
+        .then_invalid("starts_at");
+    let mut plan = hall_plan();
+    plan.details.seat_prices = map_by_seat_id([("A1", money("WON"))]);
     sale.when(Command::AddPlan { name: plan_name("won"), plan: plan.into() })
         .then_invalid("details.seat_prices.A1.currency");
 }

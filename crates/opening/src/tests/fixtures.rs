@@ -11,23 +11,23 @@ use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 use uuid::Uuid;
 
-use super::{Command, at, ms};
+use super::{Command, at, at_ms};
 use crate::Schedule;
 
 pub(super) const OPENS_AT: Timestamp = Timestamp(1_800_000_000_000);
-pub(super) const SEED: Hash = Hash([7; 32]);
+pub(super) const DRAW_SEED: Hash = Hash([7; 32]);
 
 pub(super) const ANN: Ticket = Ticket([1; 32]);
 pub(super) const BEN: Ticket = Ticket([2; 32]);
 pub(super) const CAT: Ticket = Ticket([3; 32]);
 pub(super) const DAN: Ticket = Ticket([4; 32]);
 
-pub(super) const EVENING: &str = "evening";
+pub(super) const EVENING_SHOWING: &str = "evening";
 
 // --- ids ---
 
 /// The ticket of a numbered visitor, distinct from Ann, Ben, Cat and Dan.
-pub(super) fn visitor(number: u32) -> Ticket {
+pub(super) fn visitor_ticket(number: u32) -> Ticket {
     let mut ticket = [0xee; 32];
     ticket[..4].copy_from_slice(&number.to_be_bytes());
     Ticket(ticket)
@@ -68,7 +68,7 @@ pub(super) fn payment(reference: &str) -> PaymentReference {
 // --- the opening ------------------------------------------------------------
 
 /// Rows A and B of four seats; B4 is blocked.
-pub(super) fn hall() -> Plan {
+pub(super) fn hall_plan() -> Plan {
     let row = |row: &str| {
         let seats: Vec<_> = (1..=4).map(|i| serde_json::json!({"seat_guid": format!("{row}{i}")})).collect();
         serde_json::json!({"row_number": row, "seats": seats})
@@ -113,9 +113,9 @@ pub(super) fn schedule() -> Schedule {
         closes_at: at(36_000),
         policy: policy(),
         beacon: None,
-        plans: [(plan_name("hall"), hall())].into(),
-        showings: vec![showing(EVENING), showing("matinee")],
-        seed_commitment: commitment(&SEED),
+        plans: [(plan_name("hall"), hall_plan())].into(),
+        showings: vec![showing(EVENING_SHOWING), showing("matinee")],
+        seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
     }
@@ -127,7 +127,7 @@ pub(super) fn beacon_at(seconds: i64) -> Beacon {
     Beacon { source: "drand-quicknet".to_owned(), round, round_at: at(seconds) }
 }
 
-pub(super) fn scheduled_as(schedule: Schedule) -> Event {
+pub(super) fn scheduled_event_from(schedule: Schedule) -> Event {
     OpeningScheduled {
         titles: Default::default(),
         at: at(-3_600),
@@ -146,21 +146,26 @@ pub(super) fn scheduled_as(schedule: Schedule) -> Event {
     .into()
 }
 
-pub(super) fn scheduled() -> Event {
-    scheduled_as(schedule())
+pub(super) fn scheduled_event() -> Event {
+    scheduled_event_from(schedule())
 }
 
 /// The events of an opening with `policy` that opened with an empty lobby, so joins are numbered from 1.
-pub(super) fn open_with(policy: Policy) -> Vec<Event> {
-    open_as(Schedule { policy, ..schedule() })
+pub(super) fn open_events_with_policy(policy: Policy) -> Vec<Event> {
+    open_events_with_schedule(Schedule { policy, ..schedule() })
 }
 
-pub(super) fn open_as(schedule: Schedule) -> Vec<Event> {
-    vec![scheduled_as(schedule), lobby_closed(&[]), drawn(&[]), OpeningOpened { at: at(0) }.into()]
+pub(super) fn open_events_with_schedule(schedule: Schedule) -> Vec<Event> {
+    vec![
+        scheduled_event_from(schedule),
+        lobby_closed_event(&[]),
+        draw_event(&[]),
+        OpeningOpened { at: at(0) }.into(),
+    ]
 }
 
-pub(super) fn open() -> Vec<Event> {
-    open_with(policy())
+pub(super) fn open_events() -> Vec<Event> {
+    open_events_with_policy(policy())
 }
 
 /// An open opening with four queued visitors: Ann 1, Ben 2, Cat 3 and Dan 4.
@@ -169,8 +174,8 @@ pub(super) fn four_queued() -> Vec<Event> {
 }
 
 pub(super) fn four_queued_with(policy: Policy) -> Vec<Event> {
-    let mut events = open_with(policy);
-    events.extend([joined(ANN, 1), joined(BEN, 2), joined(CAT, 3), joined(DAN, 4)]);
+    let mut events = open_events_with_policy(policy);
+    events.extend([joined_event(ANN, 1), joined_event(BEN, 2), joined_event(CAT, 3), joined_event(DAN, 4)]);
     events
 }
 
@@ -181,77 +186,81 @@ pub(super) fn ann_inside() -> Vec<Event> {
 
 pub(super) fn ann_inside_with(policy: Policy) -> Vec<Event> {
     let mut events = four_queued_with(policy);
-    events.extend([admitted(at(1), &[(ANN, 1)]), entered(ANN, at(1))]);
+    events.extend([admitted_event(at(1), &[(ANN, 1)]), entered_event(ANN, at(1))]);
     events
 }
 
 /// Ann and Ben are inside since `at(1)`.
 pub(super) fn ann_and_ben_inside() -> Vec<Event> {
     let mut events = four_queued();
-    events.extend([admitted(at(1), &[(ANN, 1), (BEN, 2)]), entered(ANN, at(1)), entered(BEN, at(1))]);
+    events.extend([
+        admitted_event(at(1), &[(ANN, 1), (BEN, 2)]),
+        entered_event(ANN, at(1)),
+        entered_event(BEN, at(1)),
+    ]);
     events
 }
 
-pub(super) fn paused(now: Timestamp) -> Event {
+pub(super) fn paused_event(now: Timestamp) -> Event {
     OpeningPaused { at: now }.into()
 }
 
-pub(super) fn resumed(now: Timestamp) -> Event {
+pub(super) fn resumed_event(now: Timestamp) -> Event {
     OpeningResumed { at: now }.into()
 }
 
-pub(super) fn drained(now: Timestamp) -> Event {
+pub(super) fn drained_event(now: Timestamp) -> Event {
     OpeningDrained { at: now }.into()
 }
 
-pub(super) fn closed(now: Timestamp) -> Event {
+pub(super) fn closed_event(now: Timestamp) -> Event {
     OpeningClosed { at: now }.into()
 }
 
 // --- the waiting room -------------------------------------------------------
 
-pub(super) fn in_lobby(ticket: Ticket) -> Event {
+pub(super) fn joined_lobby_event(ticket: Ticket) -> Event {
     VisitorJoined { at: at(-60), ticket, number: None, subject: None, source: None }.into()
 }
 
-pub(super) fn joined(ticket: Ticket, number: u32) -> Event {
+pub(super) fn joined_event(ticket: Ticket, number: u32) -> Event {
     VisitorJoined { at: at(0), ticket, number: Some(number), subject: None, source: None }.into()
 }
 
-pub(super) fn left(now: Timestamp, ticket: Ticket) -> Event {
+pub(super) fn left_event(now: Timestamp, ticket: Ticket) -> Event {
     VisitorLeft { at: now, ticket, state: TicketState::Left, released: vec![] }.into()
 }
 
-pub(super) fn went_away(now: Timestamp, tickets: &[Ticket]) -> Event {
+pub(super) fn went_away_event(now: Timestamp, tickets: &[Ticket]) -> Event {
     VisitorsWentAway { at: now, tickets: tickets.to_vec() }.into()
 }
 
-pub(super) fn returned(now: Timestamp, tickets: &[Ticket]) -> Event {
+pub(super) fn returned_event(now: Timestamp, tickets: &[Ticket]) -> Event {
     VisitorsReturned { at: now, tickets: tickets.to_vec() }.into()
 }
 
-pub(super) fn cohort_root(cohort: &[Ticket]) -> Hash {
+pub(super) fn lobby_merkle_root(cohort: &[Ticket]) -> Hash {
     let mut cohort = cohort.to_vec();
     cohort.sort_unstable();
     merkle_root(&cohort)
 }
 
 pub(super) fn expected_order(cohort: &[Ticket]) -> Vec<Ticket> {
-    drawn_order(&SEED, &cohort_root(cohort), None, cohort)
+    drawn_order(&DRAW_SEED, &lobby_merkle_root(cohort), None, cohort)
 }
 
-pub(super) fn lobby_closed(cohort: &[Ticket]) -> Event {
+pub(super) fn lobby_closed_event(cohort: &[Ticket]) -> Event {
     let count = u32::try_from(cohort.len()).unwrap();
-    LobbyClosed { at: at(0), cohort_root: cohort_root(cohort), count }.into()
+    LobbyClosed { at: at(0), cohort_root: lobby_merkle_root(cohort), count }.into()
 }
 
-pub(super) fn drawn(cohort: &[Ticket]) -> Event {
+pub(super) fn draw_event(cohort: &[Ticket]) -> Event {
     let order_root = merkle_root(&expected_order(cohort));
-    DrawHeld { at: at(0), seed: SEED, beacon: None, order_root }.into()
+    DrawHeld { at: at(0), seed: DRAW_SEED, beacon: None, order_root }.into()
 }
 
 /// An automatic admission with two minutes to enter and no rate limit.
-pub(super) fn admitted(now: Timestamp, visitors: &[(Ticket, u32)]) -> Event {
+pub(super) fn admitted_event(now: Timestamp, visitors: &[(Ticket, u32)]) -> Event {
     let admitted: Vec<_> = visitors.iter().map(|&(ticket, number)| Admitted { ticket, number }).collect();
     VisitorsAdmitted {
         at: now,
@@ -265,27 +274,27 @@ pub(super) fn admitted(now: Timestamp, visitors: &[(Ticket, u32)]) -> Event {
     .into()
 }
 
-pub(super) fn entered(ticket: Ticket, now: Timestamp) -> Event {
+pub(super) fn entered_event(ticket: Ticket, now: Timestamp) -> Event {
     VisitorEntered { at: now, ticket, leave_by: now.plus_s(600) }.into()
 }
 
-pub(super) fn visit_ended(now: Timestamp, ticket: Ticket, state: TicketState) -> Event {
+pub(super) fn visit_ended_event(now: Timestamp, ticket: Ticket, state: TicketState) -> Event {
     VisitsEnded { at: now, visits: vec![EndedVisit { ticket, state, released: vec![] }] }.into()
 }
 
 // --- seats ------------------------------------------------------------------
 
 pub(super) fn released_hold(hold: u8, names: &[&str]) -> ReleasedHold {
-    ReleasedHold { hold: hold_id(hold), showing: showing_id(EVENING), seats: seats(names) }
+    ReleasedHold { hold: hold_id(hold), showing: showing_id(EVENING_SHOWING), seats: seats(names) }
 }
 
 /// A five-minute hold in the evening showing, during a visit that lasts until `at(601)`.
-pub(super) fn held(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
+pub(super) fn held_event(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
     SeatsHeld {
         at: now,
         hold: hold_id(hold),
         ticket,
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         seats: seats(names),
         expires_at: now.plus_s(300),
         leave_by: at(601).max(now.plus_s(300)),
@@ -295,12 +304,18 @@ pub(super) fn held(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> 
 }
 
 /// A swap of a hold that was made at `at(2)` and so expires at `at(302)`.
-pub(super) fn swapped(now: Timestamp, hold: u8, ticket: Ticket, freed: &[&str], names: &[&str]) -> Event {
+pub(super) fn swapped_event(
+    now: Timestamp,
+    hold: u8,
+    ticket: Ticket,
+    freed: &[&str],
+    names: &[&str],
+) -> Event {
     HoldSwapped {
         at: now,
         hold: hold_id(hold),
         ticket,
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         freed: seats(freed),
         seats: seats(names),
         expires_at: at(302),
@@ -309,22 +324,22 @@ pub(super) fn swapped(now: Timestamp, hold: u8, ticket: Ticket, freed: &[&str], 
     .into()
 }
 
-pub(super) fn released(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
+pub(super) fn released_event(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
     HoldReleased { at: now, ticket, released: released_hold(hold, names) }.into()
 }
 
-pub(super) fn expired(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
+pub(super) fn hold_expired_event(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
     HoldsExpired { at: now, holds: vec![ExpiredHold { ticket, released: released_hold(hold, names) }] }.into()
 }
 
 /// The full cancellation of booking `id`, which was paid with `p-1`.
-pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingCancelled {
+pub(super) fn cancelled_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingCancelled {
     BookingCancelled {
         at: now,
         booking: booking_id(id),
         ticket,
         payment_reference: payment("p-1"),
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         freed: seats(names),
         remaining: vec![],
         fares: Default::default(),
@@ -334,13 +349,13 @@ pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) 
 }
 
 /// Hold `id` of `ticket` became booking `id`, paid with `p-1`.
-pub(super) fn booked(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingConfirmed {
+pub(super) fn booked_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingConfirmed {
     BookingConfirmed {
         at: now,
         booking: booking_id(id),
         hold: hold_id(id),
         ticket,
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         seats: seats(names),
         payment_reference: payment("p-1"),
         late: false,
@@ -352,10 +367,10 @@ pub(super) fn booked(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> 
 
 /// The reference of the opening's booking number `n`, from 0.
 pub(super) fn nth_reference(n: u64) -> String {
-    BookingReference::nth(&commitment(&SEED), n).to_string()
+    BookingReference::nth(&commitment(&DRAW_SEED), n).to_string()
 }
 
-pub(super) fn refund_due(now: Timestamp, id: u8, ticket: Ticket, reason: RefundReason) -> RefundDue {
+pub(super) fn refund_due_event(now: Timestamp, id: u8, ticket: Ticket, reason: RefundReason) -> RefundDue {
     let (booking, hold) = (booking_id(id), hold_id(id));
     RefundDue {
         at: now,
@@ -369,14 +384,14 @@ pub(super) fn refund_due(now: Timestamp, id: u8, ticket: Ticket, reason: RefundR
     }
 }
 
-pub(super) fn refund_for(
+pub(super) fn refund_due_for_seats(
     now: Timestamp,
     id: u8,
     ticket: Ticket,
     reason: RefundReason,
     paid: &[&str],
 ) -> RefundDue {
-    RefundDue { seats: Some(seats(paid)), ..refund_due(now, id, ticket, reason) }
+    RefundDue { seats: Some(seats(paid)), ..refund_due_event(now, id, ticket, reason) }
 }
 
 // --- commands ---------------------------------------------------------------
@@ -385,7 +400,7 @@ pub(super) fn hold(hold: u8, ticket: Ticket, names: &[&str]) -> Command {
     Command::Hold {
         hold: hold_id(hold),
         ticket,
-        showing: showing_id(EVENING),
+        showing: showing_id(EVENING_SHOWING),
         seats: seats(names),
         wheelchair: false,
         ticket_types: Default::default(),
@@ -422,7 +437,7 @@ pub(super) fn confirm(booking: u8, hold: u8, reference: &str) -> Command {
 }
 
 /// A confirmation that lists the seats that were paid for.
-pub(super) fn confirm_for(booking: u8, hold: u8, reference: &str, names: &[&str]) -> Command {
+pub(super) fn confirm_with_seats(booking: u8, hold: u8, reference: &str, names: &[&str]) -> Command {
     let (booking, hold, payment_reference) = (booking_id(booking), hold_id(hold), payment(reference));
     Command::Confirm { booking, hold, payment_reference, seats: Some(seats(names)), paid: Default::default() }
 }
@@ -435,7 +450,7 @@ pub(super) fn cancel_seat(booking: u8, name: &str) -> Command {
     Command::Cancel { booking: booking_id(booking), seat: Some(seats(&[name]).remove(0)) }
 }
 
-pub(super) fn admit(admission: u8, count: u32) -> Command {
+pub(super) fn admit_manually_command(admission: u8, count: u32) -> Command {
     Command::AdmitByHand { admission: admission_id(admission), count }
 }
 
@@ -472,5 +487,5 @@ pub(super) fn command_for_event(event: &Event) -> Option<Command> {
 
 /// One millisecond before `time`.
 pub(super) fn just_before(time: Timestamp) -> Timestamp {
-    ms(time.0 - OPENS_AT.0 - 1)
+    at_ms(time.0 - OPENS_AT.0 - 1)
 }

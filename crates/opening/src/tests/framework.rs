@@ -39,8 +39,8 @@ fn single_event(event: impl Into<Event>) -> Vec<EventEnvelope> {
 
 #[test]
 fn a_join_gets_the_next_number_and_a_repeated_join_changes_nothing() {
-    let fifth = joined(visitor(5), 5);
-    when(four_queued(), fifth.at(), Command::Join { ticket: visitor(5) })
+    let fifth = joined_event(visitor_ticket(5), 5);
+    when(four_queued(), fifth.at(), Command::Join { ticket: visitor_ticket(5) })
         .then_expect_events(single_event(fifth));
     when(four_queued(), at(1), Command::Join { ticket: ANN }).then_expect_events(vec![]);
 }
@@ -48,13 +48,13 @@ fn a_join_gets_the_next_number_and_a_repeated_join_changes_nothing() {
 #[test]
 fn admission_takes_the_lowest_numbers_and_stops_at_capacity() {
     when(four_queued(), at(1), Command::AdmitNext)
-        .then_expect_events(single_event(admitted(at(1), &[(ANN, 1), (BEN, 2)])));
+        .then_expect_events(single_event(admitted_event(at(1), &[(ANN, 1), (BEN, 2)])));
     when(ann_and_ben_inside(), at(2), Command::AdmitNext).then_expect_error(Refusal::NotDue);
 }
 
 #[test]
 fn a_free_seat_is_held_once() {
-    let anns = held(at(2), 1, ANN, &["A1"]);
+    let anns = held_event(at(2), 1, ANN, &["A1"]);
     when(ann_and_ben_inside(), at(2), hold(1, ANN, &["A1"])).then_expect_events(single_event(anns.clone()));
     let bens = when([ann_and_ben_inside(), vec![anns]].concat(), at(3), hold(2, BEN, &["A1"]));
     assert!(matches!(bens.inspect_result(), Err(Refusal::SeatsTaken { .. })));
@@ -62,8 +62,8 @@ fn a_free_seat_is_held_once() {
 
 #[test]
 fn a_confirmed_hold_becomes_a_booking() {
-    let history = [ann_inside(), vec![held(at(2), 1, ANN, &["A1"])]].concat();
-    when(history, at(9), confirm(1, 1, "p-1")).then_expect_events(single_event(booked(
+    let history = [ann_inside(), vec![held_event(at(2), 1, ANN, &["A1"])]].concat();
+    when(history, at(9), confirm(1, 1, "p-1")).then_expect_events(single_event(booked_event(
         at(9),
         1,
         ANN,
@@ -74,5 +74,5 @@ fn a_confirmed_hold_becomes_a_booking() {
 #[test]
 #[should_panic(expected = "cannot apply SeatsHeld: the showing `evening` has no seat `Z9`")]
 fn the_aggregate_panics_on_an_event_that_cannot_be_applied() {
-    when([ann_inside(), vec![held(at(2), 1, ANN, &["Z9"])]].concat(), at(3), Command::AdmitNext);
+    when([ann_inside(), vec![held_event(at(2), 1, ANN, &["Z9"])]].concat(), at(3), Command::AdmitNext);
 }

@@ -10,28 +10,28 @@ use super::fixtures::*;
 use super::{CommandResult, Refusal, at, given, just_before};
 use crate::{BestSeatsRequest, Command, Relaxation, SeatConflict, SeatProblem};
 
-fn seats_taken(conflicts: &[(&str, SeatProblem)], alternative: Option<&[&str]>) -> Refusal {
+fn seats_taken_refusal(conflicts: &[(&str, SeatProblem)], alternative: Option<&[&str]>) -> Refusal {
     let conflict = |(seat, why): &(&str, SeatProblem)| {
         let seat = seats(&[seat]).remove(0);
         SeatConflict { seat, why: *why }
     };
     let conflicts = conflicts.iter().map(conflict).collect();
     let alternative = alternative.map(seats).into();
-    Refusal::SeatsTaken { showing: showing_id(EVENING), conflicts, alternative }
+    Refusal::SeatsTaken { showing: showing_id(EVENING_SHOWING), conflicts, alternative }
 }
 
 #[test]
 fn a_visitor_inside_holds_free_seats_for_the_policys_hold_time() {
-    given(ann_inside()).when(hold(1, ANN, &["A2", "A1"])).then(held(at(1), 1, ANN, &["A2", "A1"]));
+    given(ann_inside()).when(hold(1, ANN, &["A2", "A1"])).then(held_event(at(1), 1, ANN, &["A2", "A1"]));
 }
 
 #[test]
 fn holding_taken_seats_is_refused_with_a_reason_for_each() {
     let held_and_booked = given(ann_and_ben_inside())
-        .and(held(at(2), 1, BEN, &["A1", "A2"]))
-        .and(held(at(2), 2, BEN, &["B1"]))
-        .and(BookingConfirmed { visit_ended: false, ..booked(at(3), 2, BEN, &["B1"]) }.into());
-    let refusal = seats_taken(
+        .and(held_event(at(2), 1, BEN, &["A1", "A2"]))
+        .and(held_event(at(2), 2, BEN, &["B1"]))
+        .and(BookingConfirmed { visit_ended: false, ..booked_event(at(3), 2, BEN, &["B1"]) }.into());
+    let refusal = seats_taken_refusal(
         &[("A1", SeatProblem::Held), ("B1", SeatProblem::Booked), ("B4", SeatProblem::Blocked)],
         Some(&["A3", "A4", "B2", "B3"]),
     );
@@ -42,16 +42,16 @@ fn holding_taken_seats_is_refused_with_a_reason_for_each() {
 
 #[test]
 fn a_refused_hold_changes_nothing_and_its_id_may_be_used_again() {
-    let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, BEN, &["A1"]));
+    let mut inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, BEN, &["A1"]));
     inside
         .when(hold(2, ANN, &["A1", "A2"]))
-        .then_refused(seats_taken(&[("A1", SeatProblem::Held)], Some(&["A2", "A3"])));
+        .then_refused(seats_taken_refusal(&[("A1", SeatProblem::Held)], Some(&["A2", "A3"])));
     inside.execute(hold(2, ANN, &["A2", "A3"]));
 }
 
 #[test]
 fn a_held_seat_is_still_free_in_another_showing() {
-    let inside = given(ann_and_ben_inside()).and(held(at(2), 1, BEN, &["A1"]));
+    let inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, BEN, &["A1"]));
     let showing = showing_id("matinee");
     inside
         .when(Command::Hold {
@@ -62,12 +62,12 @@ fn a_held_seat_is_still_free_in_another_showing() {
             wheelchair: false,
             ticket_types: Default::default(),
         })
-        .event();
+        .then_accepted();
 }
 
 #[test]
 fn only_visitors_inside_hold_seats() {
-    let queue = given(four_queued()).and(admitted(at(1), &[(ANN, 1)]));
+    let queue = given(four_queued()).and(admitted_event(at(1), &[(ANN, 1)]));
     let not_inside = |state| Refusal::NotInside { state };
     queue.when(hold(1, ANN, &["A1"])).then_refused(not_inside(TicketState::Admitted));
     queue.when(hold(1, BEN, &["A1"])).then_refused(not_inside(TicketState::Waiting));
@@ -76,9 +76,9 @@ fn only_visitors_inside_hold_seats() {
 #[test]
 fn a_closed_opening_takes_no_new_holds_but_a_paused_or_draining_one_does() {
     let refusal = Refusal::WrongState { state: OpeningState::Closed };
-    given(ann_inside()).and(closed(at(2))).when(hold(1, ANN, &["A1"])).then_refused(refusal);
-    given(ann_inside()).and(paused(at(2))).when(hold(1, ANN, &["A1"])).event();
-    given(ann_inside()).and(drained(at(2))).when(hold(1, ANN, &["A1"])).event();
+    given(ann_inside()).and(closed_event(at(2))).when(hold(1, ANN, &["A1"])).then_refused(refusal);
+    given(ann_inside()).and(paused_event(at(2))).when(hold(1, ANN, &["A1"])).then_accepted();
+    given(ann_inside()).and(drained_event(at(2))).when(hold(1, ANN, &["A1"])).then_accepted();
 }
 
 #[test]
@@ -89,13 +89,13 @@ fn after_the_sale_deadline_only_the_box_office_can_hold_seats() {
         let changed = PolicyChanged { at: at(1), policy, changed: vec!["sold_until_s".to_owned()] };
         let inside = given(ann_inside()).and(changed.into());
         let in_time = inside.at(at(until - 1));
-        in_time.when(hold(1, ANN, &["A1"])).event();
+        in_time.when(hold(1, ANN, &["A1"])).then_accepted();
         let late = in_time.at(at(until));
-        let refusal = || Refusal::SaleOver { showing: showing_id(EVENING), until: at(until) };
+        let refusal = || Refusal::SaleOver { showing: showing_id(EVENING_SHOWING), until: at(until) };
         late.when(hold(1, ANN, &["A1"])).then_refused(refusal());
         let best =
             BestSeatsRequest { count: 1, category: None, relax: Relaxation::Nothing, wheelchair: false };
-        let (ticket, showing) = (ANN, showing_id(EVENING));
+        let (ticket, showing) = (ANN, showing_id(EVENING_SHOWING));
         late.when(Command::HoldBest {
             hold: hold_id(1),
             ticket,
@@ -104,7 +104,7 @@ fn after_the_sale_deadline_only_the_box_office_can_hold_seats() {
             ticket_types: Default::default(),
         })
         .then_refused(refusal());
-        late.when_by(Actor::Operator("desk".into()), hold(1, Ticket::HOUSE, &["A1"])).event();
+        late.when_by(Actor::Operator("desk".into()), hold(1, Ticket::HOUSE, &["A1"])).then_accepted();
     }
 }
 
@@ -112,11 +112,12 @@ fn after_the_sale_deadline_only_the_box_office_can_hold_seats() {
 fn after_the_sale_deadline_a_swap_may_drop_seats_but_not_add_any() {
     let policy = Policy { sold_until_s: -86_390, ..policy() };
     let changed = PolicyChanged { at: at(1), policy, changed: vec!["sold_until_s".to_owned()] };
-    let holding = given(ann_inside()).and(changed.into()).and(held(at(2), 1, ANN, &["A1", "A2"])).at(at(10));
-    let refusal = Refusal::SaleOver { showing: showing_id(EVENING), until: at(10) };
+    let holding =
+        given(ann_inside()).and(changed.into()).and(held_event(at(2), 1, ANN, &["A1", "A2"])).at(at(10));
+    let refusal = Refusal::SaleOver { showing: showing_id(EVENING_SHOWING), until: at(10) };
     holding.when(swap(1, ANN, &["A2", "A3"])).then_refused(refusal);
-    holding.when(swap(1, ANN, &["A1"])).event();
-    holding.when(confirm(1, 1, "pay-1")).event();
+    holding.when(swap(1, ANN, &["A1"])).then_accepted();
+    holding.when(confirm(1, 1, "pay-1")).then_accepted();
 }
 
 #[test]
@@ -124,7 +125,7 @@ fn a_hold_with_no_seats_or_duplicate_or_unknown_ones_is_refused() {
     let inside = given(ann_inside());
     inside.when(hold(1, ANN, &[])).then_invalid("seats");
     inside.when(hold(1, ANN, &["A1", "A2", "A1"])).then_invalid("seats[2]");
-    let (showing, unknown) = (showing_id(EVENING), seats(&["Z1", "Z2"]));
+    let (showing, unknown) = (showing_id(EVENING_SHOWING), seats(&["Z1", "Z2"]));
     let refusal = Refusal::UnknownSeats { showing, seats: unknown };
     inside.when(hold(1, ANN, &["Z1", "A1", "Z2"])).then_refused(refusal);
     let showing = showing_id("never");
@@ -142,31 +143,34 @@ fn a_hold_with_no_seats_or_duplicate_or_unknown_ones_is_refused() {
 #[test]
 fn held_and_booked_seats_count_towards_the_seat_limit() {
     let inside = given(ann_inside())
-        .and(held(at(2), 1, ANN, &["A1", "A2"]))
-        .and(held(at(2), 2, ANN, &["A3"]))
-        .and(BookingConfirmed { visit_ended: false, ..booked(at(3), 2, ANN, &["A3"]) }.into());
+        .and(held_event(at(2), 1, ANN, &["A1", "A2"]))
+        .and(held_event(at(2), 2, ANN, &["A3"]))
+        .and(BookingConfirmed { visit_ended: false, ..booked_event(at(3), 2, ANN, &["A3"]) }.into());
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 2, booked: 1 };
     inside.when(hold(3, ANN, &["B1", "B2"])).then_refused(refusal);
-    inside.when(hold(3, ANN, &["B1"])).event();
-    let fewer = inside.and(released(at(4), 1, ANN, &["A1", "A2"]));
-    fewer.when(hold(3, ANN, &["A1", "B1", "B2"])).event();
+    inside.when(hold(3, ANN, &["B1"])).then_accepted();
+    let fewer = inside.and(released_event(at(4), 1, ANN, &["A1", "A2"]));
+    fewer.when(hold(3, ANN, &["A1", "B1", "B2"])).then_accepted();
 }
 
 #[test]
 fn cancelled_seats_do_not_count_towards_the_seat_limit() {
-    let cancelled = cancelled(at(4), 1, ANN, &["A1", "A2", "A3"]);
+    let cancelled = cancelled_event(at(4), 1, ANN, &["A1", "A2", "A3"]);
     let inside = given(ann_inside())
-        .and(held(at(2), 1, ANN, &["A1", "A2", "A3"]))
-        .and(BookingConfirmed { visit_ended: false, ..booked(at(3), 1, ANN, &["A1", "A2", "A3"]) }.into())
+        .and(held_event(at(2), 1, ANN, &["A1", "A2", "A3"]))
+        .and(
+            BookingConfirmed { visit_ended: false, ..booked_event(at(3), 1, ANN, &["A1", "A2", "A3"]) }
+                .into(),
+        )
         .and(cancelled.into());
-    inside.when(hold(2, ANN, &["A1", "A2", "A3", "B1"])).event();
+    inside.when(hold(2, ANN, &["A1", "A2", "A3", "B1"])).then_accepted();
 }
 
 // --- extending --------------------------------------------------------------
 
 #[test]
 fn an_extension_prolongs_both_the_hold_and_the_visit() {
-    let inside = given(ann_inside()).and(held(at(100), 1, ANN, &["A1"]));
+    let inside = given(ann_inside()).and(held_event(at(100), 1, ANN, &["A1"]));
     let extended = HoldExtended {
         at: at(150),
         hold: hold_id(1),
@@ -183,15 +187,15 @@ fn an_extension_prolongs_both_the_hold_and_the_visit() {
     extended_once.when(Command::ExpireHolds).then_refused(Refusal::NotDue);
     extended_once.when(Command::EndVisits).then_refused(Refusal::NotDue);
     extended_once.now = at(700);
-    extended_once.when(Command::ExpireHolds).then(expired(at(700), 1, ANN, &["A1"]));
+    extended_once.when(Command::ExpireHolds).then(hold_expired_event(at(700), 1, ANN, &["A1"]));
 }
 
 #[test]
 fn retrying_an_extension_does_not_extend_the_hold_again() {
-    let mut inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let mut inside = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     inside.execute(extend(1, ANN, 1));
     inside.when(extend(1, ANN, 1)).then_repeated();
-    let CommandResult::Hold { expires_at, extension, .. } = inside.resource(&extend(1, ANN, 1)) else {
+    let CommandResult::Hold { expires_at, extension, .. } = inside.command_result(&extend(1, ANN, 1)) else {
         panic!("an extension's resource is its hold");
     };
     assert_eq!((expires_at, extension), (at(602), Some(extension_id(1))));
@@ -200,9 +204,9 @@ fn retrying_an_extension_does_not_extend_the_hold_again() {
 #[test]
 fn the_shop_can_extend_a_hold_within_the_visitors_extension_limit() {
     let shop = || Actor::Merchant("shop".into());
-    let mut inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let mut inside = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     // The shop does not send the owner's ticket.
-    let event = inside.when_by(shop(), extend(1, Ticket::HOUSE, 1)).event();
+    let event = inside.when_by(shop(), extend(1, Ticket::HOUSE, 1)).then_accepted();
     assert!(
         matches!(&event, Event::HoldExtended(event) if event.ticket == ANN && event.expires_at == at(602))
     );
@@ -221,7 +225,7 @@ fn a_hold_being_paid_is_extended_automatically_while_extensions_remain() {
         payment: PaymentId(Uuid::from_u128(7)),
         pay_by: None,
     };
-    let mut paying = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(start.into());
+    let mut paying = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(start.into());
     paying.now = at(302);
     let happened = paying.run_due_timers();
     assert!(matches!(&happened[0], Event::HoldExtended(event) if event.expires_at == at(602)));
@@ -234,12 +238,12 @@ fn a_hold_being_paid_is_extended_automatically_while_extensions_remain() {
 
 #[test]
 fn a_new_hold_does_not_reset_the_extension_count() {
-    let left = |inside: &super::Scenario, id| match inside.resource(&release(id, ANN)) {
+    let left = |inside: &super::Scenario, id| match inside.command_result(&release(id, ANN)) {
         CommandResult::Hold { extensions_left, .. } => extensions_left,
         other => panic!("{other:?}"),
     };
     let twice = Policy { max_extensions: 2, ..policy() };
-    let mut inside = given(ann_inside_with(twice)).and(held(at(2), 1, ANN, &["A1"]));
+    let mut inside = given(ann_inside_with(twice)).and(held_event(at(2), 1, ANN, &["A1"]));
     assert_eq!(left(&inside, 1), Some(2));
     inside.execute(extend(1, ANN, 1));
     inside.execute(release(1, ANN));
@@ -253,36 +257,39 @@ fn a_new_hold_does_not_reset_the_extension_count() {
 
 #[test]
 fn an_ended_hold_cannot_be_extended() {
-    let over = |event: Event| given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(event);
+    let over = |event: Event| given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(event);
     let refusal = Refusal::HoldOver { hold: hold_id(1), expired_at: Some(at(302)) };
-    over(released(at(3), 1, ANN, &["A1"])).when(extend(1, ANN, 1)).then_refused(refusal.clone());
-    over(expired(at(302), 1, ANN, &["A1"])).when(extend(1, ANN, 1)).then_refused(refusal);
+    over(released_event(at(3), 1, ANN, &["A1"])).when(extend(1, ANN, 1)).then_refused(refusal.clone());
+    over(hold_expired_event(at(302), 1, ANN, &["A1"])).when(extend(1, ANN, 1)).then_refused(refusal);
     let refusal = Refusal::HoldBooked { hold: hold_id(1) };
-    over(booked(at(3), 1, ANN, &["A1"]).into()).when(extend(1, ANN, 1)).then_refused(refusal);
+    over(booked_event(at(3), 1, ANN, &["A1"]).into()).when(extend(1, ANN, 1)).then_refused(refusal);
 }
 
 // --- releasing --------------------------------------------------------------
 
 #[test]
 fn a_released_holds_seats_are_free_again() {
-    let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    inside.when(release(1, ANN)).then(released(at(2), 1, ANN, &["A1"]));
+    let mut inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
+    inside.when(release(1, ANN)).then(released_event(at(2), 1, ANN, &["A1"]));
     inside.execute(release(1, ANN));
     inside.execute(hold(2, BEN, &["A1"]));
     inside.when(release(1, ANN)).then_repeated();
-    inside.when(hold(3, ANN, &["A1"])).then_refused(seats_taken(&[("A1", SeatProblem::Held)], Some(&["A2"])));
+    inside
+        .when(hold(3, ANN, &["A1"]))
+        .then_refused(seats_taken_refusal(&[("A1", SeatProblem::Held)], Some(&["A2"])));
 }
 
 #[test]
 fn a_booked_hold_is_not_released() {
-    let done =
-        given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(booked(at(3), 1, ANN, &["A1"]).into());
+    let done = given(ann_inside())
+        .and(held_event(at(2), 1, ANN, &["A1"]))
+        .and(booked_event(at(3), 1, ANN, &["A1"]).into());
     done.when(release(1, ANN)).then_refused(Refusal::HoldBooked { hold: hold_id(1) });
 }
 
 #[test]
 fn another_visitors_hold_is_reported_as_unknown() {
-    let inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     inside.when(release(1, BEN)).then_refused(Refusal::UnknownHold);
     inside.when(extend(1, BEN, 1)).then_refused(Refusal::UnknownHold);
     inside.when(release(9, ANN)).then_refused(Refusal::UnknownHold);
@@ -290,10 +297,10 @@ fn another_visitors_hold_is_reported_as_unknown() {
 
 #[test]
 fn live_holds_may_finish_after_the_close() {
-    let inside = || given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(closed(at(3)));
-    inside().when(release(1, ANN)).event();
-    inside().when(extend(1, ANN, 1)).event();
-    inside().when(confirm(1, 1, "p-1")).event();
+    let inside = || given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(closed_event(at(3)));
+    inside().when(release(1, ANN)).then_accepted();
+    inside().when(extend(1, ANN, 1)).then_accepted();
+    inside().when(confirm(1, 1, "p-1")).then_accepted();
 }
 
 // --- expiring ---------------------------------------------------------------
@@ -301,16 +308,18 @@ fn live_holds_may_finish_after_the_close() {
 #[test]
 fn holds_expire_on_time_and_their_seats_are_free_again() {
     let mut inside = given(ann_and_ben_inside())
-        .and(held(at(2), 1, ANN, &["A1"]))
-        .and(held(at(3), 2, ANN, &["A2"]))
+        .and(held_event(at(2), 1, ANN, &["A1"]))
+        .and(held_event(at(3), 2, ANN, &["A2"]))
         .at(just_before(at(302)));
     inside.when(Command::ExpireHolds).then_refused(Refusal::NotDue);
     inside.now = at(302);
-    inside.when(Command::ExpireHolds).then(expired(at(302), 1, ANN, &["A1"]));
+    inside.when(Command::ExpireHolds).then(hold_expired_event(at(302), 1, ANN, &["A1"]));
     inside.execute(Command::ExpireHolds);
-    inside.when(hold(3, BEN, &["A1"])).event();
-    inside.when(hold(3, BEN, &["A2"])).then_refused(seats_taken(&[("A2", SeatProblem::Held)], Some(&["A1"])));
-    let CommandResult::Hold { state, .. } = inside.resource(&release(1, ANN)) else {
+    inside.when(hold(3, BEN, &["A1"])).then_accepted();
+    inside
+        .when(hold(3, BEN, &["A2"]))
+        .then_refused(seats_taken_refusal(&[("A2", SeatProblem::Held)], Some(&["A1"])));
+    let CommandResult::Hold { state, .. } = inside.command_result(&release(1, ANN)) else {
         panic!("a hold is still known after its end");
     };
     assert_eq!(state, HoldState::Expired);
@@ -319,7 +328,7 @@ fn holds_expire_on_time_and_their_seats_are_free_again() {
 #[test]
 fn a_policy_change_does_not_move_hold_deadlines() {
     let policy = Policy { hold_for_s: 5, ..policy() };
-    let inside = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let inside = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     let inside =
         inside.and(PolicyChanged { at: at(3), policy, changed: Vec::new() }.into()).at(just_before(at(302)));
     inside.when(Command::ExpireHolds).then_refused(Refusal::NotDue);
@@ -327,18 +336,19 @@ fn a_policy_change_does_not_move_hold_deadlines() {
 
 #[test]
 fn a_swapped_hold_has_the_new_seats_and_the_same_deadline() {
-    let swapped = swapped(at(3), 1, ANN, &["A1"], &["A2", "A3"]);
-    let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"])).and(swapped);
-    inside.when(hold(2, BEN, &["A1"])).event();
-    let both = seats_taken(&[("A2", SeatProblem::Held), ("A3", SeatProblem::Held)], Some(&["B2", "B3"]));
+    let swapped = swapped_event(at(3), 1, ANN, &["A1"], &["A2", "A3"]);
+    let mut inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1", "A2"])).and(swapped);
+    inside.when(hold(2, BEN, &["A1"])).then_accepted();
+    let both =
+        seats_taken_refusal(&[("A2", SeatProblem::Held), ("A3", SeatProblem::Held)], Some(&["B2", "B3"]));
     inside.when(hold(2, BEN, &["A2", "A3"])).then_refused(both);
     inside.now = at(302);
-    inside.when(Command::ExpireHolds).then(expired(at(302), 1, ANN, &["A2", "A3"]));
+    inside.when(Command::ExpireHolds).then(hold_expired_event(at(302), 1, ANN, &["A2", "A3"]));
 }
 
 #[test]
 fn a_blocked_seat_cannot_be_held_until_it_is_unblocked() {
-    let (showing, blocked) = (showing_id(EVENING), seats(&["A1"]));
+    let (showing, blocked) = (showing_id(EVENING_SHOWING), seats(&["A1"]));
     let block = SeatsBlocked {
         at: at(2),
         showing: showing.clone(),
@@ -350,9 +360,9 @@ fn a_blocked_seat_cannot_be_held_until_it_is_unblocked() {
     let inside = given(ann_inside()).and(block.into());
     inside
         .when(hold(1, ANN, &["A1"]))
-        .then_refused(seats_taken(&[("A1", SeatProblem::Blocked)], Some(&["A2"])));
+        .then_refused(seats_taken_refusal(&[("A1", SeatProblem::Blocked)], Some(&["A2"])));
     let repaired = inside.and(SeatsUnblocked { by_hand: false, at: at(3), showing, seats: blocked }.into());
-    repaired.when(hold(1, ANN, &["A1"])).event();
+    repaired.when(hold(1, ANN, &["A1"])).then_accepted();
 }
 
 #[test]
@@ -362,15 +372,15 @@ fn an_event_of_expired_holds_lists_at_most_4096_seats_and_holds() {
     let mut requested = crate::Schedule { policy: wide, ..schedule() };
     let hall = serde_json::json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": plan}]}]}});
     requested.plans.insert(plan_name("hall"), serde_json::from_value(hall).unwrap());
-    let mut arena = given(open_as(requested));
+    let mut arena = given(open_events_with_schedule(requested));
     for i in 0..100u32 {
-        let ticket = visitor(i + 1);
-        arena.apply_event(joined(ticket, i + 1));
-        arena.apply_event(admitted(at(0), &[(ticket, i + 1)]));
-        arena.apply_event(entered(ticket, at(0)));
+        let ticket = visitor_ticket(i + 1);
+        arena.apply_event(joined_event(ticket, i + 1));
+        arena.apply_event(admitted_event(at(0), &[(ticket, i + 1)]));
+        arena.apply_event(entered_event(ticket, at(0)));
         let names: Vec<String> = (i * 100..(i + 1) * 100).map(|i| format!("S{i}")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        arena.apply_event(held(at(0), u8::try_from(i).unwrap(), ticket, &names));
+        arena.apply_event(held_event(at(0), u8::try_from(i).unwrap(), ticket, &names));
     }
     arena.now = at(300);
     let sizes: Vec<usize> = arena.run_due_timers().iter().map(expired_hold_count).collect();

@@ -15,21 +15,21 @@ fn retrying_an_accepted_command_has_no_second_effect() {
     let mut inside = given(ann_and_ben_inside());
     inside.execute(hold(1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A1"])).then_repeated();
-    let over = inside.and(released(at(3), 1, ANN, &["A1"]));
+    let over = inside.and(released_event(at(3), 1, ANN, &["A1"]));
     over.when(hold(1, ANN, &["A1"])).then_repeated();
 }
 
 #[test]
 fn reusing_an_own_id_with_other_content_is_refused() {
-    let inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A2"])).then_refused(Refusal::IdReused);
 }
 
 #[test]
 fn another_visitors_command_id_is_refused_as_in_use() {
-    let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let mut inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     inside.execute(extend(1, ANN, 1));
-    inside.apply_event(held(at(3), 2, BEN, &["A2"]));
+    inside.apply_event(held_event(at(3), 2, BEN, &["A2"]));
     inside.when(hold(1, BEN, &["A3"])).then_refused(Refusal::IdInUse);
     inside.when(extend(2, BEN, 1)).then_refused(Refusal::IdInUse);
 }
@@ -37,7 +37,7 @@ fn another_visitors_command_id_is_refused_as_in_use() {
 #[test]
 fn an_operators_command_id_is_refused_as_in_use_for_visitors() {
     let mut inside = given(ann_inside());
-    inside.execute(admit(1, 1));
+    inside.execute(admit_manually_command(1, 1));
     let id = admission_id(1).0.as_u128();
     inside.when_with_id(id, hold(1, ANN, &["A1"])).then_refused(Refusal::IdInUse);
 }
@@ -45,35 +45,35 @@ fn an_operators_command_id_is_refused_as_in_use_for_visitors() {
 #[test]
 fn a_booking_id_cannot_be_reused_for_another_hold_or_payment() {
     let inside = given(ann_inside())
-        .and(held(at(2), 1, ANN, &["A1"]))
-        .and(held(at(2), 2, ANN, &["A2"]))
-        .and(BookingConfirmed { visit_ended: false, ..booked(at(3), 1, ANN, &["A1"]) }.into());
+        .and(held_event(at(2), 1, ANN, &["A1"]))
+        .and(held_event(at(2), 2, ANN, &["A2"]))
+        .and(BookingConfirmed { visit_ended: false, ..booked_event(at(3), 1, ANN, &["A1"]) }.into());
     inside.when(confirm(1, 2, "p-1")).then_refused(Refusal::IdReused);
     inside.when(confirm(1, 1, "p-2")).then_refused(Refusal::IdReused);
 }
 
 #[test]
 fn an_idempotency_key_cannot_be_reused_for_another_change() {
-    let mut open = given(open());
+    let mut open = given(open_events());
     let raise = change_policy(serde_json::json!({"capacity": 9}));
     open.execute(raise.clone());
     open.when(raise).then_repeated();
     open.when(change_policy(serde_json::json!({"capacity": 3}))).then_refused(Refusal::IdReused);
-    open.when_with_id(2, change_policy(serde_json::json!({"capacity": 3}))).event();
+    open.when_with_id(2, change_policy(serde_json::json!({"capacity": 3}))).then_accepted();
 }
 
 #[test]
 fn retrying_a_pause_after_a_resume_does_not_pause_again() {
-    let mut open = given(open());
+    let mut open = given(open_events());
     open.execute(Command::Pause);
-    let resumed = open.and(resumed(at(5)));
+    let resumed = open.and(resumed_event(at(5)));
     resumed.when(Command::Pause).then_repeated();
-    resumed.when_with_id(2, Command::Pause).event();
+    resumed.when_with_id(2, Command::Pause).then_accepted();
 }
 
 #[test]
 fn scheduling_again_is_a_retry_unless_the_content_differs() {
-    let lobby = given([scheduled()]);
+    let lobby = given([scheduled_event()]);
     lobby.when(Command::Schedule(Box::new(schedule()))).then_repeated();
     let mut other = schedule();
     other.title = "Another night".to_owned();
@@ -85,7 +85,7 @@ fn a_schedule_retry_ignores_server_supplied_fields() {
     let mut again = schedule();
     again.draw_key_id = "key-2".to_owned();
     again.seed_commitment = Default::default();
-    given([scheduled()]).when(Command::Schedule(Box::new(again))).then_repeated();
+    given([scheduled_event()]).when(Command::Schedule(Box::new(again))).then_repeated();
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_digest_depends_on_the_opening_the_command_and_its_fields() {
     }
     let seats: Vec<SeatId> = seats(&["A1"]);
     assert_eq!(hold(1, ANN, &["A1"]).digest(&other), {
-        let showing = showing_id(EVENING);
+        let showing = showing_id(EVENING_SHOWING);
         Command::Hold {
             hold: hold_id(1),
             ticket: ANN,
@@ -131,7 +131,7 @@ fn resource_commands_supply_their_ids_and_updates_need_an_idempotency_key() {
     assert_eq!(id(&hold(1, ANN, &["A1"])), Some(hold_id(1).0));
     assert_eq!(id(&extend(1, ANN, 2)), Some(extension_id(2).0));
     assert_eq!(id(&confirm(3, 1, "p-1")), Some(booking_id(3).0));
-    assert_eq!(id(&admit(4, 1)), Some(admission_id(4).0));
+    assert_eq!(id(&admit_manually_command(4, 1)), Some(admission_id(4).0));
     for command in [
         Command::Pause,
         Command::Resume,
@@ -161,16 +161,16 @@ fn a_timer_id_depends_on_the_opening_the_command_and_the_due_time() {
 
 #[test]
 fn an_unknown_visitor_is_not_treated_as_the_owner_of_a_command_id() {
-    let mut open = given(open());
+    let mut open = given(open_events());
     open.execute(Command::Pause);
-    let stranger = Actor::Visitor(visitor(99));
+    let stranger = Actor::Visitor(visitor_ticket(99));
     let command = change_policy(serde_json::json!({"capacity": 3}));
     open.when_by(stranger, command).then_refused(Refusal::IdInUse);
 }
 
 #[test]
 fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
-    let mut inside = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"])).at(at(3));
+    let mut inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"])).at(at(3));
     for (timer, due) in
         [(Command::ExpireHolds, at(302)), (Command::EndVisits, at(601)), (Command::CloseOnTime, at(36_000))]
     {
@@ -178,7 +178,7 @@ fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
         inside.execute(Command::Hold {
             hold,
             ticket: BEN,
-            showing: showing_id(EVENING),
+            showing: showing_id(EVENING_SHOWING),
             seats: seats(&["B1"]),
             wheelchair: false,
             ticket_types: Default::default(),
@@ -190,7 +190,7 @@ fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
     {
         inside.now = due;
         let id = timer.timer_id(&opening_id(), due).0.as_u128();
-        inside.when_with_id(id, timer.clone()).event();
+        inside.when_with_id(id, timer.clone()).then_accepted();
         inside.execute(timer);
     }
 }
@@ -198,14 +198,14 @@ fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
 #[test]
 fn using_another_visitors_derived_id_does_not_block_their_command() {
     let mut queue = given(ann_and_ben_inside())
-        .and(held(at(2), 1, ANN, &["A1"]))
-        .and(booked(at(3), 1, ANN, &["A1"]).into())
-        .and(admitted(at(4), &[(CAT, 3)]));
+        .and(held_event(at(2), 1, ANN, &["A1"]))
+        .and(booked_event(at(3), 1, ANN, &["A1"]).into())
+        .and(admitted_event(at(4), &[(CAT, 3)]));
     for command in [
         Command::Enter { ticket: CAT },
         Command::LeaveWindow { ticket: CAT },
         Command::Leave { ticket: DAN },
-        Command::Join { ticket: visitor(5) },
+        Command::Join { ticket: visitor_ticket(5) },
         cancel(1),
     ] {
         let taken = command.own_id(&command.digest(&opening_id())).unwrap();
@@ -214,7 +214,7 @@ fn using_another_visitors_derived_id_does_not_block_their_command() {
         queue.execute(Command::Hold {
             hold,
             ticket: BEN,
-            showing: showing_id(EVENING),
+            showing: showing_id(EVENING_SHOWING),
             seats,
             wheelchair: false,
             ticket_types: Default::default(),

@@ -43,11 +43,11 @@ use super::{
 
 /// The moment `seconds` after the opening opens.
 fn at(seconds: i64) -> Timestamp {
-    ms(seconds * 1_000)
+    at_ms(seconds * 1_000)
 }
 
 /// The moment `ms` milliseconds after the opening opens.
-fn ms(ms: i64) -> Timestamp {
+fn at_ms(ms: i64) -> Timestamp {
     Timestamp(OPENS_AT.0 + ms)
 }
 
@@ -59,12 +59,12 @@ fn opening_id() -> OpeningId {
 struct Scenario {
     opening: Opening,
     now: Timestamp,
-    folded: u128,
+    applied_event_count: u128,
 }
 
 /// Builds an opening from `events`, and sets the clock to the last event's time.
 fn given(events: impl IntoIterator<Item = Event>) -> Scenario {
-    let nothing = Scenario { opening: Opening::default(), now: at(-3_600), folded: 0 };
+    let nothing = Scenario { opening: Opening::default(), now: at(-3_600), applied_event_count: 0 };
     events.into_iter().fold(nothing, Scenario::and)
 }
 
@@ -76,7 +76,7 @@ impl Scenario {
     }
 
     fn apply_event(&mut self, event: Event) {
-        self.folded += 1;
+        self.applied_event_count += 1;
         self.now = self.now.max(event.at());
         let fact = match command_for_event(&event) {
             Some(command) => {
@@ -91,7 +91,7 @@ impl Scenario {
                 }
             }
             None => EventEnvelope {
-                command_id: CommandId(Uuid::from_u128(self.folded << 64)),
+                command_id: CommandId(Uuid::from_u128(self.applied_event_count << 64)),
                 digest: Hash::default(),
                 event: event.into(),
                 numbering: None,
@@ -131,7 +131,7 @@ impl Scenario {
 
     fn decide(&self, request: Request) -> Outcome {
         let decided = self.opening.decide(&request);
-        Outcome { request, decided }
+        Outcome { request, decision: decided }
     }
 
     fn request(&self, actor: Actor, command: Command) -> Request {
@@ -150,7 +150,7 @@ impl Scenario {
 
     #[track_caller]
     fn execute_as(&mut self, actor: Actor, command: Command) -> Event {
-        let Outcome { request, decided } = self.when_by(actor, command);
+        let Outcome { request, decision: decided } = self.when_by(actor, command);
         match decided {
             Ok(Decision::Accepted(event)) => {
                 let by_visitor = matches!(request.actor, Actor::Visitor(_));
@@ -177,7 +177,7 @@ impl Scenario {
                 DueTimer::Decide(command) => command,
                 DueTimer::Random(command) => command(u32::MAX / 2),
                 DueTimer::Hash(job) => {
-                    let seed = job.needs_seed().map(|_| fixtures::SEED);
+                    let seed = job.needs_seed().map(|_| fixtures::DRAW_SEED);
                     job.run(seed)
                 }
             };
@@ -188,11 +188,14 @@ impl Scenario {
     }
 
     /// A ticket's current state and number.
-    fn ticket(&self, ticket: usher_events::ids::Ticket) -> (usher_events::event::TicketState, Option<u32>) {
+    fn state_and_number(
+        &self,
+        ticket: usher_events::ids::Ticket,
+    ) -> (usher_events::event::TicketState, Option<u32>) {
         self.opening.queue().ticket(&ticket).unwrap()
     }
 
-    fn resource(&self, command: &Command) -> CommandResult {
+    fn command_result(&self, command: &Command) -> CommandResult {
         self.opening.resource(command)
     }
 }
@@ -200,24 +203,24 @@ impl Scenario {
 /// A request with its decision, for assertions.
 struct Outcome {
     request: Request,
-    decided: Result<Decision, Refusal>,
+    decision: Result<Decision, Refusal>,
 }
 
 impl Outcome {
     #[track_caller]
     fn then(self, event: impl Into<Event>) {
-        assert_eq!(self.decided, Ok(Decision::Accepted(event.into())), "{:?}", self.request.command);
+        assert_eq!(self.decision, Ok(Decision::Accepted(event.into())), "{:?}", self.request.command);
     }
 
     #[track_caller]
     fn then_refused(self, refusal: Refusal) {
-        assert_eq!(self.decided, Err(refusal), "{:?}", self.request.command);
+        assert_eq!(self.decision, Err(refusal), "{:?}", self.request.command);
     }
 
     /// Asserts that the command was refused as invalid in the field `expected`.
     #[track_caller]
     fn then_invalid(self, expected: &str) {
-        match self.decided {
+        match self.decision {
             Err(Refusal::Invalid { field, .. }) => assert_eq!(field, expected),
             other => panic!("{:?} led to {other:?}", self.request.command),
         }
@@ -225,18 +228,18 @@ impl Outcome {
 
     #[track_caller]
     fn then_repeated(self) {
-        assert_eq!(self.decided, Ok(Decision::Repeated), "{:?}", self.request.command);
+        assert_eq!(self.decision, Ok(Decision::Repeated), "{:?}", self.request.command);
     }
 
     #[track_caller]
     fn then_already_applied(self) {
-        assert_eq!(self.decided, Ok(Decision::Already), "{:?}", self.request.command);
+        assert_eq!(self.decision, Ok(Decision::Already), "{:?}", self.request.command);
     }
 
     /// Asserts that the command was accepted, and returns its event.
     #[track_caller]
-    fn event(self) -> Event {
-        match self.decided {
+    fn then_accepted(self) -> Event {
+        match self.decision {
             Ok(Decision::Accepted(event)) => event,
             other => panic!("{:?} led to {other:?}", self.request.command),
         }

@@ -9,15 +9,15 @@ use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
 use crate::{Command, Joiner, ShowingPatch};
 
-const KIM: Hash = Hash([0x6b; 32]);
+const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
 
 fn join_as_kim(ticket: Ticket, groups: &[&str]) -> Command {
     let groups = Some(groups.iter().map(ToString::to_string).collect());
-    Command::JoinWith { ticket, joiner: Joiner { groups, ..Joiner::person(KIM) } }
+    Command::JoinWith { ticket, joiner: Joiner { groups, ..Joiner::person(KIM_SUBJECT) } }
 }
 
 /// Members may book two seats. From `at(100)` anyone may book three.
-fn presale() -> Policy {
+fn presale_policy() -> Policy {
     let general = Phase { starts_at: at(100), join: Join::Anyone, groups: Vec::new(), max_seats: Some(3) };
     let groups = vec!["members".to_owned()];
     Policy { join: Join::Claim, groups, max_seats: 2, phases: vec![general], rejoin: true, ..policy() }
@@ -31,19 +31,19 @@ fn join_and_enter(sale: &mut Scenario, ticket: Ticket) {
 }
 
 /// Kim has booked two seats with Ann's ticket.
-fn kim_booked(policy: Policy) -> Scenario {
-    let mut sale = given(open_with(policy));
+fn scenario_where_kim_booked(policy: Policy) -> Scenario {
+    let mut sale = given(open_events_with_policy(policy));
     join_and_enter(&mut sale, ANN);
     sale.execute(hold(1, ANN, &["A1", "A2"]));
     sale.execute(confirm(1, 1, "p-1"));
     sale
 }
 
-const ALREADY_SERVED: Refusal = Refusal::AlreadyServed { state: TicketState::Done };
+const ALREADY_SERVED_REFUSAL: Refusal = Refusal::AlreadyServed { state: TicketState::Done };
 
 #[test]
 fn a_presale_is_for_its_groups_until_the_next_phase_starts() {
-    let sale = given(open_with(presale()));
+    let sale = given(open_events_with_policy(presale_policy()));
     sale.when(join_as_kim(ANN, &["press"])).then_refused(Refusal::NotInGroup { retry_at: Some(at(100)) });
     sale.when(Command::Join { ticket: BEN }).then_refused(Refusal::ClaimNeeded);
     assert_eq!(sale.opening.next_due(at(0)), Some(at(100)));
@@ -51,13 +51,13 @@ fn a_presale_is_for_its_groups_until_the_next_phase_starts() {
     let changed = ["groups", "join", "max_seats", "phases"].map(ToOwned::to_owned).into();
     let policy = Policy { max_seats: 3, rejoin: true, ..policy() };
     assert_eq!(general.run_due_timers(), [PolicyChanged { at: at(100), policy, changed }.into()]);
-    general.when(join_as_kim(ANN, &[])).event();
+    general.when(join_as_kim(ANN, &[])).then_accepted();
 }
 
 #[test]
 fn a_persons_seat_limit_applies_across_phases() {
-    let sale = kim_booked(presale());
-    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED);
+    let sale = scenario_where_kim_booked(presale_policy());
+    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED_REFUSAL);
     let mut general = sale.at(at(100));
     general.run_due_timers();
     join_and_enter(&mut general, BEN);
@@ -71,26 +71,26 @@ fn a_persons_seat_limit_applies_across_phases() {
 
 #[test]
 fn a_person_is_still_known_after_the_opening_stops_requiring_claims() {
-    let mut sale = kim_booked(Policy { join: Join::Claim, ..policy() });
+    let mut sale = scenario_where_kim_booked(Policy { join: Join::Claim, ..policy() });
     sale.execute(change_policy(json!({"join": "anyone"})));
-    sale.when(join_as_kim(BEN, &[])).then_refused(ALREADY_SERVED);
+    sale.when(join_as_kim(BEN, &[])).then_refused(ALREADY_SERVED_REFUSAL);
 }
 
 #[test]
 fn a_customer_who_cancelled_joins_again_at_the_back_only_if_the_policy_allows_it() {
-    let mut sale = kim_booked(Policy { rejoin: false, ..presale() });
+    let mut sale = scenario_where_kim_booked(Policy { rejoin: false, ..presale_policy() });
     sale.execute(cancel(1));
-    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED);
+    sale.when(join_as_kim(BEN, &["members"])).then_refused(ALREADY_SERVED_REFUSAL);
     sale.execute(change_policy(json!({"rejoin": true})));
     sale.execute(join_as_kim(BEN, &["members"]));
-    assert_eq!(sale.ticket(BEN), (TicketState::Waiting, Some(2)));
+    assert_eq!(sale.state_and_number(BEN), (TicketState::Waiting, Some(2)));
 }
 
 #[test]
 fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
-    let mut sale = kim_booked(Policy { join: Join::Claim, ..policy() });
+    let mut sale = scenario_where_kim_booked(Policy { join: Join::Claim, ..policy() });
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    sale.execute(Command::ChangeShowing { showing: showing_id(EVENING), patch });
+    sale.execute(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch });
     sale.run_due_timers();
     join_and_enter(&mut sale, BEN);
     let (showing, seats, ticket_types) = (showing_id("matinee"), seats(&["A1"]), [].into());
@@ -103,7 +103,7 @@ fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
         ticket_types,
     });
     sale.execute(confirm(2, 2, "p-2"));
-    sale.when(join_as_kim(CAT, &[])).then_refused(ALREADY_SERVED);
+    sale.when(join_as_kim(CAT, &[])).then_refused(ALREADY_SERVED_REFUSAL);
 }
 
 #[test]
@@ -115,6 +115,6 @@ fn phases_are_in_the_future_and_in_order_and_groups_need_claims() {
         (json!({"groups": ["members"]}), "policy.groups"),
         (json!({"max_per_source_after_draw": 5}), "policy.max_per_source_after_draw"),
     ] {
-        given(open()).when(change_policy(patch)).then_invalid(field);
+        given(open_events()).when(change_policy(patch)).then_invalid(field);
     }
 }

@@ -6,14 +6,14 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 use super::fixtures::*;
-use super::{Scenario, at, given, ms};
+use super::{Scenario, at, at_ms, given};
 
 /// An opening with 3,000 queued visitors and capacity for all of them.
 fn long_queue(per_minute: Option<u32>) -> Scenario {
     let policy = Policy { capacity: 1_000_000, admissions_per_minute: per_minute, ..policy() };
-    let mut queue = given(open_with(policy));
+    let mut queue = given(open_events_with_policy(policy));
     for number in 1..=3_000 {
-        queue.apply_event(joined(visitor(number), number));
+        queue.apply_event(joined_event(visitor_ticket(number), number));
     }
     queue
 }
@@ -41,7 +41,7 @@ fn a_slow_rate_admits_one_at_a_time_evenly_spread() {
 #[test]
 fn a_fast_rate_admits_in_batches_a_tenth_of_a_second_apart() {
     let expected = [(0, 1), (100, 10), (200, 10), (300, 10), (400, 10)];
-    assert_eq!(run_admissions_until(&mut long_queue(Some(6_000)), ms(400)), expected);
+    assert_eq!(run_admissions_until(&mut long_queue(Some(6_000)), at_ms(400)), expected);
 }
 
 #[test]
@@ -64,8 +64,8 @@ fn admissions_over_a_minute_match_the_rate() {
 fn a_timer_that_fires_late_catches_up_but_never_more_than_a_second() {
     let mut queue = long_queue(Some(600));
     run_admissions_until(&mut queue, at(1));
-    queue.now = ms(1_450);
-    let late = run_admissions_until(&mut queue, ms(1_450));
+    queue.now = at_ms(1_450);
+    let late = run_admissions_until(&mut queue, at_ms(1_450));
     assert_eq!(late, [(1_450, 4)], "those of 1.1, 1.2, 1.3 and 1.4 s");
     queue.now = at(60);
     assert_eq!(run_admissions_until(&mut queue, at(60)), [(60_000, 10)]);
@@ -75,12 +75,12 @@ fn a_timer_that_fires_late_catches_up_but_never_more_than_a_second() {
 fn resuming_after_a_pause_causes_no_admission_burst() {
     let mut queue = long_queue(Some(600));
     run_admissions_until(&mut queue, at(1));
-    queue.apply_event(paused(ms(1_050)));
-    queue.apply_event(resumed(at(30)));
-    assert_eq!(run_admissions_until(&mut queue, ms(30_200)), [(30_000, 1), (30_100, 1), (30_200, 1)]);
-    queue.apply_event(paused(at(31)));
-    queue.apply_event(drained(at(60)));
-    assert_eq!(run_admissions_until(&mut queue, ms(60_100)), [(60_000, 1), (60_100, 1)]);
+    queue.apply_event(paused_event(at_ms(1_050)));
+    queue.apply_event(resumed_event(at(30)));
+    assert_eq!(run_admissions_until(&mut queue, at_ms(30_200)), [(30_000, 1), (30_100, 1), (30_200, 1)]);
+    queue.apply_event(paused_event(at(31)));
+    queue.apply_event(drained_event(at(60)));
+    assert_eq!(run_admissions_until(&mut queue, at_ms(60_100)), [(60_000, 1), (60_100, 1)]);
 }
 
 #[test]
@@ -94,12 +94,12 @@ fn a_faster_admission_rate_takes_effect_immediately() {
 
 #[test]
 fn a_visitor_who_joins_an_idle_opening_is_admitted_immediately() {
-    let mut idle = given(open()).and(joined(ANN, 1));
+    let mut idle = given(open_events()).and(joined_event(ANN, 1));
     idle.run_due_timers();
     let later = idle.and(
-        VisitorJoined { at: ms(5_001), ticket: BEN, number: Some(2), subject: None, source: None }.into(),
+        VisitorJoined { at: at_ms(5_001), ticket: BEN, number: Some(2), subject: None, source: None }.into(),
     );
-    assert!(later.opening.due(ms(5_001)).is_some());
+    assert!(later.opening.due(at_ms(5_001)).is_some());
 }
 
 proptest! {

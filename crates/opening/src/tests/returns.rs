@@ -5,13 +5,13 @@ use usher_events::event::*;
 use usher_events::policy::Policy;
 
 use super::fixtures::*;
-use super::{Refusal, Scenario, at, given, ms};
+use super::{Refusal, Scenario, at, at_ms, given};
 use crate::{Command, Schedule};
 
 const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 
 /// One hall. Ann holds these seats, Ben is inside until `at(601)`, and Cat and Dan wait.
-fn ann_holds(names: &[&str]) -> Scenario {
+fn scenario_where_ann_holds(names: &[&str]) -> Scenario {
     let policy = Policy {
         max_seats: 7,
         only_while_seats_last: true,
@@ -19,18 +19,26 @@ fn ann_holds(names: &[&str]) -> Scenario {
         waitlist_enter_within_s: Some(1_800),
         ..policy()
     };
-    let mut events = open_as(Schedule { policy, showings: vec![showing(EVENING)], ..schedule() });
-    events.extend([joined(ANN, 1), joined(BEN, 2), joined(CAT, 3), joined(DAN, 4)]);
-    events.extend([admitted(at(1), &[(ANN, 1), (BEN, 2)]), entered(ANN, at(1)), entered(BEN, at(1))]);
-    given(events).and(held(at(2), 1, ANN, names))
+    let mut events = open_events_with_schedule(Schedule {
+        policy,
+        showings: vec![showing(EVENING_SHOWING)],
+        ..schedule()
+    });
+    events.extend([joined_event(ANN, 1), joined_event(BEN, 2), joined_event(CAT, 3), joined_event(DAN, 4)]);
+    events.extend([
+        admitted_event(at(1), &[(ANN, 1), (BEN, 2)]),
+        entered_event(ANN, at(1)),
+        entered_event(BEN, at(1)),
+    ]);
+    given(events).and(held_event(at(2), 1, ANN, names))
 }
 
-fn sold_out() -> Scenario {
-    ann_holds(&ALL_SEATS).and(booked(at(3), 1, ANN, &ALL_SEATS).into())
+fn sold_out_scenario() -> Scenario {
+    scenario_where_ann_holds(&ALL_SEATS).and(booked_event(at(3), 1, ANN, &ALL_SEATS).into())
 }
 
 /// Runs the due timers. Returns how many seats they withheld, and until when in milliseconds.
-fn withheld(given: &mut Scenario) -> Option<(usize, i64)> {
+fn run_withholding_timers(given: &mut Scenario) -> Option<(usize, i64)> {
     given.run_due_timers().into_iter().find_map(|event| match event {
         Event::SeatsBlocked(event) => Some((event.seats.len(), event.until?.ms_since(at(0)))),
         _ => None,
@@ -39,21 +47,21 @@ fn withheld(given: &mut Scenario) -> Option<(usize, i64)> {
 
 #[test]
 fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
-    let mut sale = sold_out();
+    let mut sale = sold_out_scenario();
     sale.execute(cancel_seat(1, "A1"));
     let [soonest, latest] =
-        [0, u32::MAX].map(|random| match sale.when(Command::WithholdSeats { random }).event() {
+        [0, u32::MAX].map(|random| match sale.when(Command::WithholdSeats { random }).then_accepted() {
             Event::SeatsBlocked(event) => event.until.unwrap(),
             other => panic!("{other:?}"),
         });
-    assert_eq!((soonest, latest), (ms(601_001), at(701)), "after Ben's visit");
-    assert_eq!(withheld(&mut sale), Some((1, 651_000)));
-    assert!(matches!(sale.when(hold(2, BEN, &["A1"])).decided, Err(Refusal::SeatsTaken { .. })));
+    assert_eq!((soonest, latest), (at_ms(601_001), at(701)), "after Ben's visit");
+    assert_eq!(run_withholding_timers(&mut sale), Some((1, 651_000)));
+    assert!(matches!(sale.when(hold(2, BEN, &["A1"])).decision, Err(Refusal::SeatsTaken { .. })));
     let mut sale = sale.at(at(650));
     assert!(matches!(sale.run_due_timers()[..], [Event::VisitsEnded(_)]));
     let back = sale.at(at(651)).run_due_timers();
     assert!(matches!(back[0], Event::SeatsUnblocked(_)));
-    assert_eq!(back[1..], [admitted(at(651), &[(CAT, 3)])]);
+    assert_eq!(back[1..], [admitted_event(at(651), &[(CAT, 3)])]);
 }
 
 #[test]
@@ -61,62 +69,66 @@ fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
     for (given_up, count) in
         [(release(1, ANN), 7), (swap(1, ANN, &ALL_SEATS[..5]), 2), (Command::Leave { ticket: ANN }, 7)]
     {
-        let mut sale = ann_holds(&ALL_SEATS);
+        let mut sale = scenario_where_ann_holds(&ALL_SEATS);
         sale.execute(given_up);
-        assert_eq!(withheld(&mut sale), Some((count, 651_000)));
+        assert_eq!(run_withholding_timers(&mut sale), Some((count, 651_000)));
     }
-    assert_eq!(withheld(&mut ann_holds(&ALL_SEATS).at(at(302))), Some((7, 651_000)), "expired");
-    let mut one_left = ann_holds(&ALL_SEATS[..6]);
+    assert_eq!(
+        run_withholding_timers(&mut scenario_where_ann_holds(&ALL_SEATS).at(at(302))),
+        Some((7, 651_000)),
+        "expired"
+    );
+    let mut one_left = scenario_where_ann_holds(&ALL_SEATS[..6]);
     one_left.execute(release(1, ANN));
-    assert_eq!(withheld(&mut one_left), None);
+    assert_eq!(run_withholding_timers(&mut one_left), None);
 }
 
 #[test]
 fn no_seats_are_withheld_if_the_policy_is_off_or_the_showing_is_cancelled() {
     let cancelled = crate::ShowingPatch { cancelled: Some(true), ..Default::default() };
-    let mut called_off = sold_out();
-    called_off.execute(Command::ChangeShowing { showing: showing_id(EVENING), patch: cancelled });
-    assert_eq!(withheld(&mut called_off), None);
-    let mut plain = sold_out();
+    let mut called_off = sold_out_scenario();
+    called_off.execute(Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch: cancelled });
+    assert_eq!(run_withholding_timers(&mut called_off), None);
+    let mut plain = sold_out_scenario();
     plain.execute(change_policy(json!({"return_within_s": null})));
     plain.execute(cancel(1));
-    assert_eq!(withheld(&mut plain), None);
+    assert_eq!(run_withholding_timers(&mut plain), None);
 }
 
 #[test]
 fn withheld_seats_come_back_for_the_box_office_after_the_close() {
-    let mut sale = sold_out();
+    let mut sale = sold_out_scenario();
     sale.execute(cancel(1));
     sale.run_due_timers();
-    let over = sale.and(closed(at(10))).at(at(651)).run_due_timers();
+    let over = sale.and(closed_event(at(10))).at(at(651)).run_due_timers();
     assert!(matches!(over[..], [Event::SeatsUnblocked(_), Event::VisitsEnded(_)]), "{over:?}");
 }
 
 #[test]
 fn returned_seats_that_staff_block_stay_blocked() {
-    let (mut sale, reason) = (sold_out(), "broken".to_owned());
+    let (mut sale, reason) = (sold_out_scenario(), "broken".to_owned());
     let seat = seats(&["A1"]).pop();
     sale.execute(Command::CancelAndBlock { booking: booking_id(1), seat, reason: reason.clone() });
-    assert_eq!(withheld(&mut sale), None);
+    assert_eq!(run_withholding_timers(&mut sale), None);
     sale.execute(cancel_seat(1, "A2"));
     sale.run_due_timers();
-    sale.execute(Command::BlockSeats { showing: showing_id(EVENING), seats: seats(&["A2"]), reason });
+    sale.execute(Command::BlockSeats { showing: showing_id(EVENING_SHOWING), seats: seats(&["A2"]), reason });
     assert!(matches!(sale.at(at(900)).run_due_timers()[..], [Event::VisitsEnded(_)]));
 }
 
 #[test]
 fn a_visitor_on_the_waitlist_never_goes_away_and_has_longer_to_enter() {
-    let mut sale = sold_out();
+    let mut sale = sold_out_scenario();
     sale.execute(Command::JoinWaitlist { ticket: CAT });
     sale.when(Command::JoinWaitlist { ticket: CAT }).then_repeated();
-    sale.when(Command::GoAway { indexes: vec![2, 3] }).then(went_away(at(3), &[DAN]));
+    sale.when(Command::GoAway { indexes: vec![2, 3] }).then(went_away_event(at(3), &[DAN]));
     sale.execute(Command::Leave { ticket: BEN });
     sale.execute(cancel(1));
     sale.run_due_timers();
     let mut sale = sale.at(at(100));
     let Some(Event::VisitorsAdmitted(first)) = sale.run_due_timers().pop() else { panic!("Cat is next") };
     assert_eq!((first.admitted.len(), first.waitlist, first.enter_by), (1, true, at(1_900)));
-    assert_eq!(sale.at(at(101)).run_due_timers(), [admitted(at(101), &[(DAN, 4)])]);
+    assert_eq!(sale.at(at(101)).run_due_timers(), [admitted_event(at(101), &[(DAN, 4)])]);
 }
 
 #[test]
@@ -124,18 +136,22 @@ fn only_waiting_visitors_can_join_the_waitlist_and_only_when_sold_out() {
     let refused = |given: Scenario, ticket, reason| {
         given.when(Command::JoinWaitlist { ticket }).then_refused(Refusal::NoWaitlist { reason });
     };
-    refused(ann_holds(&ALL_SEATS[..2]), CAT, "seats-left");
-    refused(sold_out(), BEN, "not-waiting");
+    refused(scenario_where_ann_holds(&ALL_SEATS[..2]), CAT, "seats-left");
+    refused(sold_out_scenario(), BEN, "not-waiting");
     refused(given(four_queued()), CAT, "off");
-    given(open()).when(change_policy(json!({"return_within_s": 60}))).then_invalid("policy.return_within_s");
+    given(open_events())
+        .when(change_policy(json!({"return_within_s": 60})))
+        .then_invalid("policy.return_within_s");
 }
 
 #[test]
 fn a_partner_cannot_extend_a_hold_and_swap_to_a_seat_that_returns_after_their_visit() {
-    let mut sale = ann_holds(&ALL_SEATS[..6]).and(booked(at(3), 1, ANN, &ALL_SEATS[..6]).into()).at(at(300));
+    let mut sale = scenario_where_ann_holds(&ALL_SEATS[..6])
+        .and(booked_event(at(3), 1, ANN, &ALL_SEATS[..6]).into())
+        .at(at(300));
     sale.execute(hold(2, BEN, &["B3"]));
     sale.execute(cancel_seat(1, "A1"));
-    assert_eq!(withheld(&mut sale), Some((1, 651_000)));
+    assert_eq!(run_withholding_timers(&mut sale), Some((1, 651_000)));
     sale.execute(extend(2, BEN, 1));
     let mut back = sale.at(at(651));
     back.run_due_timers();

@@ -10,7 +10,7 @@ use super::fixtures::*;
 use super::{CommandResult, Refusal, Scenario, at, given};
 use crate::{Command, Schedule};
 
-fn unscheduled() -> Scenario {
+fn unscheduled_opening() -> Scenario {
     given([])
 }
 
@@ -22,7 +22,7 @@ fn schedule_command(change: impl FnOnce(&mut Schedule)) -> Command {
 
 #[test]
 fn scheduling_records_every_field_of_the_request() {
-    unscheduled().when(schedule_command(|_| {})).then(scheduled());
+    unscheduled_opening().when(schedule_command(|_| {})).then(scheduled_event());
 }
 
 #[test]
@@ -34,14 +34,14 @@ fn commands_to_an_unscheduled_opening_are_refused() {
         confirm(1, 1, "p-1"),
         Command::AdmitNext,
     ] {
-        unscheduled().when(command).then_refused(Refusal::UnknownOpening);
+        unscheduled_opening().when(command).then_refused(Refusal::UnknownOpening);
     }
 }
 
 #[test]
 fn a_beacon_round_between_open_and_close_is_accepted() {
     let request = Schedule { beacon: Some(beacon_at(3)), ..schedule() };
-    match unscheduled().when(Command::Schedule(Box::new(request))).event() {
+    match unscheduled_opening().when(Command::Schedule(Box::new(request))).then_accepted() {
         Event::OpeningScheduled(event) => assert_eq!(event.beacon, Some(beacon_at(3))),
         other => panic!("{other:?}"),
     }
@@ -50,7 +50,7 @@ fn a_beacon_round_between_open_and_close_is_accepted() {
 #[test]
 fn an_invalid_schedule_is_refused_with_the_field() {
     let refused = |field: &str, change: fn(&mut Schedule)| {
-        unscheduled().when(schedule_command(change)).then_invalid(field);
+        unscheduled_opening().when(schedule_command(change)).then_invalid(field);
     };
     refused("title", |request| request.title = " ".to_owned());
     refused("title", |request| request.title = "x".repeat(2_001));
@@ -82,7 +82,7 @@ fn an_invalid_schedule_is_refused_with_the_field() {
         plan.details.blocked.insert(seats(&["Z9"]).remove(0), "gone".to_owned());
     });
     refused("showings[1].plan", |request| request.showings[1].plan = plan_name("roof"));
-    refused("showings[1].showing", |request| request.showings[1].showing = showing_id(EVENING));
+    refused("showings[1].showing", |request| request.showings[1].showing = showing_id(EVENING_SHOWING));
     refused("showings[0].title", |request| request.showings[0].title = String::new());
 }
 
@@ -93,7 +93,7 @@ fn an_opening_may_have_no_showings_and_open_immediately() {
         request.showings.clear();
         request.opens_at = at(-3_600);
     });
-    unscheduled().when(command).event();
+    unscheduled_opening().when(command).then_accepted();
 }
 
 // --- rescheduling -----------------------------------------------------------
@@ -109,7 +109,7 @@ fn reschedule_to(opens_at: Option<Timestamp>, closes_at: Option<Timestamp>) -> C
     }
 }
 
-fn as_scheduled(now: Timestamp) -> OpeningRescheduled {
+fn unchanged_reschedule_event(now: Timestamp) -> OpeningRescheduled {
     let Schedule { title, opens_at, drains_at, closes_at, .. } = schedule();
     OpeningRescheduled {
         titles: Default::default(),
@@ -124,8 +124,8 @@ fn as_scheduled(now: Timestamp) -> OpeningRescheduled {
 
 #[test]
 fn rescheduling_keeps_omitted_fields() {
-    let lobby = given([scheduled()]);
-    let event = OpeningRescheduled { opens_at: at(60), ..as_scheduled(at(-3_600)) };
+    let lobby = given([scheduled_event()]);
+    let event = OpeningRescheduled { opens_at: at(60), ..unchanged_reschedule_event(at(-3_600)) };
     lobby.when(reschedule_to(Some(at(60)), None)).then(event);
     let title = Some("Second night".to_owned());
     let command = Command::Reschedule {
@@ -139,7 +139,7 @@ fn rescheduling_keeps_omitted_fields() {
     let event = OpeningRescheduled {
         title: "Second night".to_owned(),
         drains_at: Some(at(50)),
-        ..as_scheduled(at(-3_600))
+        ..unchanged_reschedule_event(at(-3_600))
     };
     lobby.when(command).then(event.clone());
     let drains = lobby.and(event.into());
@@ -151,7 +151,7 @@ fn rescheduling_keeps_omitted_fields() {
         closes_at: None,
         poster: None,
     };
-    let Event::OpeningRescheduled(without) = drains.when(command).event() else {
+    let Event::OpeningRescheduled(without) = drains.when(command).then_accepted() else {
         panic!("taking the drain away reschedules");
     };
     assert_eq!(without.drains_at, None);
@@ -159,30 +159,30 @@ fn rescheduling_keeps_omitted_fields() {
 
 #[test]
 fn rescheduling_to_the_same_times_is_a_no_op() {
-    given([scheduled()]).when(reschedule_to(Some(OPENS_AT), None)).then_already_applied();
+    given([scheduled_event()]).when(reschedule_to(Some(OPENS_AT), None)).then_already_applied();
 }
 
 #[test]
 fn the_time_of_opening_is_fixed_once_the_lobby_is_closed() {
-    let drawing = given([scheduled(), lobby_closed(&[])]);
+    let drawing = given([scheduled_event(), lobby_closed_event(&[])]);
     drawing.when(reschedule_to(Some(at(60)), None)).then_refused(Refusal::LobbyClosed);
-    drawing.when(reschedule_to(Some(OPENS_AT), Some(at(40_000)))).event();
+    drawing.when(reschedule_to(Some(OPENS_AT), Some(at(40_000)))).then_accepted();
 }
 
 #[test]
 fn rescheduling_to_invalid_times_is_refused() {
-    given([scheduled()]).when(reschedule_to(None, Some(at(-60)))).then_invalid("closes_at");
-    given(open()).at(at(500)).when(reschedule_to(None, Some(at(400)))).then_invalid("closes_at");
-    let waiting = given([scheduled_as(Schedule { beacon: Some(beacon_at(60)), ..schedule() })]);
+    given([scheduled_event()]).when(reschedule_to(None, Some(at(-60)))).then_invalid("closes_at");
+    given(open_events()).at(at(500)).when(reschedule_to(None, Some(at(400)))).then_invalid("closes_at");
+    let waiting = given([scheduled_event_from(Schedule { beacon: Some(beacon_at(60)), ..schedule() })]);
     waiting.when(reschedule_to(Some(at(60)), None)).then_invalid("opens_at");
     waiting.when(reschedule_to(None, Some(at(60)))).then_invalid("closes_at");
-    waiting.when(reschedule_to(Some(at(59)), Some(at(61)))).event();
+    waiting.when(reschedule_to(Some(at(59)), Some(at(61)))).then_accepted();
 }
 
 #[test]
 fn a_rescheduled_lobby_closes_at_the_new_time() {
-    let later = OpeningRescheduled { opens_at: at(60), ..as_scheduled(at(-60)) };
-    let lobby = given([scheduled(), later.into()]);
+    let later = OpeningRescheduled { opens_at: at(60), ..unchanged_reschedule_event(at(-60)) };
+    let lobby = given([scheduled_event(), later.into()]);
     assert_eq!(lobby.opening.next_due(lobby.now), Some(at(60)));
 }
 
@@ -191,7 +191,7 @@ fn a_rescheduled_lobby_closes_at_the_new_time() {
 #[test]
 fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
     let mut inside = given(ann_inside());
-    let (name, plan) = (plan_name("roof"), hall());
+    let (name, plan) = (plan_name("roof"), hall_plan());
     inside.when(Command::AddPlan { name: name.clone(), plan: Box::new(plan.clone()) }).then(PlanAdded {
         at: at(1),
         name: name.clone(),
@@ -213,27 +213,27 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
             wheelchair: false,
             ticket_types: Default::default(),
         })
-        .event();
-    inside.when(Command::Pause).event();
+        .then_accepted();
+    inside.when(Command::Pause).then_accepted();
 }
 
 #[test]
 fn a_plan_or_showing_is_added_once() {
-    let mut open = given(open());
-    let add = || Command::AddPlan { name: plan_name("roof"), plan: Box::new(hall()) };
+    let mut open = given(open_events());
+    let add = || Command::AddPlan { name: plan_name("roof"), plan: Box::new(hall_plan()) };
     open.execute(add());
     open.when(add()).then_repeated();
     let Command::AddPlan { name, mut plan } = add() else { panic!("a plan is added") };
     plan.seating.name = "Another".to_owned();
     open.when(Command::AddPlan { name, plan }).then_refused(Refusal::IdReused);
-    let other = Showing { title: "Another".to_owned(), ..showing(EVENING) };
+    let other = Showing { title: "Another".to_owned(), ..showing(EVENING_SHOWING) };
     open.when(Command::AddShowing { showing: other }).then_refused(Refusal::IdReused);
 }
 
 #[test]
 fn an_invalid_plan_or_showing_is_refused() {
-    let open = given(open());
-    let mut plan = hall();
+    let open = given(open_events());
+    let mut plan = hall_plan();
     plan.seating.zones.clear();
     open.when(Command::AddPlan { name: plan_name("roof"), plan: Box::new(plan) })
         .then_invalid("seating.zones");
@@ -242,14 +242,14 @@ fn an_invalid_plan_or_showing_is_refused() {
     for (named, is_known) in [("Asia/Seoul", true), ("Mars/Olympus", false), ("KST", false), ("", false)] {
         let there = Showing { time_zone: Some(named.to_owned()), ..showing("midnight") };
         let outcome = open.when(Command::AddShowing { showing: there });
-        if is_known { drop(outcome.event()) } else { outcome.then_invalid("time_zone") }
+        if is_known { drop(outcome.then_accepted()) } else { outcome.then_invalid("time_zone") }
     }
     let untitled = Showing { title: String::new(), ..showing("midnight") };
     open.when(Command::AddShowing { showing: untitled }).then_invalid("title");
 }
 
 /// A plan with `seats` seats in one row.
-fn hall_of(seats: usize) -> Plan {
+fn plan_with_seat_count(seats: usize) -> Plan {
     let seats: Vec<_> = (0..seats).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
     let seating = serde_json::json!({"name": "Stadium", "zones": [{"rows": [{"seats": seats}]}]});
     Plan { seating: serde_json::from_value(seating).unwrap(), details: SeatDetails::default() }
@@ -257,7 +257,7 @@ fn hall_of(seats: usize) -> Plan {
 
 /// Schedules `halls` halls of `seats` seats with one showing each, plus `more` showings in the first hall.
 fn schedule_with_halls(halls: usize, seats: usize, more: usize) -> Command {
-    let (plan, name) = (hall_of(seats), |i: usize| plan_name(&format!("hall-{i}")));
+    let (plan, name) = (plan_with_seat_count(seats), |i: usize| plan_name(&format!("hall-{i}")));
     schedule_command(|request| {
         request.plans = (0..halls).map(|i| (name(i), plan.clone())).collect();
         let shown = (0..halls).chain(std::iter::repeat_n(0, more)).enumerate();
@@ -276,13 +276,14 @@ fn assert_over_limit(given: &Scenario, command: Command, field: &str, problem: &
 #[test]
 fn a_cinema_chain_and_a_stadium_season_fit_within_the_limits() {
     // A cinema chain with many different halls, and a season in a stadium.
-    unscheduled().when(schedule_with_halls(1_300, 200, 3_700)).event();
-    unscheduled().when(schedule_with_halls(1, 60_000, 80)).event();
+    unscheduled_opening().when(schedule_with_halls(1_300, 200, 3_700)).then_accepted();
+    unscheduled_opening().when(schedule_with_halls(1, 60_000, 80)).then_accepted();
 }
 
 #[test]
 fn an_oversized_opening_is_refused_with_the_limit_and_a_remedy() {
-    let refused = |command, field, problem| assert_over_limit(&unscheduled(), command, field, problem);
+    let refused =
+        |command, field, problem| assert_over_limit(&unscheduled_opening(), command, field, problem);
     refused(schedule_with_halls(5_001, 1, 0), "plans", "5001 plans, but the limit is 5000");
     refused(schedule_with_halls(1, 1, 5_000), "showings", "5001 showings, but the limit is 5000");
     refused(
@@ -300,37 +301,37 @@ fn size_limits_include_existing_plans_and_showings() {
     let midnight =
         |plan| Command::AddShowing { showing: Showing { plan: plan_name(plan), ..showing("midnight") } };
     let scheduled = |command| {
-        let mut given = unscheduled();
+        let mut given = unscheduled_opening();
         given.execute(command);
         given
     };
     let many = scheduled(schedule_with_halls(5_000, 1, 0));
-    assert_over_limit(&many, add_plan(hall_of(1)), "plan", "5001 plans, but the limit is 5000");
+    assert_over_limit(&many, add_plan(plan_with_seat_count(1)), "plan", "5001 plans, but the limit is 5000");
     assert_over_limit(&many, midnight("hall-0"), "showing", "5001 showings, but the limit is 5000");
     let large = scheduled(schedule_with_halls(5, 90_000, 106));
-    large.when(add_plan(hall_of(50_000))).event();
+    large.when(add_plan(plan_with_seat_count(50_000))).then_accepted();
     let problem = "500001 seats in all its plans, but the limit is 500000";
-    assert_over_limit(&large, add_plan(hall_of(50_001)), "plan", problem);
+    assert_over_limit(&large, add_plan(plan_with_seat_count(50_001)), "plan", problem);
     let problem = "10080000 seats in all its showings, but the limit is 10000000";
     assert_over_limit(&large, midnight("hall-0"), "showing", problem);
 }
 
 #[test]
 fn an_existing_opening_over_the_size_limits_still_works() {
-    let mut open = given(open());
+    let mut open = given(open_events());
     for i in 0..5_100 {
         let name = plan_name(&format!("hall-{i}"));
-        open.apply_event(PlanAdded { at: at(1), name: name.clone(), plan: hall() }.into());
+        open.apply_event(PlanAdded { at: at(1), name: name.clone(), plan: hall_plan() }.into());
         open.apply_event(
             ShowingAdded { at: at(1), showing: Showing { plan: name, ..showing(&format!("night-{i}")) } }
                 .into(),
         );
     }
-    open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).event();
+    open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).then_accepted();
     let last =
         Command::AddShowing { showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") } };
-    let CommandResult::Showing { seats, .. } = open.resource(&last) else { panic!("it is there") };
-    assert_eq!(seats, hall().seating.seats().count());
+    let CommandResult::Showing { seats, .. } = open.command_result(&last) else { panic!("it is there") };
+    assert_eq!(seats, hall_plan().seating.seats().count());
 }
 
 // --- the policy and the message ---------------------------------------------
@@ -343,7 +344,7 @@ fn a_policy_change_records_the_whole_policy_and_the_changed_fields() {
         changed: vec!["capacity".to_owned()],
     };
     let patch = serde_json::json!({"capacity": 9, "max_seats": policy().max_seats});
-    given(open()).when(change_policy(patch)).then(changed);
+    given(open_events()).when(change_policy(patch)).then(changed);
 }
 
 #[test]
@@ -352,12 +353,12 @@ fn null_in_a_policy_patch_restores_the_default() {
     let patch = serde_json::json!({"admissions_per_minute": null, "capacity": null});
     let changed = vec!["admissions_per_minute".to_owned(), "capacity".to_owned()];
     let changed = PolicyChanged { at: at(0), policy: Policy::default(), changed };
-    given(open_with(limited)).when(change_policy(patch)).then(changed);
+    given(open_events_with_policy(limited)).when(change_policy(patch)).then(changed);
 }
 
 #[test]
 fn an_invalid_policy_patch_is_refused() {
-    let open = given(open());
+    let open = given(open_events());
     open.when(change_policy(serde_json::json!({"capacity": 0}))).then_invalid("policy.capacity");
     open.when(change_policy(serde_json::json!({"capacity": "many"}))).then_invalid("policy");
     open.when(change_policy(serde_json::json!({"capacitee": 3}))).then_invalid("policy");
@@ -366,7 +367,7 @@ fn an_invalid_policy_patch_is_refused() {
 
 #[test]
 fn policy_values_outside_their_range_are_refused() {
-    let open = given(open());
+    let open = given(open_events());
     for (field, min, max) in [
         ("capacity", 1_u64, 1_000_000_u64),
         ("admissions_per_minute", 1, 1_000_000),
@@ -381,8 +382,8 @@ fn policy_values_outside_their_range_are_refused() {
         ("max_tickets", 1, 2_000_000),
     ] {
         let set_field = |value: u64| open.when(change_policy(serde_json::json!({ field: value })));
-        set_field(min).decided.unwrap();
-        set_field(max).decided.unwrap();
+        set_field(min).decision.unwrap();
+        set_field(max).decision.unwrap();
         set_field(max + 1).then_invalid(&format!("policy.{field}"));
         if min > 0 {
             set_field(min - 1).then_invalid(&format!("policy.{field}"));
@@ -392,21 +393,21 @@ fn policy_values_outside_their_range_are_refused() {
 
 #[test]
 fn a_policy_patch_that_changes_nothing_is_a_no_op() {
-    given(open()).when(change_policy(serde_json::json!({"capacity": 2}))).then_already_applied();
+    given(open_events()).when(change_policy(serde_json::json!({"capacity": 2}))).then_already_applied();
 }
 
 #[test]
 fn the_announcement_can_be_set_and_cleared() {
     let set_message = |message: Option<&str>| Command::SetMessage { message: message.map(str::to_owned) };
     let message = Some("Back in five minutes".to_owned());
-    let open = given(open());
+    let open = given(open_events());
     let event = MessageChanged { at: at(0), message: message.clone() };
     open.when(set_message(Some("Back in five minutes"))).then(event.clone());
     open.when(set_message(None)).then_already_applied();
     open.when(set_message(Some(""))).then_invalid("message");
     let speaking = open.and(event.into());
     speaking.when(set_message(None)).then(MessageChanged { at: at(0), message: None });
-    let CommandResult::Opening { message: shown, .. } = speaking.resource(&set_message(None)) else {
+    let CommandResult::Opening { message: shown, .. } = speaking.command_result(&set_message(None)) else {
         panic!("the message is the opening's");
     };
     assert_eq!(shown, message);
@@ -414,12 +415,12 @@ fn the_announcement_can_be_set_and_cleared() {
 
 #[test]
 fn a_closed_opening_refuses_setup_changes_except_for_its_message() {
-    let over = given(open()).and(closed(at(1)));
+    let over = given(open_events()).and(closed_event(at(1)));
     let refusal = || Refusal::WrongState { state: OpeningState::Closed };
     over.when(reschedule_to(None, Some(at(90_000)))).then_refused(refusal());
     over.when(change_policy(serde_json::json!({"capacity": 9}))).then_refused(refusal());
-    let plan = Box::new(hall());
+    let plan = Box::new(hall_plan());
     over.when(Command::AddPlan { name: plan_name("roof"), plan }).then_refused(refusal());
     over.when(Command::AddShowing { showing: showing("midnight") }).then_refused(refusal());
-    over.when(Command::SetMessage { message: Some("Thank you".to_owned()) }).event();
+    over.when(Command::SetMessage { message: Some("Thank you".to_owned()) }).then_accepted();
 }

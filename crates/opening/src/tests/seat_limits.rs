@@ -8,8 +8,8 @@ use uuid::Uuid;
 use super::fixtures::*;
 use super::{Command, CommandResult, Refusal, Scenario, at, given};
 
-const KIM: Hash = Hash([0x6b; 32]);
-const ROW: [&str; 4] = ["A1", "A2", "A3", "A4"];
+const KIM_SUBJECT: Hash = Hash([0x6b; 32]);
+const ROW_A_SEATS: [&str; 4] = ["A1", "A2", "A3", "A4"];
 
 fn payment_id(id: u8) -> PaymentId {
     PaymentId(Uuid::from_u128(0x5000 + u128::from(id)))
@@ -24,22 +24,25 @@ fn end_payment(hold: u8, payment: u8) -> Command {
 }
 
 /// Ann's hold of four seats expired at `at(302)`, and she holds two others until `at(603)`.
-fn ann_holds_twice() -> Scenario {
-    let events =
-        [held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW), held(at(303), 2, ANN, &["B1", "B2"])];
+fn ann_with_expired_and_live_hold() -> Scenario {
+    let events = [
+        held_event(at(2), 1, ANN, &ROW_A_SEATS),
+        hold_expired_event(at(302), 1, ANN, &ROW_A_SEATS),
+        held_event(at(303), 2, ANN, &["B1", "B2"]),
+    ];
     events.into_iter().fold(given(ann_inside()), Scenario::and)
 }
 
 fn late_booking(hold: u8, names: &[&str]) -> BookingConfirmed {
-    BookingConfirmed { late: true, visit_ended: false, ..booked(at(303), hold, ANN, names) }
+    BookingConfirmed { late: true, visit_ended: false, ..booked_event(at(303), hold, ANN, names) }
 }
 
 #[test]
 fn a_late_payment_books_and_a_later_one_over_the_seat_limit_is_refunded() {
-    let mut ann = ann_holds_twice();
-    ann.when(confirm(1, 1, "p-1")).then(late_booking(1, &ROW));
-    ann.apply_event(late_booking(1, &ROW).into());
-    ann.when(confirm(2, 2, "p-1")).then(refund_for(
+    let mut ann = ann_with_expired_and_live_hold();
+    ann.when(confirm(1, 1, "p-1")).then(late_booking(1, &ROW_A_SEATS));
+    ann.apply_event(late_booking(1, &ROW_A_SEATS).into());
+    ann.when(confirm(2, 2, "p-1")).then(refund_due_for_seats(
         at(303),
         2,
         ANN,
@@ -53,82 +56,91 @@ fn a_late_payment_books_and_a_later_one_over_the_seat_limit_is_refunded() {
 
 #[test]
 fn other_holds_do_not_count_towards_the_seat_limit_at_payment() {
-    let mut ann = ann_holds_twice();
+    let mut ann = ann_with_expired_and_live_hold();
     ann.execute(confirm(2, 2, "p-1"));
-    ann.when(confirm(1, 1, "p-1")).then(refund_due(at(303), 1, ANN, RefundReason::TooManySeats));
+    ann.when(confirm(1, 1, "p-1")).then(refund_due_event(at(303), 1, ANN, RefundReason::TooManySeats));
 }
 
 #[test]
 fn cancelling_a_booking_restores_the_seat_allowance() {
-    let mut ann = ann_holds_twice();
+    let mut ann = ann_with_expired_and_live_hold();
     ann.execute(confirm(1, 1, "p-1"));
     ann.execute(cancel(1));
     let reference = Some(nth_reference(1));
     ann.when(confirm(2, 2, "p-1"))
-        .then(BookingConfirmed { reference, ..booked(at(303), 2, ANN, &["B1", "B2"]) });
+        .then(BookingConfirmed { reference, ..booked_event(at(303), 2, ANN, &["B1", "B2"]) });
 }
 
 #[test]
 fn lowering_the_seat_limit_does_not_affect_an_existing_hold() {
-    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
+    let mut ann = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1", "A2"]));
     ann.execute(change_policy(serde_json::json!({"max_seats": 1})));
-    ann.when(start_payment(1, 1)).event();
-    ann.when(confirm(1, 1, "p-1")).then(booked(at(2), 1, ANN, &["A1", "A2"]));
+    ann.when(start_payment(1, 1)).then_accepted();
+    ann.when(confirm(1, 1, "p-1")).then(booked_event(at(2), 1, ANN, &["A1", "A2"]));
 }
 
 #[test]
 fn the_box_office_has_no_seat_limit() {
-    let house = given(open()).and(held(at(2), 1, usher_events::ids::Ticket::HOUSE, &ROW));
-    let mut house = house.and(held(at(2), 2, usher_events::ids::Ticket::HOUSE, &["B1"]));
+    let house =
+        given(open_events()).and(held_event(at(2), 1, usher_events::ids::Ticket::HOUSE, &ROW_A_SEATS));
+    let mut house = house.and(held_event(at(2), 2, usher_events::ids::Ticket::HOUSE, &["B1"]));
     house.execute(confirm(1, 1, "p-1"));
-    assert!(matches!(house.when(confirm(2, 2, "p-1")).event(), Event::BookingConfirmed(_)));
+    assert!(matches!(house.when(confirm(2, 2, "p-1")).then_accepted(), Event::BookingConfirmed(_)));
 }
 
 /// Kim joined with a claim and Ann's ticket, let a hold of four seats expire and left. Kim is inside again
 /// with Ben's ticket.
-fn kim_rejoined() -> Scenario {
+fn scenario_where_kim_rejoined() -> Scenario {
     let joined = |ticket, number| {
-        VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM), source: None }.into()
+        VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM_SUBJECT), source: None }
+            .into()
     };
-    let mut events = open_with(Policy { join: Join::Claim, ..policy() });
-    events.extend([joined(ANN, 1), admitted(at(1), &[(ANN, 1)]), entered(ANN, at(1))]);
-    events.extend([held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW)]);
-    events.extend([visit_ended(at(303), ANN, TicketState::Left), joined(BEN, 2)]);
-    events.extend([admitted(at(303), &[(BEN, 2)]), entered(BEN, at(303))]);
+    let mut events = open_events_with_policy(Policy { join: Join::Claim, ..policy() });
+    events.extend([joined(ANN, 1), admitted_event(at(1), &[(ANN, 1)]), entered_event(ANN, at(1))]);
+    events
+        .extend([held_event(at(2), 1, ANN, &ROW_A_SEATS), hold_expired_event(at(302), 1, ANN, &ROW_A_SEATS)]);
+    events.extend([visit_ended_event(at(303), ANN, TicketState::Left), joined(BEN, 2)]);
+    events.extend([admitted_event(at(303), &[(BEN, 2)]), entered_event(BEN, at(303))]);
     given(events)
 }
 
 #[test]
 fn all_tickets_of_one_person_share_one_seat_limit() {
-    let mut kim = kim_rejoined();
+    let mut kim = scenario_where_kim_rejoined();
     kim.execute(confirm(1, 1, "p-1"));
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
     kim.when(hold(2, BEN, &["B1"])).then_refused(refusal);
 
-    let mut kim = kim_rejoined().and(held(at(303), 2, BEN, &["B1"]));
+    let mut kim = scenario_where_kim_rejoined().and(held_event(at(303), 2, BEN, &["B1"]));
     kim.execute(confirm(1, 1, "p-1"));
-    kim.when(confirm(2, 2, "p-1")).then(refund_for(at(303), 2, BEN, RefundReason::TooManySeats, &["B1"]));
+    kim.when(confirm(2, 2, "p-1")).then(refund_due_for_seats(
+        at(303),
+        2,
+        BEN,
+        RefundReason::TooManySeats,
+        &["B1"],
+    ));
 }
 
 #[test]
 fn a_person_who_left_and_then_booked_late_cannot_rejoin() {
-    let mut kim = kim_rejoined().and(visit_ended(at(303), BEN, TicketState::Left));
-    kim.when(Command::JoinAs { ticket: CAT, subject: KIM }).event();
+    let mut kim = scenario_where_kim_rejoined().and(visit_ended_event(at(303), BEN, TicketState::Left));
+    kim.when(Command::JoinAs { ticket: CAT, subject: KIM_SUBJECT }).then_accepted();
     kim.execute(confirm(1, 1, "p-1"));
     let refusal = Refusal::AlreadyServed { state: TicketState::Done };
-    kim.when(Command::JoinAs { ticket: CAT, subject: KIM }).then_refused(refusal);
+    kim.when(Command::JoinAs { ticket: CAT, subject: KIM_SUBJECT }).then_refused(refusal);
 }
 
 #[test]
 fn a_hold_cannot_be_swapped_during_a_payment() {
-    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
+    let mut ann = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1", "A2"]));
     let started =
         PaymentStarted { at: at(2), hold: hold_id(1), ticket: ANN, payment: payment_id(1), pay_by: None };
     ann.when_by(Actor::Visitor(ANN), start_payment(1, 1)).then(started.clone());
     ann.when_by(Actor::Visitor(BEN), start_payment(1, 1)).then_refused(Refusal::UnknownHold);
     ann.execute(start_payment(1, 1));
     ann.execute(start_payment(1, 2));
-    assert!(matches!(ann.resource(&start_payment(1, 1)), CommandResult::Hold { paying: true, .. }));
+    assert!(matches!(ann.command_result(&start_payment(1, 1)), CommandResult::Hold { paying: true, .. }));
     let refusal = Refusal::PaymentUnderWay { hold: hold_id(1) };
     ann.when(swap(1, ANN, &["B1"])).then_refused(refusal.clone());
     // One of the two payments failed, but the other may still succeed.
@@ -137,15 +149,15 @@ fn a_hold_cannot_be_swapped_during_a_payment() {
     ann.when(start_payment(1, 1)).then_repeated();
     ann.when(swap(1, ANN, &["B1"])).then_refused(refusal);
     ann.execute(end_payment(1, 2));
-    ann.when(swap(1, ANN, &["B1"])).then(swapped(at(2), 1, ANN, &["A1", "A2"], &["B1"]));
+    ann.when(swap(1, ANN, &["B1"])).then(swapped_event(at(2), 1, ANN, &["A1", "A2"], &["B1"]));
 }
 
 #[test]
 fn a_payment_ends_with_its_hold() {
-    let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
+    let mut ann = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     ann.execute(start_payment(1, 1));
-    let over = ann.and(expired(at(302), 1, ANN, &["A1"]));
-    assert!(matches!(over.resource(&start_payment(1, 1)), CommandResult::Hold { paying: false, .. }));
+    let over = ann.and(hold_expired_event(at(302), 1, ANN, &["A1"]));
+    assert!(matches!(over.command_result(&start_payment(1, 1)), CommandResult::Hold { paying: false, .. }));
     over.when(end_payment(1, 1)).then_repeated();
     let expired_at = Some(at(302));
     over.when(start_payment(1, 2)).then_refused(Refusal::HoldOver { hold: hold_id(1), expired_at });
@@ -154,13 +166,19 @@ fn a_payment_ends_with_its_hold() {
 #[test]
 fn a_booking_is_flagged_as_swapped_if_no_payment_started_after_the_swap() {
     let was_swapped = |ann: &Scenario| {
-        let CommandResult::Booking { swapped, .. } = ann.resource(&confirm(1, 1, "p-1")) else {
+        let CommandResult::Booking { swapped, .. } = ann.command_result(&confirm(1, 1, "p-1")) else {
             panic!("booked")
         };
         swapped
     };
     let ann = || {
-        given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(swapped(at(2), 1, ANN, &["A1"], &["A2"]))
+        given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(swapped_event(
+            at(2),
+            1,
+            ANN,
+            &["A1"],
+            &["A2"],
+        ))
     };
     let mut unseen = ann();
     unseen.execute(confirm(1, 1, "p-1"));
@@ -174,7 +192,7 @@ fn a_booking_is_flagged_as_swapped_if_no_payment_started_after_the_swap() {
 #[test]
 fn a_payment_must_list_its_seats_if_the_policy_requires_it() {
     let strict = Policy { booking_names_seats: true, ..policy() };
-    let ann = given(ann_inside_with(strict)).and(held(at(2), 1, ANN, &["A1"]));
+    let ann = given(ann_inside_with(strict)).and(held_event(at(2), 1, ANN, &["A1"]));
     ann.when(confirm(1, 1, "p-1")).then_invalid("seats");
-    ann.when(confirm_for(1, 1, "p-1", &["A1"])).then(booked(at(2), 1, ANN, &["A1"]));
+    ann.when(confirm_with_seats(1, 1, "p-1", &["A1"])).then(booked_event(at(2), 1, ANN, &["A1"]));
 }

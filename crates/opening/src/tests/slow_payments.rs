@@ -11,33 +11,33 @@ use super::{Command, CommandResult, Refusal, Scenario, at, given};
 
 const DAY_S: i64 = 86_400;
 
-fn shop() -> Actor {
+fn shop_actor() -> Actor {
     Actor::Merchant("shop".into())
 }
 
-fn id(payment: u128) -> PaymentId {
+fn slow_payment_id(payment: u128) -> PaymentId {
     PaymentId(Uuid::from_u128(0x6000 + payment))
 }
 
-fn pay_by(payment: u128, seconds: i64) -> Command {
-    Command::StartPayment { hold: hold_id(1), payment: id(payment), pay_by: Some(at(seconds)) }
+fn start_slow_payment_command(payment: u128, seconds: i64) -> Command {
+    Command::StartPayment { hold: hold_id(1), payment: slow_payment_id(payment), pay_by: Some(at(seconds)) }
 }
 
 fn fail_payment(payment: u128) -> Command {
-    Command::EndPayment { hold: hold_id(1), payment: id(payment) }
+    Command::EndPayment { hold: hold_id(1), payment: slow_payment_id(payment) }
 }
 
 /// Ann and Ben fill the seat window, and Ann holds A1 until second 302.
-fn holding() -> Scenario {
-    let mut sale = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1"]));
+fn ann_holding_one_seat() -> Scenario {
+    let mut sale = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     sale.execute_with_fresh_id(change_policy(json!({"max_payment_s": DAY_S})));
     sale
 }
 
 /// Ann has a day to complete her bank transfer.
 fn awaiting_bank_transfer() -> Scenario {
-    let mut sale = holding();
-    sale.execute_as(shop(), pay_by(1, DAY_S));
+    let mut sale = ann_holding_one_seat();
+    sale.execute_as(shop_actor(), start_slow_payment_command(1, DAY_S));
     sale
 }
 
@@ -45,7 +45,7 @@ impl Scenario {
     fn hold_state_at(&mut self, seconds: i64) -> HoldState {
         self.now = at(seconds);
         self.run_due_timers();
-        let CommandResult::Hold { state, .. } = self.resource(&fail_payment(1)) else { panic!() };
+        let CommandResult::Hold { state, .. } = self.command_result(&fail_payment(1)) else { panic!() };
         state
     }
 }
@@ -54,7 +54,10 @@ impl Scenario {
 fn the_seats_stay_held_when_the_visitor_leaves_and_the_next_one_is_admitted() {
     let mut sale = awaiting_bank_transfer();
     sale.execute(Command::LeaveWindow { ticket: ANN });
-    assert_eq!((sale.hold_state_at(3), sale.ticket(CAT).0), (HoldState::Live, TicketState::Admitted));
+    assert_eq!(
+        (sale.hold_state_at(3), sale.state_and_number(CAT).0),
+        (HoldState::Live, TicketState::Admitted)
+    );
     assert_eq!(sale.hold_state_at(DAY_S - 1), HoldState::Live);
     assert!(
         matches!(sale.execute(confirm(1, 1, "transfer")), Event::BookingConfirmed(booked) if !booked.late)
@@ -65,19 +68,29 @@ fn the_seats_stay_held_when_the_visitor_leaves_and_the_next_one_is_admitted() {
 fn a_slow_payment_outlasts_the_visit_and_cannot_be_extended() {
     let mut sale = awaiting_bank_transfer();
     sale.when(extend(1, ANN, 1)).then_refused(Refusal::PaymentUnderWay { hold: hold_id(1) });
-    assert_eq!((sale.hold_state_at(601), sale.ticket(ANN).0), (HoldState::Live, TicketState::Spent));
+    assert_eq!(
+        (sale.hold_state_at(601), sale.state_and_number(ANN).0),
+        (HoldState::Live, TicketState::Spent)
+    );
     assert_eq!(sale.hold_state_at(DAY_S), HoldState::Expired);
 }
 
 #[test]
 fn only_the_shop_sets_a_payment_deadline_and_only_within_the_policys_limit() {
-    let off = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"]));
-    off.when_by(shop(), pay_by(1, 900)).then_invalid("pay_by");
-    holding().when_by(Actor::Visitor(ANN), pay_by(1, 900)).then_invalid("pay_by");
+    let off = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
+    off.when_by(shop_actor(), start_slow_payment_command(1, 900)).then_invalid("pay_by");
+    ann_holding_one_seat()
+        .when_by(Actor::Visitor(ANN), start_slow_payment_command(1, 900))
+        .then_invalid("pay_by");
     for seconds in [1, DAY_S + 3] {
-        holding().when_by(shop(), pay_by(1, seconds)).then_invalid("pay_by");
+        ann_holding_one_seat()
+            .when_by(shop_actor(), start_slow_payment_command(1, seconds))
+            .then_invalid("pay_by");
     }
-    awaiting_bank_transfer().at(at(500)).when_by(shop(), pay_by(2, DAY_S + 3)).then_invalid("pay_by");
+    awaiting_bank_transfer()
+        .at(at(500))
+        .when_by(shop_actor(), start_slow_payment_command(2, DAY_S + 3))
+        .then_invalid("pay_by");
 }
 
 #[test]
@@ -89,7 +102,7 @@ fn seats_that_wait_for_a_transfer_count_towards_the_limit() {
 #[test]
 fn a_failed_slow_payment_restores_the_deadline_or_expires_the_hold() {
     let (mut inside, mut gone) = (awaiting_bank_transfer(), awaiting_bank_transfer());
-    inside.execute_as(shop(), pay_by(2, 900));
+    inside.execute_as(shop_actor(), start_slow_payment_command(2, 900));
     inside.execute(fail_payment(1));
     inside.execute(fail_payment(2));
     assert_eq!(
@@ -104,6 +117,8 @@ fn a_failed_slow_payment_restores_the_deadline_or_expires_the_hold() {
 #[test]
 fn the_shop_releases_a_hold_only_while_it_waits_for_a_slow_payment() {
     let release = || release(1, usher_events::ids::Ticket::HOUSE);
-    holding().when_by(shop(), release()).then_refused(Refusal::VisitorReleases { hold: hold_id(1) });
-    awaiting_bank_transfer().when_by(shop(), release()).then(released(at(2), 1, ANN, &["A1"]));
+    ann_holding_one_seat()
+        .when_by(shop_actor(), release())
+        .then_refused(Refusal::VisitorReleases { hold: hold_id(1) });
+    awaiting_bank_transfer().when_by(shop_actor(), release()).then(released_event(at(2), 1, ANN, &["A1"]));
 }

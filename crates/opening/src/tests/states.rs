@@ -7,15 +7,15 @@ use super::fixtures::*;
 use super::{Refusal, Scenario, at, given};
 use crate::Command;
 
-fn in_state(state: OpeningState) -> Scenario {
-    let over = |event| given(open()).and(event);
+fn opening_in_state(state: OpeningState) -> Scenario {
+    let over = |event| given(open_events()).and(event);
     match state {
-        OpeningState::Scheduled => given([scheduled()]),
-        OpeningState::Drawing => given([scheduled(), lobby_closed(&[])]),
-        OpeningState::Open => given(open()),
-        OpeningState::Paused => over(paused(at(1))),
-        OpeningState::Draining => over(drained(at(1))),
-        OpeningState::Closed => over(closed(at(1))),
+        OpeningState::Scheduled => given([scheduled_event()]),
+        OpeningState::Drawing => given([scheduled_event(), lobby_closed_event(&[])]),
+        OpeningState::Open => given(open_events()),
+        OpeningState::Paused => over(paused_event(at(1))),
+        OpeningState::Draining => over(drained_event(at(1))),
+        OpeningState::Closed => over(closed_event(at(1))),
     }
 }
 
@@ -32,9 +32,9 @@ const ALL_STATES: [OpeningState; 6] = [
 /// and is refused in all others.
 fn assert_transitions(command: &Command, kind: &str, from: &[OpeningState], already: OpeningState) {
     for state in ALL_STATES {
-        let outcome = in_state(state).when(command.clone());
+        let outcome = opening_in_state(state).when(command.clone());
         if from.contains(&state) {
-            assert_eq!(outcome.event().kind(), kind, "{state:?}");
+            assert_eq!(outcome.then_accepted().kind(), kind, "{state:?}");
         } else if state == already {
             outcome.then_already_applied();
         } else {
@@ -63,15 +63,18 @@ fn an_opening_can_be_closed_from_every_state() {
 #[test]
 fn each_state_is_entered_by_its_event() {
     for state in ALL_STATES {
-        assert_eq!(in_state(state).opening.state(), state);
+        assert_eq!(opening_in_state(state).opening.state(), state);
     }
-    assert_eq!(in_state(OpeningState::Paused).and(resumed(at(2))).opening.state(), OpeningState::Open);
+    assert_eq!(
+        opening_in_state(OpeningState::Paused).and(resumed_event(at(2))).opening.state(),
+        OpeningState::Open
+    );
 }
 
 #[test]
 fn an_opening_that_was_closed_in_its_lobby_never_draws() {
-    let mut over = given([scheduled(), in_lobby(ANN), closed(at(-5))]).at(at(100_000));
+    let mut over = given([scheduled_event(), joined_lobby_event(ANN), closed_event(at(-5))]).at(at(100_000));
     assert_eq!(over.run_due_timers(), []);
     assert_eq!(over.opening.next_due(over.now), None);
-    assert_eq!(over.ticket(ANN).0, TicketState::Lobby);
+    assert_eq!(over.state_and_number(ANN).0, TicketState::Lobby);
 }

@@ -6,37 +6,37 @@ use serde_json::{Value, json};
 use usher_events::event::Event;
 use usher_rule_check::HistoryChecker;
 
-use crate::greedy::{self, Sale};
+use crate::greedy::{self, SaleKind};
 use crate::run_history;
 use crate::simulation::opening_id;
 use crate::steps::{self, Step};
 
 /// How many histories are searched for a place where a fault applies.
-const SEARCHED: usize = 40;
+const MAX_HISTORIES_SEARCHED: usize = 40;
 
 /// One input of the rule checker.
 #[derive(Debug, Clone)]
-pub(crate) struct Checked {
+pub(crate) struct CheckerInput {
     pub(crate) event: Event,
     pub(crate) actor: String,
-    pub(crate) wheelchair: bool,
+    pub(crate) has_wheelchair_user: bool,
 }
 
 /// A valid history without takeovers.
-fn history(seed: u64) -> Vec<Checked> {
+fn valid_history(seed: u64) -> Vec<CheckerInput> {
     if seed.is_multiple_of(2) {
-        let sale = if seed.is_multiple_of(4) { Sale::Protected } else { Sale::Plain };
-        return greedy::simulate_sale(sale, seed).unwrap().checked;
+        let sale = if seed.is_multiple_of(4) { SaleKind::WithAntiAbuseRules } else { SaleKind::Plain };
+        return greedy::simulate_sale(sale, seed).unwrap().checker_inputs;
     }
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
     let mut runner = TestRunner::new_with_rng(Config::default(), rng);
-    let mut steps = steps::history(150).new_tree(&mut runner).unwrap().current();
+    let mut steps = steps::any_history(150).new_tree(&mut runner).unwrap().current();
     steps.retain(|step| !matches!(step, Step::Takeover));
-    run_history(steps).unwrap().checked
+    run_history(steps).unwrap().checker_inputs
 }
 
 /// `original` with `value` at a JSON pointer, if that is a readable event.
-fn with_field(original: &Checked, pointer: &str, value: Value) -> Option<Checked> {
+fn with_field(original: &CheckerInput, pointer: &str, value: Value) -> Option<CheckerInput> {
     let mut body = json!(original.event);
     let (parent, name) = pointer.rsplit_once('/')?;
     match body.pointer_mut(parent)? {
@@ -47,14 +47,14 @@ fn with_field(original: &Checked, pointer: &str, value: Value) -> Option<Checked
     body.as_object_mut()?.retain(|field, _| field != "type" && field != "v");
     let (kind, version) = (original.event.kind(), original.event.newest_version());
     let text = format!(r#"{{"type":"{kind}","v":{version},{}"#, &body.to_string()[1..]);
-    Some(Checked { event: serde_json::from_str(&text).ok()?, ..original.clone() })
+    Some(CheckerInput { event: serde_json::from_str(&text).ok()?, ..original.clone() })
 }
 
 /// The histories that `edit` makes of the event at `index`. `faults.txt` describes the edits.
-fn mutants(history: &[Checked], index: usize, edit: &str) -> Vec<Vec<Checked>> {
+fn mutated_histories(history: &[CheckerInput], index: usize, edit: &str) -> Vec<Vec<CheckerInput>> {
     let original = &history[index];
-    let field = |of: &Checked, pointer: &str| json!(of.event).pointer(pointer).cloned();
-    let replacements: Vec<Option<Checked>> = match edit.splitn(3, ' ').collect::<Vec<_>>()[..] {
+    let field = |of: &CheckerInput, pointer: &str| json!(of.event).pointer(pointer).cloned();
+    let replacements: Vec<Option<CheckerInput>> = match edit.splitn(3, ' ').collect::<Vec<_>>()[..] {
         ["drop"] => return vec![[&history[..index], &history[index + 1..]].concat()],
         ["copy", offset] => {
             let end = index.checked_add_signed(offset.parse().unwrap());
@@ -64,8 +64,8 @@ fn mutants(history: &[Checked], index: usize, edit: &str) -> Vec<Vec<Checked>> {
             });
             return Vec::from_iter(copy);
         }
-        ["by", actor] => vec![Some(Checked { actor: actor.to_owned(), ..original.clone() })],
-        ["no-wheelchair"] => vec![Some(Checked { wheelchair: false, ..original.clone() })],
+        ["by", actor] => vec![Some(CheckerInput { actor: actor.to_owned(), ..original.clone() })],
+        ["no-wheelchair"] => vec![Some(CheckerInput { has_wheelchair_user: false, ..original.clone() })],
         ["set", pointer, value] => vec![with_field(original, pointer, value.parse().unwrap())],
         ["add", pointer, amount] => {
             let sum = field(original, pointer).and_then(|it| it.as_i64()?.checked_add(amount.parse().ok()?));
@@ -81,9 +81,9 @@ fn mutants(history: &[Checked], index: usize, edit: &str) -> Vec<Vec<Checked>> {
     replacements.into_iter().flatten().map(replace).collect()
 }
 
-fn first_violation(history: &[Checked]) -> Option<String> {
+fn first_violation(history: &[CheckerInput]) -> Option<String> {
     let mut checker = HistoryChecker::new(opening_id());
-    history.iter().find_map(|next| checker.apply(&next.event, &next.actor, next.wheelchair).err())
+    history.iter().find_map(|next| checker.apply(&next.event, &next.actor, next.has_wheelchair_user).err())
 }
 
 #[test]
@@ -94,9 +94,9 @@ fn the_rule_checker_catches_every_seeded_fault() {
         let [_, seed, kind, edit, finding] = line.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("malformed line: {line}");
         };
-        (seed.parse().unwrap()..).take(SEARCHED).map(history).any(|history| {
+        (seed.parse().unwrap()..).take(MAX_HISTORIES_SEARCHED).map(valid_history).any(|history| {
             let places = (0..history.len()).filter(|index| history[*index].event.kind() == kind);
-            let mut mutants = places.flat_map(|index| mutants(&history, index, edit));
+            let mut mutants = places.flat_map(|index| mutated_histories(&history, index, edit));
             mutants.any(|mutant| first_violation(&mutant).is_some_and(|found| found.contains(finding)))
         })
     };

@@ -20,31 +20,31 @@ use usher_opening::{
 use uuid::Uuid;
 
 use crate::simulation::Simulation;
-use crate::steps::{SEED, Step, at};
+use crate::steps::{DRAW_SEED, Step, time_at_s};
 
 /// The total number of actions in one simulated sale.
 const ACTIONS_PER_SALE: usize = 400;
 /// The number of final actions that follow the close of a protected sale.
 const ACTIONS_AFTER_CLOSE: usize = 60;
-const SHOWINGS: [&str; 2] = ["evening", "matinee"];
+const SHOWING_IDS: [&str; 2] = ["evening", "matinee"];
 
 /// The kind of sale.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Sale {
+pub(crate) enum SaleKind {
     /// Two people, and more seats than their limit.
     Plain,
     /// A presale and a general sale that sell out, with source limits, withheld returns, a waitlist, and staff
     /// who step in.
-    Protected,
+    WithAntiAbuseRules,
 }
 
-impl Sale {
-    fn people(self) -> u8 {
+impl SaleKind {
+    fn person_count(self) -> u8 {
         if self == Self::Plain { 2 } else { 5 }
     }
 
     /// The number of seats per showing.
-    fn seats(self) -> usize {
+    fn seats_per_showing(self) -> usize {
         if self == Self::Plain { 30 } else { 5 }
     }
 }
@@ -64,58 +64,59 @@ enum Action {
     Pay,
     Cancel,
     Wait,
-    Waitlist,
+    JoinWaitlist,
     GoAway,
     /// Staff intervene, for example by removing the person or blocking seats.
-    Staff,
+    StaffIntervention,
 }
 
 /// A simulated person with their tickets, holds and bookings.
 struct Person {
-    name: u8,
-    sale: Sale,
-    claims: bool,
+    number: u8,
+    sale_kind: SaleKind,
+    uses_claims: bool,
     /// How long a hold takes to expire.
     hold_for_ms: i64,
     /// The weight of each action. Weights vary by seed, so that some people collect holds and pay for all of
     /// them at the end.
     action_weights: Vec<(Action, u32)>,
-    devices: Vec<Ticket>,
+    device_tickets: Vec<Ticket>,
     holds: Vec<(HoldId, Ticket)>,
     bookings: Vec<BookingId>,
 }
 
 /// Simulates one sale. Returns an error that describes the first violated invariant.
-pub(crate) fn simulate_sale(sale: Sale, seed: u64) -> Result<Simulation, String> {
+pub(crate) fn simulate_sale(sale: SaleKind, seed: u64) -> Result<Simulation, String> {
     let mut random = StdRng::seed_from_u64(seed);
     let mut life = Simulation::new();
     let claims = random.random_bool(0.5);
-    let mut schedule = schedule(sale, claims, &mut random);
-    if sale == Sale::Protected {
+    let mut schedule = random_schedule(sale, claims, &mut random);
+    if sale == SaleKind::WithAntiAbuseRules {
         enable_anti_abuse_rules(&mut schedule.policy, &mut random);
     }
     let hold_for_ms = i64::from(schedule.policy.hold_for_s) * 1_000;
-    life.step(&by_operator(Command::Schedule(Box::new(schedule))))?;
-    let mut people: Vec<Person> =
-        (1..=sale.people()).map(|name| Person::new(name, sale, claims, hold_for_ms, &mut random)).collect();
+    life.step(&step_by_operator(Command::Schedule(Box::new(schedule))))?;
+    let mut people: Vec<Person> = (1..=sale.person_count())
+        .map(|name| Person::new(name, sale, claims, hold_for_ms, &mut random))
+        .collect();
     for act in 0..ACTIONS_PER_SALE {
         let person = random.random_range(0..people.len());
-        if sale == Sale::Protected && act == ACTIONS_PER_SALE - ACTIONS_AFTER_CLOSE {
-            life.step(&by_operator(Command::Close))?;
+        if sale == SaleKind::WithAntiAbuseRules && act == ACTIONS_PER_SALE - ACTIONS_AFTER_CLOSE {
+            life.step(&step_by_operator(Command::Close))?;
         }
-        let step = people[person].next(&mut random);
+        let step = people[person].next_step(&mut random);
         life.step(&step)?;
         people[person].forget_finished_holds(&life.opening);
     }
     Ok(life)
 }
 
-fn by_operator(command: Command) -> Step {
+fn step_by_operator(command: Command) -> Step {
     Step::SendCommand { actor: Actor::Operator("desk".into()), key: 0, command }
 }
 
 fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
-    let starts_at = at(random.random_range(1..1_000));
+    let starts_at = time_at_s(random.random_range(1..1_000));
     *policy = Policy {
         max_seats: 3,
         max_per_source: Some(2),
@@ -130,8 +131,9 @@ fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
     };
 }
 
-fn schedule(sale: Sale, claims: bool, random: &mut StdRng) -> Schedule {
-    let seats: Vec<_> = (0..sale.seats()).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
+fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedule {
+    let seats: Vec<_> =
+        (0..sale.seats_per_showing()).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
     let plan = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}, "details": {}});
     let hall = PlanName::new("hall").unwrap();
     let showing = |name| Showing {
@@ -140,7 +142,7 @@ fn schedule(sale: Sale, claims: bool, random: &mut StdRng) -> Schedule {
         titles: Default::default(),
         showing: ShowingId::new(name).unwrap(),
         title: "Tonight".to_owned(),
-        starts_at: at(90_000),
+        starts_at: time_at_s(90_000),
         time_zone: None,
         plan: hall.clone(),
         ends_at: None,
@@ -152,9 +154,9 @@ fn schedule(sale: Sale, claims: bool, random: &mut StdRng) -> Schedule {
     Schedule {
         titles: Default::default(),
         title: "Tonight".to_owned(),
-        opens_at: at(0),
+        opens_at: time_at_s(0),
         drains_at: None,
-        closes_at: at(86_400),
+        closes_at: time_at_s(86_400),
         policy: Policy {
             hold_for_s: if random.random_bool(0.5) { 60 } else { Policy::default().hold_for_s },
             join: if claims { Join::Claim } else { Join::Anyone },
@@ -162,19 +164,19 @@ fn schedule(sale: Sale, claims: bool, random: &mut StdRng) -> Schedule {
         },
         beacon: None,
         plans: [(hall.clone(), serde_json::from_value(plan).unwrap())].into(),
-        showings: SHOWINGS.map(showing).into(),
-        seed_commitment: commitment(&SEED),
+        showings: SHOWING_IDS.map(showing).into(),
+        seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
     }
 }
 
-fn uuid(random: &mut StdRng) -> Uuid {
+fn random_uuid(random: &mut StdRng) -> Uuid {
     Uuid::from_u128(random.random())
 }
 
 impl Person {
-    fn new(name: u8, sale: Sale, claims: bool, hold_for_ms: i64, random: &mut StdRng) -> Self {
+    fn new(name: u8, sale: SaleKind, claims: bool, hold_for_ms: i64, random: &mut StdRng) -> Self {
         use Action::*;
         let acts =
             [Join, Enter, LeaveWindow, Leave, Hold, Swap, StartPayment, Extend, Release, Pay, Cancel, Wait];
@@ -185,10 +187,26 @@ impl Person {
         });
         let (devices, holds, bookings) = (Vec::new(), Vec::new(), Vec::new());
         let mut tastes = tastes.to_vec();
-        if sale == Sale::Protected {
-            tastes.extend([(Join, 4), (Enter, 8), (Hold, 8), (Waitlist, 4), (GoAway, 1), (Staff, 3)]);
+        if sale == SaleKind::WithAntiAbuseRules {
+            tastes.extend([
+                (Join, 4),
+                (Enter, 8),
+                (Hold, 8),
+                (JoinWaitlist, 4),
+                (GoAway, 1),
+                (StaffIntervention, 3),
+            ]);
         }
-        Self { name, sale, claims, hold_for_ms, action_weights: tastes, devices, holds, bookings }
+        Self {
+            number: name,
+            sale_kind: sale,
+            uses_claims: claims,
+            hold_for_ms,
+            action_weights: tastes,
+            device_tickets: devices,
+            holds,
+            bookings,
+        }
     }
 
     /// Retains only the holds that can still become a booking.
@@ -200,14 +218,14 @@ impl Person {
         });
     }
 
-    fn next(&mut self, random: &mut StdRng) -> Step {
-        let Some(ticket) = self.devices.last().copied() else { return self.join(random) };
+    fn next_step(&mut self, random: &mut StdRng) -> Step {
+        let Some(ticket) = self.device_tickets.last().copied() else { return self.join(random) };
         let act = self.action_weights.choose_weighted(random, |(_, weight)| *weight).unwrap().0;
         let command = match act {
             Action::Join => return self.join(random),
-            Action::Pay | Action::Cancel => return self.pay(act, random),
+            Action::Pay | Action::Cancel => return self.pay_or_cancel_step(act, random),
             Action::Wait => return Step::AdvanceTime(*[2_000, self.hold_for_ms].choose(random).unwrap()),
-            Action::Staff => return self.staff(ticket, random),
+            Action::StaffIntervention => return self.staff_step(ticket, random),
             Action::GoAway => {
                 let indexes = vec![random.random_range(0..20), random.random_range(0..20)];
                 let is_back = random.random_bool(0.5);
@@ -217,13 +235,13 @@ impl Person {
                     Command::GoAway { indexes }
                 });
             }
-            Action::Waitlist => Command::JoinWaitlist { ticket },
+            Action::JoinWaitlist => Command::JoinWaitlist { ticket },
             Action::Enter => Command::Enter { ticket },
             Action::LeaveWindow => Command::LeaveWindow { ticket },
             Action::Leave => Command::Leave { ticket },
-            Action::Hold => self.hold(ticket, random),
+            Action::Hold => self.hold_command(ticket, random),
             Action::Swap | Action::StartPayment | Action::Extend | Action::Release => {
-                self.change(act, random).unwrap_or(Command::Enter { ticket })
+                self.change_hold_command(act, random).unwrap_or(Command::Enter { ticket })
             }
         };
         self.send_as_visitor(ticket, command, random)
@@ -235,18 +253,18 @@ impl Person {
 
     /// Joins with a new ticket, as if from another device.
     fn join(&mut self, random: &mut StdRng) -> Step {
-        let device = u8::try_from(self.devices.len() % 250).unwrap();
-        let mut ticket = [self.name; 32];
+        let device = u8::try_from(self.device_tickets.len() % 250).unwrap();
+        let mut ticket = [self.number; 32];
         ticket[0] = device;
         let ticket = Ticket(ticket);
-        self.devices.push(ticket);
-        let subject = Hash([100 + self.name; 32]);
-        let command = match self.sale {
-            Sale::Plain if self.claims => Command::JoinAs { ticket, subject },
-            Sale::Plain => Command::Join { ticket },
-            Sale::Protected => {
+        self.device_tickets.push(ticket);
+        let subject = Hash([100 + self.number; 32]);
+        let command = match self.sale_kind {
+            SaleKind::Plain if self.uses_claims => Command::JoinAs { ticket, subject },
+            SaleKind::Plain => Command::Join { ticket },
+            SaleKind::WithAntiAbuseRules => {
                 let subject = random.random_bool(0.7).then_some(subject);
-                let groups = subject.map(|_| vec![if self.name > 1 { "fans" } else { "press" }.to_owned()]);
+                let groups = subject.map(|_| vec![if self.number > 1 { "fans" } else { "press" }.to_owned()]);
                 let pseudonyms = Some(Pseudonyms { subject, source: Some(self.source()) });
                 Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }
             }
@@ -256,12 +274,12 @@ impl Person {
 
     /// The person's network source. All people share two addresses.
     fn source(&self) -> Source {
-        Source([self.name % 2; 8])
+        Source([self.number % 2; 8])
     }
 
-    fn staff(&mut self, ticket: Ticket, random: &mut StdRng) -> Step {
+    fn staff_step(&mut self, ticket: Ticket, random: &mut StdRng) -> Step {
         let (source, reason) = (self.source(), "a script".to_owned());
-        let showing = ShowingId::new(SHOWINGS.choose(random).unwrap()).unwrap();
+        let showing = ShowingId::new(SHOWING_IDS.choose(random).unwrap()).unwrap();
         let rule = *[SourceRule::Limited, SourceRule::Exempt, SourceRule::Blocked].choose(random).unwrap();
         let command = match (random.random_range(0..14), self.bookings.choose(random).copied()) {
             (0, _) => Command::Remove { ticket, reason },
@@ -271,9 +289,9 @@ impl Person {
             (1, _) => Command::RemoveSource { source, signed_in: random.random_bool(0.2), reason },
             (2 | 3, _) => Command::RuleSource { source, rule },
             (4 | 5, Some(booking)) => Command::CancelAndBlock { booking, seat: None, reason },
-            (6 | 7, _) => Command::BlockSeats { showing, seats: self.seats(1, random), reason },
-            (8, _) => Command::UnblockSeats { showing, seats: self.seats(2, random) },
-            (9 | 10, _) => self.hold(Ticket::HOUSE, random),
+            (6 | 7, _) => Command::BlockSeats { showing, seats: self.random_seats(1, random), reason },
+            (8, _) => Command::UnblockSeats { showing, seats: self.random_seats(2, random) },
+            (9 | 10, _) => self.hold_command(Ticket::HOUSE, random),
             _ => {
                 let patch =
                     ShowingPatch { cancelled: Some(random.random_bool(0.3)), ..ShowingPatch::default() };
@@ -283,10 +301,10 @@ impl Person {
         Step::SendCommand { actor: Actor::Operator("desk".into()), key: random.random(), command }
     }
 
-    fn hold(&mut self, ticket: Ticket, random: &mut StdRng) -> Command {
-        let hold = HoldId(uuid(random));
+    fn hold_command(&mut self, ticket: Ticket, random: &mut StdRng) -> Command {
+        let hold = HoldId(random_uuid(random));
         self.holds.push((hold, ticket));
-        let showing = ShowingId::new(SHOWINGS.choose(random).unwrap()).unwrap();
+        let showing = ShowingId::new(SHOWING_IDS.choose(random).unwrap()).unwrap();
         let count = if random.random_bool(0.7) { 4 } else { random.random_range(1..=3) };
         if random.random_bool(0.5) {
             let best =
@@ -297,37 +315,37 @@ impl Person {
             hold,
             ticket,
             showing,
-            seats: self.seats(count, random),
+            seats: self.random_seats(count, random),
             wheelchair: false,
             ticket_types: Default::default(),
         }
     }
 
     /// Swaps, extends, releases or starts paying for one of the person's current or expired holds.
-    fn change(&mut self, act: Action, random: &mut StdRng) -> Option<Command> {
+    fn change_hold_command(&mut self, act: Action, random: &mut StdRng) -> Option<Command> {
         let (hold, ticket) = *self.holds.choose(random)?;
         Some(match act {
             Action::Swap => {
-                let seats = self.seats(random.random_range(1..=4), random);
+                let seats = self.random_seats(random.random_range(1..=4), random);
                 Command::Swap { hold, ticket, seats, wheelchair: false, ticket_types: Default::default() }
             }
             Action::StartPayment => {
-                Command::StartPayment { hold, payment: PaymentId(uuid(random)), pay_by: None }
+                Command::StartPayment { hold, payment: PaymentId(random_uuid(random)), pay_by: None }
             }
-            Action::Extend => Command::Extend { hold, ticket, extension: ExtensionId(uuid(random)) },
+            Action::Extend => Command::Extend { hold, ticket, extension: ExtensionId(random_uuid(random)) },
             _ => Command::Release { hold, ticket },
         })
     }
 
     /// The shop confirms a payment for a hold, or cancels a booking.
-    fn pay(&mut self, act: Action, random: &mut StdRng) -> Step {
+    fn pay_or_cancel_step(&mut self, act: Action, random: &mut StdRng) -> Step {
         let command = match (act, self.bookings.choose(random).copied()) {
             (Action::Cancel, Some(booking)) => Command::Cancel { booking, seat: None },
             _ => {
                 let Some((hold, _)) = self.holds.choose(random).copied() else {
                     return Step::AdvanceTime(1_000);
                 };
-                let booking = BookingId(uuid(random));
+                let booking = BookingId(random_uuid(random));
                 self.bookings.push(booking);
                 let payment_reference = PaymentReference::new("card").unwrap();
                 Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
@@ -336,8 +354,8 @@ impl Person {
         Step::SendCommand { actor: Actor::Merchant("shop".into()), key: 0, command }
     }
 
-    fn seats(&self, count: u32, random: &mut StdRng) -> Vec<SeatId> {
-        let first = random.random_range(0..self.sale.seats() - count as usize);
+    fn random_seats(&self, count: u32, random: &mut StdRng) -> Vec<SeatId> {
+        let first = random.random_range(0..self.sale_kind.seats_per_showing() - count as usize);
         (first..first + count as usize).map(|i| SeatId::new(&format!("A{i}")).unwrap()).collect()
     }
 }

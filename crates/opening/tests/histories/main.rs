@@ -21,7 +21,7 @@ use usher_events::ids::Ticket;
 use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal};
 use usher_shelf::SpillFile;
 
-use crate::greedy::Sale;
+use crate::greedy::SaleKind;
 use crate::simulation::{HistoryEntry, Simulation, opening_id};
 use crate::steps::Step;
 
@@ -33,7 +33,7 @@ thread_local! {
     static SPILL_FILE: SpillFile = SpillFile::temporary(&std::env::temp_dir()).unwrap();
 }
 
-fn config() -> ProptestConfig {
+fn proptest_config_for_histories() -> ProptestConfig {
     ProptestConfig { cases: 256, failure_persistence: None, ..ProptestConfig::default() }
 }
 
@@ -46,21 +46,21 @@ fn run_history(steps: Vec<Step>) -> Result<Simulation, TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(proptest_config_for_histories())]
 
     #[test]
-    fn random_command_sequences_violate_no_invariant(steps in steps::history(150)) {
+    fn random_command_sequences_violate_no_invariant(steps in steps::any_history(150)) {
         run_history(steps)?;
     }
 
     #[test]
-    fn replaying_a_history_reproduces_the_live_state(steps in steps::history(80)) {
+    fn replaying_a_history_reproduces_the_live_state(steps in steps::any_history(80)) {
         let life = run_history(steps)?;
         let mut again = Opening::default();
         for happened in &life.history {
             match happened {
                 // Drop the precomputed numbering, which events read from the log do not have.
-                HistoryEntry::Fact(fact) => again.fold(&EventEnvelope { numbering: None, ..fact.clone() }).unwrap(),
+                HistoryEntry::Event(fact) => again.fold(&EventEnvelope { numbering: None, ..fact.clone() }).unwrap(),
                 HistoryEntry::Takeover(at) => again.apply_takeover(*at),
             }
         }
@@ -69,8 +69,8 @@ proptest! {
 
     #[test]
     fn an_opening_restored_from_a_spill_file_behaves_like_the_original(
-        before in steps::history(60),
-        after in steps::history(60),
+        before in steps::any_history(60),
+        after in steps::any_history(60),
     ) {
         let mut life = run_history(before.clone())?;
         let mut restored = run_history(before)?;
@@ -84,14 +84,14 @@ proptest! {
     }
 
     #[test]
-    fn cqrs_handle_matches_decide_and_refusals_change_nothing(steps in steps::history(60)) {
+    fn cqrs_handle_matches_decide_and_refusals_change_nothing(steps in steps::any_history(60)) {
         let mut life = Simulation::new();
         for step in steps {
             if let Some(request) = life.request(&step) {
                 let mut handled = life.opening.clone();
                 let before = serde_json::to_value(&handled).unwrap();
                 let decided = handled.decide(&request);
-                let (outcome, facts) = handle(&mut handled, request.clone());
+                let (outcome, facts) = handle_through_cqrs(&mut handled, request.clone());
                 let after = serde_json::to_value(&handled).unwrap();
                 match decided {
                     Ok(Decision::Accepted(event)) => {
@@ -116,7 +116,7 @@ proptest! {
     }
 }
 
-fn handle(
+fn handle_through_cqrs(
     opening: &mut Opening,
     request: usher_opening::Request,
 ) -> (Result<(), Refusal>, Vec<EventEnvelope>) {
@@ -130,7 +130,7 @@ fn handle(
 #[test]
 fn greedy_visitors_never_exceed_the_seat_limit() {
     for seed in REGRESSION_SEEDS.into_iter().chain(0..600) {
-        if let Err(broken) = greedy::simulate_sale(Sale::Plain, seed) {
+        if let Err(broken) = greedy::simulate_sale(SaleKind::Plain, seed) {
             panic!("seed {seed}: {broken}");
         }
     }
@@ -140,7 +140,7 @@ fn greedy_visitors_never_exceed_the_seat_limit() {
 fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
     let mut counts = BTreeMap::new();
     for seed in 0..300 {
-        let simulation = greedy::simulate_sale(Sale::Protected, seed)
+        let simulation = greedy::simulate_sale(SaleKind::WithAntiAbuseRules, seed)
             .unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
         count_event_kinds(&simulation, &mut counts);
     }
@@ -165,7 +165,7 @@ fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
 fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usize>) {
     let (mut newest, mut is_closed) = (BTreeMap::new(), false);
     for happened in &simulation.history {
-        let HistoryEntry::Fact(fact) = happened else { continue };
+        let HistoryEntry::Event(fact) = happened else { continue };
         let case = match &*fact.event {
             Event::VisitorJoined(event) => {
                 let earlier = event.subject.and_then(|subject| newest.insert(subject, event.ticket));
@@ -204,7 +204,7 @@ fn random_histories_cover_the_main_event_types() {
     let mut runner = TestRunner::deterministic();
     let mut counts = BTreeMap::new();
     for _ in 0..400 {
-        let steps = steps::history(150).new_tree(&mut runner).unwrap().current();
+        let steps = steps::any_history(150).new_tree(&mut runner).unwrap().current();
         count_event_kinds(&run_history(steps).unwrap(), &mut counts);
     }
     for kind in [

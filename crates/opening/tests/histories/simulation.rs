@@ -15,8 +15,8 @@ use usher_rule_check::{HistoryChecker, rule};
 use uuid::Uuid;
 
 use crate::command_ids::{has_client_chosen_id, id_owner, is_state_setting, reserves_its_id};
-use crate::faults::Checked;
-use crate::steps::{SEED, START_TIME, Step, audited_actor, holder, join};
+use crate::faults::CheckerInput;
+use crate::steps::{DRAW_SEED, START_TIME, Step, audited_actor, holding_actor, join_command};
 
 /// The maximum number of timers that may be due at once.
 const MAX_DUE_TIMERS: usize = 200;
@@ -25,7 +25,7 @@ const MAX_DUE_TIMERS: usize = 200;
 #[derive(Debug, Clone, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "nearly all are facts")]
 pub(crate) enum HistoryEntry {
-    Fact(EventEnvelope),
+    Event(EventEnvelope),
     Takeover(Timestamp),
 }
 
@@ -33,12 +33,12 @@ pub(crate) enum HistoryEntry {
 #[derive(Debug)]
 pub(crate) struct Simulation {
     /// What the rule checker was given, except takeovers.
-    pub(crate) checked: Vec<Checked>,
+    pub(crate) checker_inputs: Vec<CheckerInput>,
     pub(crate) opening: Opening,
     pub(crate) history: Vec<HistoryEntry>,
     now: Timestamp,
-    rules: HistoryChecker,
-    accepted: Vec<Request>,
+    rule_checker: HistoryChecker,
+    accepted_requests: Vec<Request>,
     /// Reserved command ids, each with its request digest and owning visitor.
     reserved_ids: HashMap<CommandId, (Hash, Option<Ticket>)>,
 }
@@ -46,8 +46,8 @@ pub(crate) struct Simulation {
 /// A step's decision and result.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StepOutcome {
-    decided: Option<Result<Decision, Refusal>>,
-    resource: Option<CommandResult>,
+    decision: Option<Result<Decision, Refusal>>,
+    command_result: Option<CommandResult>,
 }
 
 pub(crate) fn opening_id() -> OpeningId {
@@ -59,10 +59,10 @@ impl Simulation {
         Self {
             opening: Opening::default(),
             history: Vec::new(),
-            checked: Vec::new(),
+            checker_inputs: Vec::new(),
             now: START_TIME,
-            rules: HistoryChecker::new(opening_id()),
-            accepted: Vec::new(),
+            rule_checker: HistoryChecker::new(opening_id()),
+            accepted_requests: Vec::new(),
             reserved_ids: HashMap::new(),
         }
     }
@@ -101,11 +101,11 @@ impl Simulation {
                     Command::Schedule(_) => schedule_id(&opening_id()),
                     command => command.own_id(&digest).unwrap_or(key),
                 };
-                (sender(actor, command), id, command.clone())
+                (sending_actor(actor, command), id, command.clone())
             }
-            Step::Retry(_) | Step::ReuseId(..) if self.accepted.is_empty() => return None,
+            Step::Retry(_) | Step::ReuseId(..) if self.accepted_requests.is_empty() => return None,
             Step::Retry(index) => {
-                let again = index.get(&self.accepted);
+                let again = index.get(&self.accepted_requests);
                 (again.actor.clone(), again.id, again.command.clone())
             }
             Step::ReuseId(index, actor, command) => {
@@ -115,11 +115,11 @@ impl Simulation {
                 if names {
                     return None;
                 }
-                (sender(actor, command), index.get(&self.accepted).id, command.clone())
+                (sending_actor(actor, command), index.get(&self.accepted_requests).id, command.clone())
             }
         };
         let command = match self.opening.hashes_for(&command) {
-            Some(job) => job.run(Some(SEED)),
+            Some(job) => job.run(Some(DRAW_SEED)),
             None => command,
         };
         Some(Request { id, digest: command.digest(&opening_id()), actor, now: self.now, command })
@@ -135,7 +135,7 @@ impl Simulation {
         let state = self.opening.queue().ticket(&ticket).map(|(state, _)| state);
         let id = |kind| self.fresh_id(kind);
         let command = match state {
-            None => join(ticket, pick),
+            None => join_command(ticket, pick),
             Some(TicketState::Waiting) if pick.is_multiple_of(2) => Command::JoinWaitlist { ticket },
             Some(TicketState::Inside) if pick % 5 < 2 => {
                 let showing = ShowingId::new("evening").ok()?;
@@ -152,14 +152,16 @@ impl Simulation {
                 }
             }
             Some(TicketState::Inside | TicketState::Spent | TicketState::Left) => {
-                let mut holds = self.accepted.iter().rev().filter_map(|request| match request.command {
-                    Command::Hold { hold, ticket: of, .. } | Command::HoldBest { hold, ticket: of, .. }
-                        if of == ticket =>
-                    {
-                        Some(hold)
-                    }
-                    _ => None,
-                });
+                let mut holds =
+                    self.accepted_requests.iter().rev().filter_map(|request| match request.command {
+                        Command::Hold { hold, ticket: of, .. }
+                        | Command::HoldBest { hold, ticket: of, .. }
+                            if of == ticket =>
+                        {
+                            Some(hold)
+                        }
+                        _ => None,
+                    });
                 let (hold, booking) = (holds.next()?, BookingId(id(2)));
                 let visitor = Actor::Visitor(ticket);
                 match pick / 16 {
@@ -194,19 +196,22 @@ impl Simulation {
                 return Some((Actor::Merchant("shop".into()), command));
             }
             Some(TicketState::Done) => {
-                let booking = self.accepted.iter().rev().find_map(|request| match request.command {
+                let booking = self.accepted_requests.iter().rev().find_map(|request| match request.command {
                     Command::Confirm { booking, .. } => Some(booking),
                     _ => None,
                 });
                 if pick % 5 < 2 {
                     let seats = SeatId::new(&format!("A{}", pick % 6 + 1)).into_iter().collect();
                     let block = (pick > 200).then(|| "broken".to_owned());
-                    return Some((holder(Ticket::HOUSE), Command::Move { booking: booking?, seats, block }));
+                    return Some((
+                        holding_actor(Ticket::HOUSE),
+                        Command::Move { booking: booking?, seats, block },
+                    ));
                 }
                 if pick > 220 {
                     let (booking, reason) = (booking?, "resold".to_owned());
                     return Some((
-                        holder(Ticket::HOUSE),
+                        holding_actor(Ticket::HOUSE),
                         Command::CancelAndBlock { booking, seat: None, reason },
                     ));
                 }
@@ -238,7 +243,7 @@ impl Simulation {
             Step::AdvanceTime(ms) => self.now = Timestamp(self.now.0 + ms),
             Step::Takeover => {
                 self.opening.apply_takeover(self.now);
-                self.rules.taken_over(self.now);
+                self.rule_checker.taken_over(self.now);
                 self.history.push(HistoryEntry::Takeover(self.now));
             }
             _ => {}
@@ -252,7 +257,7 @@ impl Simulation {
                 let again = matches!(step, Step::Retry(_));
                 self.execute(request, again)
             }
-            None => Ok(StepOutcome { decided: None, resource: None }),
+            None => Ok(StepOutcome { decision: None, command_result: None }),
         }
     }
 
@@ -281,7 +286,7 @@ impl Simulation {
                     command([0, u32::MAX / 2, u32::MAX][self.history.len() % 3])
                 }
                 Some(DueTimer::Hash(job)) => {
-                    let seed = job.needs_seed().map(|_| SEED);
+                    let seed = job.needs_seed().map(|_| DRAW_SEED);
                     job.run(seed)
                 }
             };
@@ -312,9 +317,13 @@ impl Simulation {
             let is_member = joiner.groups.iter().flatten().any(|group| required.contains(group));
             rule!(required.is_empty() || is_member, "{joiner:?} joined a presale for {required:?}");
         }
-        let checked = Checked { event: event.clone(), actor: audited_actor(request), wheelchair };
-        self.rules.apply(&event, &checked.actor, wheelchair)?;
-        self.checked.push(checked);
+        let checked = CheckerInput {
+            event: event.clone(),
+            actor: audited_actor(request),
+            has_wheelchair_user: wheelchair,
+        };
+        self.rule_checker.apply(&event, &checked.actor, wheelchair)?;
+        self.checker_inputs.push(checked);
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
         let fact = EventEnvelope {
             command_id: request.id,
@@ -324,7 +333,7 @@ impl Simulation {
             by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)),
         };
         self.opening.fold(&fact).unwrap();
-        self.history.push(HistoryEntry::Fact(fact));
+        self.history.push(HistoryEntry::Event(fact));
         Ok(())
     }
 
@@ -335,7 +344,7 @@ impl Simulation {
         match &decided {
             Ok(Decision::Accepted(event)) => {
                 rule!(!again, "a second effect: {event:?}");
-                self.accept(&request, event.clone())?;
+                self.record_accepted(&request, event.clone())?;
             }
             Ok(Decision::Repeated | Decision::Already) => {}
             Err(refusal) => {
@@ -346,13 +355,13 @@ impl Simulation {
         let resource = decided.is_ok().then(|| self.opening.resource(&request.command));
         rule!(resource != Some(CommandResult::Nothing {}), "there is nothing to show of what was done");
         self.check_settlement(&request, resource.as_ref())?;
-        Ok(StepOutcome { decided: Some(decided), resource })
+        Ok(StepOutcome { decision: Some(decided), command_result: resource })
     }
 
     /// Checks that a payment's result matches its recorded settlement, and that no valid payment is refused.
     fn check_settlement(&self, request: &Request, result: Option<&CommandResult>) -> Result<(), String> {
         let Command::Confirm { hold, payment_reference, .. } = &request.command else { return Ok(()) };
-        let settled = self.rules.settlement(*hold, payment_reference);
+        let settled = self.rule_checker.settlement(*hold, payment_reference);
         match result {
             Some(CommandResult::Booking { .. }) => {
                 rule!(settled == Some(true), "told of a booking: {settled:?}")
@@ -362,7 +371,8 @@ impl Simulation {
             }
             Some(other) => return Err(format!("a payment became {other:?}")),
             None if matches!(request.actor, Actor::Merchant(_)) => {
-                let known = self.rules.knows_hold(*hold) && !self.reserved_ids.contains_key(&request.id);
+                let known =
+                    self.rule_checker.knows_hold(*hold) && !self.reserved_ids.contains_key(&request.id);
                 rule!(!known, "a payment of a hold was refused");
             }
             None => {}
@@ -370,7 +380,7 @@ impl Simulation {
         Ok(())
     }
 
-    fn accept(&mut self, request: &Request, event: Event) -> Result<(), String> {
+    fn record_accepted(&mut self, request: &Request, event: Event) -> Result<(), String> {
         let by = match &request.actor {
             Actor::Visitor(ticket) => Some(*ticket),
             _ => None,
@@ -393,7 +403,7 @@ impl Simulation {
         );
         rule!(resource == self.opening.resource(&request.command), "and to another resource");
         if !is_state_setting(&request.command) {
-            self.accepted.push(request.clone());
+            self.accepted_requests.push(request.clone());
         }
         Ok(())
     }
@@ -438,7 +448,7 @@ impl Simulation {
 
 /// The actor that sends `command`. Visitor commands need that visitor's secret, so `actor` is ignored for
 /// them.
-fn sender(actor: &Actor, command: &Command) -> Actor {
+fn sending_actor(actor: &Actor, command: &Command) -> Actor {
     match command {
         Command::Join { ticket }
         | Command::JoinWith { ticket, .. }
@@ -450,7 +460,7 @@ fn sender(actor: &Actor, command: &Command) -> Actor {
         | Command::HoldBest { ticket, .. }
         | Command::Swap { ticket, .. }
         | Command::Extend { ticket, .. }
-        | Command::Release { ticket, .. } => holder(*ticket),
+        | Command::Release { ticket, .. } => holding_actor(*ticket),
         _ => actor.clone(),
     }
 }

@@ -10,7 +10,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{EventEnvelope, Opening, VERSION};
 use usher_shelf::snapshot;
 
-use crate::greedy::{self, Sale};
+use crate::greedy::{self, SaleKind};
 use crate::simulation::HistoryEntry;
 use crate::{count_event_kinds, run_history, steps};
 
@@ -35,16 +35,18 @@ fn replay(happened: &[(Option<EventEnvelope>, Timestamp)]) -> Opening {
 /// A small set of histories that together cover every event type and special case generated.
 fn sample_openings() -> Vec<StoredOpening> {
     let (mut runner, mut counts, mut openings) = (TestRunner::deterministic(), BTreeMap::new(), Vec::new());
-    let random =
-        (0..256).map(|_| run_history(steps::history(60).new_tree(&mut runner).unwrap().current()).unwrap());
-    for life in random.chain((0..30).map(|seed| greedy::simulate_sale(Sale::Protected, seed).unwrap())) {
+    let random = (0..256)
+        .map(|_| run_history(steps::any_history(60).new_tree(&mut runner).unwrap().current()).unwrap());
+    for life in
+        random.chain((0..30).map(|seed| greedy::simulate_sale(SaleKind::WithAntiAbuseRules, seed).unwrap()))
+    {
         let before = counts.len();
         count_event_kinds(&life, &mut counts);
         let happened: Vec<_> = life
             .history
             .into_iter()
             .map(|happened| match happened {
-                HistoryEntry::Fact(fact) => (Some(fact), Timestamp(0)),
+                HistoryEntry::Event(fact) => (Some(fact), Timestamp(0)),
                 HistoryEntry::Takeover(at) => (None, at),
             })
             .collect();

@@ -24,7 +24,7 @@ const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 #[derive(Debug)]
 pub struct Aws {
     config: SdkConfig,
-    secrets: Client,
+    secrets_client: Client,
 }
 
 impl Aws {
@@ -47,15 +47,16 @@ impl Aws {
             .load()
             .await;
         let secrets = Client::new(&config);
-        Self { config, secrets }
+        Self { config, secrets_client: secrets }
     }
 
     /// Fetches the current value of the secret with this name or ARN.
     pub async fn secret(&self, name: &str) -> Result<SecretString, AwsError> {
-        let response = self.secrets.get_secret_value().secret_id(name).send().await.map_err(|error| {
-            let message = error.message().map(str::to_owned);
-            AwsError::Secrets(message.unwrap_or_else(|| DisplayErrorContext(&error).to_string()))
-        })?;
+        let response =
+            self.secrets_client.get_secret_value().secret_id(name).send().await.map_err(|error| {
+                let message = error.message().map(str::to_owned);
+                AwsError::Secrets(message.unwrap_or_else(|| DisplayErrorContext(&error).to_string()))
+            })?;
         if let Some(text) = response.secret_string() {
             return Ok(text.into());
         }
@@ -95,7 +96,7 @@ mod tests {
 
     use super::*;
 
-    const SECRET: &str = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY";
+    const EXAMPLE_SECRET_KEY: &str = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY";
 
     fn hex(bytes: impl AsRef<[u8]>) -> String {
         bytes.as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
@@ -112,7 +113,9 @@ mod tests {
     fn sigv4_signature(host: &str, path: &str, query: &str, payload: &str, at: &str, scope: &str) -> String {
         let request = format!("GET\n{path}\n{query}\nhost:{host}\n\nhost\n{payload}");
         let text = format!("AWS4-HMAC-SHA256\n{at}\n{scope}/aws4_request\n{}", hex(Sha256::digest(request)));
-        let key = scope.split('/').fold(format!("AWS4{SECRET}").into_bytes(), |key, part| hmac(&key, part));
+        let key = scope
+            .split('/')
+            .fold(format!("AWS4{EXAMPLE_SECRET_KEY}").into_bytes(), |key, part| hmac(&key, part));
         hex(hmac(&hmac(&key, "aws4_request"), &text))
     }
 
@@ -135,14 +138,19 @@ mod tests {
 
     #[tokio::test]
     async fn an_msk_token_has_a_valid_sigv4_signature() {
-        let account =
-            aws_sdk_secretsmanager::config::Credentials::new("AKIDEXAMPLE", SECRET, None, None, "test");
+        let account = aws_sdk_secretsmanager::config::Credentials::new(
+            "AKIDEXAMPLE",
+            EXAMPLE_SECRET_KEY,
+            None,
+            None,
+            "test",
+        );
         let config = SdkConfig::builder()
             .behavior_version(BehaviorVersion::latest())
             .region(Region::new("eu-central-1"))
             .credentials_provider(aws_sdk_secretsmanager::config::SharedCredentialsProvider::new(account))
             .build();
-        let aws = Aws { secrets: Client::new(&config), config };
+        let aws = Aws { secrets_client: Client::new(&config), config };
         let token = aws.kafka_token("").await.unwrap();
         let left = token.expires_at.duration_since(SystemTime::now()).unwrap();
         assert!(left > Duration::from_secs(890) && left <= Duration::from_secs(900), "{left:?}");

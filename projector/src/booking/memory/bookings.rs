@@ -72,8 +72,8 @@ pub(crate) struct Bookings {
 }
 
 impl OpeningView for Bookings {
-    const VIEW: &'static str = "booking view";
-    const NAME: &'static str = "booking";
+    const DISPLAY_NAME: &'static str = "booking view";
+    const PROJECTION_NAME: &'static str = "booking";
     type Summary = BookingSummary;
     type Shared = PlanCache;
 
@@ -100,7 +100,7 @@ impl OpeningView for Bookings {
         spill_file: &SpillFile,
     ) -> Result<Vec<(Hash, Extent)>, SpillError> {
         let keys: BTreeSet<&Hash> = summaries.flat_map(|brief| brief.plans.values()).collect();
-        keys.into_iter().map(|key| Ok((*key, houses.copy(key, spill_file)?))).collect()
+        keys.into_iter().map(|key| Ok((*key, houses.copy_to_spill_file(key, spill_file)?))).collect()
     }
 
     fn register_shared(houses: &PlanCache, places: Vec<(Hash, Extent)>, spill_file: &SpillFile) {
@@ -112,16 +112,16 @@ impl OpeningView for Bookings {
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ChangeError {
     #[error("{0} already exists")]
-    Exists(String),
+    AlreadyExists(String),
     #[error("{0} is missing")]
     Missing(String),
 }
 
 impl Bookings {
     /// Validates all `changes` before any is applied, and describes the first that is invalid.
-    pub(super) fn check(&self, changes: &[Change]) -> Result<(), ChangeError> {
+    pub(super) fn validate_changes(&self, changes: &[Change]) -> Result<(), ChangeError> {
         let require_absent = |exists: bool, what: &dyn std::fmt::Display| {
-            if exists { Err(ChangeError::Exists(what.to_string())) } else { Ok(()) }
+            if exists { Err(ChangeError::AlreadyExists(what.to_string())) } else { Ok(()) }
         };
         let require_present = |exists: bool, what: &dyn std::fmt::Display| {
             if exists { Ok(()) } else { Err(ChangeError::Missing(what.to_string())) }
@@ -135,21 +135,21 @@ impl Bookings {
             match change {
                 Change::Plan(name, _) => require_absent(self.houses.contains_key(name), name)?,
                 Change::Showing(showing) => {
-                    require_absent(self.showing(&showing.showing).is_some(), &showing.showing)?;
+                    require_absent(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
                     require_present(
                         self.houses.contains_key(&showing.plan) || is_added(&showing.plan),
                         &showing.plan,
                     )?;
                 }
                 Change::ShowingIs(showing) => {
-                    require_present(self.showing(&showing.showing).is_some(), &showing.showing)?;
+                    require_present(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
                 }
                 Change::Hall(HallChanged { showing, .. }) => {
-                    require_present(self.showing(&showing.showing).is_some(), &showing.showing)?;
+                    require_present(self.seats_and_hall(&showing.showing).is_some(), &showing.showing)?;
                     require_present(self.houses.contains_key(&showing.plan), &showing.plan)?;
                 }
                 Change::Seats { showing, seats, .. } => {
-                    let shown = self.showing(showing);
+                    let shown = self.seats_and_hall(showing);
                     require_present(shown.is_some(), showing)?;
                     let missing =
                         |seat: &&SeatId| shown.is_some_and(|(_, hall)| hall.index_of(seat).is_none());
@@ -268,7 +268,7 @@ impl Bookings {
             existing.version += 1;
             bumped.push(showing.clone());
         }
-        existing.set(&house.hall, seats, step, &mut shown.counts);
+        existing.set_states(&house.hall, seats, step, &mut shown.counts);
     }
 
     fn change_hold(&mut self, hold: HoldId, change: impl FnOnce(&mut HoldView)) {
@@ -278,7 +278,7 @@ impl Bookings {
     }
 
     /// A showing's seats, and the hall that they are in.
-    pub(super) fn showing(&self, showing: &ShowingId) -> Option<(&ShowingSeats, &Hall)> {
+    pub(super) fn seats_and_hall(&self, showing: &ShowingId) -> Option<(&ShowingSeats, &Hall)> {
         let at = self.brief.index_of(showing)?;
         Some((&self.seats[at], &self.houses.get(&self.brief.showings[at].showing.plan)?.hall))
     }

@@ -35,7 +35,7 @@ impl Bookings {
         })
     }
 
-    pub(super) fn guests(&self) -> BTreeMap<ShowingId, GuestCounts> {
+    pub(super) fn guest_counts(&self) -> BTreeMap<ShowingId, GuestCounts> {
         let mut all = BTreeMap::<_, GuestCounts>::new();
         for (_, booking) in self.bookings.iter().filter(|(_, booking)| !booking.seats.is_empty()) {
             let guests = all.entry(booking.showing.clone()).or_default();

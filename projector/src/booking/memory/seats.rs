@@ -23,7 +23,7 @@ pub(super) struct ShowingSeats {
 
 impl ShowingSeats {
     /// Applies `step` to `seats` in the current version, and updates `counts`.
-    pub(super) fn set(
+    pub(super) fn set_states(
         &mut self,
         hall: &Hall,
         seats: Vec<SeatId>,
@@ -48,7 +48,7 @@ impl ShowingSeats {
     /// Moves the showing to hall `new`, carrying over seat states from `old` if given. Marks every seat as
     /// changed, so that clients polling for changes receive the whole hall.
     pub(super) fn change_hall(&mut self, new: &Hall, old: Option<&Hall>) -> SeatStateCounts {
-        self.states = new.states_with(&old.map(|old| self.all(old)).unwrap_or_default());
+        self.states = new.states_carrying_over(&old.map(|old| self.all_seats(old)).unwrap_or_default());
         self.version += 1;
         self.versions = vec![self.version; self.states.len()];
         if old.is_none() {
@@ -67,7 +67,7 @@ impl ShowingSeats {
     }
 
     /// Returns all seats, ordered by id.
-    pub(super) fn all(&self, hall: &Hall) -> Vec<SeatView> {
+    pub(super) fn all_seats(&self, hall: &Hall) -> Vec<SeatView> {
         let mut all = hall.initial_seat_views();
         for (view, (state, version)) in all.iter_mut().zip(self.states.iter().zip(&self.versions)) {
             (view.state, view.version) = (*state, *version);

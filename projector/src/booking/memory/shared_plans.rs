@@ -40,7 +40,7 @@ pub(crate) struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
 struct PlanCacheEntry {
     plan: Weak<SharedPlan>,
     /// The plan's location in the spill file, for reloading evicted openings.
-    spilled: Option<SpillHandle>,
+    spill_handle: Option<SpillHandle>,
 }
 
 impl PlanCache {
@@ -65,7 +65,7 @@ impl PlanCache {
         let handle = match self.entries().get(key) {
             Some(entry) => match entry.plan.upgrade() {
                 Some(shared_plan) => return Ok(shared_plan),
-                None => entry.spilled.clone(),
+                None => entry.spill_handle.clone(),
             },
             None => None,
         };
@@ -75,18 +75,22 @@ impl PlanCache {
 
     /// Writes a plan to `spill_file`, unless it has already been spilled.
     pub(super) fn spill(&self, shared_plan: &SharedPlan, spill_file: &SpillFile) -> Result<(), SpillError> {
-        let is_spilled = |entry: &PlanCacheEntry| entry.spilled.is_some();
+        let is_spilled = |entry: &PlanCacheEntry| entry.spill_handle.is_some();
         if self.entries().get(&shared_plan.content_hash).is_some_and(is_spilled) {
             return Ok(());
         }
         let handle = spill_file.put(&shared_plan.plan)?;
-        self.entries().entry(shared_plan.content_hash).or_default().spilled = Some(handle);
+        self.entries().entry(shared_plan.content_hash).or_default().spill_handle = Some(handle);
         Ok(())
     }
 
     /// Copies the plan with hash `key` to another spill file.
-    pub(super) fn copy(&self, key: &Hash, spill_file: &SpillFile) -> Result<Extent, SpillError> {
-        let handle = self.entries().get(key).and_then(|entry| entry.spilled.clone());
+    pub(super) fn copy_to_spill_file(
+        &self,
+        key: &Hash,
+        spill_file: &SpillFile,
+    ) -> Result<Extent, SpillError> {
+        let handle = self.entries().get(key).and_then(|entry| entry.spill_handle.clone());
         let copy = match handle {
             Some(handle) => spill_file.copy(&handle)?,
             None => spill_file.put(&self.get(key)?.plan)?,
@@ -96,6 +100,6 @@ impl PlanCache {
 
     /// Records where the plan with hash `key` is spilled, unless a location is already known.
     pub(super) fn set_spill_handle(&self, key: Hash, handle: SpillHandle) {
-        self.entries().entry(key).or_default().spilled.get_or_insert(handle);
+        self.entries().entry(key).or_default().spill_handle.get_or_insert(handle);
     }
 }

@@ -9,7 +9,7 @@ use sqlx::{PgConnection, Row};
 use usher_events::ids::{OpeningId, PlanName, SeatId};
 
 use super::super::hall::Hall;
-use super::read::seat_state;
+use super::read::decode_seat_state;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
@@ -24,7 +24,7 @@ pub(super) struct HallCache(Arc<Mutex<CachedHalls>>);
 #[derive(Debug, Default)]
 struct CachedHalls {
     halls: HashMap<(OpeningId, PlanName), Arc<Hall>>,
-    seats: usize,
+    seat_count: usize,
 }
 
 impl HallCache {
@@ -45,7 +45,7 @@ impl HallCache {
         }
         let query = sqlx::query("SELECT seats, first FROM plans WHERE opening = $1 AND plan = $2");
         let row = query.bind(opening.as_str()).bind(plan.as_str()).fetch_optional(connection).await?;
-        let row = row.ok_or_else(|| TableWriteError::Missing(format!("there is no plan `{plan}`")))?;
+        let row = row.ok_or_else(|| TableWriteError::MissingRow(format!("there is no plan `{plan}`")))?;
         Ok(self.insert(key, hall_from_row(&row)?))
     }
 
@@ -53,10 +53,10 @@ impl HallCache {
     pub(super) fn insert(&self, key: (OpeningId, PlanName), hall: Hall) -> Arc<Hall> {
         let hall = Arc::new(hall);
         let mut cache = self.lock();
-        if cache.seats + hall.seats().len() > MAX_CACHED_SEATS {
+        if cache.seat_count + hall.seats().len() > MAX_CACHED_SEATS {
             *cache = CachedHalls::default();
         }
-        cache.seats += hall.seats().len();
+        cache.seat_count += hall.seats().len();
         cache.halls.insert(key, Arc::clone(&hall));
         hall
     }
@@ -66,7 +66,7 @@ impl HallCache {
 pub(super) fn hall_from_row(row: &PgRow) -> Result<Hall, sqlx::Error> {
     let (seats, first): (Vec<String>, Vec<i16>) = (row.try_get("seats")?, row.try_get("first")?);
     let seat = |(seat, first): (&String, i16)| {
-        Ok::<_, sqlx::Error>((decode_id(SeatId::new(seat))?, seat_state(first)?))
+        Ok::<_, sqlx::Error>((decode_id(SeatId::new(seat))?, decode_seat_state(first)?))
     };
     Ok(Hall::new(seats.iter().zip(first).map(seat).collect::<Result<_, _>>()?))
 }

@@ -15,7 +15,7 @@ use super::super::{
     BookingFilter, CommonFilter, GuestCounts, HoldFilter, RefundFilter, RefundState, RefundView,
 };
 use super::read::{former_plan_from_row, json_or_default};
-use super::write::hold_code;
+use super::write::hold_state_code;
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
 use crate::view_queries::{Query, decode_id, decode_json, decode_ticket, paged, with_checkpoint};
@@ -29,7 +29,7 @@ fn optional_text(value: &Option<impl ToString>) -> Option<String> {
 
 impl<'a> ListQueries<'a> {
     /// Binds the first seven parameters, which all list queries share.
-    fn bind_common(
+    fn bind_common_params(
         self,
         query: Query<'a>,
         limit: usize,
@@ -59,7 +59,7 @@ impl<'a> ListQueries<'a> {
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
                    AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)"
         );
-        self.bind_common(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
+        self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
             .bind(filter.state.map(|state| state == BookingState::Cancelled))
             .bind(optional_text(&filter.payment_reference))
             .bind(optional_text(&filter.reference))
@@ -80,8 +80,8 @@ impl<'a> ListQueries<'a> {
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8)"
         );
-        self.bind_common(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
-            .bind(filter.state.map(hold_code))
+        self.bind_common_params(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
+            .bind(filter.state.map(hold_state_code))
     }
 
     pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
@@ -98,13 +98,18 @@ impl<'a> ListQueries<'a> {
                    AND ($7 IS NULL OR COALESCE(due.cancelled, holds.seats) ? $7)
                    AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)"
         );
-        self.bind_common(query, paging.limit, paging.behind.map(|refund| refund.booking.0), &filter.about)
-            .bind(filter.state.map(|state| state == RefundState::Due))
-            .bind(optional_text(&filter.payment_reference))
-            .bind(paging.behind.map(|refund| i64::from(refund.seats_left)))
+        self.bind_common_params(
+            query,
+            paging.limit,
+            paging.behind.map(|refund| refund.booking.0),
+            &filter.about,
+        )
+        .bind(filter.state.map(|state| state == RefundState::Due))
+        .bind(optional_text(&filter.payment_reference))
+        .bind(paging.behind.map(|refund| i64::from(refund.seats_left)))
     }
 
-    pub(super) fn guests(self) -> Query<'a> {
+    pub(super) fn guest_counts(self) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, count(*) AS bookings, sum(jsonb_array_length(seats)) AS seats,
                     count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 0) AS checked_in,

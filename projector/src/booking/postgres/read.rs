@@ -62,7 +62,7 @@ fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
         ticket: decode_ticket(row)?,
         showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
         seats: decode_json(row.try_get("seats")?)?,
-        state: hold_state(row.try_get("state")?)?,
+        state: decode_hold_state(row.try_get("state")?)?,
         expires_at: Deadline {
             at: Timestamp(row.try_get("expires_at")?),
             given: from_bigint(row.try_get("given")?),
@@ -93,7 +93,7 @@ pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> 
     })
 }
 
-pub(super) fn seat_state(code: i16) -> Result<SeatState, sqlx::Error> {
+pub(super) fn decode_seat_state(code: i16) -> Result<SeatState, sqlx::Error> {
     match code {
         0 => Ok(SeatState::Free),
         1 => Ok(SeatState::Held),
@@ -103,7 +103,7 @@ pub(super) fn seat_state(code: i16) -> Result<SeatState, sqlx::Error> {
     }
 }
 
-fn hold_state(code: i16) -> Result<HoldState, sqlx::Error> {
+fn decode_hold_state(code: i16) -> Result<HoldState, sqlx::Error> {
     match code {
         0 => Ok(HoldState::Live),
         1 => Ok(HoldState::Released),
@@ -120,7 +120,7 @@ pub(super) fn changed_seats_from_row(row: &PgRow) -> Result<Vec<SeatView>, sqlx:
     let states: Vec<i16> = row.try_get::<Option<_>, _>("states")?.unwrap_or_default();
     let versions: Vec<i64> = row.try_get::<Option<_>, _>("versions")?.unwrap_or_default();
     let view = |((seat, state), version): ((&String, i16), i64)| {
-        let (seat, state) = (decode_id(SeatId::new(seat))?, seat_state(state)?);
+        let (seat, state) = (decode_id(SeatId::new(seat))?, decode_seat_state(state)?);
         Ok(SeatView { seat, state, version: from_bigint(version) })
     };
     seats.iter().zip(states).zip(versions).map(view).collect()
@@ -366,7 +366,7 @@ impl BookingReader for PostgresBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError> {
-        let rows = self.fetch(ListQueries(opening, partition).guests()).await?;
+        let rows = self.fetch(ListQueries(opening, partition).guest_counts()).await?;
         decode_rows(rows, |rows| rows.iter().map(guest_counts_from_row).collect())
     }
 

@@ -16,13 +16,13 @@ use super::super::hall::Hall;
 use super::super::rows::{SeatHistoryRow, SeatRows};
 use super::halls::HallCache;
 use super::read::changed_seats_from_row;
-use super::write::{column, json_column, require_row_count};
+use super::write::{column_values, json_column, require_row_count};
 use crate::checkpoints::to_bigint;
 use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
 /// Returns the code under which a seat state is stored.
-fn seat_code(state: SeatState) -> i16 {
+fn seat_state_code(state: SeatState) -> i16 {
     match state {
         SeatState::Free => 0,
         SeatState::Held => 1,
@@ -46,8 +46,8 @@ pub(super) async fn add_plan(
         .bind(opening.as_str())
         .bind(name.as_str())
         .bind(serde_json::to_string(plan)?)
-        .bind(column(hall.seats(), |(seat, _)| seat.to_string()))
-        .bind(column(hall.seats(), |(_, state)| seat_code(*state)));
+        .bind(column_values(hall.seats(), |(seat, _)| seat.to_string()))
+        .bind(column_values(hall.seats(), |(_, state)| seat_state_code(*state)));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -61,7 +61,7 @@ pub(super) async fn add_showings(
     for (opening, showing) in showings {
         counts.push(halls.get(connection, opening, &showing.plan).await?.counts());
     }
-    let count = |state: SeatState| column(&counts, |counts| to_bigint(counts.get(state)));
+    let count = |state: SeatState| column_values(&counts, |counts| to_bigint(counts.get(state)));
     let insert = sqlx::query(
         "INSERT INTO showings (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles, cancelled,
                                released, ends_at, venue, region, prices, external_id)
@@ -75,22 +75,22 @@ pub(super) async fn add_showings(
          ORDER BY nth",
     );
     let insert = insert
-        .bind(column(showings, |(opening, _)| opening.to_string()))
-        .bind(column(showings, |(_, showing)| showing.showing.to_string()))
-        .bind(column(showings, |(_, showing)| showing.title.clone()))
-        .bind(column(showings, |(_, showing)| showing.starts_at.0))
-        .bind(column(showings, |(_, showing)| showing.plan.to_string()))
+        .bind(column_values(showings, |(opening, _)| opening.to_string()))
+        .bind(column_values(showings, |(_, showing)| showing.showing.to_string()))
+        .bind(column_values(showings, |(_, showing)| showing.title.clone()))
+        .bind(column_values(showings, |(_, showing)| showing.starts_at.0))
+        .bind(column_values(showings, |(_, showing)| showing.plan.to_string()))
         .bind(count(SeatState::Free))
         .bind(count(SeatState::Blocked))
-        .bind(column(showings, |(_, showing)| showing.time_zone.clone()))
+        .bind(column_values(showings, |(_, showing)| showing.time_zone.clone()))
         .bind(json_column(showings, |(_, showing)| &showing.titles)?)
-        .bind(column(showings, |(_, showing)| showing.cancelled))
+        .bind(column_values(showings, |(_, showing)| showing.cancelled))
         .bind(json_column(showings, |(_, showing)| &showing.released)?)
-        .bind(column(showings, |(_, showing)| showing.ends_at.map(|at| at.0)))
-        .bind(column(showings, |(_, showing)| showing.venue.clone()))
-        .bind(column(showings, |(_, showing)| showing.region.clone()))
+        .bind(column_values(showings, |(_, showing)| showing.ends_at.map(|at| at.0)))
+        .bind(column_values(showings, |(_, showing)| showing.venue.clone()))
+        .bind(column_values(showings, |(_, showing)| showing.region.clone()))
         .bind(json_column(showings, |(_, showing)| &showing.prices)?)
-        .bind(column(showings, |(_, showing)| showing.external_id.clone()));
+        .bind(column_values(showings, |(_, showing)| showing.external_id.clone()));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -166,12 +166,12 @@ pub(super) async fn update_seats(
         for (seat, (state, increment)) in &changed.seats {
             let at = hall
                 .index_of(seat)
-                .ok_or_else(|| TableWriteError::Missing(format!("{showing} has no seat `{seat}`")))?;
+                .ok_or_else(|| TableWriteError::MissingRow(format!("{showing} has no seat `{seat}`")))?;
             openings.push(opening.as_str());
             showings.push(showing.as_str());
             seats.push(seat.as_str());
-            first.push(seat_code(hall.seats()[at].1));
-            states.push(seat_code(*state));
+            first.push(seat_state_code(hall.seats()[at].1));
+            states.push(seat_state_code(*state));
             versions.push(version + to_bigint(*increment));
         }
         new_versions.push(version + to_bigint(changed.version_increments));
@@ -193,12 +193,12 @@ pub(super) async fn add_seat_history(
               AS new (opening, showing, at_offset, nth, seats, step)",
     );
     let insert = insert
-        .bind(column(rows, |row| row.opening.to_string()))
-        .bind(column(rows, |row| row.showing.to_string()))
-        .bind(column(rows, |row| to_bigint(row.position.0)))
-        .bind(column(rows, |row| row.position.1))
+        .bind(column_values(rows, |row| row.opening.to_string()))
+        .bind(column_values(rows, |row| row.showing.to_string()))
+        .bind(column_values(rows, |row| to_bigint(row.position.0)))
+        .bind(column_values(rows, |row| row.position.1))
         .bind(json_column(rows, |row| &row.seats)?)
-        .bind(json_column(rows, |row| &row.step)?);
+        .bind(json_column(rows, |row| &row.entry)?);
     insert.execute(connection).await?;
     Ok(())
 }
@@ -221,7 +221,7 @@ pub(super) async fn change_hall(
     );
     let before = before.fetch_optional(&mut *connection).await?;
     let before = before
-        .ok_or_else(|| TableWriteError::Missing(format!("there is no showing `{}`", showing.showing)))?;
+        .ok_or_else(|| TableWriteError::MissingRow(format!("there is no showing `{}`", showing.showing)))?;
     let former = decode_id(PlanName::new(before.try_get("plan")?))?;
     let retained = if *fresh {
         let reset = of_showing(
@@ -238,7 +238,7 @@ pub(super) async fn change_hall(
         .concat()
     };
     let hall = halls.get(connection, opening, &showing.plan).await?;
-    let states = hall.states_with(&retained);
+    let states = hall.states_carrying_over(&retained);
     let insert = of_showing(
         "WITH risen AS (
              UPDATE showings SET version = version + 1, free = $5[1], held = $5[2], booked = $5[3], blocked = $5[4]
@@ -249,8 +249,8 @@ pub(super) async fn change_hall(
          FROM risen, UNNEST($3::text[], $4::smallint[]) AS new (seat, state)",
     );
     let insert = insert
-        .bind(column(hall.seats(), |(seat, _)| seat.to_string()))
-        .bind(column(&states, |state| seat_code(*state)))
+        .bind(column_values(hall.seats(), |(seat, _)| seat.to_string()))
+        .bind(column_values(&states, |state| seat_state_code(*state)))
         .bind(SeatStateCounts::from_iter(states).0.map(to_bigint));
     insert.execute(&mut *connection).await?;
     change_showing(connection, opening, showing).await

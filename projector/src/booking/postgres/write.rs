@@ -20,7 +20,7 @@ use crate::tables::TableWriteError;
 use crate::view_queries::decode_id;
 
 /// Returns the code under which a hold state is stored.
-pub(super) fn hold_code(state: HoldState) -> i16 {
+pub(super) fn hold_state_code(state: HoldState) -> i16 {
     match state {
         HoldState::Live => 0,
         HoldState::Released => 1,
@@ -86,13 +86,13 @@ pub(super) fn require_row_count(found: u64, expected: usize, what: &str) -> Resu
     if found == expected as u64 {
         return Ok(());
     }
-    Err(TableWriteError::Missing(format!(
+    Err(TableWriteError::MissingRow(format!(
         "{} of {expected} rows of table {what}s are missing",
         expected as u64 - found
     )))
 }
 
-pub(super) fn column<R, T>(rows: &[R], extract: impl FnMut(&R) -> T) -> Vec<T> {
+pub(super) fn column_values<R, T>(rows: &[R], extract: impl FnMut(&R) -> T) -> Vec<T> {
     rows.iter().map(extract).collect()
 }
 
@@ -104,7 +104,7 @@ pub(super) fn json_column<R, T: Serialize + ?Sized>(
 }
 
 /// Encodes fares for storage: null when the plan's prices apply, which is the usual case.
-fn fares_text(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
+fn fares_to_json(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
     (!fares.is_empty()).then(|| serde_json::to_string(fares)).transpose()
 }
 
@@ -112,7 +112,7 @@ fn fares_column<R>(
     rows: &[R],
     extract: impl Fn(&R) -> &Fares,
 ) -> Result<Vec<Option<String>>, serde_json::Error> {
-    rows.iter().map(|row| fares_text(extract(row))).collect()
+    rows.iter().map(|row| fares_to_json(extract(row))).collect()
 }
 
 async fn add_holds(
@@ -127,16 +127,16 @@ async fn add_holds(
               AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)",
     );
     let insert = insert
-        .bind(column(rows, |((opening, _), _)| opening.to_string()))
-        .bind(column(rows, |((_, hold), _)| hold.0))
-        .bind(column(rows, |(_, hold)| hold.ticket.0.to_vec()))
-        .bind(column(rows, |(_, hold)| hold.showing.to_string()))
+        .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
+        .bind(column_values(rows, |((_, hold), _)| hold.0))
+        .bind(column_values(rows, |(_, hold)| hold.ticket.0.to_vec()))
+        .bind(column_values(rows, |(_, hold)| hold.showing.to_string()))
         .bind(json_column(rows, |(_, hold)| &hold.seats[..])?)
-        .bind(column(rows, |(_, hold)| hold_code(hold.state)))
-        .bind(column(rows, |(_, hold)| hold.expires_at.at.0))
-        .bind(column(rows, |(_, hold)| to_bigint(hold.expires_at.given)))
+        .bind(column_values(rows, |(_, hold)| hold_state_code(hold.state)))
+        .bind(column_values(rows, |(_, hold)| hold.expires_at.at.0))
+        .bind(column_values(rows, |(_, hold)| to_bigint(hold.expires_at.given)))
         .bind(fares_column(rows, |(_, hold)| &hold.fares)?)
-        .bind(column(rows, |(_, hold)| hold.slow));
+        .bind(column_values(rows, |(_, hold)| hold.slow));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -148,8 +148,9 @@ async fn change_holds(
     let seats = rows
         .iter()
         .map(|(_, patch)| patch.seats.as_ref().map(|(seats, _)| serde_json::to_string(seats)).transpose());
-    let fares =
-        rows.iter().map(|(_, patch)| patch.seats.as_ref().map_or(Ok(None), |(_, fares)| fares_text(fares)));
+    let fares = rows
+        .iter()
+        .map(|(_, patch)| patch.seats.as_ref().map_or(Ok(None), |(_, fares)| fares_to_json(fares)));
     let update = sqlx::query(
         "UPDATE holds SET
              state = COALESCE(new.state, holds.state),
@@ -165,16 +166,18 @@ async fn change_holds(
          WHERE holds.opening = new.opening AND holds.hold = new.hold",
     );
     let update = update
-        .bind(column(rows, |((opening, _), _)| opening.to_string()))
-        .bind(column(rows, |((_, hold), _)| hold.0))
-        .bind(column(rows, |(_, patch)| patch.state.map(hold_code)))
+        .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
+        .bind(column_values(rows, |((_, hold), _)| hold.0))
+        .bind(column_values(rows, |(_, patch)| patch.state.map(hold_state_code)))
         .bind(seats.collect::<Result<Vec<_>, _>>()?)
-        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| deadline.at.0)))
-        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| to_bigint(deadline.given))))
+        .bind(column_values(rows, |(_, patch)| patch.expires_at.map(|deadline| deadline.at.0)))
+        .bind(column_values(rows, |(_, patch)| patch.expires_at.map(|deadline| to_bigint(deadline.given))))
         .bind(fares.collect::<Result<Vec<_>, _>>()?)
-        .bind(column(rows, |(_, patch)| patch.slow))
-        .bind(column(rows, |(_, patch)| patch.takeover_at_end.map(|takeover| to_bigint(takeover.offset))))
-        .bind(column(rows, |(_, patch)| {
+        .bind(column_values(rows, |(_, patch)| patch.awaits_slow_payment))
+        .bind(column_values(rows, |(_, patch)| {
+            patch.takeover_at_end.map(|takeover| to_bigint(takeover.offset))
+        }))
+        .bind(column_values(rows, |(_, patch)| {
             patch.takeover_at_end.map(|takeover| takeover.at.plus_s(TAKEOVER_GRACE_S).0)
         }));
     require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
@@ -195,17 +198,17 @@ async fn add_bookings(
                       booked_at, fares)",
     );
     let insert = insert
-        .bind(column(rows, |((opening, _), _)| opening.to_string()))
-        .bind(column(rows, |((_, booking), _)| booking.0))
-        .bind(column(rows, |(_, booking)| booking.ticket.0.to_vec()))
-        .bind(column(rows, |(_, booking)| booking.hold.0))
-        .bind(column(rows, |(_, booking)| booking.showing.to_string()))
+        .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
+        .bind(column_values(rows, |((_, booking), _)| booking.0))
+        .bind(column_values(rows, |(_, booking)| booking.ticket.0.to_vec()))
+        .bind(column_values(rows, |(_, booking)| booking.hold.0))
+        .bind(column_values(rows, |(_, booking)| booking.showing.to_string()))
         .bind(json_column(rows, |(_, booking)| &booking.seats[..])?)
-        .bind(column(rows, |(_, booking)| booking.state == BookingState::Cancelled))
-        .bind(column(rows, |(_, booking)| booking.payment_reference.to_string()))
-        .bind(column(rows, |(_, booking)| booking.late))
-        .bind(column(rows, |(_, booking)| booking.reference.clone()))
-        .bind(column(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
+        .bind(column_values(rows, |(_, booking)| booking.state == BookingState::Cancelled))
+        .bind(column_values(rows, |(_, booking)| booking.payment_reference.to_string()))
+        .bind(column_values(rows, |(_, booking)| booking.late))
+        .bind(column_values(rows, |(_, booking)| booking.reference.clone()))
+        .bind(column_values(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
         .bind(fares_column(rows, |(_, booking)| &booking.fares)?);
     insert.execute(connection).await?;
     Ok(())
@@ -246,7 +249,7 @@ async fn edit_bookings(
     // Store the counts only for per-seat check-ins. A 0.2.0 projector may still add whole-booking check-ins
     // without updating them.
     let if_by_seat = |count: fn(&BookingView) -> usize| {
-        column(&rows, |(_, booking)| {
+        column_values(&rows, |(_, booking)| {
             booking
                 .check_ins
                 .iter()
@@ -255,11 +258,11 @@ async fn edit_bookings(
         })
     };
     let update = update
-        .bind(column(&rows, |(opening, _)| opening.to_string()))
-        .bind(column(&rows, |(_, booking)| booking.booking.0))
+        .bind(column_values(&rows, |(opening, _)| opening.to_string()))
+        .bind(column_values(&rows, |(_, booking)| booking.booking.0))
         .bind(json_column(&rows, |(_, booking)| &booking.seats)?)
-        .bind(column(&rows, |(_, booking)| booking.state == BookingState::Cancelled))
-        .bind(column(&rows, |(_, booking)| booking.reference.clone()))
+        .bind(column_values(&rows, |(_, booking)| booking.state == BookingState::Cancelled))
+        .bind(column_values(&rows, |(_, booking)| booking.reference.clone()))
         .bind(json_column(&rows, |(_, booking)| &booking.check_ins)?)
         .bind(fares_column(&rows, |(_, booking)| &booking.fares)?)
         .bind(if_by_seat(BookingView::checked_in_seats))
@@ -282,10 +285,10 @@ async fn add_settlements(
          SELECT * FROM UNNEST($1::text[], $2::uuid[], $3::text[], $4::uuid[], $5::text[])",
     );
     let insert = insert
-        .bind(column(rows, |row| row.0.to_string()))
-        .bind(column(rows, |row| row.1.0))
-        .bind(column(rows, |row| row.2.to_string()))
-        .bind(column(rows, |row| row.3.booking.0))
+        .bind(column_values(rows, |row| row.0.to_string()))
+        .bind(column_values(rows, |row| row.1.0))
+        .bind(column_values(rows, |row| row.2.to_string()))
+        .bind(column_values(rows, |row| row.3.booking.0))
         .bind(refunds.collect::<Result<Vec<_>, _>>()?);
     insert.execute(connection).await?;
     Ok(())
@@ -300,12 +303,12 @@ async fn add_staff_actions(
          SELECT * FROM UNNEST($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[])",
     );
     let insert = insert
-        .bind(column(rows, |row| row.0.to_string()))
-        .bind(column(rows, |row| to_bigint(row.1)))
-        .bind(column(rows, |row| row.2.at.0))
-        .bind(column(rows, |row| row.2.by.clone()))
-        .bind(column(rows, |row| row.2.what.clone()))
-        .bind(column(rows, |row| row.2.detail.clone()));
+        .bind(column_values(rows, |row| row.0.to_string()))
+        .bind(column_values(rows, |row| to_bigint(row.1)))
+        .bind(column_values(rows, |row| row.2.at.0))
+        .bind(column_values(rows, |row| row.2.by.clone()))
+        .bind(column_values(rows, |row| row.2.what.clone()))
+        .bind(column_values(rows, |row| row.2.detail.clone()));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -323,13 +326,13 @@ async fn add_refunds(
          ON CONFLICT DO NOTHING",
     );
     let insert = insert
-        .bind(column(rows, |(opening, _)| opening.to_string()))
-        .bind(column(rows, |(_, due)| due.refund.booking.0))
-        .bind(column(rows, |(_, due)| i64::from(due.refund.seats_left)))
-        .bind(column(rows, |(_, due)| due.payment_reference.to_string()))
-        .bind(column(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
+        .bind(column_values(rows, |(opening, _)| opening.to_string()))
+        .bind(column_values(rows, |(_, due)| due.refund.booking.0))
+        .bind(column_values(rows, |(_, due)| i64::from(due.refund.seats_left)))
+        .bind(column_values(rows, |(_, due)| due.payment_reference.to_string()))
+        .bind(column_values(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
         .bind(json_column(rows, |(_, due)| &due.seats)?)
-        .bind(column(rows, |(_, due)| due.due_at.0))
+        .bind(column_values(rows, |(_, due)| due.due_at.0))
         .bind(fares_column(rows, |(_, due)| &due.fares)?);
     insert.execute(connection).await?;
     Ok(())

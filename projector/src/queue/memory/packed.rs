@@ -16,10 +16,10 @@ use crate::store::Deadline;
 const TICKET_BYTES: usize = 32;
 const TICKETS_PER_BLOCK: usize = 1_024;
 /// Size of a packed ticket with its state, number, deadline and latest history link.
-const ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
+const TICKET_ENTRY_BYTES: usize = TICKET_BYTES + 1 + 4 + 8 + 8 + 4;
 
 /// A state is encoded as its index in this array.
-const STATES: [TicketState; 8] = [
+const TICKET_STATES_BY_CODE: [TicketState; 8] = [
     TicketState::Lobby,
     TicketState::Waiting,
     TicketState::Away,
@@ -30,9 +30,9 @@ const STATES: [TicketState; 8] = [
     TicketState::Spent,
 ];
 
-struct Block<'a>(&'a [u8]);
+struct ByteBlock<'a>(&'a [u8]);
 
-impl Serialize for Block<'_> {
+impl Serialize for ByteBlock<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_bytes(self.0)
     }
@@ -48,7 +48,7 @@ pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
     for chunk in chunks {
         bytes.clear();
         yield_periodically(chunk).for_each(|item| pack(item, &mut bytes));
-        blocks.serialize_element(&Block(&bytes))?;
+        blocks.serialize_element(&ByteBlock(&bytes))?;
     }
     blocks.end()
 }
@@ -98,7 +98,7 @@ pub(super) mod entries {
         ),
                     bytes: &mut Vec<u8>| {
             bytes.extend(ticket.0);
-            bytes.extend(STATES.iter().position(|known| known == state).map(|at| at as u8));
+            bytes.extend(TICKET_STATES_BY_CODE.iter().position(|known| known == state).map(|at| at as u8));
             bytes.extend(number.to_le_bytes());
             bytes.extend(deadline.at.0.to_le_bytes());
             bytes.extend(deadline.given.to_le_bytes());
@@ -110,7 +110,7 @@ pub(super) mod entries {
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<CowMap<Ticket, TicketEntry>, D::Error> {
-        let blocks = read_blocks::<ENTRY_BYTES, D>(deserializer)?;
+        let blocks = read_blocks::<TICKET_ENTRY_BYTES, D>(deserializer)?;
         let mut entries = CowMap::with_capacity(blocks.iter().map(|block| block.len()).sum());
         for record in yield_periodically(blocks.into_iter().flatten()) {
             let (ticket, entry) = decode_entry(record).ok_or_else(|| D::Error::custom("invalid ticket"))?;
@@ -127,7 +127,7 @@ pub(super) mod entries {
         let (given, told) = rest.split_first_chunk()?;
         let at = Timestamp(i64::from_le_bytes(*at));
         let deadline = Deadline { at, given: u64::from_le_bytes(*given) };
-        let state = *STATES.get(usize::from(*state))?;
+        let state = *TICKET_STATES_BY_CODE.get(usize::from(*state))?;
         let (number, told) = (u32::from_le_bytes(*number), u32::from_le_bytes(told.try_into().ok()?));
         Some((Ticket(*ticket), TicketEntry { state, number, deadline, history_head: told }))
     }

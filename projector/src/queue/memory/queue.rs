@@ -19,7 +19,7 @@ use super::packed;
 use crate::history::{FunnelStage, FunnelTracker};
 use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
-use crate::queue::change::StepError;
+use crate::queue::change::QueueChangeError;
 use crate::store::{Deadline, PositionedEvent};
 
 /// The stored state of one queue ticket.
@@ -61,8 +61,8 @@ pub(super) struct Queue {
 }
 
 impl OpeningView for Queue {
-    const VIEW: &'static str = "queue view";
-    const NAME: &'static str = "queue";
+    const DISPLAY_NAME: &'static str = "queue view";
+    const PROJECTION_NAME: &'static str = "queue";
     type Summary = QueueSummary;
     type Shared = ();
 
@@ -95,12 +95,12 @@ impl Queue {
         step: QueueChange,
         prepared: PreparedDraw,
         to: Offset,
-    ) -> Result<(), StepError> {
+    ) -> Result<(), QueueChangeError> {
         match step {
             QueueChange::Small { tickets, status, halls } => {
                 let unknown = |step: &&TicketChange| !step.joins && !self.tickets.contains_key(&step.ticket);
                 if let Some(unknown) = tickets.iter().find(unknown) {
-                    return Err(StepError::UnknownTicket(unknown.ticket));
+                    return Err(QueueChangeError::UnknownTicket(unknown.ticket));
                 }
                 if let Some(patch) = status {
                     self.brief.status.patch(patch)?;
@@ -109,9 +109,14 @@ impl Queue {
                 halls.into_iter().for_each(|scope| self.brief.halls.record(scope, to));
             }
             QueueChange::LobbyClosed { cohort_root, count } => {
-                let PreparedDraw::Cohort(cohort) = prepared else { return Err(StepError::NoCohort) };
+                let PreparedDraw::Cohort(cohort) = prepared else {
+                    return Err(QueueChangeError::CohortNotPrepared);
+                };
                 if cohort.len() != count as usize {
-                    return Err(StepError::CohortSize { found: cohort.len(), expected: count });
+                    return Err(QueueChangeError::CohortSizeMismatch {
+                        found: cohort.len(),
+                        expected: count,
+                    });
                 }
                 self.cohort = cohort;
                 self.brief.status.state = OpeningState::Drawing;
@@ -120,7 +125,7 @@ impl Queue {
             }
             QueueChange::DrawHeld { seed, beacon, order_root } => {
                 let PreparedDraw::Drawn { order, absent } = prepared else {
-                    return Err(StepError::EarlyDraw);
+                    return Err(QueueChangeError::DrawBeforeLobbyClosed);
                 };
                 let draw = &mut self.brief.status.draw;
                 (draw.seed, draw.beacon_value, draw.order_root) = (Some(seed), beacon, Some(order_root));
@@ -165,7 +170,7 @@ impl Queue {
     }
 
     /// Returns the lobby's tickets in ascending order.
-    pub(super) fn lobby(&self) -> Arc<[Ticket]> {
+    pub(super) fn lobby_tickets(&self) -> Arc<[Ticket]> {
         let unnumbered = |entry: &TicketEntry| entry.number == 0 && !entry.state.is_final();
         let lobby = yield_periodically(self.tickets.iter()).filter(|(_, entry)| unnumbered(entry));
         let mut cohort: Vec<Ticket> = lobby.map(|(ticket, _)| *ticket).collect();
@@ -177,7 +182,7 @@ impl Queue {
     pub(super) fn draw_input(&self, seed: &Hash, beacon: Option<&BeaconValue>) -> Option<DrawInput> {
         let root = self.brief.status.draw.cohort_root?;
         let randomness = beacon.map(|value| value.randomness);
-        Some(DrawInput { seed: *seed, root, randomness, cohort: Arc::clone(&self.cohort) })
+        Some(DrawInput { seed: *seed, cohort_root: root, randomness, cohort: Arc::clone(&self.cohort) })
     }
 
     /// Stores drawn numbers, which stay hidden until the draw is applied. Adds the numbers of visitors who
@@ -246,7 +251,7 @@ impl Queue {
         let number = step.number.or(old.map(|old| old.number)).unwrap_or(0);
         let state = normalise_state(step.state, number);
         if let Some(old) = old {
-            self.leave_state(old);
+            self.uncount_old_state(old);
         }
         *self.brief.status.counts.entry(state).or_default() += 1;
         if state == TicketState::Waiting {
@@ -266,7 +271,7 @@ impl Queue {
         );
     }
 
-    fn leave_state(&mut self, old: TicketEntry) {
+    fn uncount_old_state(&mut self, old: TicketEntry) {
         if let Some(count) = self.brief.status.counts.get_mut(&old.state) {
             *count -= 1;
             if *count == 0 {
@@ -278,7 +283,7 @@ impl Queue {
         }
     }
 
-    pub(super) fn view(&self, ticket: &Ticket) -> Option<TicketView> {
+    pub(super) fn ticket_view(&self, ticket: &Ticket) -> Option<TicketView> {
         let entry = self.visible_entry(*self.tickets.get(ticket)?);
         let number = (entry.number > 0).then_some(entry.number);
         let drawn = self.brief.status.draw.seed.is_some();
@@ -298,14 +303,14 @@ impl Queue {
 /// The inputs from which the drawn order is computed.
 pub(super) struct DrawInput {
     seed: Hash,
-    root: Hash,
+    cohort_root: Hash,
     randomness: Option<Hash>,
     cohort: Arc<[Ticket]>,
 }
 
 impl DrawInput {
     pub(super) fn order(&self) -> Arc<[Ticket]> {
-        let indices = drawn_indices(&self.seed, &self.root, self.randomness.as_ref(), &self.cohort);
+        let indices = drawn_indices(&self.seed, &self.cohort_root, self.randomness.as_ref(), &self.cohort);
         // Collected in place: converting a vector would hold the order twice, at the peak of memory use.
         indices.into_iter().map(|at| self.cohort[at as usize]).collect()
     }

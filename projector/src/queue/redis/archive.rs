@@ -27,7 +27,7 @@ use crate::store::{Checkpoint, StoreError, ViewError};
 /// How often to look for openings to archive.
 const ARCHIVE_INTERVAL: Duration = Duration::from_secs(10);
 /// Maximum delay between archive passes after repeated failures, each of which may have read much of the log.
-const BACKOFF: Backoff = Backoff::new(ARCHIVE_INTERVAL, Duration::from_secs(80));
+const ARCHIVE_RETRY_BACKOFF: Backoff = Backoff::new(ARCHIVE_INTERVAL, Duration::from_secs(80));
 
 #[derive(Debug, thiserror::Error)]
 enum ArchiveError {
@@ -49,7 +49,7 @@ struct ClosedOpening {
     closes_at: Timestamp,
     /// The checkpoint that the archive must be built from, as stored in Redis. `checkpoint` is its parsed
     /// form.
-    source: String,
+    raw_checkpoint: String,
     checkpoint: Checkpoint,
     is_evicted: bool,
 }
@@ -72,7 +72,7 @@ impl RedisQueues {
         let Some(archive) = &self.archive else { return };
         let (mut failures, mut log_end) = (0_u32, None);
         loop {
-            failures = match self.archive_due(archive, log, partition, &mut log_end).await {
+            failures = match self.archive_due_openings(archive, log, partition, &mut log_end).await {
                 Ok(()) => 0,
                 Err(error) => {
                     if failures == 0 {
@@ -81,11 +81,11 @@ impl RedisQueues {
                     failures.saturating_add(1)
                 }
             };
-            tokio::time::sleep(BACKOFF.delay(failures)).await;
+            tokio::time::sleep(ARCHIVE_RETRY_BACKOFF.delay(failures)).await;
         }
     }
 
-    async fn archive_due(
+    async fn archive_due_openings(
         &self,
         archive: &Archive,
         log: &dyn Log,
@@ -101,10 +101,11 @@ impl RedisQueues {
         let Ok(end) = log.end(partition).await else { return Ok(()) };
         // Compare with the log's end at the previous pass, because a busy partition always lags a little.
         let caught_up = position >= log_end.replace(end).unwrap_or(end);
-        let (status, mut missing) = (archive.look_up(partition, &closed).await?, Vec::new());
+        let (status, mut missing) = (archive.archive_statuses(partition, &closed).await?, Vec::new());
         for (closed, status) in closed.into_iter().zip(status) {
-            let is_due =
-                status.over_at.is_some_and(|over_at| over_at.plus_s(ARCHIVED_AFTER_S) <= Timestamp::now());
+            let is_due = status
+                .finished_at
+                .is_some_and(|over_at| over_at.plus_s(ARCHIVED_AFTER_S) <= Timestamp::now());
             if status.is_archived {
                 self.evict(&closed).await?;
             } else if closed.is_evicted || is_due && caught_up {
@@ -117,7 +118,8 @@ impl RedisQueues {
     /// Returns the partition's closed openings, except those with visitors still admitted or inside, whose
     /// timers have yet to fire.
     async fn closed_openings(&self, partition: Partition) -> Result<Vec<ClosedOpening>, ArchiveError> {
-        type Fields = (Option<String>, Option<i64>, Option<String>, Option<String>, Option<u32>, Option<u32>);
+        type StatusFields =
+            (Option<String>, Option<i64>, Option<String>, Option<String>, Option<u32>, Option<u32>);
         let names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;
         let openings: Vec<_> = names.iter().filter_map(|name| OpeningId::new(name).ok()).collect();
         let (closed_state, mut closed) = (serde_json::to_string(&OpeningState::Closed).ok(), Vec::new());
@@ -129,7 +131,7 @@ impl RedisQueues {
                     &["state", "closes_at", "place", "archived", "n:N", "n:I"],
                 );
             }
-            let found: Vec<Fields> = pipeline.query_async(&mut self.connection.clone()).await?;
+            let found: Vec<StatusFields> = pipeline.query_async(&mut self.connection.clone()).await?;
             for (opening, (state, closes_at, place, archived, admitted, inside)) in chunk.iter().zip(found) {
                 let is_evicted = archived.is_some();
                 let Some((source, closes_at)) = archived.or(place).zip(closes_at.map(Timestamp)) else {
@@ -140,7 +142,7 @@ impl RedisQueues {
                     closed.push(ClosedOpening {
                         opening: opening.clone(),
                         closes_at,
-                        source,
+                        raw_checkpoint: source,
                         checkpoint,
                         is_evicted,
                     });
@@ -155,8 +157,8 @@ impl RedisQueues {
             return Ok(());
         }
         let keys = self.keys(&closed.opening);
-        let mut invocation = self.scripts.archive.key(&keys.status);
-        invocation.key(&keys.per_visitor()[..]).arg(&closed.source);
+        let mut invocation = self.scripts.evict_archived.key(&keys.status);
+        invocation.key(&keys.per_visitor_keys()[..]).arg(&closed.raw_checkpoint);
         if invocation.invoke_async(&mut self.connection.clone()).await? {
             info!(opening = %closed.opening, "moved the queue of an archived opening from Redis to Postgres");
         }

@@ -83,10 +83,10 @@ impl RedisQueues {
 
     /// Returns the queue view's position and the last observed end of `partition`.
     pub(crate) async fn progress(&self, partition: Partition) -> Result<Progress, ViewError> {
-        type Fields = (Option<Offset>, Option<Offset>, Option<i64>);
+        type ProgressFields = (Option<Offset>, Option<Offset>, Option<i64>);
         let fields = ["position", "log_end", "seen_at"];
         let found = self.connection.clone().hmget(self.checkpoint_key(partition), &fields).await;
-        let (position, offset, at): Fields = found.map_err(view_error)?;
+        let (position, offset, at): ProgressFields = found.map_err(view_error)?;
         let end = offset.zip(at).map(|(offset, at)| EndOffset { offset, at: Timestamp(at) });
         Ok(Progress { projection: "queue".to_owned(), position: position.unwrap_or(0), end })
     }
@@ -97,7 +97,7 @@ impl RedisQueues {
         batch: &Batch,
         positions: &[(OpeningId, Offset)],
     ) -> Result<(), StoreError> {
-        let changes = current::changes(batch);
+        let changes = current::unclosed_set_changes(batch);
         let change = |opening| changes.get(opening).copied().unwrap_or_default();
         let openings: Vec<_> =
             positions.iter().map(|(opening, position)| (opening, *position, change(opening))).collect();
@@ -114,8 +114,8 @@ impl RedisQueues {
         openings: &[(&OpeningId, Offset, &str)],
     ) -> Result<(), StoreError> {
         let checkpoint = serde_json::to_string(to).map_err(unexpected_response)?;
-        let mut invocation = self.scripts.checkpoint.key(self.checkpoint_key(partition));
-        invocation.key(self.positions_key(partition)).key(self.current_key(partition));
+        let mut invocation = self.scripts.set_checkpoint.key(self.checkpoint_key(partition));
+        invocation.key(self.positions_key(partition)).key(self.unclosed_set_key(partition));
         invocation.arg(follows).arg(to.position).arg(checkpoint);
         for (opening, position, change) in openings {
             invocation.arg(opening.as_str()).arg(*position).arg(*change);
@@ -139,7 +139,7 @@ impl RedisQueues {
         let Some(earliest) =
             lost.iter().map(|lost| lost.checkpoint).min_by_key(|checkpoint| checkpoint.position)
         else {
-            self.rebuild_current_set(partition, checkpoint.position).await?;
+            self.rebuild_unclosed_set(partition, checkpoint.position).await?;
             return Ok(checkpoint);
         };
         let earliest = if earliest.position < checkpoint.position { earliest } else { checkpoint };
@@ -152,7 +152,7 @@ impl RedisQueues {
         let openings: Vec<_> =
             lost.iter().map(|lost| (&lost.opening, lost.checkpoint.position, "")).collect();
         self.set_checkpoint(partition, checkpoint.position, &earliest, &openings).await?;
-        self.rebuild_current_set(partition, earliest.position).await?;
+        self.rebuild_unclosed_set(partition, earliest.position).await?;
         Ok(earliest)
     }
 
@@ -213,7 +213,7 @@ impl RedisQueues {
         skip: Option<&Skip>,
         action: &OperatorAction,
     ) -> Result<(), StoreError> {
-        let mut invocation = self.scripts.operator_action.key(self.checkpoint_key(partition));
+        let mut invocation = self.scripts.resume_halted.key(self.checkpoint_key(partition));
         invocation.key(self.operator_actions_key(partition)).arg(action.offset);
         invocation.arg(serde_json::to_string(action).map_err(unexpected_response)?);
         if let Some(Skip { follows, to }) = skip {

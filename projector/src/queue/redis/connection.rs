@@ -36,7 +36,7 @@ struct SharedConnection {
 }
 
 struct ConnectionState {
-    current: ActiveConnection,
+    active: ActiveConnection,
     connected_at: Instant,
     warned_at: Option<Instant>,
 }
@@ -48,7 +48,7 @@ struct ActiveConnection {
     /// The address and credentials that the connection was created with.
     client: Arc<Client>,
     /// The number of consecutive requests that timed out.
-    timeouts: Arc<AtomicU32>,
+    consecutive_timeouts: Arc<AtomicU32>,
 }
 
 impl ActiveConnection {
@@ -58,7 +58,7 @@ impl ActiveConnection {
             .set_connection_timeout(Some(CONNECT_TIMEOUT))
             .set_max_delay(Duration::from_secs(1));
         let manager = ConnectionManager::new_lazy_with_config((*client).clone(), config)?;
-        Ok(Self { manager, client, timeouts: Arc::default() })
+        Ok(Self { manager, client, consecutive_timeouts: Arc::default() })
     }
 }
 
@@ -76,7 +76,7 @@ impl Connection {
     /// Creates a connection that connects on first use.
     pub(super) fn new(server: Rotating<Client>) -> RedisResult<Self> {
         let state = ConnectionState {
-            current: ActiveConnection::new(server.get())?,
+            active: ActiveConnection::new(server.get())?,
             connected_at: Instant::now(),
             warned_at: None,
         };
@@ -88,15 +88,15 @@ impl Connection {
     }
 
     /// Returns the active connection, first replacing it if the address or credentials have changed.
-    fn current(&self) -> ActiveConnection {
+    fn active_connection(&self) -> ActiveConnection {
         let mut state = self.state();
-        if self.0.server.is_stale(&state.current.client) {
+        if self.0.server.is_stale(&state.active.client) {
             match ActiveConnection::new(self.0.server.get()) {
-                Ok(new) => (state.current, state.connected_at) = (new, Instant::now()),
+                Ok(new) => (state.active, state.connected_at) = (new, Instant::now()),
                 Err(fault) => warn!(%fault, "failed to reconnect to Redis"),
             }
         }
-        state.current.clone()
+        state.active.clone()
     }
 
     /// Whether the request was rejected for authentication and newer credentials are available, so that it is
@@ -119,7 +119,7 @@ impl Connection {
     ) {
         match response {
             Err(error) if error.is_timeout() => {
-                if used.timeouts.fetch_add(1, Ordering::Relaxed) + 1 >= MAX_CONSECUTIVE_TIMEOUTS {
+                if used.consecutive_timeouts.fetch_add(1, Ordering::Relaxed) + 1 >= MAX_CONSECUTIVE_TIMEOUTS {
                     self.replace_connection(used, "its server is not responding");
                 }
             }
@@ -127,19 +127,19 @@ impl Connection {
             Ok(response) if is_from_replica(response) => {
                 self.replace_connection(used, "its server is no longer the primary")
             }
-            Ok(_) | Err(_) => used.timeouts.store(0, Ordering::Relaxed),
+            Ok(_) | Err(_) => used.consecutive_timeouts.store(0, Ordering::Relaxed),
         }
     }
 
     /// Replaces the connection `used`, unless another task already has.
     fn replace_connection(&self, used: &ActiveConnection, why: &str) {
         let mut state = self.state();
-        let is_current = Arc::ptr_eq(&state.current.timeouts, &used.timeouts);
+        let is_current = Arc::ptr_eq(&state.active.consecutive_timeouts, &used.consecutive_timeouts);
         if !is_current || state.connected_at.elapsed() < MIN_CONNECTION_LIFETIME {
             return;
         }
         match ActiveConnection::new(self.0.server.get()) {
-            Ok(new) => (state.current, state.connected_at) = (new, Instant::now()),
+            Ok(new) => (state.active, state.connected_at) = (new, Instant::now()),
             Err(fault) => return warn!(%fault, "failed to reconnect to Redis"),
         }
         if state.warned_at.is_none_or(|warned_at| warned_at.elapsed() >= WARNING_INTERVAL) {
@@ -169,7 +169,7 @@ impl ConnectionLike for Connection {
     fn req_packed_command<'a>(&'a mut self, cmd: &'a Cmd) -> RedisFuture<'a, Value> {
         async move {
             loop {
-                let mut used = self.current();
+                let mut used = self.active_connection();
                 let response = used.manager.req_packed_command(cmd).await;
                 if !self.should_retry_with_new_credentials(&used, &response).await {
                     self.observe_response(&used, &response, is_not_primary_response);
@@ -188,7 +188,7 @@ impl ConnectionLike for Connection {
     ) -> RedisFuture<'a, Vec<Value>> {
         async move {
             loop {
-                let mut used = self.current();
+                let mut used = self.active_connection();
                 let response = used.manager.req_packed_commands(pipeline, offset, count).await;
                 if !self.should_retry_with_new_credentials(&used, &response).await {
                     self.observe_response(&used, &response, |responses| {
@@ -202,6 +202,6 @@ impl ConnectionLike for Connection {
     }
 
     fn get_db(&self) -> i64 {
-        self.state().current.manager.get_db()
+        self.state().active.manager.get_db()
     }
 }

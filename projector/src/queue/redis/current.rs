@@ -13,7 +13,7 @@ use usher_events::states::OpeningState;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::super::is_current_after;
+use super::super::is_unclosed_after;
 use super::checkpoint::parse_checkpoint;
 use super::{RedisQueues, store_error, view_error};
 use crate::store::{AsOf, Batch, PositionedEvent, StoreError, ViewError};
@@ -23,10 +23,10 @@ const OPENINGS_PER_PIPELINE: usize = 1_000;
 
 /// Returns a batch's changes to the set of unclosed openings, as the checkpoint script takes them: `+` to add
 /// and `-` to remove.
-pub(super) fn changes(batch: &Batch) -> HashMap<&OpeningId, &'static str> {
+pub(super) fn unclosed_set_changes(batch: &Batch) -> HashMap<&OpeningId, &'static str> {
     let mut changes = HashMap::new();
     for PositionedEvent { opening, event, .. } in &batch.events {
-        if let Some(is_current) = is_current_after(event) {
+        if let Some(is_current) = is_unclosed_after(event) {
             changes.insert(opening, if is_current { "+" } else { "-" });
         }
     }
@@ -34,22 +34,25 @@ pub(super) fn changes(batch: &Batch) -> HashMap<&OpeningId, &'static str> {
 }
 
 impl RedisQueues {
-    pub(super) fn current_key(&self, partition: Partition) -> String {
+    pub(super) fn unclosed_set_key(&self, partition: Partition) -> String {
         format!("{}:current:{{{partition}}}", self.prefix)
     }
 
     /// Returns the openings of `partition` that have not closed, ordered by id.
-    pub(super) async fn read_current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
+    pub(super) async fn read_unclosed_openings(
+        &self,
+        partition: Partition,
+    ) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
         let mut pipeline = Pipeline::new();
         // Read the checkpoint first, so that the set is at least as recent as it.
-        pipeline.hget(self.checkpoint_key(partition), "place").smembers(self.current_key(partition));
+        pipeline.hget(self.checkpoint_key(partition), "place").smembers(self.unclosed_set_key(partition));
         let (checkpoint, names): (Option<String>, Vec<String>) =
             pipeline.query_async(&mut self.connection.clone()).await.map_err(view_error)?;
         let checkpoint = parse_checkpoint(checkpoint.as_deref()).map_err(view_error)?;
         let names = if names.iter().any(String::is_empty) {
             names
         } else {
-            self.scan_current_openings(partition).await.map_err(view_error)?
+            self.scan_unclosed_openings(partition).await.map_err(view_error)?
         };
         let mut current: Vec<OpeningId> = names.iter().filter_map(|name| OpeningId::new(name).ok()).collect();
         current.sort_unstable();
@@ -58,20 +61,20 @@ impl RedisQueues {
 
     /// Rebuilds the set of unclosed openings, unless the checkpoint has moved from `position`, in which case
     /// the projector that moved it maintains the set.
-    pub(super) async fn rebuild_current_set(
+    pub(super) async fn rebuild_unclosed_set(
         &self,
         partition: Partition,
         position: Offset,
     ) -> Result<(), StoreError> {
-        let current = self.scan_current_openings(partition).await.map_err(store_error)?;
-        let mut invocation = self.scripts.current.key(self.checkpoint_key(partition));
-        invocation.key(self.current_key(partition)).arg(position).arg(current);
+        let current = self.scan_unclosed_openings(partition).await.map_err(store_error)?;
+        let mut invocation = self.scripts.set_unclosed_openings.key(self.checkpoint_key(partition));
+        invocation.key(self.unclosed_set_key(partition)).arg(position).arg(current);
         let _: String = invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
         Ok(())
     }
 
     /// Finds the unclosed openings of `partition` by reading each opening's state.
-    async fn scan_current_openings(&self, partition: Partition) -> RedisResult<Vec<String>> {
+    async fn scan_unclosed_openings(&self, partition: Partition) -> RedisResult<Vec<String>> {
         let mut names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;
         let closed = serde_json::to_string(&OpeningState::Closed).ok();
         let mut current = Vec::new();

@@ -17,7 +17,7 @@ use crate::store::{Deadline, PositionedEvent};
 const MAX_TICKETS_PER_GROUP: usize = 1_024;
 
 /// How long join and admission rate buckets are retained, in milliseconds.
-pub(super) const FLOW_WINDOW_MS: i64 = BUCKET_MS * BUCKETS as i64;
+pub(super) const RATE_RETENTION_MS: i64 = BUCKET_MS * BUCKETS as i64;
 
 /// Encodes a ticket state as one letter.
 pub(super) fn encode_state(state: TicketState) -> u8 {
@@ -74,14 +74,14 @@ pub(super) struct ChangeGroup<'a> {
     /// Whether the group includes the event that schedules the opening.
     pub(super) creates_opening: bool,
     /// The ticket changes, packed for the script.
-    pub(super) packed: Vec<u8>,
+    pub(super) packed_ticket_changes: Vec<u8>,
     /// The status changes, as script arguments.
-    pub(super) arguments: Vec<String>,
+    pub(super) status_arguments: Vec<String>,
     /// The number of joins, by rate bucket.
-    pub(super) inflow: BTreeMap<i64, u32>,
-    tickets: usize,
+    pub(super) joins_by_bucket: BTreeMap<i64, u32>,
+    ticket_change_count: usize,
     /// The joining tickets, or `None` once the group has any other kind of ticket change.
-    joining: Option<HashSet<Ticket>>,
+    joining_tickets: Option<HashSet<Ticket>>,
 }
 
 /// Joining tickets, packed for the join script.
@@ -102,45 +102,45 @@ impl<'a> ChangeGroup<'a> {
         Self {
             events: vec![located],
             creates_opening: false,
-            packed: Vec::new(),
-            arguments: Vec::new(),
-            inflow: BTreeMap::new(),
-            tickets: 0,
-            joining: Some(HashSet::new()),
+            packed_ticket_changes: Vec::new(),
+            status_arguments: Vec::new(),
+            joins_by_bucket: BTreeMap::new(),
+            ticket_change_count: 0,
+            joining_tickets: Some(HashSet::new()),
         }
     }
 
     /// Returns the log position after the group's last event.
-    pub(super) fn end(&self) -> Offset {
+    pub(super) fn end_position(&self) -> Offset {
         self.events.last().map_or(0, |located| located.checkpoint_after().position)
     }
 
     /// Whether the group is too large to take another event.
     pub(super) fn is_full(&self) -> bool {
-        self.tickets >= MAX_TICKETS_PER_GROUP
+        self.ticket_change_count >= MAX_TICKETS_PER_GROUP
     }
 
     /// Adds the change made by the group's latest event.
-    pub(super) fn add(&mut self, step: QueueChange) -> Result<(), serde_json::Error> {
+    pub(super) fn add_change(&mut self, step: QueueChange) -> Result<(), serde_json::Error> {
         let QueueChange::Small { tickets, status, halls } = step else { return Ok(()) };
         if let Some(patch) = status {
-            self.patch(&patch)?;
+            self.add_status_patch(&patch)?;
         }
         tickets.iter().for_each(|ticket| self.pack_ticket(ticket));
-        let to = self.end().to_string();
+        let to = self.end_position().to_string();
         for scope in halls {
             // The empty string stands for the list of showings, since no showing has that id.
             let name = if let HallChangeScope::Seats(showing) = &scope { showing.as_str() } else { "" };
-            self.arguments.extend(["H".to_owned(), name.to_owned(), to.clone()]);
+            self.status_arguments.extend(["H".to_owned(), name.to_owned(), to.clone()]);
         }
         Ok(())
     }
 
     /// Returns the packed joins if the group contains only joins of distinct tickets, either all with a
     /// number or all without.
-    pub(super) fn joins(&self) -> Option<PackedJoins> {
-        let joining = self.joining.as_ref().filter(|_| self.arguments.is_empty())?;
-        let (packed, _) = self.packed.as_chunks::<PACKED_JOIN_BYTES>();
+    pub(super) fn packed_joins(&self) -> Option<PackedJoins> {
+        let joining = self.joining_tickets.as_ref().filter(|_| self.status_arguments.is_empty())?;
+        let (packed, _) = self.packed_ticket_changes.as_chunks::<PACKED_JOIN_BYTES>();
         let mut joins = PackedJoins::default();
         for [_, ticket @ .., state, a, b, c, d] in packed {
             joins.tickets.extend(ticket);
@@ -154,8 +154,8 @@ impl<'a> ChangeGroup<'a> {
     }
 
     fn pack_ticket(&mut self, step: &TicketChange) {
-        self.tickets += 1;
-        match &mut self.joining {
+        self.ticket_change_count += 1;
+        match &mut self.joining_tickets {
             Some(joining) if step.joins && step.moved_from.is_none() && step.deadline.is_none() => {
                 joining.insert(step.ticket);
             }
@@ -167,7 +167,7 @@ impl<'a> ChangeGroup<'a> {
             TicketChange { joins: true, .. } => b'n',
             _ => b'o',
         };
-        let packed = &mut self.packed;
+        let packed = &mut self.packed_ticket_changes;
         packed.push(kind);
         packed.extend(step.ticket.0);
         packed.push(encode_state(step.state));
@@ -183,20 +183,20 @@ impl<'a> ChangeGroup<'a> {
     /// Sets fields of the opening's status hash.
     pub(super) fn set_fields(&mut self, fields: impl IntoIterator<Item = StatusField>) {
         for (name, value) in fields {
-            self.arguments.extend(["S".to_owned(), name.to_owned(), value]);
+            self.status_arguments.extend(["S".to_owned(), name.to_owned(), value]);
         }
     }
 
     /// Makes the drawn numbers, which were written in advance, visible to readers.
     pub(super) fn publish_numbers(&mut self) {
-        self.arguments.push("D".to_owned());
+        self.status_arguments.push("D".to_owned());
     }
 
     fn increment_counter(&mut self, name: &'static str, count: u32) {
-        self.arguments.extend(["C".to_owned(), name.to_owned(), count.to_string()]);
+        self.status_arguments.extend(["C".to_owned(), name.to_owned(), count.to_string()]);
     }
 
-    fn patch(&mut self, patch: &StatusPatch) -> Result<(), serde_json::Error> {
+    fn add_status_patch(&mut self, patch: &StatusPatch) -> Result<(), serde_json::Error> {
         match patch {
             StatusPatch::Scheduled(status) => {
                 self.creates_opening = true;
@@ -231,11 +231,11 @@ impl<'a> ChangeGroup<'a> {
                 ]);
             }
             StatusPatch::Admitted { serving_number, bucket, count } => {
-                let numbers = [*bucket, i64::from(*count), FLOW_WINDOW_MS, i64::from(*serving_number)];
-                self.arguments.push("A".to_owned());
-                self.arguments.extend(numbers.map(|number| number.to_string()));
+                let numbers = [*bucket, i64::from(*count), RATE_RETENTION_MS, i64::from(*serving_number)];
+                self.status_arguments.push("A".to_owned());
+                self.status_arguments.extend(numbers.map(|number| number.to_string()));
             }
-            StatusPatch::Joined { bucket } => *self.inflow.entry(*bucket).or_default() += 1,
+            StatusPatch::Joined { bucket } => *self.joins_by_bucket.entry(*bucket).or_default() += 1,
             StatusPatch::Entered => self.increment_counter("entered", 1),
             StatusPatch::Missed(count) => self.increment_counter("missed", *count),
         }

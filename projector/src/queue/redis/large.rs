@@ -39,20 +39,25 @@ impl From<StoreError> for LargeChangeError {
 /// The opening, event and position to which a large change applies.
 struct LargeChangeContext<'a> {
     opening: &'a OpeningId,
-    located: &'a PositionedEvent,
-    follows: Offset,
+    event: &'a PositionedEvent,
+    expected_position: Offset,
     keys: OpeningKeys,
 }
 
 impl RedisQueues {
-    pub(super) async fn apply_large(
+    pub(super) async fn apply_lobby_close_or_draw(
         &self,
         opening: &OpeningId,
         located: &PositionedEvent,
         step: QueueChange,
         follows: Offset,
     ) -> Result<ApplyOutcome, StoreError> {
-        let context = LargeChangeContext { opening, located, follows, keys: self.keys(opening) };
+        let context = LargeChangeContext {
+            opening,
+            event: located,
+            expected_position: follows,
+            keys: self.keys(opening),
+        };
         let applied = match step {
             QueueChange::LobbyClosed { cohort_root, count } => {
                 self.close_lobby(&context, cohort_root, count).await
@@ -84,14 +89,14 @@ impl RedisQueues {
             let reason = format!("the cohort has {} tickets, not {count}", cohort.len() / 32);
             return Err(self.poison_or_position_mismatch(context, reason).await?);
         }
-        self.write_in_chunks(context, &context.keys.cohort, &cohort).await?;
+        self.write_in_chunks(context, &context.keys.draw_cohort, &cohort).await?;
         draw.cohort_root = Some(cohort_root);
         draw.count = Some(count);
         let state = encode_field(context, "state", &OpeningState::Drawing)?;
         let fields = [state, encode_field(context, "draw", &draw)?, ("cohort_count", count.to_string())];
-        let mut group = ChangeGroup::starting_with(context.located);
+        let mut group = ChangeGroup::starting_with(context.event);
         group.set_fields(fields);
-        Ok(self.run_change_script(context.opening, &group, context.follows).await?)
+        Ok(self.run_change_script(context.opening, &group, context.expected_position).await?)
     }
 
     /// Writes the drawn order and each ticket's number, then publishes the draw.
@@ -104,10 +109,10 @@ impl RedisQueues {
     ) -> Result<ApplyOutcome, LargeChangeError> {
         let mut draw = self.read_draw(context).await?;
         let (Some(root), Some(count)) = (draw.cohort_root, draw.count) else {
-            return Err(poison_error(context.located, "a draw before the lobby closed").into());
+            return Err(poison_error(context.event, "a draw before the lobby closed").into());
         };
         let cohort =
-            self.read_ticket_list(&context.keys.cohort, count as usize).await.map_err(store_error)?;
+            self.read_ticket_list(&context.keys.draw_cohort, count as usize).await.map_err(store_error)?;
         let lobby = self.read_lobby(&context.keys).await?;
         let randomness = beacon.as_ref().map(|value| value.randomness);
         // Hashing a million tickets takes a second, so keep it off the async threads.
@@ -120,16 +125,16 @@ impl RedisQueues {
         };
         let (order, absent, numbers) =
             tokio::task::spawn_blocking(drawn).await.map_err(unexpected_response)?;
-        self.write_in_chunks(context, &context.keys.order, &order).await?;
-        self.write_in_chunks(context, &context.keys.numbers, &numbers).await?;
+        self.write_in_chunks(context, &context.keys.drawn_order, &order).await?;
+        self.write_in_chunks(context, &context.keys.drawn_numbers, &numbers).await?;
         self.save_absent_numbers(context, &absent).await?;
         draw.seed = Some(seed);
         draw.beacon_value = beacon;
         draw.order_root = Some(order_root);
-        let mut group = ChangeGroup::starting_with(context.located);
+        let mut group = ChangeGroup::starting_with(context.event);
         group.set_fields([encode_field(context, "draw", &draw)?]);
         group.publish_numbers();
-        Ok(self.run_change_script(context.opening, &group, context.follows).await?)
+        Ok(self.run_change_script(context.opening, &group, context.expected_position).await?)
     }
 
     /// Reports a poison event only if the position is unchanged. Otherwise the inconsistency may come from
@@ -142,7 +147,7 @@ impl RedisQueues {
         let position: Option<Offset> =
             self.connection.clone().hget(&context.keys.status, "position").await.map_err(store_error)?;
         Ok(match position.unwrap_or(0) {
-            stored if stored == context.follows => poison_error(context.located, reason).into(),
+            stored if stored == context.expected_position => poison_error(context.event, reason).into(),
             stored => LargeChangeError::PositionMismatch(stored),
         })
     }
@@ -154,8 +159,11 @@ impl RedisQueues {
         numbers: &[u32],
     ) -> Result<(), LargeChangeError> {
         for chunk in numbers.chunks(ABSENT_NUMBERS_PER_SCRIPT) {
-            let mut invocation = self.scripts.absent.key(&context.keys.status);
-            invocation.key(&context.keys.absent).arg(context.follows).arg(encode::pack_numbers(chunk));
+            let mut invocation = self.scripts.mark_numbers_absent.key(&context.keys.status);
+            invocation
+                .key(&context.keys.absent_numbers)
+                .arg(context.expected_position)
+                .arg(encode::pack_numbers(chunk));
             let response: String =
                 invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
             check_chunk_response(&response, context)?;
@@ -188,8 +196,8 @@ impl RedisQueues {
         bytes: &[u8],
     ) -> Result<(), LargeChangeError> {
         for (part, chunk) in bytes.chunks(TICKETS_PER_CHUNK * 32).enumerate() {
-            let mut invocation = self.scripts.list.key(&context.keys.status);
-            invocation.key(key).arg(context.follows).arg(part * TICKETS_PER_CHUNK * 32).arg(chunk);
+            let mut invocation = self.scripts.write_list_chunk.key(&context.keys.status);
+            invocation.key(key).arg(context.expected_position).arg(part * TICKETS_PER_CHUNK * 32).arg(chunk);
             let response: String =
                 invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
             check_chunk_response(&response, context)?;
@@ -232,14 +240,14 @@ impl RedisQueues {
     async fn read_draw(&self, context: &LargeChangeContext<'_>) -> Result<DrawView, StoreError> {
         let draw: Option<String> =
             self.connection.clone().hget(&context.keys.status, "draw").await.map_err(store_error)?;
-        let draw = draw.ok_or_else(|| poison_error(context.located, "the opening was never scheduled"))?;
+        let draw = draw.ok_or_else(|| poison_error(context.event, "the opening was never scheduled"))?;
         serde_json::from_str(&draw).map_err(unexpected_response)
     }
 }
 
 /// Fails unless the script's response confirms that the chunk was written.
 fn check_chunk_response(response: &str, context: &LargeChangeContext<'_>) -> Result<(), LargeChangeError> {
-    match ApplyOutcome::from_response(response, context.located, context.follows)? {
+    match ApplyOutcome::from_response(response, context.event, context.expected_position)? {
         ApplyOutcome::Applied(_) => Ok(()),
         ApplyOutcome::PositionMismatch(stored) => Err(LargeChangeError::PositionMismatch(stored)),
     }
@@ -250,5 +258,5 @@ fn encode_field(
     name: &'static str,
     value: &impl serde::Serialize,
 ) -> Result<StatusField, StoreError> {
-    status_field(name, value).map_err(|error| poison_error(context.located, error))
+    status_field(name, value).map_err(|error| poison_error(context.event, error))
 }

@@ -11,7 +11,7 @@ use tracing::{info, warn};
 use usher_reach::rotation::Rotating;
 
 use super::connection::is_authentication_error;
-use super::{RedisQueues, with_layout};
+use super::{RedisQueues, versioned_prefix};
 use crate::projection::Announcer;
 use crate::store::ViewChange;
 
@@ -20,7 +20,7 @@ const SUBSCRIBE_TIMEOUT: Duration = Duration::from_secs(5);
 /// A subscription that receives nothing for this long is recreated.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
-fn channel(prefix: &str) -> String {
+fn channel_name(prefix: &str) -> String {
     format!("{prefix}:changes")
 }
 
@@ -28,7 +28,7 @@ fn channel(prefix: &str) -> String {
 ///
 /// A lost notification delays readers by at most a second, which is how long responses are cached.
 pub async fn publish(queues: RedisQueues, announcer: Announcer) {
-    let (mut changes, channel) = (announcer.listen(), channel(&queues.prefix));
+    let (mut changes, channel) = (announcer.listen(), channel_name(&queues.prefix));
     loop {
         let changed = match changes.recv().await {
             Ok(changed) => changed,
@@ -48,16 +48,17 @@ enum SubscriptionEnd {
     /// The server closed the subscription.
     Closed,
     /// No message arrived for a while, possibly because the server has disappeared.
-    Idle,
+    IdleTimeout,
 }
 
 /// Forwards other processes' notifications to `announcer`, indefinitely.
 pub async fn listen(client: impl Into<Rotating<Client>>, prefix: String, announcer: Announcer) {
-    let (server, channel, mut is_disconnected) = (client.into(), channel(&with_layout(&prefix)), false);
+    let (server, channel, mut is_disconnected) =
+        (client.into(), channel_name(&versioned_prefix(&prefix)), false);
     loop {
         let client = server.get();
         match listen_once(&client, &channel, &announcer, &mut is_disconnected).await {
-            Ok(SubscriptionEnd::Idle) => continue,
+            Ok(SubscriptionEnd::IdleTimeout) => continue,
             Ok(SubscriptionEnd::Closed) => warn!("the change notification stream ended; resubscribing"),
             Err(fault) if is_authentication_error(&fault) && server.wait_for_replacement(&client).await => {
                 continue;
@@ -97,7 +98,7 @@ async fn listen_once(
                 }
             }
             Ok(None) => return Ok(SubscriptionEnd::Closed),
-            Err(_) => return Ok(SubscriptionEnd::Idle),
+            Err(_) => return Ok(SubscriptionEnd::IdleTimeout),
         }
     }
 }

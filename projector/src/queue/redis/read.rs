@@ -17,7 +17,7 @@ use super::{RedisQueues, encode, view_error};
 use crate::store::{AsOf, Checkpoint, Takeover, ViewError};
 
 /// Counts keyed by the start of their rate bucket.
-type Buckets = BTreeMap<i64, u32>;
+type CountsByTimeBucket = BTreeMap<i64, u32>;
 
 pub(super) fn corrupt_view_error(what: &str) -> ViewError {
     ViewError { view: "queue view", reason: format!("Redis: {what}") }
@@ -58,11 +58,11 @@ impl RedisQueues {
         invocation: &ScriptInvocation<'_>,
         partition: Partition,
     ) -> Result<(StoredCheckpoint, T), ViewError> {
-        type Checkpoint = (Option<Offset>, Option<String>);
+        type CheckpointFields = (Option<Offset>, Option<String>);
         let mut pipeline = Pipeline::new();
         pipeline.hmget(self.checkpoint_key(partition), &["position", "place"]).invoke_script(invocation);
         let mut connection = self.connection.clone();
-        let response: Result<(Checkpoint, T), RedisError> = pipeline.query_async(&mut connection).await;
+        let response: Result<(CheckpointFields, T), RedisError> = pipeline.query_async(&mut connection).await;
         let ((position, checkpoint), value) = match response {
             // A restarted server has lost its script cache.
             Err(error) if is_unknown_script(&error) => {
@@ -74,7 +74,7 @@ impl RedisQueues {
         Ok((StoredCheckpoint { position: position.unwrap_or(0), checkpoint }, value))
     }
 
-    async fn draw_list(&self, opening: &OpeningId, list: DrawList) -> Result<Arc<[Ticket]>, ViewError> {
+    async fn read_draw_list(&self, opening: &OpeningId, list: DrawList) -> Result<Arc<[Ticket]>, ViewError> {
         let keys = self.keys(opening);
         let (draw, archived): (Option<String>, Option<String>) =
             self.connection.clone().hmget(&keys.status, &["draw", "archived"]).await.map_err(view_error)?;
@@ -84,8 +84,8 @@ impl RedisQueues {
         let draw = draw.map(|draw| serde_json::from_str::<DrawView>(&draw)).transpose();
         let draw = draw.map_err(|_| corrupt_view_error("a draw is unreadable"))?.unwrap_or_default();
         let (key, count) = match list {
-            DrawList::Cohort => (keys.cohort, draw.count),
-            DrawList::Order => (keys.order, draw.seed.and(draw.count)),
+            DrawList::Cohort => (keys.draw_cohort, draw.count),
+            DrawList::Order => (keys.drawn_order, draw.seed.and(draw.count)),
         };
         self.read_ticket_list(&key, count.unwrap_or(0) as usize).await.map(Arc::from).map_err(view_error)
     }
@@ -107,7 +107,7 @@ fn parse_status_field<T: DeserializeOwned + Default>(
 
 fn status(
     fields: &HashMap<String, String>,
-    [inflow, outflow]: [Buckets; 2],
+    [inflow, outflow]: [CountsByTimeBucket; 2],
 ) -> Result<OpeningStatus, ViewError> {
     let count = |(name, count): (&String, &String)| {
         let letter = *name.strip_prefix("n:")?.as_bytes().first()?;
@@ -150,7 +150,7 @@ impl QueueReader for RedisQueues {
     }
 
     async fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.read_current(partition).await
+        self.read_unclosed_openings(partition).await
     }
 
     async fn hall_changes(
@@ -161,8 +161,8 @@ impl QueueReader for RedisQueues {
     ) -> Result<AsOf<HallChanges>, ViewError> {
         type ScriptResponse = (Offset, Option<String>, Option<Offset>, Vec<(String, Offset)>);
         let keys = self.keys(opening);
-        let mut invocation = self.scripts.halls.key(keys.status);
-        invocation.key(keys.halls).arg(since);
+        let mut invocation = self.scripts.read_hall_changes.key(keys.status);
+        invocation.key(keys.hall_changes).arg(since);
         let (checkpoint, (position, own, listed, seats)): (StoredCheckpoint, ScriptResponse) =
             self.run_with_checkpoint(&invocation, partition).await?;
         let showing = |(name, at): (String, Offset)| Some((ShowingId::new(&name).ok()?, at));
@@ -176,10 +176,10 @@ impl QueueReader for RedisQueues {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError> {
-        type ScriptResponse = (HashMap<String, String>, Buckets, Buckets);
+        type ScriptResponse = (HashMap<String, String>, CountsByTimeBucket, CountsByTimeBucket);
         let keys = self.keys(opening);
-        let mut invocation = self.scripts.status.key(keys.status);
-        invocation.key(keys.inflow).key(keys.outflow);
+        let mut invocation = self.scripts.read_status.key(keys.status);
+        invocation.key(keys.join_counts).key(keys.admission_counts);
         let (checkpoint, (mut fields, inflow, outflow)): (StoredCheckpoint, ScriptResponse) =
             self.run_with_checkpoint(&invocation, partition).await?;
         let own = StoredCheckpoint {
@@ -206,8 +206,8 @@ impl QueueReader for RedisQueues {
         skip: u32,
     ) -> Result<Option<u32>, ViewError> {
         let keys = self.keys(opening);
-        let mut invocation = self.scripts.nth.key(&keys.status);
-        invocation.key(keys.absent).arg(skip);
+        let mut invocation = self.scripts.read_nth_waiting.key(&keys.status);
+        invocation.key(keys.absent_numbers).arg(skip);
         let number: u32 = invocation.invoke_async(&mut self.connection.clone()).await.map_err(view_error)?;
         // Check the archive flag afterwards, in case the opening was archived in between.
         let archived: Option<String> =
@@ -219,11 +219,11 @@ impl QueueReader for RedisQueues {
     }
 
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        self.draw_list(opening, DrawList::Cohort).await
+        self.read_draw_list(opening, DrawList::Cohort).await
     }
 
     async fn order(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        self.draw_list(opening, DrawList::Order).await
+        self.read_draw_list(opening, DrawList::Order).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

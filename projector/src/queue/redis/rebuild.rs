@@ -50,7 +50,7 @@ impl RedisQueues {
         opening: &OpeningId,
         tag: &str,
     ) -> RedisResult<bool> {
-        let mut invocation = self.scripts.rebuild.key(self.keys(opening).all());
+        let mut invocation = self.scripts.rebuild.key(self.keys(opening).all_keys());
         invocation.arg(operation).arg(tag).invoke_async(&mut self.connection.clone()).await
     }
 
@@ -79,7 +79,7 @@ impl RedisQueues {
             return Err(StoreError::Refused);
         }
         let mut invocation = self.scripts.rebuild.key(key);
-        invocation.key(self.positions_key(partition)).key(self.current_key(partition));
+        invocation.key(self.positions_key(partition)).key(self.unclosed_set_key(partition));
         invocation.arg(operation).arg(stored.unwrap_or_default()).arg(value);
         let done: bool = invocation.invoke_async(&mut connection).await.map_err(store_error)?;
         if done { Ok(()) } else { Err(StoreError::Refused) }

@@ -10,12 +10,12 @@ use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 
 use super::super::QueueChange;
-use super::encode::{ChangeGroup, FLOW_WINDOW_MS, PackedJoins};
+use super::encode::{ChangeGroup, PackedJoins, RATE_RETENTION_MS};
 use super::{ApplyOutcome, OpeningKeys, RedisQueues, poison_error, store_error, unexpected_response};
 use crate::store::{PositionedEvent, StoreError};
 
 /// The join script's response when it cannot apply the joins, so that the general script must.
-const MIXED_RESPONSE: &str = "MIXED";
+const JOIN_SCRIPT_FALLBACK_RESPONSE: &str = "MIXED";
 
 /// Two groups are in flight, so that the next is built and sent while Redis applies the current one.
 const MAX_GROUPS_IN_FLIGHT: usize = 2;
@@ -34,7 +34,7 @@ fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGr
                     }
                     none => none.insert(ChangeGroup::starting_with(located)),
                 };
-                group.add(step).map_err(|error| poison_error(located, error))?;
+                group.add_change(step).map_err(|error| poison_error(located, error))?;
             }
             Some(_) => break,
             None => {}
@@ -45,7 +45,9 @@ fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGr
 }
 
 /// Takes the large change from the front of `events`, if there is one.
-fn next_large<'a>(events: &mut &[&'a PositionedEvent]) -> Option<(&'a PositionedEvent, QueueChange)> {
+fn next_lobby_close_or_draw<'a>(
+    events: &mut &[&'a PositionedEvent],
+) -> Option<(&'a PositionedEvent, QueueChange)> {
     let (located, rest) = events.split_first()?;
     *events = rest;
     Some((located, QueueChange::from_event(located)?))
@@ -67,7 +69,7 @@ impl RedisQueues {
             while in_flight.len() < MAX_GROUPS_IN_FLIGHT
                 && let Some(group) = next_group(&mut rest)?
             {
-                let end = group.end();
+                let end = group.end_position();
                 in_flight.push_back(self.apply_group(opening, group, mem::replace(&mut follows, end)));
             }
             match in_flight.next().await.transpose()? {
@@ -81,10 +83,10 @@ impl RedisQueues {
                 }
                 None => {}
             }
-            let Some((located, step)) = next_large(&mut rest) else {
+            let Some((located, step)) = next_lobby_close_or_draw(&mut rest) else {
                 return Ok(ApplyOutcome::Applied(position));
             };
-            match self.apply_large(opening, located, step, position).await? {
+            match self.apply_lobby_close_or_draw(opening, located, step, position).await? {
                 ApplyOutcome::Applied(new_position) => (position, follows) = (new_position, new_position),
                 stored @ ApplyOutcome::PositionMismatch(_) => return Ok(stored),
             }
@@ -105,7 +107,7 @@ impl RedisQueues {
                     let mut single = ChangeGroup::starting_with(located);
                     let step = QueueChange::from_event(located)
                         .ok_or_else(|| unexpected_response("invalid step"))?;
-                    single.add(step).map_err(|error| poison_error(located, error))?;
+                    single.add_change(step).map_err(|error| poison_error(located, error))?;
                     match self.run_change_script(opening, &single, position).await? {
                         ApplyOutcome::Applied(new_position) => position = new_position,
                         stored @ ApplyOutcome::PositionMismatch(_) => return Ok(stored),
@@ -135,25 +137,30 @@ impl RedisQueues {
         }
         let (keys, after) = (self.keys(opening), last.checkpoint_after());
         let checkpoint = serde_json::to_string(&after).map_err(unexpected_response)?;
-        if let Some(joins) = group.joins() {
+        if let Some(joins) = group.packed_joins() {
             let response = self
-                .run_join_script(&keys, follows, after.position, &checkpoint, &joins, &group.inflow)
+                .run_join_script(&keys, follows, after.position, &checkpoint, &joins, &group.joins_by_bucket)
                 .await?;
-            if response != MIXED_RESPONSE {
+            if response != JOIN_SCRIPT_FALLBACK_RESPONSE {
                 return ApplyOutcome::from_response(&response, first, after.position);
             }
         }
-        let mut invocation = self.scripts.step.prepare_invoke();
-        invocation.key(keys.status).key(keys.tickets).key(keys.absent);
-        invocation.key(keys.lobby).key(keys.lobby_states).key(keys.numbers);
-        invocation.key(keys.moved_from).key(keys.moved_to).key(keys.inflow).key(keys.outflow).key(keys.halls);
+        let mut invocation = self.scripts.apply_changes.prepare_invoke();
+        invocation.key(keys.status).key(keys.tickets).key(keys.absent_numbers);
+        invocation.key(keys.lobby).key(keys.lobby_states).key(keys.drawn_numbers);
+        invocation
+            .key(keys.moved_from)
+            .key(keys.moved_to)
+            .key(keys.join_counts)
+            .key(keys.admission_counts)
+            .key(keys.hall_changes);
         invocation.arg(follows).arg(after.position).arg(checkpoint).arg(u8::from(group.creates_opening));
-        invocation.arg(&group.packed[..]);
-        for argument in &group.arguments {
+        invocation.arg(&group.packed_ticket_changes[..]);
+        for argument in &group.status_arguments {
             invocation.arg(argument);
         }
-        for (bucket, count) in &group.inflow {
-            invocation.arg("J").arg(*bucket).arg(*count).arg(FLOW_WINDOW_MS);
+        for (bucket, count) in &group.joins_by_bucket {
+            invocation.arg("J").arg(*bucket).arg(*count).arg(RATE_RETENTION_MS);
         }
         let response: String =
             invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
@@ -170,10 +177,10 @@ impl RedisQueues {
         joins: &PackedJoins,
         inflow: &BTreeMap<i64, u32>,
     ) -> Result<String, StoreError> {
-        let mut invocation = self.scripts.join.prepare_invoke();
-        invocation.key(&keys.status).key(&keys.tickets).key(&keys.lobby).key(&keys.inflow);
+        let mut invocation = self.scripts.apply_joins.prepare_invoke();
+        invocation.key(&keys.status).key(&keys.tickets).key(&keys.lobby).key(&keys.join_counts);
         invocation.arg(follows).arg(position).arg(checkpoint).arg(&joins.tickets[..]).arg(&joins.entries[..]);
-        invocation.arg(FLOW_WINDOW_MS);
+        invocation.arg(RATE_RETENTION_MS);
         for (bucket, count) in inflow {
             invocation.arg(*bucket).arg(*count);
         }

@@ -16,20 +16,20 @@ use super::{RedisQueues, client};
 use crate::store::{Batch, Checkpoint, PositionedEvent, Store};
 
 const PARTITION: u32 = 3;
-const AT: Timestamp = Timestamp(1_800_000_000_000);
+const EVENT_TIME: Timestamp = Timestamp(1_800_000_000_000);
 
-fn opening(name: &str) -> OpeningId {
+fn opening_id(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
 }
 
 fn scheduled_event() -> Event {
     OpeningScheduled {
         titles: Default::default(),
-        at: AT,
+        at: EVENT_TIME,
         title: "The premiere".to_owned(),
-        opens_at: AT,
+        opens_at: EVENT_TIME,
         drains_at: None,
-        closes_at: AT,
+        closes_at: EVENT_TIME,
         policy: Policy::default(),
         seed_commitment: Hash::default(),
         draw_key_id: "key-1".to_owned(),
@@ -42,11 +42,12 @@ fn scheduled_event() -> Event {
 }
 
 fn closed_event() -> Event {
-    OpeningClosed { at: AT }.into()
+    OpeningClosed { at: EVENT_TIME }.into()
 }
 
 fn joined_event(ticket: u8) -> Event {
-    VisitorJoined { at: AT, ticket: Ticket([ticket; 32]), number: None, subject: None, source: None }.into()
+    VisitorJoined { at: EVENT_TIME, ticket: Ticket([ticket; 32]), number: None, subject: None, source: None }
+        .into()
 }
 
 fn released_event(showing: &str) -> Event {
@@ -55,7 +56,7 @@ fn released_event(showing: &str) -> Event {
         showing: ShowingId::new(showing).unwrap(),
         seats: vec![SeatId::new("A1").unwrap()],
     };
-    HoldReleased { at: AT, ticket: Ticket([1; 32]), released }.into()
+    HoldReleased { at: EVENT_TIME, ticket: Ticket([1; 32]), released }.into()
 }
 
 /// A unique key prefix for one test. Its keys are deleted on drop.
@@ -96,7 +97,7 @@ async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) 
             let event = event.clone().into();
             let next = PositionedEvent {
                 offset: to.position,
-                opening: opening(name),
+                opening: opening_id(name),
                 event,
                 operator: None,
                 before: to,
@@ -129,7 +130,7 @@ async fn current_openings_and_hall_changes_match_the_in_memory_view() {
     let memory = MemoryQueues::new(PARTITION + 1);
     apply_events(&memory, &history, 1).await;
     assert_eq!(current_openings(&memory).await, ["premiere", "third"]);
-    let changes = memory.hall_changes(&opening("premiere"), PARTITION, 4).await.unwrap().value;
+    let changes = memory.hall_changes(&opening_id("premiere"), PARTITION, 4).await.unwrap().value;
     let evening = ShowingId::new("evening").unwrap();
     let matinee = ShowingId::new("matinee").unwrap();
     assert_eq!(changes, HallChanges { listed: Some(1), seats: [(evening, 7), (matinee, 5)].into() });
@@ -141,17 +142,17 @@ async fn current_openings_and_hall_changes_match_the_in_memory_view() {
         for (name, since) in
             [("premiere", 0), ("premiere", 5), ("premiere", 7), ("encore", 0), ("nowhere", 0)]
         {
-            let actual = redis.hall_changes(&opening(name), PARTITION, since).await.unwrap();
-            let expected = memory.hall_changes(&opening(name), PARTITION, since).await.unwrap();
+            let actual = redis.hall_changes(&opening_id(name), PARTITION, since).await.unwrap();
+            let expected = memory.hall_changes(&opening_id(name), PARTITION, since).await.unwrap();
             assert_eq!(actual, expected, "{name} since {since}, by {size}");
         }
     }
 }
 
 /// Deletes the set of current openings and the hall changes, to mimic views written before those existed.
-async fn strip_newer_keys(queues: &RedisQueues, openings: &[&str]) {
-    let mut keys = vec![queues.current_key(PARTITION)];
-    keys.extend(openings.iter().map(|name| queues.keys(&opening(name)).halls));
+async fn delete_keys_missing_in_older_views(queues: &RedisQueues, openings: &[&str]) {
+    let mut keys = vec![queues.unclosed_set_key(PARTITION)];
+    keys.extend(openings.iter().map(|name| queues.keys(&opening_id(name)).hall_changes));
     let deleted: usize = queues.connection.clone().del(keys).await.unwrap();
     assert_eq!(deleted, openings.len() + 1);
 }
@@ -163,10 +164,11 @@ async fn missing_current_set_is_scanned_by_readers_and_rebuilt_on_recovery() {
     let history =
         [("premiere", scheduled_event()), ("encore", scheduled_event()), ("encore", closed_event())];
     apply_events(&queues, &history, 2).await;
-    strip_newer_keys(&queues, &["premiere", "encore"]).await;
+    delete_keys_missing_in_older_views(&queues, &["premiere", "encore"]).await;
     assert_eq!(current_openings(&queues).await, ["premiere"]);
-    let listed =
-        async || -> bool { queues.connection.clone().exists(queues.current_key(PARTITION)).await.unwrap() };
+    let listed = async || -> bool {
+        queues.connection.clone().exists(queues.unclosed_set_key(PARTITION)).await.unwrap()
+    };
     assert!(!listed().await, "who asks writes nothing");
 
     let recovered: Checkpoint = fixture.queues().recover(PARTITION).await.unwrap();
@@ -182,8 +184,8 @@ async fn missing_hall_changes_read_as_unknown_until_the_next_seat_change() {
     let queues = fixture.queues();
     apply_events(&queues, &[("premiere", scheduled_event()), ("premiere", released_event("evening"))], 1)
         .await;
-    strip_newer_keys(&queues, &["premiere"]).await;
-    let changes = async || queues.hall_changes(&opening("premiere"), PARTITION, 0).await.unwrap().value;
+    delete_keys_missing_in_older_views(&queues, &["premiere"]).await;
+    let changes = async || queues.hall_changes(&opening_id("premiere"), PARTITION, 0).await.unwrap().value;
     assert_eq!(changes().await, HallChanges::default());
     apply_events(
         &queues,

@@ -33,20 +33,20 @@ type RequestedTickets = Arc<Mutex<Vec<Ticket>>>;
 /// Holds each opening's batched read that has not started yet.
 #[derive(Debug)]
 pub(super) struct TicketReadBatcher {
-    pending: Mutex<HashMap<OpeningId, (RequestedTickets, SharedRead)>>,
-    permits: Semaphore,
+    pending_reads: Mutex<HashMap<OpeningId, (RequestedTickets, SharedRead)>>,
+    read_permits: Semaphore,
 }
 
 impl Default for TicketReadBatcher {
     fn default() -> Self {
-        Self { pending: Mutex::default(), permits: Semaphore::new(MAX_CONCURRENT_READS) }
+        Self { pending_reads: Mutex::default(), read_permits: Semaphore::new(MAX_CONCURRENT_READS) }
     }
 }
 
 impl TicketReadBatcher {
     /// Closes the batch to further requests, and returns its tickets.
     fn close_batch(&self, opening: &OpeningId, requested: &RequestedTickets) -> Vec<Ticket> {
-        let mut next = self.pending.lock();
+        let mut next = self.pending_reads.lock();
         if next.get(opening).is_some_and(|(next, _)| Arc::ptr_eq(next, requested)) {
             next.remove(opening);
         }
@@ -71,7 +71,7 @@ impl RedisQueues {
 
     /// Adds a ticket to the opening's pending read, and returns its index and that read.
     fn enqueue_read(&self, opening: &OpeningId, partition: Partition, ticket: Ticket) -> (usize, SharedRead) {
-        let mut next = self.ticket_reads.pending.lock();
+        let mut next = self.ticket_reads.pending_reads.lock();
         if let Some((requested, shared_read)) = next.get(opening) {
             let mut requested = requested.lock();
             if requested.len() < MAX_TICKETS_PER_READ {
@@ -96,14 +96,14 @@ impl RedisQueues {
     ) -> Result<TicketResults, ViewError> {
         let permit = self
             .ticket_reads
-            .permits
+            .read_permits
             .acquire()
             .await
             .map_err(|_| corrupt_view_error("the read semaphore is closed"))?;
         let tickets = self.ticket_reads.close_batch(&opening, &requested);
         let keys = self.keys(&opening);
-        let mut invocation = self.scripts.tickets.key(keys.status);
-        invocation.key(keys.tickets).key(keys.absent).key(keys.numbers);
+        let mut invocation = self.scripts.read_tickets.key(keys.status);
+        invocation.key(keys.tickets).key(keys.absent_numbers).key(keys.drawn_numbers);
         invocation.key(keys.moved_from).key(keys.moved_to);
         for ticket in &tickets {
             invocation.arg(&ticket.0[..]);

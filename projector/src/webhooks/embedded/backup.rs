@@ -10,8 +10,8 @@ use usher_log::Partition;
 use usher_log::partition::partition_of;
 
 use super::{
-    CHECKPOINTS, EmbeddedOutbox, MESSAGES, RECEIVERS, StoredMessage, database_builder, from_json,
-    message_key, outbox_error, store_error, to_json,
+    CHECKPOINTS_TABLE, EmbeddedOutbox, MESSAGES_TABLE, RECEIVERS_TABLE, StoredMessage, database_builder,
+    from_json, message_key, outbox_error, store_error, to_json,
 };
 use crate::repair::Rewind;
 use crate::store::{Checkpoint, Store, StoreError};
@@ -45,15 +45,15 @@ impl EmbeddedOutbox {
             contents,
         );
         let transaction = database.begin_write().map_err(outbox_error)?;
-        transaction.delete_table(CHECKPOINTS).map_err(outbox_error)?;
-        transaction.delete_table(RECEIVERS).map_err(outbox_error)?;
-        transaction.delete_table(MESSAGES).map_err(outbox_error)?;
+        transaction.delete_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
+        transaction.delete_table(RECEIVERS_TABLE).map_err(outbox_error)?;
+        transaction.delete_table(MESSAGES_TABLE).map_err(outbox_error)?;
         {
-            let mut checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+            let mut checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
             for (partition, checkpoint) in &contents.checkpoints {
                 checkpoints.insert(partition, to_json(checkpoint)?.as_slice()).map_err(outbox_error)?;
             }
-            let mut receivers = transaction.open_table(RECEIVERS).map_err(outbox_error)?;
+            let mut receivers = transaction.open_table(RECEIVERS_TABLE).map_err(outbox_error)?;
             for (receiver, since) in &contents.receivers {
                 receivers.insert(receiver.as_str(), since.0).map_err(outbox_error)?;
             }
@@ -77,20 +77,20 @@ impl EmbeddedOutbox {
         let mut messages = read_contents(&self.database.begin_read().map_err(outbox_error)?)?.messages;
         messages.retain(|undelivered| is_affected(&undelivered.opening));
         {
-            let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+            let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
             for UndeliveredMessage { receiver, opening, message, .. } in &messages {
                 table.remove(message_key(receiver, opening, message.order)).map_err(outbox_error)?;
             }
-            let mut checkpoints = transaction.open_table(CHECKPOINTS).map_err(outbox_error)?;
+            let mut checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
             checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(outbox_error)?;
         }
         insert_messages(&transaction, &orphans::messages_after_rewind(messages, to.position))?;
         // End the leases together with the commit; otherwise a delivery in progress would acknowledge its
         // message by an offset that is being reused.
-        let mut state = self.state();
+        let mut state = self.lock_state();
         transaction.commit().map_err(outbox_error)?;
         for (_, queue) in state.queues.iter_mut().filter(|((_, opening), _)| is_affected(opening)) {
-            queue.lease = None;
+            queue.lease_token = None;
         }
         state.checkpoints.remove(&partition);
         state.halts.remove(&partition);
@@ -111,7 +111,7 @@ impl Rewind for EmbeddedOutbox {
         stale: Checkpoint,
         to: Checkpoint,
     ) -> Result<(), StoreError> {
-        self.blocking(move |outbox| outbox.rewind_blocking(partition, partitions, stale, to))
+        self.run_blocking(move |outbox| outbox.rewind_blocking(partition, partitions, stale, to))
             .await
             .map_err(store_error)
     }
@@ -121,7 +121,7 @@ fn insert_messages(
     transaction: &WriteTransaction,
     messages: &[UndeliveredMessage],
 ) -> Result<(), OutboxError> {
-    let mut table = transaction.open_table(MESSAGES).map_err(outbox_error)?;
+    let mut table = transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?;
     for UndeliveredMessage { receiver, opening, message, dead } in messages {
         let stored_message = to_json(&StoredMessage { message: message.clone(), dead: *dead })?;
         table
@@ -133,15 +133,19 @@ fn insert_messages(
 
 fn read_contents(transaction: &ReadTransaction) -> Result<OutboxContents, OutboxError> {
     let mut contents = OutboxContents::default();
-    for entry in transaction.open_table(CHECKPOINTS).map_err(outbox_error)?.iter().map_err(outbox_error)? {
+    for entry in
+        transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?.iter().map_err(outbox_error)?
+    {
         let (partition, checkpoint) = entry.map_err(outbox_error)?;
         contents.checkpoints.insert(partition.value(), from_json(checkpoint.value())?);
     }
-    for entry in transaction.open_table(RECEIVERS).map_err(outbox_error)?.iter().map_err(outbox_error)? {
+    for entry in
+        transaction.open_table(RECEIVERS_TABLE).map_err(outbox_error)?.iter().map_err(outbox_error)?
+    {
         let (receiver, since) = entry.map_err(outbox_error)?;
         contents.receivers.insert(receiver.value().to_owned(), Timestamp(since.value()));
     }
-    for entry in transaction.open_table(MESSAGES).map_err(outbox_error)?.iter().map_err(outbox_error)? {
+    for entry in transaction.open_table(MESSAGES_TABLE).map_err(outbox_error)?.iter().map_err(outbox_error)? {
         let (key, stored_message) = entry.map_err(outbox_error)?;
         let (receiver, opening, _, _) = key.value();
         let opening = OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;

@@ -9,23 +9,23 @@ use uuid::Uuid;
 #[derive(Debug)]
 pub(super) struct QueueLease {
     pub(super) due_at: Instant,
-    pub(super) lease: Option<Uuid>,
+    pub(super) lease_token: Option<Uuid>,
     pub(super) leased_until: Instant,
-    pub(super) waiting: u64,
-    pub(super) dead: u64,
+    pub(super) pending_count: u64,
+    pub(super) dead_letter_count: u64,
 }
 
 impl QueueLease {
     /// Whether a dispatcher may lease the queue now. An expired lease means that its holder failed to record
     /// a delivery's result.
     pub(super) fn is_due(&self, now: Instant) -> bool {
-        let is_free = self.lease.is_none() || self.leased_until <= now;
-        self.waiting > 0 && is_free && self.due_at <= now
+        let is_free = self.lease_token.is_none() || self.leased_until <= now;
+        self.pending_count > 0 && is_free && self.due_at <= now
     }
 
     /// Removes the first message from the pending count, and extends the lease.
-    pub(super) fn advance(&mut self, lease: Duration) {
-        self.waiting = self.waiting.saturating_sub(1);
+    pub(super) fn finish_message(&mut self, lease: Duration) {
+        self.pending_count = self.pending_count.saturating_sub(1);
         self.leased_until = Instant::now() + lease;
     }
 }
@@ -33,6 +33,6 @@ impl QueueLease {
 impl Default for QueueLease {
     fn default() -> Self {
         let now = Instant::now();
-        Self { due_at: now, lease: None, leased_until: now, waiting: 0, dead: 0 }
+        Self { due_at: now, lease_token: None, leased_until: now, pending_count: 0, dead_letter_count: 0 }
     }
 }

@@ -76,7 +76,7 @@ impl PostgresOutbox {
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), OutboxError> {
         let mut transaction = pool.begin().await.map_err(outbox_error)?;
-        let existing = take_all(&mut transaction).await.map_err(outbox_error)?;
+        let existing = drain_outbox(&mut transaction).await.map_err(outbox_error)?;
         let contents = orphans::contents_after_restore(existing, contents);
         let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
         let position_of =
@@ -95,7 +95,7 @@ impl PostgresOutbox {
         }
         for (&partition, &to) in &contents.checkpoints {
             let batch = Batch { partition, follows: Checkpoint::default(), to, events: Vec::new() };
-            let moved = outbox_checkpoints(pool).begin(&mut transaction, &batch).await;
+            let moved = outbox_checkpoints(pool).begin_batch(&mut transaction, &batch).await;
             let moved = moved.map_err(|error| OutboxError::Unavailable(error.to_string()))?;
             moved.commit().await.map_err(outbox_error)?;
             outbox_checkpoints(pool).delete_halt(&mut transaction, partition).await.map_err(outbox_error)?;
@@ -128,7 +128,7 @@ impl Rewind for PostgresOutbox {
         let mut held = CancellableConnection::acquire(&self.checkpoints.pool).await.map_err(away)?;
         let rewinding = async {
             let batch = Batch { partition, follows: stale, to, events: Vec::new() };
-            let mut transaction = self.checkpoints.begin(&mut held.connection, &batch).await?;
+            let mut transaction = self.checkpoints.begin_batch(&mut held.connection, &batch).await?;
             rewind_messages(&mut transaction, &batch, partitions).await.map_err(away)?;
             self.checkpoints.delete_halt(&mut transaction, partition).await.map_err(away)?;
             save_checkpoint(&mut transaction, partition).await.map_err(away)?;
@@ -180,7 +180,7 @@ async fn rewind_messages(
 
 /// Empties the outbox and returns its contents. Locks rows in the same order as the projection, to avoid
 /// deadlocks.
-async fn take_all(connection: &mut PgConnection) -> Result<OutboxContents, sqlx::Error> {
+async fn drain_outbox(connection: &mut PgConnection) -> Result<OutboxContents, sqlx::Error> {
     let mut contents = OutboxContents::default();
     for take in [
         "DELETE FROM places WHERE projection = $1 RETURNING *",

@@ -15,11 +15,12 @@ use uuid::Uuid;
 
 use crate::contents::store_equivalence::choices;
 use crate::support::fixtures::*;
-use crate::support::history::{LogEntry, PARTITION, batches, records};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::random_history::{generate_history, hall, showing, visitor};
 use crate::support::servers::PostgresDatabase;
 
-const VIEWS: [&str; 5] = ["funnel_v1", "holds_v1", "conflicts_v1", "refusals_v1", "sell_through_v1"];
+const ANALYTICS_VIEWS: [&str; 5] =
+    ["funnel_v1", "holds_v1", "conflicts_v1", "refusals_v1", "sell_through_v1"];
 
 /// Returns a view's rows as JSON, sorted by their text.
 async fn view_rows(pool: &PgPool, view: &str) -> Vec<Value> {
@@ -29,7 +30,7 @@ async fn view_rows(pool: &PgPool, view: &str) -> Vec<Value> {
 
 async fn all_view_rows(pool: &PgPool) -> BTreeMap<&'static str, Vec<Value>> {
     let mut all = BTreeMap::new();
-    for view in VIEWS {
+    for view in ANALYTICS_VIEWS {
         all.insert(view, view_rows(pool, view).await);
     }
     all
@@ -46,12 +47,12 @@ async fn execute_all(pool: &PgPool, statements: &[String]) {
 }
 
 /// Selects the named columns from each row.
-fn columns(rows: &[Value], names: &[&str]) -> Vec<Vec<Value>> {
+fn select_columns(rows: &[Value], names: &[&str]) -> Vec<Vec<Value>> {
     rows.iter().map(|row| names.iter().map(|name| row[*name].clone()).collect()).collect()
 }
 
 /// Returns the rows of all views after applying `events` in batches of `size` records.
-async fn views_after(
+async fn view_rows_after_events(
     events: impl IntoIterator<Item = Event>,
     size: usize,
 ) -> BTreeMap<&'static str, Vec<Value>> {
@@ -90,10 +91,10 @@ async fn funnel_counts_each_visitor_once_per_stage_reached() {
         booking_confirmed(ANN, hold_id(1), &["A1"], true),
     ]);
     for size in [1, 100] {
-        let views = views_after(events.clone(), size).await;
+        let views = view_rows_after_events(events.clone(), size).await;
         let steps = ["opening", "joined", "admitted", "entered", "held", "booked"];
         let expected = [[json!("premiere"), json!(3), json!(2), json!(2), json!(1), json!(1)].to_vec()];
-        assert_eq!(columns(&views["funnel_v1"], &steps), expected, "in steps of {size}");
+        assert_eq!(select_columns(&views["funnel_v1"], &steps), expected, "in steps of {size}");
         let records = 1 + events.len();
         assert_eq!(views["funnel_v1"][0]["as_of"], format!("{PARTITION}.{records}"));
         assert_eq!(views["funnel_v1"][0]["as_of_at"], "2027-01-15T08:01:40+00:00", "the booking's time");
@@ -114,7 +115,7 @@ async fn holds_view_reports_each_holds_outcome_and_duration() {
         ticket: ANN,
         showing: evening(),
         seats: seats(&["B3"]),
-        payment_reference: payment("pay-9"),
+        payment_reference: parse_payment_reference("pay-9"),
         late: true,
         visit_ended: false,
         reference: None,
@@ -137,9 +138,11 @@ async fn holds_view_reports_each_holds_outcome_and_duration() {
     ]);
     let events: Vec<Event> = events.collect();
     for size in [1, 100] {
-        let views = views_after(events.clone(), size).await;
-        let columns =
-            columns(&views["holds_v1"], &["hold", "outcome", "duration_s", "seats", "swaps", "extensions"]);
+        let views = view_rows_after_events(events.clone(), size).await;
+        let columns = select_columns(
+            &views["holds_v1"],
+            &["hold", "outcome", "duration_s", "seats", "swaps", "extensions"],
+        );
         let row = |hold: u128, outcome: &str, duration: Value, seats: u32, changes: u32| {
             let changes = json!(changes);
             vec![
@@ -171,7 +174,7 @@ async fn sell_through_reports_sales_and_sellable_seats_per_minute() {
         at: at(175),
         booking: booking_id(1),
         ticket: ANN,
-        payment_reference: payment("pay-1"),
+        payment_reference: parse_payment_reference("pay-1"),
         showing: evening(),
         freed: seats(&["A1"]),
         remaining: seats(&["A2"]),
@@ -194,13 +197,13 @@ async fn sell_through_reports_sales_and_sellable_seats_per_minute() {
         block.into(),
         unblock.into(),
     ]);
-    let views = views_after(events, 3).await;
+    let views = view_rows_after_events(events, 3).await;
     let evening: Vec<Value> =
         views["sell_through_v1"].iter().filter(|row| row["showing"] == "evening").cloned().collect();
     let hall = hall();
     let (seats, blocked) = (hall.seating.seats().count(), hall.details.blocked.len());
     let for_sale = seats - blocked;
-    let found = columns(&evening, &["minute", "booked", "cancelled", "sold", "for_sale"]);
+    let found = select_columns(&evening, &["minute", "booked", "cancelled", "sold", "for_sale"]);
     let row = |minute: &str, [booked, cancelled, sold]: [u32; 3], for_sale: usize| {
         vec![
             json!(format!("2027-01-15T{minute}:00+00:00")),
@@ -226,8 +229,10 @@ async fn showing_added_with_a_new_plan_appears_in_sell_through() {
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: hall() };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
     for size in [1, 100] {
-        let views = views_after([opening_scheduled(), plan.clone().into(), added.clone().into()], size).await;
-        let showings = columns(&views["sell_through_v1"], &["showing", "sold"]);
+        let views =
+            view_rows_after_events([opening_scheduled(), plan.clone().into(), added.clone().into()], size)
+                .await;
+        let showings = select_columns(&views["sell_through_v1"], &["showing", "sold"]);
         assert!(showings.contains(&vec![json!("extra"), json!(0)]), "{showings:?}");
     }
 }
@@ -241,12 +246,16 @@ async fn refusals_are_reported_by_reason_and_conflicts_by_seat() {
         by_reason: BTreeMap::from([("seats-taken".to_owned(), count)]),
         by_seat: vec![refused(count)],
     };
-    let views =
-        views_after([opening_scheduled(), counted(0, 60, 5).into(), counted(60, 120, 7).into()], 1).await;
-    let conflicts = columns(&views["conflicts_v1"], &["showing", "seat", "refusals", "since", "until"]);
+    let views = view_rows_after_events(
+        [opening_scheduled(), counted(0, 60, 5).into(), counted(60, 120, 7).into()],
+        1,
+    )
+    .await;
+    let conflicts =
+        select_columns(&views["conflicts_v1"], &["showing", "seat", "refusals", "since", "until"]);
     let (since, until) = ("2027-01-15T08:00:00+00:00", "2027-01-15T08:02:00+00:00");
     assert_eq!(conflicts, [[json!("evening"), json!("A1"), json!(12), json!(since), json!(until)].to_vec()]);
-    let refusals = columns(&views["refusals_v1"], &["reason", "refusals"]);
+    let refusals = select_columns(&views["refusals_v1"], &["reason", "refusals"]);
     assert_eq!(refusals, [5, 7].map(|count| vec![json!("seats-taken"), json!(count)]));
 }
 
@@ -262,7 +271,7 @@ fn replaying_the_log_in_other_batch_sizes_gives_the_same_analytics() {
             apply_history(&analytics, &history, size).await;
             let once = all_view_rows(&database.pool).await;
             sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
-            for batch in batches(&records(&history), &[size + 3, 1]) {
+            for batch in split_into_batches(&records(&history), &[size + 3, 1]) {
                 analytics.apply(&batch).await.unwrap();
                 let again = analytics.apply(&batch).await;
                 assert!(again.is_err(), "a step is taken once");
@@ -281,7 +290,7 @@ async fn house_holds_are_not_counted_as_visitors_in_the_funnel() {
     let events = events_until_ann_holds().into_iter().chain([held(Ticket::HOUSE, hold_id(2), &["B1"])]);
     apply_history(&PostgresAnalytics::new(database.pool.clone()), &to_history(events), 100).await;
     let views = all_view_rows(&database.pool).await;
-    assert_eq!(columns(&views["funnel_v1"], &["joined", "held"]), [[json!(1), json!(1)]]);
+    assert_eq!(select_columns(&views["funnel_v1"], &["joined", "held"]), [[json!(1), json!(1)]]);
     assert_eq!(views["holds_v1"].len(), 2);
     database.remove().await;
 }
@@ -327,7 +336,7 @@ async fn every_view_has_column_comments_and_an_as_of_column() {
             .await
             .unwrap();
     let (of_seat_events, of_outcomes) = (10, 6);
-    assert_eq!(views.len(), VIEWS.len() + of_seat_events + of_outcomes, "{views:?}");
+    assert_eq!(views.len(), ANALYTICS_VIEWS.len() + of_seat_events + of_outcomes, "{views:?}");
     database.remove().await;
 }
 
@@ -342,8 +351,8 @@ async fn analyst_role_can_only_read_the_views_and_has_a_statement_timeout() {
     }
     let refused = grant_analyst_access(&database.pool, "ann; DROP").await;
     assert!(matches!(refused, Err(AnalystError::Name(_))), "{refused:?}");
-    let analyst = database.as_role(&role).await;
-    for view in VIEWS {
+    let analyst = database.connect_as_role(&role).await;
+    for view in ANALYTICS_VIEWS {
         view_rows(&analyst, view).await;
     }
     assert_eq!(view_rows(&analyst, "funnel_v1").await[0]["held"], 1);
@@ -405,7 +414,7 @@ async fn database_owner_without_superuser_can_migrate_and_create_the_analyst_rol
     let (owner, role) = (unique_role_name(), unique_role_name());
     let owns = format!("ALTER DATABASE {} OWNER TO {owner}", database.name);
     execute_all(&database.pool, &[format!("CREATE ROLE {owner} LOGIN CREATEROLE"), owns]).await;
-    let pool = database.as_role(&owner).await;
+    let pool = database.connect_as_role(&owner).await;
     checkpoints::migrate(&pool).await.unwrap();
     for _ in 0..2 {
         assert_eq!(
@@ -415,7 +424,7 @@ async fn database_owner_without_superuser_can_migrate_and_create_the_analyst_rol
         );
     }
     pool.close().await;
-    let analyst = database.as_role(&role).await;
+    let analyst = database.connect_as_role(&role).await;
     view_rows(&analyst, "funnel_v1").await;
     analyst.close().await;
     let drop_statements =

@@ -21,26 +21,26 @@ use crate::support::servers::{PostgresDatabase, RedisFixture};
 
 /// A log whose end runs ahead by 10,000 records a second during a stampede, so that the
 /// test does not depend on how fast this machine can write them.
-struct StampedeLog {
-    disk: TempLog,
+struct PeakLoadLog {
+    disk_log: TempLog,
     created_at: Instant,
-    has_stampede: AtomicBool,
+    is_under_peak_load: AtomicBool,
 }
 
 #[async_trait]
-impl Log for StampedeLog {
+impl Log for PeakLoadLog {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
-        Log::append(&self.disk, partition, records, reports);
+        Log::append(&self.disk_log, partition, records, reports);
     }
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
-        self.disk.read(partition, from)
+        self.disk_log.read(partition, from)
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
         let simulated_records = 10 * self.created_at.elapsed().as_millis() as u64;
-        Ok(self.disk.end(partition).await?
-            + if self.has_stampede.load(Ordering::Relaxed) { simulated_records } else { 0 })
+        Ok(self.disk_log.end(partition).await?
+            + if self.is_under_peak_load.load(Ordering::Relaxed) { simulated_records } else { 0 })
     }
 }
 
@@ -49,12 +49,12 @@ async fn only_history_and_analytics_are_deferred_under_peak_load_and_catch_up_af
     let (redis, database) = (RedisFixture::new(), PostgresDatabase::new().await);
     let records = records(&every_event().0);
     let (before, during) = records.split_at(10);
-    let stampede_log = Arc::new(StampedeLog {
-        disk: TempLog::new(),
+    let stampede_log = Arc::new(PeakLoadLog {
+        disk_log: TempLog::new(),
         created_at: Instant::now(),
-        has_stampede: false.into(),
+        is_under_peak_load: false.into(),
     });
-    stampede_log.disk.append(before).await;
+    stampede_log.disk_log.append(before).await;
     let log: Arc<dyn Log> = stampede_log.clone();
     let stores: Vec<Arc<dyn Store>> = vec![
         Arc::new(redis.queues()),
@@ -70,10 +70,10 @@ async fn only_history_and_analytics_are_deferred_under_peak_load_and_catch_up_af
     let progress = StoredProgress { queues: redis.queues(), pool: database.pool.clone() };
     let deferred = async || progress.deferred(PARTITION).await.unwrap();
 
-    stampede_log.has_stampede.store(true, Ordering::Relaxed);
+    stampede_log.is_under_peak_load.store(true, Ordering::Relaxed);
     WAIT.until("the deferral", async || deferred().await == ["analytics", "history"]).await;
     WAIT.until("its report", async || projections.deferred().len() == 2).await;
-    stampede_log.disk.append(during).await;
+    stampede_log.disk_log.append(during).await;
     for store in for_the_sale {
         WAIT.until("the log's end", async || {
             store.position(PARTITION).await.unwrap() == records.len() as u64
@@ -84,7 +84,7 @@ async fn only_history_and_analytics_are_deferred_under_peak_load_and_catch_up_af
         assert_eq!(store.position(PARTITION).await.unwrap(), before.len() as u64);
     }
 
-    stampede_log.has_stampede.store(false, Ordering::Relaxed);
+    stampede_log.is_under_peak_load.store(false, Ordering::Relaxed);
     wait_until_caught_up(&log, &stores).await;
     assert!(projections.deferred().is_empty());
     WAIT.until("the end of the deferral", async || deferred().await.is_empty()).await;

@@ -182,7 +182,7 @@ fn normalise_view_row(row: Value) -> Vec<(String, Value)> {
 #[tokio::test]
 async fn export_matches_the_analytics_views() {
     let (database, recorded) = (database_with_sample_opening(1_000).await, export_source(&small_sale().log));
-    assert_exported(&database, recorded.tables(), "").await;
+    assert_export_matches_views(&database, recorded.tables(), "").await;
     database.remove().await;
 }
 
@@ -192,7 +192,7 @@ async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
     project_analytics(&database, &log, 100).await;
     // Holds are not compared, because an export omits seats that their hall no longer has.
     let seat_tables = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
-    assert_exported(
+    assert_export_matches_views(
         &database,
         export_source(&log).tables().filter(|table| seat_tables.contains(&table.name)),
         "",
@@ -202,7 +202,7 @@ async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
 }
 
 /// Compares each table with its view, and returns the views' rows.
-pub(crate) async fn assert_exported(
+pub(crate) async fn assert_export_matches_views(
     database: &PostgresDatabase,
     tables: impl IntoIterator<Item = Table<'_>>,
     case: &str,

@@ -18,14 +18,16 @@ use usher_projector::store::Store;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
 use uuid::Uuid;
 
-use crate::analytics::numbers::{assert_exported, export_source, project_analytics, query_json_rows};
+use crate::analytics::numbers::{
+    assert_export_matches_views, export_source, project_analytics, query_json_rows,
+};
 use crate::contents::every_event::every_event;
-use crate::support::history::{LogEntry, batches, records};
+use crate::support::history::{LogEntry, records, split_into_batches};
 use crate::support::random_history::Choice;
 use crate::support::random_history::box_office::generate_box_office_history;
 use crate::support::servers::PostgresDatabase;
 
-const TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
+const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
 const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
 /// Runs the query that follows `comment` in `docs/analytics.md`, and returns the named columns of each row.
@@ -101,7 +103,7 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
             json!({"total_seats": 6, "blocked": 1, "withheld": 2, "free": 0, "sold": 3, "checked_in": 1, "no_shows": 2})
         ]
     );
-    assert_exported(&database, export_source(&house.log).tables(), "").await;
+    assert_export_matches_views(&database, export_source(&house.log).tables(), "").await;
     database.remove().await;
 }
 
@@ -119,8 +121,8 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
         sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
         project_analytics(&database, &log, random.random_range(10..300)).await;
         let recorded = export_source(&log);
-        let tables = recorded.tables().filter(|table| TABLES.contains(&table.name));
-        for row in assert_exported(&database, tables, &format!("seed {seed}")).await {
+        let tables = recorded.tables().filter(|table| OUTCOME_TABLES.contains(&table.name));
+        for row in assert_export_matches_views(&database, tables, &format!("seed {seed}")).await {
             assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
             seen.extend(
                 ["stage", "status", "reason"].iter().filter_map(|name| row[name].as_str()).map(String::from),
@@ -162,7 +164,7 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
     MIGRATIONS.run_to(LAST_MIGRATION_BEFORE_OUTCOMES, &**pool).await.unwrap();
     grant_analyst_access(pool, &role).await.unwrap();
     let seat_events = PostgresSeatEvents::new(pool.clone());
-    for batch in batches(&log, &[20]) {
+    for batch in split_into_batches(&log, &[20]) {
         PostgresAnalytics::new(pool.clone()).apply(&batch).await.unwrap();
         seat_events.apply(&batch).await.unwrap();
     }
@@ -175,15 +177,20 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
     let behind =
         async || query_json_rows(&database, "SELECT behind FROM analytics.showings_v1 LIMIT 1").await;
     assert_eq!(behind().await, [json!({"behind": log.len()})]);
-    for batch in batches(&log, &[3]) {
+    for batch in split_into_batches(&log, &[3]) {
         PostgresOutcomes::new(pool.clone()).apply(&batch).await.unwrap();
     }
     assert_eq!(behind().await, [json!({"behind": 0})]);
     let recorded = export_source(&log);
-    assert_exported(&database, recorded.tables().filter(|table| TABLES.contains(&table.name)), "").await;
+    assert_export_matches_views(
+        &database,
+        recorded.tables().filter(|table| OUTCOME_TABLES.contains(&table.name)),
+        "",
+    )
+    .await;
 
-    let analyst = database.as_role(&role).await;
-    for view in TABLES.iter().chain(&["freshness_v1"]) {
+    let analyst = database.connect_as_role(&role).await;
+    for view in OUTCOME_TABLES.iter().chain(&["freshness_v1"]) {
         let query = AssertSqlSafe(format!("SELECT to_jsonb(v) FROM analytics.{view} v"));
         assert!(!sqlx::query(query).fetch_all(&analyst).await.unwrap().is_empty(), "{view}");
     }

@@ -12,10 +12,10 @@ use usher_projector::history::postgres::PostgresHistory;
 use uuid::Uuid;
 
 use crate::contents::staff;
-use crate::storage::resumed::log_of;
+use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{hall, showing, visitor};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
@@ -140,7 +140,7 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
             booking: booking_id(2),
             hold: hold_id(1),
             ticket: ANN,
-            payment_reference: payment("pay-2"),
+            payment_reference: parse_payment_reference("pay-2"),
             reason: RefundReason::AlreadyBooked,
             fares: Default::default(),
             seats: None,
@@ -150,7 +150,7 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
             at: at(112),
             booking: booking_id(1),
             ticket: ANN,
-            payment_reference: payment("pay-1"),
+            payment_reference: parse_payment_reference("pay-1"),
             showing: evening(),
             freed: seats(&["A2"]),
             remaining: seats(&["A3"]),
@@ -201,23 +201,24 @@ async fn redis_and_postgres_match_memory_for_every_event_type_and_batch_size() {
         questions.query_queue_view(&views.queues).await,
         questions.query_booking_view(&views.bookings).await,
     );
-    let history = LogBackedHistory { queues: views.queues.clone(), log: log_of(&records(&facts)).await };
+    let history =
+        LogBackedHistory { queues: views.queues.clone(), log: log_with_records(&records(&facts)).await };
     let history = questions.query_history(&history).await;
     for size in [1, 2, 3, 5, 8, 100] {
         let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
         apply_history(&redis.queues(), &facts, size).await;
-        assert_same("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
+        assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
         let bookings = PostgresBookings::new(postgres.pool.clone());
         apply_history(&bookings, &facts, size).await;
-        assert_same("Postgres", &questions.query_booking_view(&bookings).await, &booking);
-        assert_same(
+        assert_same_results("Postgres", &questions.query_booking_view(&bookings).await, &booking);
+        assert_same_results(
             "Postgres",
             &staff::query_results(&bookings).await,
             &staff::query_results(&views.bookings).await,
         );
         let histories = PostgresHistory::new(postgres.pool.clone());
         apply_history(&histories, &facts, size).await;
-        assert_same("Postgres", &questions.query_history(&histories).await, &history);
+        assert_same_results("Postgres", &questions.query_history(&histories).await, &history);
         postgres.remove().await;
     }
 }

@@ -14,7 +14,7 @@ use usher_projector::webhooks::{Outbox, PostgresOutbox};
 use crate::contents::every_event::every_event;
 use crate::support::fixtures::{ANN, joined, opening, to_history};
 use crate::support::history::{LogEntry, PARTITION, records};
-use crate::support::queries::assert_same;
+use crate::support::queries::assert_same_results;
 use crate::support::servers::PostgresDatabase;
 use crate::webhooks::outbox::receivers;
 
@@ -59,9 +59,9 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
         full.apply(&everything).await.unwrap();
         skipping.apply(&batch).await.unwrap();
     }
-    let expected = full.rows().await;
+    let expected = full.dump_rows().await;
     assert!(expected.iter().any(|row| row.starts_with("usher_webhooks.messages")));
-    assert_same("skipping", &skipping.rows().await, &expected);
+    assert_same_results("skipping", &skipping.dump_rows().await, &expected);
     full.remove().await;
     skipping.remove().await;
 }

@@ -15,7 +15,7 @@ use crate::support::random_history::{schedule, visitor};
 
 #[tokio::test]
 async fn scheduled_opening_shows_its_title_times_policy_and_seed_commitment() {
-    let status = views_after([opening_scheduled()]).await.status().await;
+    let status = views_after_events([opening_scheduled()]).await.status().await;
     let expected = schedule();
     assert_eq!(
         (status.title, status.opens_at, status.policy),
@@ -27,7 +27,7 @@ async fn scheduled_opening_shows_its_title_times_policy_and_seed_commitment() {
 
 #[tokio::test]
 async fn a_join_before_the_opening_is_in_the_lobby_without_number_or_position() {
-    let ann = views_after([opening_scheduled(), joined(ANN, None)]).await.ticket(ANN).await;
+    let ann = views_after_events([opening_scheduled(), joined(ANN, None)]).await.ticket(ANN).await;
     assert_eq!((ann.state, ann.number, ann.ahead), (TicketState::Lobby, None, None));
 }
 
@@ -38,14 +38,14 @@ async fn draw_assigns_numbers_in_drawn_order_and_positions_are_hidden_until_then
     let late = visitor(9);
     let lobby =
         [opening_scheduled(), joined(BEN, None), joined(CAT, None), joined(ANN, None), lobby_closed(&cohort)];
-    let before = views_after(lobby.clone().into_iter().chain([joined(late, Some(4))])).await;
+    let before = views_after_events(lobby.clone().into_iter().chain([joined(late, Some(4))])).await;
     assert_eq!(before.ticket(ANN).await.state, TicketState::Lobby);
     let late_view = before.ticket(late).await;
     assert_eq!((late_view.state, late_view.number, late_view.ahead), (TicketState::Waiting, Some(4), None));
     assert_eq!(before.status().await.state, OpeningState::Drawing);
     assert_eq!(*before.queues.cohort(&opening()).await.unwrap(), cohort);
 
-    let views = views_after(lobby.into_iter().chain([joined(late, Some(4)), draw])).await;
+    let views = views_after_events(lobby.into_iter().chain([joined(late, Some(4)), draw])).await;
     for (ahead, ticket) in (0..).zip(order.iter().chain([&late])) {
         let view = views.ticket(*ticket).await;
         let shown = (view.state, view.number, view.ahead);
@@ -66,7 +66,7 @@ async fn visitor_who_is_away_in_the_lobby_gets_a_number_and_stays_away() {
         lobby_closed(&cohort),
         drawn(&cohort).1,
     ];
-    let views = views_after(events).await;
+    let views = views_after_events(events).await;
     let ann = views.ticket(ANN).await;
     assert_eq!(ann.state, TicketState::Away);
     assert!(ann.number.is_some());
@@ -93,7 +93,7 @@ async fn ticket_transferred_during_the_draw_inherits_the_drawn_number() {
         moved.into(),
         draw,
     ];
-    let views = views_after(events).await;
+    let views = views_after_events(events).await;
     let (ann, cat) = (views.ticket(ANN).await, views.ticket(CAT).await);
     let number = u32::try_from(order.iter().position(|ticket| *ticket == ANN).unwrap()).unwrap() + 1;
     assert_eq!((cat.state, cat.number, cat.moved_from), (TicketState::Waiting, Some(number), Some(ANN)));
@@ -111,9 +111,12 @@ async fn ticket_transferred_while_admitted_keeps_its_deadline() {
         state: TicketState::Admitted,
         subject: Hash::default(),
     };
-    let views =
-        views_after(open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, 70), moved.into()]))
-            .await;
+    let views = views_after_events(open_queue_with([
+        joined(ANN, Some(1)),
+        visitor_admitted(ANN, 1, 70),
+        moved.into(),
+    ]))
+    .await;
     assert_eq!(views.ticket(CAT).await.deadline.unwrap().at, at(90));
 }
 
@@ -123,16 +126,16 @@ async fn positions_skip_away_visitors_who_keep_their_place() {
     let back = VisitorsReturned { at: at(66), tickets: vec![ANN] };
     let queue_events =
         open_queue_with([joined(ANN, Some(1)), joined(BEN, Some(2)), joined(CAT, Some(3)), away.into()]);
-    let views = views_after(queue_events.clone()).await;
+    let views = views_after_events(queue_events.clone()).await;
     assert_eq!(views.ticket(CAT).await.ahead, Some(1));
     assert_eq!(views.ticket(ANN).await.ahead, Some(0));
-    let views = views_after(queue_events.into_iter().chain([back.into()])).await;
+    let views = views_after_events(queue_events.into_iter().chain([back.into()])).await;
     assert_eq!(views.ticket(CAT).await.ahead, Some(2));
 }
 
 #[tokio::test]
 async fn admission_updates_serving_number_admission_rate_and_deadline() {
-    let views = views_after(open_queue_with([
+    let views = views_after_events(open_queue_with([
         joined(ANN, Some(1)),
         joined(BEN, Some(2)),
         visitor_admitted(ANN, 1, 70),
@@ -153,7 +156,7 @@ async fn admission_rate_buckets_expire_after_five_minutes() {
         visitor_admitted(ANN, 1, 70),
         visitor_admitted(BEN, 2, 370),
     ];
-    let status = views_after(open_queue_with(queue_events)).await.status().await;
+    let status = views_after_events(open_queue_with(queue_events)).await.status().await;
     assert_eq!(status.outflow.into_iter().collect::<Vec<_>>(), [(at(370).0, 1)]);
 }
 
@@ -167,7 +170,7 @@ async fn join_rate_buckets_expire_after_five_minutes_but_the_total_remains() {
         source: None,
     };
     let joins = [join(ANN, 1), join(BEN, 301), join(CAT, 309)].map(Event::from);
-    let status = views_after([opening_scheduled()].into_iter().chain(joins)).await.status().await;
+    let status = views_after_events([opening_scheduled()].into_iter().chain(joins)).await.status().await;
     assert_eq!(status.inflow.into_iter().collect::<Vec<_>>(), [(at(300).0, 2)]);
     assert_eq!(status.totals.joined, 3);
 }
@@ -190,7 +193,7 @@ async fn totals_count_joins_admissions_entries_and_misses_but_not_transfers() {
     let visit = EndedVisit { ticket: ANN, state: TicketState::Spent, released: Vec::new() };
     let ended = VisitsEnded { at: at(131), visits: vec![visit] };
     let rest = [entered.into(), missed.into(), ended.into()];
-    let totals = views_after(open_queue_with(queue_events.into_iter().chain(admissions).chain(rest)))
+    let totals = views_after_events(open_queue_with(queue_events.into_iter().chain(admissions).chain(rest)))
         .await
         .status()
         .await
@@ -207,7 +210,7 @@ async fn expired_admissions_mark_tickets_as_away_or_spent() {
         visitor_admitted(ANN, 1, 70),
         visitor_admitted(BEN, 2, 70),
     ];
-    let views = views_after(open_queue_with(queue_events.into_iter().chain([missed.into()]))).await;
+    let views = views_after_events(open_queue_with(queue_events.into_iter().chain([missed.into()]))).await;
     assert_eq!(views.ticket(ANN).await.state, TicketState::Away);
     assert_eq!(views.ticket(BEN).await.state, TicketState::Spent);
 }
@@ -246,7 +249,7 @@ async fn status_reflects_rescheduling_policy_and_message_changes() {
         PolicyChanged { at: at(2), policy: policy.clone(), changed: Vec::new() }.into(),
         MessageChanged { at: at(3), message: Some("Hello".to_owned()) }.into(),
     ];
-    let status = views_after(events).await.status().await;
+    let status = views_after_events(events).await.status().await;
     assert_eq!((status.title.as_str(), status.opens_at, status.drains_at), ("New", at(100), Some(at(200))));
     assert_eq!((status.policy, status.message), (policy, Some("Hello".to_owned())));
 }
@@ -263,9 +266,9 @@ async fn each_lifecycle_event_sets_the_opening_state() {
     let mut events = vec![opening_scheduled()];
     for (event, state) in steps {
         events.push(event);
-        assert_eq!(views_after(events.clone()).await.status().await.state, state);
+        assert_eq!(views_after_events(events.clone()).await.status().await.state, state);
     }
-    assert_eq!(views_after(events).await.status().await.admits_since, at(64), "since the last pause");
+    assert_eq!(views_after_events(events).await.status().await.admits_since, at(64), "since the last pause");
 }
 
 #[tokio::test]
@@ -278,7 +281,7 @@ async fn status_counts_the_tickets_in_each_state() {
         visitor_admitted(ANN, 1, 66),
         left.into(),
     ];
-    let counts = views_after(open_queue_with(queue_events)).await.status().await.counts;
+    let counts = views_after_events(open_queue_with(queue_events)).await.status().await.counts;
     let expected =
         BTreeMap::from([(TicketState::Waiting, 1), (TicketState::Admitted, 1), (TicketState::Left, 1)]);
     assert_eq!(counts, expected);

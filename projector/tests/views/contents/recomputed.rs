@@ -10,9 +10,9 @@ use usher_events::ids::{Hash, Ticket};
 use crate::support::fixtures::*;
 
 /// More visitors than the view numbers in one chunk.
-const VISITORS: u32 = 20_000;
+const VISITOR_COUNT: u32 = 20_000;
 
-fn ticket(kind: u8, i: u32) -> Ticket {
+fn hashed_ticket(kind: u8, i: u32) -> Ticket {
     Ticket(Sha256::new().chain_update([kind]).chain_update(i.to_be_bytes()).finalize().into())
 }
 
@@ -36,11 +36,11 @@ fn recompute_numbers(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Tic
 
 #[tokio::test]
 async fn queue_numbers_match_the_order_recomputed_from_the_published_draw() {
-    let mut cohort: Vec<Ticket> = (0..VISITORS).map(|i| ticket(b'v', i)).collect();
+    let mut cohort: Vec<Ticket> = (0..VISITOR_COUNT).map(|i| hashed_ticket(b'v', i)).collect();
     let mut events = vec![opening_scheduled()];
     events.extend(cohort.iter().map(|ticket| joined(*ticket, None)));
     // In the lobby, one visitor leaves, one transfers their ticket and one goes away.
-    let (gone, given_away, taken) = (cohort.remove(0), cohort.remove(0), ticket(b't', 0));
+    let (gone, given_away, taken) = (cohort.remove(0), cohort.remove(0), hashed_ticket(b't', 0));
     cohort.push(taken);
     cohort.sort_unstable();
     let silent = cohort[7];
@@ -51,8 +51,9 @@ async fn queue_numbers_match_the_order_recomputed_from_the_published_draw() {
         lobby_closed(&cohort),
     ]);
     // During the draw, one visitor leaves and one transfers their ticket twice.
-    let (leaver, first, second, third) = (cohort[100], cohort[200], ticket(b't', 1), ticket(b't', 2));
-    let late = ticket(b'l', 0);
+    let (leaver, first, second, third) =
+        (cohort[100], cohort[200], hashed_ticket(b't', 1), hashed_ticket(b't', 2));
+    let late = hashed_ticket(b'l', 0);
     let count = u32::try_from(cohort.len()).unwrap();
     events.extend([
         joined(late, Some(count + 1)),
@@ -60,10 +61,10 @@ async fn queue_numbers_match_the_order_recomputed_from_the_published_draw() {
         moved_event(first, second, None, TicketState::Lobby, 60),
         moved_event(second, third, None, TicketState::Lobby, 60),
     ]);
-    let before = views_after(events.clone()).await;
+    let before = views_after_events(events.clone()).await;
     assert!(before.ticket(cohort[0]).await.number.is_none());
     events.push(drawn(&cohort).1);
-    let views = views_after(events).await;
+    let views = views_after_events(events).await;
 
     let draw = views.status().await.draw;
     let published = usher_projector::queue::QueueReader::cohort(&views.queues, &opening()).await.unwrap();

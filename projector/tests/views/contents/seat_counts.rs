@@ -10,7 +10,7 @@ use usher_projector::store::Store;
 
 use crate::contents::store_equivalence::{choices, runtime, test_runner};
 use crate::support::fixtures::*;
-use crate::support::history::{PARTITION, batches, records};
+use crate::support::history::{PARTITION, records, split_into_batches};
 use crate::support::queries::assert_seat_counts_match_map;
 use crate::support::random_history::{Choice, generate_history};
 use crate::support::servers::PostgresFixture;
@@ -22,7 +22,7 @@ fn seat_counts_are_correct_in_both_stores_after_every_batch() {
         runtime.block_on(async {
             let fixture = PostgresFixture::new().await;
             let (memory, postgres) = (MemoryBookings::new(1), PostgresBookings::new(fixture.pool.clone()));
-            for batch in batches(&records(&generate_history(&choices)), &sizes) {
+            for batch in split_into_batches(&records(&generate_history(&choices)), &sizes) {
                 memory.apply(&batch).await.unwrap();
                 postgres.apply(&batch).await.unwrap();
                 for opening in ["premiere", "encore"].map(|name| OpeningId::new(name).unwrap()) {

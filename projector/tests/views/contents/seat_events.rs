@@ -13,14 +13,14 @@ use crate::support::random_history::{hall, showing};
 
 #[tokio::test]
 async fn new_showing_has_all_seats_free_except_those_blocked_in_the_plan() {
-    let views = views_after([opening_scheduled()]).await;
+    let views = views_after_events([opening_scheduled()]).await;
     assert_eq!(
         (views.seat_state("A1").await, views.seat_state("B4").await),
         (SeatState::Free, SeatState::Blocked)
     );
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: hall() };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
-    let views = views_after([opening_scheduled(), plan.into(), added.into()]).await;
+    let views = views_after_events([opening_scheduled(), plan.into(), added.into()]).await;
     let showings = views.bookings.showings(&opening(), PARTITION).await.unwrap().value;
     let names: Vec<&str> = showings.iter().map(|showing| showing.showing.as_str()).collect();
     assert_eq!(names, ["evening", "matinee", "extra"]);
@@ -32,7 +32,7 @@ async fn seat_with_a_later_release_time_starts_blocked() {
     later.details.opens_at = [(seats(&["A1"]).remove(0), OpensAt(at(100)))].into();
     let plan = PlanAdded { at: at(1), name: PlanName::new("annex").unwrap(), plan: later };
     let added = ShowingAdded { at: at(2), showing: showing("extra", "annex") };
-    let views = views_after([opening_scheduled(), plan.into(), added.into()]).await;
+    let views = views_after_events([opening_scheduled(), plan.into(), added.into()]).await;
     let extra = ShowingId::new("extra").unwrap();
     let map = views.bookings.seats(&opening(), PARTITION, &extra).await.unwrap().value.unwrap();
     let blocked: Vec<&str> = map
@@ -46,7 +46,7 @@ async fn seat_with_a_later_release_time_starts_blocked() {
 
 #[tokio::test]
 async fn house_hold_creates_no_queue_ticket() {
-    let views = views_after([opening_scheduled(), held(Ticket::HOUSE, hold_id(1), &["A1"])]).await;
+    let views = views_after_events([opening_scheduled(), held(Ticket::HOUSE, hold_id(1), &["A1"])]).await;
     assert_eq!(views.seat_state("A1").await, SeatState::Held);
     let ticket = views.queues.ticket(&opening(), PARTITION, &Ticket::HOUSE).await.unwrap();
     assert_eq!(ticket.value, None);
@@ -64,37 +64,37 @@ async fn blocked_seats_become_free_when_unblocked() {
     };
     let unblock = SeatsUnblocked { at: at(2), showing: evening(), seats: seats(&["C1"]), by_hand: true };
     assert_eq!(
-        views_after([opening_scheduled(), block.clone().into()]).await.seat_state("C1").await,
+        views_after_events([opening_scheduled(), block.clone().into()]).await.seat_state("C1").await,
         SeatState::Blocked
     );
-    let views = views_after([opening_scheduled(), block.into(), unblock.into()]).await;
+    let views = views_after_events([opening_scheduled(), block.into(), unblock.into()]).await;
     assert_eq!(views.seat_state("C1").await, SeatState::Free);
 }
 
 #[tokio::test]
 async fn hold_marks_its_seats_held_and_extends_the_visit() {
-    let views = views_after(events_until_ann_holds()).await;
+    let views = views_after_events(events_until_ann_holds()).await;
     assert_eq!(
         (views.seat_state("A1").await, views.seat_state("A3").await),
         (SeatState::Held, SeatState::Free)
     );
-    assert_eq!(views.hold(hold_id(1)).await, (HoldState::Live, seats(&["A1", "A2"])));
+    assert_eq!(views.hold_state_and_seats(hold_id(1)).await, (HoldState::Live, seats(&["A1", "A2"])));
     assert_eq!(views.ticket(ANN).await.deadline.unwrap().at, at(140));
 }
 
 #[tokio::test]
 async fn a_swap_frees_the_old_seats_and_holds_the_new_ones() {
     let swapped = hold_swapped(&["A2", "A3"]);
-    let views = views_after(events_until_ann_holds().into_iter().chain([swapped])).await;
+    let views = views_after_events(events_until_ann_holds().into_iter().chain([swapped])).await;
     let states = (views.seat_state("A1").await, views.seat_state("A2").await, views.seat_state("A3").await);
     assert_eq!(states, (SeatState::Free, SeatState::Held, SeatState::Held));
-    assert_eq!(views.hold(hold_id(1)).await.1, seats(&["A2", "A3"]));
+    assert_eq!(views.hold_state_and_seats(hold_id(1)).await.1, seats(&["A2", "A3"]));
 }
 
 #[tokio::test]
 async fn extension_moves_the_hold_and_visit_deadlines() {
     let extended = hold_extended(at(145));
-    let views = views_after(events_until_ann_holds().into_iter().chain([extended])).await;
+    let views = views_after_events(events_until_ann_holds().into_iter().chain([extended])).await;
     let hold = views.bookings.hold(&opening(), PARTITION, hold_id(1)).await.unwrap().value.unwrap();
     assert_eq!(hold.expires_at.at, at(145));
     assert_eq!(views.ticket(ANN).await.deadline.unwrap().at, at(145));
@@ -116,8 +116,8 @@ async fn released_or_expired_hold_frees_its_seats() {
         ),
     ];
     for (end, state) in ends {
-        let views = views_after(events_until_ann_holds().into_iter().chain([end])).await;
-        assert_eq!(views.hold(hold_id(1)).await.0, state);
+        let views = views_after_events(events_until_ann_holds().into_iter().chain([end])).await;
+        assert_eq!(views.hold_state_and_seats(hold_id(1)).await.0, state);
         assert_eq!(
             (views.seat_state("A1").await, views.seat_state("A2").await),
             (SeatState::Free, SeatState::Free)
@@ -129,10 +129,10 @@ async fn released_or_expired_hold_frees_its_seats() {
 async fn a_booking_sells_the_seats_settles_the_payment_and_may_end_the_visit() {
     for (visit_ended, state) in [(true, TicketState::Done), (false, TicketState::Inside)] {
         let booked = booking_confirmed(ANN, hold_id(1), &["A1", "A2"], visit_ended);
-        let views = views_after(events_until_ann_holds().into_iter().chain([booked])).await;
+        let views = views_after_events(events_until_ann_holds().into_iter().chain([booked])).await;
         assert_eq!(views.seat_state("A1").await, SeatState::Booked);
-        assert_eq!(views.hold(hold_id(1)).await.0, HoldState::Booked);
-        assert_eq!(views.booking(1).await, (BookingState::Booked, seats(&["A1", "A2"])));
+        assert_eq!(views.hold_state_and_seats(hold_id(1)).await.0, HoldState::Booked);
+        assert_eq!(views.booking_state_and_seats(1).await, (BookingState::Booked, seats(&["A1", "A2"])));
         assert_eq!(views.refund_reason("pay-1").await, None);
         assert_eq!(views.ticket(ANN).await.state, state);
     }
@@ -145,7 +145,7 @@ async fn cancelling_frees_seats_and_cancelling_the_last_cancels_the_booking() {
             at: at(110),
             booking: booking_id(1),
             ticket: ANN,
-            payment_reference: payment("pay-1"),
+            payment_reference: parse_payment_reference("pay-1"),
             showing: evening(),
             freed: seats(freed),
             remaining: seats(remaining),
@@ -158,14 +158,17 @@ async fn cancelling_frees_seats_and_cancelling_the_last_cancels_the_booking() {
     let mut events = events_until_ann_holds();
     events.push(booking_confirmed(ANN, hold_id(1), &["A1", "A2"], true));
     events.push(cancelled(&["A1"], &["A2"]));
-    let views = views_after(events.clone()).await;
-    assert_eq!(views.booking(1).await, (BookingState::Booked, seats(&["A2"])));
+    let views = views_after_events(events.clone()).await;
+    assert_eq!(views.booking_state_and_seats(1).await, (BookingState::Booked, seats(&["A2"])));
     assert_eq!(
         (views.seat_state("A1").await, views.seat_state("A2").await),
         (SeatState::Free, SeatState::Booked)
     );
     events.push(cancelled(&["A2"], &[]));
-    assert_eq!(views_after(events).await.booking(1).await, (BookingState::Cancelled, Vec::new()));
+    assert_eq!(
+        views_after_events(events).await.booking_state_and_seats(1).await,
+        (BookingState::Cancelled, Vec::new())
+    );
 }
 
 #[tokio::test]
@@ -175,12 +178,12 @@ async fn a_refund_that_is_due_is_shown_with_its_reason() {
         booking: booking_id(2),
         hold: hold_id(1),
         ticket: ANN,
-        payment_reference: payment("pay-2"),
+        payment_reference: parse_payment_reference("pay-2"),
         reason: RefundReason::TooLate,
         fares: Default::default(),
         seats: None,
     };
-    let views = views_after(events_until_ann_holds().into_iter().chain([due.into()])).await;
+    let views = views_after_events(events_until_ann_holds().into_iter().chain([due.into()])).await;
     assert_eq!(views.refund_reason("pay-2").await, Some(RefundReason::TooLate));
     let none = views.bookings.booking(&opening(), PARTITION, booking_id(2)).await.unwrap().value;
     assert_eq!(none, None);
@@ -190,7 +193,7 @@ async fn a_refund_that_is_due_is_shown_with_its_reason() {
 async fn each_seat_event_increments_the_version_once_and_deltas_are_complete() {
     let mut events = events_until_ann_holds();
     events.push(held(ANN, hold_id(2), &["C1", "C2", "C3"]));
-    let views = views_after(events).await;
+    let views = views_after_events(events).await;
     let since = async |version| {
         let found = views.bookings.changes(&opening(), PARTITION, &evening(), version).await.unwrap();
         found.value.map(|changes| {

@@ -17,13 +17,13 @@ use usher_projector::page::Paging;
 use uuid::Uuid;
 
 use crate::contents::every_event::every_event;
-use crate::storage::resumed::log_of;
+use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::history::{PARTITION, records};
 use crate::support::random_history::{Choice, generate_history, hall, showing};
 use crate::support::servers::PostgresDatabase;
 
-fn matinee() -> ShowingId {
+fn matinee_showing() -> ShowingId {
     ShowingId::new("matinee").unwrap()
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
     let block = |names| {
         SeatsBlocked {
             at,
-            showing: matinee(),
+            showing: matinee_showing(),
             seats: seats(names),
             reason: "x".into(),
             until: None,
@@ -67,12 +67,12 @@ pub(crate) fn staff_events() -> Vec<Event> {
     let Event::BookingConfirmed(guest) = booking_confirmed(house, hold_id(9), &["C1"], false) else {
         unreachable!()
     };
-    let released = ReleasedHold { hold: hold_id(8), showing: matinee(), seats: seats(&["C2"]) };
+    let released = ReleasedHold { hold: hold_id(8), showing: matinee_showing(), seats: seats(&["C2"]) };
     let for_all = Showing { released: seats(&["C3"]).into_iter().collect(), ..showing("evening", "larger") };
     vec![
         BookingConfirmed {
             booking: booking_id(9),
-            payment_reference: payment("none"),
+            payment_reference: parse_payment_reference("none"),
             reference: Some("leaked".into()),
             ..guest
         }
@@ -81,7 +81,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
             at,
             booking: booking_id(9),
             ticket: house,
-            payment_reference: payment("none"),
+            payment_reference: parse_payment_reference("none"),
             showing: evening(),
             reference: "4K9-MQA4".into(),
         }
@@ -94,7 +94,7 @@ pub(crate) fn staff_events() -> Vec<Event> {
             at,
             booking,
             ticket,
-            payment_reference: payment("pay-1"),
+            payment_reference: parse_payment_reference("pay-1"),
             showing: evening(),
             left: seats(&["A3"]),
             taken: seats(&["D1"]),
@@ -120,10 +120,10 @@ pub(crate) fn staff_events() -> Vec<Event> {
             at,
             refund: RefundId { booking, seats_left: 1 },
             ticket,
-            payment_reference: payment("pay-1"),
+            payment_reference: parse_payment_reference("pay-1"),
         }
         .into(),
-        SeatsHeld { showing: matinee(), ..early }.into(),
+        SeatsHeld { showing: matinee_showing(), ..early }.into(),
         HoldReleased { at, ticket: house, released }.into(),
         block(&["A1", "A2", "C1"]),
         HallChanged { at, showing: showing("matinee", "smaller"), fresh: true }.into(),
@@ -149,7 +149,7 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
     let mut lines = vec![format!("{:?}", view.guests(opening_id, PARTITION).await.unwrap())];
     let common_filters = [
         CommonFilter::default(),
-        CommonFilter { showing: Some(matinee()), ..CommonFilter::default() },
+        CommonFilter { showing: Some(matinee_showing()), ..CommonFilter::default() },
         CommonFilter { ticket: Some(Ticket::HOUSE), ..CommonFilter::default() },
         seat("A3"),
         seat("D1"),
@@ -158,7 +158,10 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
         common_filters.clone().map(|about| BookingFilter { about, ..Default::default() }).to_vec();
     let check_in = [CheckInFilter::No, CheckInFilter::Yes, CheckInFilter::Twice].map(Some);
     bookings.extend(check_in.map(|checked_in| BookingFilter { checked_in, ..Default::default() }));
-    bookings.push(BookingFilter { payment_reference: Some(payment("none")), ..Default::default() });
+    bookings.push(BookingFilter {
+        payment_reference: Some(parse_payment_reference("none")),
+        ..Default::default()
+    });
     bookings.push(BookingFilter { reference: "4K9-MQA4".parse().ok(), ..Default::default() });
     for filter in bookings {
         lines.push(format!(
@@ -177,11 +180,14 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
     }
     let mut due = common_filters.map(|about| RefundFilter { about, ..Default::default() }).to_vec();
     due.push(RefundFilter { state: Some(RefundState::Paid), ..Default::default() });
-    due.push(RefundFilter { payment_reference: Some(payment("pay-2")), ..Default::default() });
+    due.push(RefundFilter {
+        payment_reference: Some(parse_payment_reference("pay-2")),
+        ..Default::default()
+    });
     for filter in due {
         lines.push(format!("{:?}", all_refunds(view, &filter).await));
     }
-    for showing in [evening(), matinee()] {
+    for showing in [evening(), matinee_showing()] {
         lines.push(format!("{:?}", view.plan_of(opening_id, PARTITION, &showing).await.unwrap()));
         for seat in seats(&["A2", "A3", "B2"]) {
             lines.push(format!(
@@ -201,7 +207,7 @@ async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move
     // Of the evening's 15 seats, B4, D2 and A3 are blocked. Of the matinee's 8, B4 and A2 are.
     let (free, booked, blocked) = (SeatState::Free, SeatState::Booked, SeatState::Blocked);
     assert_eq!(counts[&evening()], [(free, 10), (booked, 2), (blocked, 3)].into());
-    assert_eq!(counts[&matinee()], [(free, 6), (blocked, 2)].into());
+    assert_eq!(counts[&matinee_showing()], [(free, 6), (blocked, 2)].into());
     let database = PostgresDatabase::new().await;
     let query_numbers = async |query: &'static str| -> Vec<i64> {
         sqlx::query_scalar(query).fetch_all(&database.pool).await.unwrap()
@@ -238,7 +244,7 @@ async fn in_memory_funnel_matches_the_analytics_tables() {
     history.extend(to_history([refused.clone(), refused]));
     let memory = LogBackedHistory {
         queues: views_after_history(&history).await.queues,
-        log: log_of(&records(&history)).await,
+        log: log_with_records(&records(&history)).await,
     };
     let database = PostgresDatabase::new().await;
     apply_history(&PostgresAnalytics::new(database.pool.clone()), &history, 40).await;

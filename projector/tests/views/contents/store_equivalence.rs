@@ -17,8 +17,8 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 
 use crate::support::fixtures::*;
-use crate::support::history::{LogEntry, PARTITION, batches, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history, visitor};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
@@ -26,7 +26,7 @@ pub(crate) fn choices(max_len: usize) -> impl Strategy<Value = Vec<Choice>> {
     prop::collection::vec(any::<Choice>(), 0..max_len)
 }
 
-fn batch_sizes() -> impl Strategy<Value = Vec<usize>> {
+fn batch_size_strategy() -> impl Strategy<Value = Vec<usize>> {
     prop::collection::vec(1usize..40, 1..6)
 }
 
@@ -44,8 +44,8 @@ pub(crate) fn runtime() -> tokio::runtime::Runtime {
     tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap()
 }
 
-pub(crate) async fn apply(store: &dyn Store, facts: &[LogEntry], sizes: &[usize]) {
-    for batch in batches(&records(facts), sizes) {
+pub(crate) async fn apply_in_batches(store: &dyn Store, facts: &[LogEntry], sizes: &[usize]) {
+    for batch in split_into_batches(&records(facts), sizes) {
         store.apply(&batch).await.unwrap();
     }
 }
@@ -104,17 +104,17 @@ fn redis_queue_view_matches_memory_for_random_histories() {
         });
         Ok(())
     };
-    test_runner(64).run(&(choices(250), batch_sizes()), case).unwrap();
+    test_runner(64).run(&(choices(250), batch_size_strategy()), case).unwrap();
 }
 
 async fn assert_redis_matches_memory(facts: &[LogEntry], sizes: &[usize]) {
     let fixture = RedisFixture::new();
     let (memory, redis) = (MemoryQueues::new(1), fixture.queues());
-    apply(&memory, facts, &[7, 1]).await;
-    apply(&redis, facts, sizes).await;
+    apply_in_batches(&memory, facts, &[7, 1]).await;
+    apply_in_batches(&redis, facts, sizes).await;
     let questions = QuerySet::for_history(facts);
     let expected = questions.query_queue_view(&memory).await;
-    assert_same("Redis", &questions.query_queue_view(&fixture.queues()).await, &expected);
+    assert_same_results("Redis", &questions.query_queue_view(&fixture.queues()).await, &expected);
 }
 
 fn moved_event(from: Ticket, to: Ticket, seconds: u32) -> Event {
@@ -211,8 +211,8 @@ async fn concurrent_ticket_reads_each_return_the_requested_ticket() {
     let fixture = RedisFixture::new();
     let (memory, redis) = (MemoryQueues::new(1), fixture.queues());
     let facts = to_history(events);
-    apply(&memory, &facts, &[1_000]).await;
-    apply(&redis, &facts, &[1_000]).await;
+    apply_in_batches(&memory, &facts, &[1_000]).await;
+    apply_in_batches(&redis, &facts, &[1_000]).await;
     // The last 100 tickets do not exist.
     let tickets: Vec<_> = (0..700).map(visitor).collect();
     let opening = opening();
@@ -226,7 +226,8 @@ async fn concurrent_ticket_reads_each_return_the_requested_ticket() {
 async fn corrupt_ticket_in_redis_does_not_fail_other_ticket_reads() {
     let fixture = RedisFixture::new();
     let redis = fixture.queues();
-    apply(&redis, &to_history([opening_scheduled(), joined(ANN, None), joined(BEN, None)]), &[10]).await;
+    apply_in_batches(&redis, &to_history([opening_scheduled(), joined(ANN, None), joined(BEN, None)]), &[10])
+        .await;
     let mut connection = fixture.client().get_connection().unwrap();
     let keys = fixture.keys(&mut connection);
     let tickets = keys.iter().find(|key| key.ends_with(b":tickets")).unwrap();
@@ -247,16 +248,16 @@ fn postgres_booking_view_matches_memory_for_random_histories() {
             let fixture = PostgresFixture::new().await;
             let facts = generate_history(&choices);
             let (memory, postgres) = (MemoryBookings::new(1), PostgresBookings::new(fixture.pool.clone()));
-            apply(&memory, &facts, &[7, 1]).await;
-            apply(&postgres, &facts, &sizes).await;
+            apply_in_batches(&memory, &facts, &[7, 1]).await;
+            apply_in_batches(&postgres, &facts, &sizes).await;
             let questions = QuerySet::for_history(&facts);
             let expected = questions.query_booking_view(&memory).await;
-            assert_same("Postgres", &questions.query_booking_view(&postgres).await, &expected);
+            assert_same_results("Postgres", &questions.query_booking_view(&postgres).await, &expected);
             fixture.remove().await;
         });
         Ok(())
     };
-    test_runner(48).run(&(choices(250), batch_sizes()), case).unwrap();
+    test_runner(48).run(&(choices(250), batch_size_strategy()), case).unwrap();
 }
 
 #[tokio::test]
@@ -264,7 +265,7 @@ async fn ticket_history_lists_its_own_events_and_opening_wide_events() {
     let fixture = PostgresFixture::new().await;
     let history = PostgresHistory::new(fixture.pool.clone());
     let (facts, ticket) = crate::contents::every_event::every_event();
-    apply(&history, &facts, &[5]).await;
+    apply_in_batches(&history, &facts, &[5]).await;
     let opening = crate::support::fixtures::opening();
     let entries = history.of(&opening, PARTITION, &ticket).await.unwrap();
     let happened: Vec<String> = entries.value.into_iter().map(|happened| happened.what).collect();

@@ -14,35 +14,43 @@ use crate::support::harness::{
     CallOutcome, FaultyStore, RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections,
     wait_until_caught_up,
 };
-use crate::support::history::{LogEntry, PARTITION, batches, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
 /// The query results of in-memory views built without any faults.
 struct ExpectedResults {
-    questions: QuerySet,
-    queue: Vec<String>,
-    booking: Vec<String>,
+    queries: QuerySet,
+    queue_results: Vec<String>,
+    booking_results: Vec<String>,
 }
 
 impl ExpectedResults {
     async fn from_history(facts: &[LogEntry]) -> Self {
         let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
-        for batch in batches(&records(facts), &[1_000]) {
+        for batch in split_into_batches(&records(facts), &[1_000]) {
             queues.apply(&batch).await.unwrap();
             bookings.apply(&batch).await.unwrap();
         }
         let questions = QuerySet::for_history(facts);
         let queue = questions.query_queue_view(&queues).await;
         let booking = questions.query_booking_view(&bookings).await;
-        Self { questions, queue, booking }
+        Self { queries: questions, queue_results: queue, booking_results: booking }
     }
 
     async fn assert_matches(&self, redis: &RedisFixture, postgres: &PostgresFixture) {
-        assert_same("Redis", &self.questions.query_queue_view(&redis.queues()).await, &self.queue);
+        assert_same_results(
+            "Redis",
+            &self.queries.query_queue_view(&redis.queues()).await,
+            &self.queue_results,
+        );
         let bookings = PostgresBookings::new(postgres.pool.clone());
-        assert_same("Postgres", &self.questions.query_booking_view(&bookings).await, &self.booking);
+        assert_same_results(
+            "Postgres",
+            &self.queries.query_booking_view(&bookings).await,
+            &self.booking_results,
+        );
     }
 }
 
@@ -52,7 +60,11 @@ async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn L
     Arc::new(ThrottledLog { log: Arc::new(disk), records_per_read })
 }
 
-fn stores(redis: &RedisFixture, postgres: &PostgresFixture, fates: &[CallOutcome]) -> Vec<Arc<dyn Store>> {
+fn faulty_stores(
+    redis: &RedisFixture,
+    postgres: &PostgresFixture,
+    fates: &[CallOutcome],
+) -> Vec<Arc<dyn Store>> {
     vec![
         Arc::new(FaultyStore::new(redis.queues(), fates.to_vec())),
         Arc::new(FaultyStore::new(PostgresBookings::new(postgres.pool.clone()), fates.to_vec())),
@@ -79,11 +91,11 @@ impl ProjectorProcess {
     }
 }
 
-fn choices() -> impl Strategy<Value = Vec<Choice>> {
+fn history_choices_strategy() -> impl Strategy<Value = Vec<Choice>> {
     prop::collection::vec(any::<Choice>(), 50..200)
 }
 
-fn call_outcomes() -> impl Strategy<Value = Vec<CallOutcome>> {
+fn call_outcomes_strategy() -> impl Strategy<Value = Vec<CallOutcome>> {
     let fate =
         prop::sample::select(vec![CallOutcome::Success, CallOutcome::RequestLost, CallOutcome::ResponseLost]);
     prop::collection::vec(fate, 0..4)
@@ -109,7 +121,7 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
             let facts = generate_history(&choices);
             let log = throttled_log(&facts, records_per_read).await;
             let end = log.end(PARTITION).await.unwrap();
-            let watched = stores(&redis, &postgres, &[]);
+            let watched = faulty_stores(&redis, &postgres, &[]);
             for kill in kills {
                 let process = ProjectorProcess::start(&log, &redis, &postgres);
                 let watched = &watched[usize::from(kill % 2 == 0)];
@@ -117,7 +129,7 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
                 WAIT.until("progress", async || watched.position(PARTITION).await.unwrap() >= at).await;
                 process.kill();
             }
-            let stores = stores(&redis, &postgres, &[]);
+            let stores = faulty_stores(&redis, &postgres, &[]);
             let projections = start_projections(&log, stores.clone(), &Arc::default());
             wait_until_caught_up(&log, &stores).await;
             projections.stop().await;
@@ -127,7 +139,7 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
         Ok(())
     };
     let kills = prop::collection::vec(any::<u64>(), 1..4);
-    test_runner(12).run(&(choices(), 1usize..20, kills), case).unwrap();
+    test_runner(12).run(&(history_choices_strategy(), 1usize..20, kills), case).unwrap();
 }
 
 #[test]
@@ -140,8 +152,8 @@ fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
             let slow = throttled_log(&facts, first.0).await;
             let other: Arc<dyn Log> =
                 Arc::new(ThrottledLog { log: Arc::clone(&slow), records_per_read: second.0 });
-            let ours = stores(&redis, &postgres, &first.1);
-            let theirs = stores(&redis, &postgres, &second.1);
+            let ours = faulty_stores(&redis, &postgres, &first.1);
+            let theirs = faulty_stores(&redis, &postgres, &second.1);
             let our_projections = start_projections(&slow, ours.clone(), &Arc::default());
             let their_projections = start_projections(&other, theirs.clone(), &Arc::default());
             wait_until_caught_up(&slow, &ours).await;
@@ -152,7 +164,11 @@ fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
         });
         Ok(())
     };
-    let strategy = (choices(), (1usize..30, call_outcomes()), (1usize..30, call_outcomes()));
+    let strategy = (
+        history_choices_strategy(),
+        (1usize..30, call_outcomes_strategy()),
+        (1usize..30, call_outcomes_strategy()),
+    );
     test_runner(12).run(&strategy, case).unwrap();
 }
 
@@ -166,8 +182,12 @@ async fn in_memory_views_are_rebuilt_from_the_log_and_report_catching_up() {
     assert!(!projections.caught_up(), "nobody has looked yet");
     WAIT.until("catching up", async || projections.caught_up()).await;
     let expected = ExpectedResults::from_history(&facts).await;
-    assert_same("memory", &expected.questions.query_queue_view(&queues).await, &expected.queue);
-    assert_same("memory", &expected.questions.query_booking_view(&bookings).await, &expected.booking);
+    assert_same_results("memory", &expected.queries.query_queue_view(&queues).await, &expected.queue_results);
+    assert_same_results(
+        "memory",
+        &expected.queries.query_booking_view(&bookings).await,
+        &expected.booking_results,
+    );
     projections.stop().await;
 }
 

@@ -11,8 +11,8 @@ use usher_projector::queue::redis;
 use usher_projector::store::Store;
 
 use crate::support::harness::{RecordedDeadLetters, TempLog, start_projections, wait_until_caught_up};
-use crate::support::history::{LogEntry, batches, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::history::{LogEntry, records, split_into_batches};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::generate_history;
 use crate::support::servers::RedisFixture;
 
@@ -20,7 +20,7 @@ use crate::support::servers::RedisFixture;
 struct RedisDump(Vec<(Vec<u8>, Vec<u8>)>);
 
 impl RedisDump {
-    fn take(fixture: &RedisFixture) -> Self {
+    fn capture(fixture: &RedisFixture) -> Self {
         let mut connection = fixture.client().get_connection().unwrap();
         let keys = fixture.keys(&mut connection).into_iter();
         Self(
@@ -46,7 +46,7 @@ impl RedisDump {
 }
 
 /// A history of several openings, long enough for part of it to be lost.
-fn history() -> Vec<LogEntry> {
+fn multi_opening_history() -> Vec<LogEntry> {
     let choices: Vec<_> = (0..400u32)
         .map(|i| {
             let mixed = i.wrapping_mul(0x9e37_79b9);
@@ -70,14 +70,14 @@ fn history() -> Vec<LogEntry> {
 
 async fn expected_results(facts: &[LogEntry]) -> Vec<String> {
     let memory = MemoryQueues::new(1);
-    for batch in batches(&records(facts), &[100]) {
+    for batch in split_into_batches(&records(facts), &[100]) {
         memory.apply(&batch).await.unwrap();
     }
     QuerySet::for_history(facts).query_queue_view(&memory).await
 }
 
 async fn assert_recovers(is_affected: impl Fn(&str) -> bool, while_running: bool) {
-    let (fixture, facts) = (RedisFixture::new(), history());
+    let (fixture, facts) = (RedisFixture::new(), multi_opening_history());
     let records = records(&facts);
     let (early, rest) = records.split_at(records.len() / 3);
     let (more, last) = rest.split_at(rest.len() / 2);
@@ -91,7 +91,7 @@ async fn assert_recovers(is_affected: impl Fn(&str) -> bool, while_running: bool
         wait_until_caught_up(&log, &stores).await;
     };
     append(early).await;
-    let snapshot = RedisDump::take(&fixture);
+    let snapshot = RedisDump::capture(&fixture);
     append(more).await;
     if let Some(running) = projections.take_if(|_| !while_running) {
         running.stop().await;
@@ -102,7 +102,7 @@ async fn assert_recovers(is_affected: impl Fn(&str) -> bool, while_running: bool
     let expected = expected_results(&facts).await;
     let questions = QuerySet::for_history(&facts);
     wait_until_caught_up(&log, &stores).await;
-    assert_same("Redis", &questions.query_queue_view(&fixture.queues()).await, &expected);
+    assert_same_results("Redis", &questions.query_queue_view(&fixture.queues()).await, &expected);
     projections.stop().await;
 }
 
@@ -128,7 +128,7 @@ async fn lost_partition_checkpoint_does_not_apply_events_twice() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn emptied_redis_is_rebuilt_from_the_log() {
-    let (fixture, facts) = (RedisFixture::new(), history());
+    let (fixture, facts) = (RedisFixture::new(), multi_opening_history());
     let disk = Arc::new(TempLog::new());
     disk.append(&records(&facts)).await;
     let log: Arc<dyn Log> = disk.clone();
@@ -139,7 +139,7 @@ async fn emptied_redis_is_rebuilt_from_the_log() {
     // The idle projector notices, and reads the log again.
     wait_until_caught_up(&log, &stores).await;
     let questions = QuerySet::for_history(&facts);
-    assert_same(
+    assert_same_results(
         "Redis",
         &questions.query_queue_view(&fixture.queues()).await,
         &expected_results(&facts).await,
@@ -150,7 +150,7 @@ async fn emptied_redis_is_rebuilt_from_the_log() {
 /// The draw cannot be applied once Redis has lost the lobby.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn redis_emptied_before_a_draw_is_rebuilt_without_dead_letters() {
-    let (fixture, facts) = (RedisFixture::new(), history());
+    let (fixture, facts) = (RedisFixture::new(), multi_opening_history());
     let closing = |fact: &LogEntry| matches!(fact, LogEntry::Event(_, Event::LobbyClosed { .. }));
     let before = records(&facts[..facts.iter().position(closing).unwrap()]).len();
     let records = records(&facts);
@@ -163,7 +163,7 @@ async fn redis_emptied_before_a_draw_is_rebuilt_without_dead_letters() {
     disk.append(&records[before..]).await;
     wait_until_caught_up(&log, &stores).await;
     let questions = QuerySet::for_history(&facts);
-    assert_same(
+    assert_same_results(
         "Redis",
         &questions.query_queue_view(&fixture.queues()).await,
         &expected_results(&facts).await,

@@ -21,22 +21,22 @@ use crate::support::fixtures::opening;
 use crate::support::harness::{
     RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections, wait_until_caught_up,
 };
-use crate::support::history::{LogEntry, PARTITION, batches, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::servers::{PostgresDatabase, PostgresFixture, RedisFixture};
 
 /// The index at which the poison record is inserted into the history.
 const POISON_INDEX: usize = 20;
 const POISON_OFFSET: Offset = POISON_INDEX as Offset + 1;
 
-fn with_poison(poison: LogEntry) -> Vec<LogEntry> {
+fn history_with_poison_record(poison: LogEntry) -> Vec<LogEntry> {
     let (mut facts, _) = every_event();
     facts.insert(POISON_INDEX, poison);
     facts
 }
 
 fn history_with_garbage() -> Vec<LogEntry> {
-    with_poison(LogEntry::Garbage(opening()))
+    history_with_poison_record(LogEntry::Garbage(opening()))
 }
 
 /// Histories with a decodable event about a ticket, a hold or a seat that does not exist.
@@ -55,7 +55,7 @@ fn inconsistent_histories() -> [Vec<LogEntry>; 3] {
     };
     let released = ReleasedHold { hold: HoldId(Uuid::max()), showing, seats: Vec::new() };
     let released = HoldReleased { at, ticket, released };
-    let poison = |event| with_poison(LogEntry::Event(opening(), event));
+    let poison = |event| history_with_poison_record(LogEntry::Event(opening(), event));
     [poison(entered.into()), poison(released.into()), poison(blocked.into())]
 }
 
@@ -124,7 +124,7 @@ async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, V
     let void = &mut records[POISON_INDEX + 1].record;
     void.value = bytes::Bytes::from_static(b"{}").into();
     let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
-    let before = batches(&records[..=POISON_INDEX], &[100]).remove(0);
+    let before = split_into_batches(&records[..=POISON_INDEX], &[100]).remove(0);
     let mut skipped = before.to;
     skipped.cursor.n += 1;
     skipped.position += 1;
@@ -161,8 +161,8 @@ async fn undecodable_record_halts_every_projection_until_it_is_skipped() {
         assert_halt_resume_and_skip(&facts, records_per_read, bookings(), bookings()).await;
         assert_halt_resume_and_skip(&facts, records_per_read, history(), history()).await;
         let (questions, queue, booking) = results_without_poison(&facts).await;
-        assert_same("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
-        assert_same("Postgres", &questions.query_booking_view(&*bookings()).await, &booking);
+        assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
+        assert_same_results("Postgres", &questions.query_booking_view(&*bookings()).await, &booking);
         postgres.remove().await;
         let database = PostgresDatabase::new().await;
         let analytics = || Arc::new(PostgresAnalytics::new(database.pool.clone()));
@@ -201,14 +201,14 @@ async fn nul_in_a_title_halts_no_view_and_becomes_the_replacement_character() {
     projections.stop().await;
     let report = QuerySet::for_history(&facts).query_queue_view(&*memory).await;
     assert!(report.iter().any(|answer| answer.contains("Premi\u{fffd}re")), "{report:?}");
-    assert_same("Redis", &QuerySet::for_history(&facts).query_queue_view(&*queues).await, &report);
+    assert_same_results("Redis", &QuerySet::for_history(&facts).query_queue_view(&*queues).await, &report);
     database.remove().await;
 }
 
 /// During a rolling upgrade, projectors of two builds share the store.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unknown_event_halts_only_this_process_and_stores_no_halt() {
-    let facts = with_poison(LogEntry::UnknownEvent(opening()));
+    let facts = history_with_poison_record(LogEntry::UnknownEvent(opening()));
     let (log, dead_letters) = (throttled_log(&facts, 7).await, Arc::new(RecordedDeadLetters::default()));
     let database = PostgresDatabase::new().await;
     let store: Arc<dyn Store> = Arc::new(PostgresBookings::new(database.pool.clone()));
@@ -257,7 +257,7 @@ async fn inconsistent_event_halts_the_affected_projection() {
         assert_halt_resume_and_skip(&unknown_ticket, records_per_read, queues(), queues()).await;
         let questions = QuerySet::for_history(&unknown_ticket);
         let expected = questions.query_queue_view(&*memory).await;
-        assert_same("Redis", &questions.query_queue_view(&redis.queues()).await, &expected);
+        assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &expected);
 
         for facts in [&unknown_hold, &unknown_seat] {
             let postgres = PostgresFixture::new().await;
@@ -267,7 +267,7 @@ async fn inconsistent_event_halts_the_affected_projection() {
             assert_halt_resume_and_skip(facts, records_per_read, bookings(), bookings()).await;
             let questions = QuerySet::for_history(facts);
             let expected = questions.query_booking_view(&*memory).await;
-            assert_same("Postgres", &questions.query_booking_view(&*bookings()).await, &expected);
+            assert_same_results("Postgres", &questions.query_booking_view(&*bookings()).await, &expected);
             postgres.remove().await;
         }
     }

@@ -12,7 +12,7 @@ use usher_projector::store::Store;
 
 use crate::contents::every_event::every_event;
 use crate::support::harness::{TempLog, WAIT};
-use crate::support::history::{PARTITION, batches, records};
+use crate::support::history::{PARTITION, records, split_into_batches};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
 #[tokio::test]
@@ -27,7 +27,7 @@ async fn stalled_views_report_lag_against_the_end_of_the_log() {
         Arc::new(PostgresHistory::new(postgres.pool.clone())),
     ];
     // The queue and booking views apply one batch; the history applies none.
-    let first = &batches(&records, &[7])[0];
+    let first = &split_into_batches(&records, &[7])[0];
     for store in &stores[..2] {
         store.apply(first).await.unwrap();
     }

@@ -17,7 +17,7 @@ use usher_projector::store::{Checkpoint, Store, StoreError};
 use usher_projector::validation::validate_records;
 
 use crate::contents::every_event::every_event;
-use crate::storage::resumed::log_of;
+use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, continued_after_restore, records};
@@ -37,7 +37,7 @@ fn as_rebuildable(store: &Arc<dyn Store>) -> &dyn Rebuild {
 impl Deployment {
     async fn built_from(records: &[StoredRecord]) -> Self {
         let deployment = Self { redis: RedisFixture::new(), database: PostgresDatabase::new().await };
-        deployment.project(records, 1).await;
+        deployment.run_projectors(records, 1).await;
         deployment
     }
 
@@ -54,8 +54,8 @@ impl Deployment {
     }
 
     /// Runs `instances` projectors until they have caught up.
-    async fn project(&self, records: &[StoredRecord], instances: usize) {
-        let log: Arc<dyn Log> = log_of(records).await;
+    async fn run_projectors(&self, records: &[StoredRecord], instances: usize) {
+        let log: Arc<dyn Log> = log_with_records(records).await;
         let all: Vec<_> =
             (0..instances).map(|_| start_projections(&log, self.stores(), &Arc::default())).collect();
         for projections in all {
@@ -63,10 +63,10 @@ impl Deployment {
                 .await;
             projections.stop().await;
         }
-        assert!(self.generations().await.iter().all(|generation| !generation.rebuilding));
+        assert!(self.view_generations().await.iter().all(|generation| !generation.rebuilding));
     }
 
-    async fn generations(&self) -> Vec<Generation> {
+    async fn view_generations(&self) -> Vec<Generation> {
         let mut all = Vec::new();
         for store in self.stores() {
             all.extend(as_rebuildable(&store).generations(1).await.unwrap());
@@ -76,7 +76,7 @@ impl Deployment {
 
     /// Returns the Redis query results and keys, and the rows of every table, including tables added in
     /// future.
-    async fn contents(&self, history: &[LogEntry]) -> Vec<String> {
+    async fn dump_contents(&self, history: &[LogEntry]) -> Vec<String> {
         let (queues, pool) = (self.redis.queues(), &self.database.pool);
         let mut lines = QuerySet::for_history(history).query_queue_view(&queues).await;
         lines.push(format!("{:?} {:?}", queues.openings().await, queues.current(PARTITION).await));
@@ -95,7 +95,7 @@ impl Deployment {
 
     async fn assert_as_if_built_from(self, records: &[StoredRecord], history: &[LogEntry]) {
         let fresh = Self::built_from(records).await;
-        assert_eq!(self.contents(history).await, fresh.contents(history).await);
+        assert_eq!(self.dump_contents(history).await, fresh.dump_contents(history).await);
         fresh.database.remove().await;
         self.database.remove().await;
     }
@@ -103,7 +103,7 @@ impl Deployment {
 
 async fn assert_rebuilt(old: &[LogEntry], new: &[StoredRecord], instances: usize) {
     let deployment = Deployment::built_from(&records(old)).await;
-    deployment.project(new, instances).await;
+    deployment.run_projectors(new, instances).await;
     deployment.assert_as_if_built_from(new, old).await;
 }
 
@@ -136,15 +136,15 @@ async fn views_of_a_different_log_of_the_same_length_are_rebuilt() {
 async fn a_copy_of_the_log_needs_no_rebuild_whatever_its_last_record_is() {
     let mut history = to_history(events_until_ann_holds());
     let deployment = Deployment::built_from(&records(&history)).await;
-    let before = deployment.generations().await;
+    let before = deployment.view_generations().await;
     for last in [
         LogEntry::Takeover(at(95)),
         LogEntry::Void(opening(), joined(BEN, Some(2))),
         LogEntry::Takeover(at(96)),
     ] {
         history.push(last);
-        deployment.project(&records(&history), 1).await;
-        assert_eq!(deployment.generations().await, before);
+        deployment.run_projectors(&records(&history), 1).await;
+        assert_eq!(deployment.view_generations().await, before);
     }
     deployment.database.remove().await;
 }
@@ -159,7 +159,7 @@ async fn a_half_applied_batch_of_lost_records_is_removed_from_redis() {
         validate_records(PARTITION, queues.checkpoint(PARTITION).await.unwrap(), &records(&lost)).batch;
     batch.to = batch.follows;
     queues.apply(&batch).await.unwrap();
-    deployment.project(&backup, 1).await;
+    deployment.run_projectors(&backup, 1).await;
     deployment.assert_as_if_built_from(&backup, &lost).await;
 }
 
@@ -168,7 +168,7 @@ async fn halt_is_cleared_when_its_record_is_not_in_the_restored_log() {
     let old = records(&[to_history(events_until_ann_holds()), vec![LogEntry::Garbage(opening())]].concat());
     let deployment = Deployment::built_from(&[]).await;
     for lost in [1, 3] {
-        let log: Arc<dyn Log> = log_of(&old).await;
+        let log: Arc<dyn Log> = log_with_records(&old).await;
         let projections = start_projections(&log, deployment.stores(), &Arc::default());
         for store in deployment.stores() {
             WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
@@ -176,7 +176,7 @@ async fn halt_is_cleared_when_its_record_is_not_in_the_restored_log() {
         projections.stop().await;
         let new =
             continued_after_restore(&old[..old.len() - lost], at(200), &to_history([joined(BEN, Some(2))]));
-        deployment.project(&new, 1).await;
+        deployment.run_projectors(&new, 1).await;
         for store in deployment.stores() {
             assert_eq!(store.position(PARTITION).await.unwrap(), new.len() as u64);
         }
@@ -192,21 +192,21 @@ async fn halted_rebuild_stays_marked_and_completes_after_the_record_is_skipped()
         at(0),
         &[to_history([opening_scheduled()]), vec![LogEntry::Garbage(opening())]].concat(),
     );
-    let (log, stores): (Arc<dyn Log>, _) = (log_of(&new).await, deployment.stores());
+    let (log, stores): (Arc<dyn Log>, _) = (log_with_records(&new).await, deployment.stores());
     let projections = start_projections(&log, stores.clone(), &Arc::default());
     for store in &stores {
         WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
     }
     projections.stop().await;
-    let during = deployment.generations().await;
+    let during = deployment.view_generations().await;
     assert!(during.iter().all(|generation| generation.rebuilding));
     for store in &stores {
         skip(&*log, &**store, PARTITION, 2, "ann", "garbage").await.unwrap();
     }
-    deployment.project(&new, 1).await;
+    deployment.run_projectors(&new, 1).await;
     wait_until_caught_up(&log, &stores).await;
     let finished: Vec<_> = during.iter().map(|during| Generation { rebuilding: false, ..*during }).collect();
-    assert_eq!(deployment.generations().await, finished);
+    assert_eq!(deployment.view_generations().await, finished);
     deployment.database.remove().await;
 }
 
@@ -218,12 +218,12 @@ async fn a_late_projector_neither_marks_nor_clears_a_rebuilt_view() {
             .batch
             .to;
     let deployment = Deployment::built_from(&records(&history)).await;
-    let before = deployment.contents(&history).await;
+    let before = deployment.dump_contents(&history).await;
     for store in deployment.stores() {
         assert_eq!(as_rebuildable(&store).mark(PARTITION, stale, true).await, Err(StoreError::Refused));
         assert_eq!(as_rebuildable(&store).clear(PARTITION, 1, stale).await, Err(StoreError::Refused));
     }
-    assert_eq!(deployment.contents(&history).await, before);
+    assert_eq!(deployment.dump_contents(&history).await, before);
     deployment.database.remove().await;
 }
 
@@ -234,11 +234,11 @@ async fn clearing_a_partition_leaves_the_others_alone() {
     let history: Vec<_> =
         events_until_ann_holds().into_iter().map(|event| LogEntry::Event(gala.clone(), event)).collect();
     let deployment = Deployment::built_from(&records(&history)).await;
-    let before = deployment.contents(&history).await;
+    let before = deployment.dump_contents(&history).await;
     for store in deployment.stores() {
         as_rebuildable(&store).clear(1, 2, Checkpoint::default()).await.unwrap();
     }
-    let after = deployment.contents(&history).await;
+    let after = deployment.dump_contents(&history).await;
     assert_eq!(before.iter().find(|line| !after.contains(line)), None);
     deployment.database.remove().await;
 }

@@ -13,11 +13,11 @@ use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::RedisQueues;
 use usher_projector::store::Store;
 
-use crate::storage::resumed::log_of;
+use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
 use crate::support::harness::{WAIT, start_projections, wait_until_caught_up};
 use crate::support::history::{LogEntry, PARTITION, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::servers::{PostgresFixture, RedisFixture};
 
 fn shift_timestamps(value: &mut Value, by_ms: i64) {
@@ -69,24 +69,25 @@ fn sale_history(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<LogEnt
 }
 
 struct Deployment {
-    facts: Vec<LogEntry>,
+    history: Vec<LogEntry>,
     redis: RedisFixture,
     postgres: PostgresFixture,
 }
 
 impl Deployment {
     /// Fills the views as a release without archiving would, then archives. Only `premiere` is old enough.
-    async fn upgraded() -> Self {
+    async fn with_archived_opening() -> Self {
         let facts = [
             sale_history("shown-late", 180, 0),
             sale_history("closed-late", 200, 21),
             sale_history("premiere", 182, 0),
         ]
         .concat();
-        let deployment = Self { facts, redis: RedisFixture::new(), postgres: PostgresFixture::new().await };
-        deployment.fill().await;
-        assert!(deployment.keys_of("premiere").contains(&"tickets".to_owned()));
-        deployment.archive().await;
+        let deployment =
+            Self { history: facts, redis: RedisFixture::new(), postgres: PostgresFixture::new().await };
+        deployment.fill_views().await;
+        assert!(deployment.redis_keys_for_opening("premiere").contains(&"tickets".to_owned()));
+        deployment.archive_and_verify().await;
         deployment
     }
 
@@ -94,8 +95,9 @@ impl Deployment {
         self.redis.queues().with_archive(self.postgres.pool.clone())
     }
 
-    async fn fill(&self) {
-        let (log, pool): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, &self.postgres.pool);
+    async fn fill_views(&self) {
+        let (log, pool): (Arc<dyn Log>, _) =
+            (log_with_records(&records(&self.history)).await, &self.postgres.pool);
         let stores: Vec<Arc<dyn Store>> = vec![
             Arc::new(self.redis.queues()),
             Arc::new(PostgresBookings::new(pool.clone())),
@@ -107,19 +109,20 @@ impl Deployment {
     }
 
     /// Runs two projectors until `premiere` is archived, and checks every query result.
-    async fn archive(&self) {
-        let (log, queues): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, self.queues());
+    async fn archive_and_verify(&self) {
+        let (log, queues): (Arc<dyn Log>, _) =
+            (log_with_records(&records(&self.history)).await, self.queues());
         let projections =
             start_projections(&log, vec![Arc::new(self.queues()), Arc::new(self.queues())], &Arc::default());
-        let has_left = || self.keys_of("premiere") == ["halls", "inflow", "status"];
+        let has_left = || self.redis_keys_for_opening("premiere") == ["halls", "inflow", "status"];
         WAIT.until("the archive", async || has_left() && queues.order(&opening()).await.is_ok()).await;
         projections.stop().await;
-        let questions = QuerySet::for_history(&self.facts);
-        let expected = questions.query_queue_view(&views_after_history(&self.facts).await.queues).await;
-        assert_same("the archive", &questions.query_queue_view(&queues).await, &expected);
+        let questions = QuerySet::for_history(&self.history);
+        let expected = questions.query_queue_view(&views_after_history(&self.history).await.queues).await;
+        assert_same_results("the archive", &questions.query_queue_view(&queues).await, &expected);
     }
 
-    fn keys_of(&self, opening: &str) -> Vec<String> {
+    fn redis_keys_for_opening(&self, opening: &str) -> Vec<String> {
         let keys = self.redis.keys(&mut self.redis.client().get_connection().unwrap());
         let suffix = |key: &Vec<u8>| {
             Some(str::from_utf8(key).ok()?.split_once(&format!("{{{opening}}}:"))?.1.to_owned())
@@ -132,7 +135,7 @@ impl Deployment {
 
 #[tokio::test]
 async fn only_ticket_reads_of_archived_openings_fail_without_postgres() {
-    let deployment = Deployment::upgraded().await;
+    let deployment = Deployment::with_archived_opening().await;
     let closed = deployment.postgres.other_pool();
     closed.close().await;
     let queues = deployment.redis.queues().with_archive(closed);
@@ -147,27 +150,27 @@ async fn only_ticket_reads_of_archived_openings_fail_without_postgres() {
 
 #[tokio::test]
 async fn archived_opening_is_evicted_again_after_redis_is_rebuilt() {
-    let deployment = Deployment { redis: RedisFixture::new(), ..Deployment::upgraded().await };
-    deployment.fill().await;
-    deployment.archive().await;
+    let deployment = Deployment { redis: RedisFixture::new(), ..Deployment::with_archived_opening().await };
+    deployment.fill_views().await;
+    deployment.archive_and_verify().await;
     deployment.postgres.remove().await;
 }
 
 #[tokio::test]
 async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
-    let mut deployment = Deployment::upgraded().await;
+    let mut deployment = Deployment::with_archived_opening().await;
     std::mem::replace(&mut deployment.postgres, PostgresFixture::new().await).remove().await;
     let error = deployment.queues().ticket(&opening(), PARTITION, &ANN).await.unwrap_err();
     assert_eq!(error.reason, "it is being rebuilt from the log");
-    deployment.archive().await;
+    deployment.archive_and_verify().await;
     deployment.postgres.remove().await;
 }
 
 #[tokio::test]
 async fn event_after_archiving_is_still_applied() {
-    let mut deployment = Deployment::upgraded().await;
-    deployment.facts.extend(to_history([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
-    deployment.fill().await;
-    deployment.archive().await;
+    let mut deployment = Deployment::with_archived_opening().await;
+    deployment.history.extend(to_history([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
+    deployment.fill_views().await;
+    deployment.archive_and_verify().await;
     deployment.postgres.remove().await;
 }

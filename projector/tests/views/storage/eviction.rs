@@ -13,8 +13,8 @@ use usher_shelf::SpillFile;
 
 use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
 use crate::support::fixtures::*;
-use crate::support::history::{LogEntry, PARTITION, batches, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history};
 
 /// Random choices, the index at which the openings close, batch sizes, and per batch the idle minutes and
@@ -22,7 +22,7 @@ use crate::support::random_history::{Choice, generate_history};
 type EvictionCase = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
 
 /// The number of eviction passes before a reloaded opening is evicted again.
-const PASSES_PER_HOUR: usize = 60;
+const EVICTION_PASSES_PER_HOUR: usize = 60;
 
 struct EvictionFixture {
     views: MemoryViews,
@@ -80,7 +80,9 @@ fn eviction_does_not_change_query_results_for_random_histories() {
             let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
             let questions = QuerySet::for_history(&facts);
             let pauses = pauses.iter().cycle();
-            for (batch, (minutes, should_query)) in batches(&records(&facts), &sizes).iter().zip(pauses) {
+            for (batch, (minutes, should_query)) in
+                split_into_batches(&records(&facts), &sizes).iter().zip(pauses)
+            {
                 for store in
                     [&queues as &dyn Store, &bookings, &fixture.views.queues, &fixture.views.bookings]
                 {
@@ -91,13 +93,13 @@ fn eviction_does_not_change_query_results_for_random_histories() {
                 evictions.set(evictions.get() + before.0 - fixture.resident_counts().0);
                 if *should_query {
                     let expected = questions.query_queue_view(&queues).await;
-                    assert_same(
+                    assert_same_results(
                         "who rested",
                         &questions.query_queue_view(&fixture.views.queues).await,
                         &expected,
                     );
                     let expected = questions.query_booking_view(&bookings).await;
-                    assert_same(
+                    assert_same_results(
                         "who rested",
                         &questions.query_booking_view(&fixture.views.bookings).await,
                         &expected,
@@ -108,7 +110,7 @@ fn eviction_does_not_change_query_results_for_random_histories() {
         Ok(())
     };
     let sizes = prop::collection::vec(1usize..40, 1..6);
-    let minutes = prop::sample::select(vec![0, 1, 2, 2 * PASSES_PER_HOUR]);
+    let minutes = prop::sample::select(vec![0, 1, 2, 2 * EVICTION_PASSES_PER_HOUR]);
     let pauses = prop::collection::vec((minutes, any::<bool>()), 1..5);
     deterministic_runner(32).run(&(choices(200), 0usize..60, sizes, pauses), case).unwrap();
     assert!(evictions.get() > 40, "only {} openings rested", evictions.get());
@@ -116,8 +118,8 @@ fn eviction_does_not_change_query_results_for_random_histories() {
 
 #[tokio::test]
 async fn unclosed_opening_is_never_evicted() {
-    let fixture = EvictionFixture::new(views_after(events_until_ann_holds()).await);
-    fixture.evict(2 * PASSES_PER_HOUR);
+    let fixture = EvictionFixture::new(views_after_events(events_until_ann_holds()).await);
+    fixture.evict(2 * EVICTION_PASSES_PER_HOUR);
     assert_eq!(fixture.resident_counts(), (1, 1));
 }
 
@@ -125,7 +127,7 @@ async fn unclosed_opening_is_never_evicted() {
 async fn lists_include_an_evicted_opening_without_reloading_it() {
     let events = events_until_ann_holds().into_iter().chain([closed_event()]);
     let (fixture, expected) =
-        (EvictionFixture::new(views_after(events.clone()).await), views_after(events).await);
+        (EvictionFixture::new(views_after_events(events.clone()).await), views_after_events(events).await);
     fixture.evict(1);
     assert_eq!(fixture.resident_counts(), (1, 1), "something happened a minute ago");
     fixture.evict(1);
@@ -147,12 +149,13 @@ async fn lists_include_an_evicted_opening_without_reloading_it() {
 
 #[tokio::test]
 async fn reloaded_opening_stays_in_memory_for_an_hour() {
-    let fixture =
-        EvictionFixture::new(views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await);
+    let fixture = EvictionFixture::new(
+        views_after_events(events_until_ann_holds().into_iter().chain([closed_event()])).await,
+    );
     fixture.evict(2);
     let ann = fixture.views.ticket(ANN).await;
     assert_eq!(fixture.resident_counts(), (1, 0));
-    fixture.evict(PASSES_PER_HOUR);
+    fixture.evict(EVICTION_PASSES_PER_HOUR);
     assert_eq!(fixture.resident_counts(), (1, 0));
     fixture.evict(1);
     assert_eq!(fixture.resident_counts(), (0, 0));
@@ -161,7 +164,7 @@ async fn reloaded_opening_stays_in_memory_for_an_hour() {
 
 #[tokio::test]
 async fn openings_stay_in_memory_when_the_spill_directory_is_unwritable() {
-    let views = views_after(events_until_ann_holds().into_iter().chain([closed_event()])).await;
+    let views = views_after_events(events_until_ann_holds().into_iter().chain([closed_event()])).await;
     let directory = tempfile::tempdir().unwrap();
     let no_directory = directory.path().join("a file");
     std::fs::write(&no_directory, "").unwrap();

@@ -8,10 +8,10 @@ use usher_projector::checkpoints::{MIGRATIONS, migrate};
 
 use crate::contents::every_event::every_event;
 use crate::contents::staff::all_refunds;
-use crate::contents::store_equivalence::{apply, choices, runtime, test_runner};
+use crate::contents::store_equivalence::{apply_in_batches, choices, runtime, test_runner};
 use crate::support::fixtures::{apply_remaining, events_until_ann_holds, to_history, views_after_history};
 use crate::support::history::LogEntry;
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::generate_history;
 use crate::support::servers::PostgresFixture;
 
@@ -22,7 +22,7 @@ const LAST_ROW_PER_SEAT_MIGRATION: i64 = 7;
 async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
     let (now, before) = (PostgresFixture::new().await, PostgresFixture::empty().await);
     MIGRATIONS.run_to(LAST_ROW_PER_SEAT_MIGRATION, &before.pool).await.unwrap();
-    apply(&PostgresBookings::new(now.pool.clone()), facts, &[9]).await;
+    apply_in_batches(&PostgresBookings::new(now.pool.clone()), facts, &[9]).await;
     let current_schema = &now.schema;
     let mut copies = vec![
         format!("INSERT INTO plans (opening, plan, body) SELECT opening, plan, body FROM {current_schema}.plans"),
@@ -82,11 +82,11 @@ fn row_per_seat_data_reads_the_same_after_migration_and_accepts_new_events() {
             let postgres = PostgresBookings::new(fixture.pool.clone());
             for facts in [stored, &facts] {
                 let memory = MemoryBookings::new(1);
-                apply(&memory, facts, &[7]).await;
+                apply_in_batches(&memory, facts, &[7]).await;
                 apply_remaining(&postgres, facts).await;
                 let questions = QuerySet::for_history(facts);
                 let expected = without_booking_times(questions.query_booking_view(&memory).await);
-                assert_same(
+                assert_same_results(
                     "Postgres",
                     &without_booking_times(questions.query_booking_view(&postgres).await),
                     &expected,
@@ -103,7 +103,12 @@ fn row_per_seat_data_reads_the_same_after_migration_and_accepts_new_events() {
 #[tokio::test]
 async fn old_projectors_seat_writes_fail_with_a_retryable_error() {
     let fixture = PostgresFixture::new().await;
-    apply(&PostgresBookings::new(fixture.pool.clone()), &to_history(events_until_ann_holds()), &[100]).await;
+    apply_in_batches(
+        &PostgresBookings::new(fixture.pool.clone()),
+        &to_history(events_until_ann_holds()),
+        &[100],
+    )
+    .await;
     for statement in [
         "INSERT INTO seats (opening, showing, seat, state, version) VALUES ('premiere', 'evening', 'D1', 0, 0)",
         "UPDATE seats SET state = 2, version = 3 WHERE opening = 'premiere' AND seat = 'A1'",

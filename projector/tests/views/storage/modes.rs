@@ -8,7 +8,7 @@ use usher_testing::{PgBouncer, RedisServer};
 
 use crate::contents::every_event::every_event;
 use crate::support::harness::WAIT;
-use crate::support::history::{PARTITION, batches, records};
+use crate::support::history::{PARTITION, records, split_into_batches};
 use crate::support::servers::PostgresDatabase;
 
 #[tokio::test]
@@ -23,7 +23,7 @@ async fn session_pooler_works_and_preserves_the_timeouts() {
     }
     assert!(!checkpoints::shares_sessions(&pool).await.unwrap());
     let history = PostgresHistory::new(pool.clone());
-    let batch = &batches(&records(&every_event().0), &[7])[0];
+    let batch = &split_into_batches(&records(&every_event().0), &[7])[0];
     history.apply(batch).await.unwrap();
     assert_eq!(history.position(PARTITION).await, Ok(7));
     pool.close().await;

@@ -20,7 +20,7 @@ use crate::storage::eviction::close_openings_at;
 use crate::support::fixtures::*;
 use crate::support::harness::{RecordedDeadLetters, TempLog, WAIT, start_projections};
 use crate::support::history::{LogEntry, PARTITION, records};
-use crate::support::queries::{QuerySet, assert_same};
+use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history, visitor};
 
 /// In-memory views of a log, with their snapshots in a directory.
@@ -60,13 +60,13 @@ impl SnapshotFixture {
     async fn assert_matches_full_replay(&self, facts: &[LogEntry]) {
         let (expected, questions) = (views_after_history(facts).await, QuerySet::for_history(facts));
         let found = questions.query_queue_view(&self.views.queues).await;
-        assert_same("who started", &found, &questions.query_queue_view(&expected.queues).await);
+        assert_same_results("who started", &found, &questions.query_queue_view(&expected.queues).await);
         let found = questions.query_booking_view(&self.views.bookings).await;
-        assert_same("who started", &found, &questions.query_booking_view(&expected.bookings).await);
+        assert_same_results("who started", &found, &questions.query_booking_view(&expected.bookings).await);
     }
 }
 
-pub(crate) async fn log_of(records: &[StoredRecord]) -> Arc<TempLog> {
+pub(crate) async fn log_with_records(records: &[StoredRecord]) -> Arc<TempLog> {
     let log = Arc::new(TempLog::new());
     log.append(records).await;
     log
@@ -77,7 +77,8 @@ async fn snapshots_of_closed_opening() -> (Vec<LogEntry>, Arc<TempLog>, tempfile
     let facts =
         to_history(events_until_ann_holds().into_iter().chain([OpeningClosed { at: at(200) }.into()]));
     let (records, directory) = (records(&facts), tempfile::tempdir().unwrap());
-    let (fixture, start_positions) = SnapshotFixture::start(&log_of(&records).await, directory.path()).await;
+    let (fixture, start_positions) =
+        SnapshotFixture::start(&log_with_records(&records).await, directory.path()).await;
     assert_eq!(start_positions, [0, 0]);
     fixture.apply_new_records(&records).await;
     let (log, _) = fixture.stop().await;
@@ -93,7 +94,7 @@ fn view_resumes_from_a_snapshot_at_any_position_with_the_same_results() {
         let records = records(&facts);
         runtime.block_on(async {
             let directory = tempfile::tempdir().unwrap();
-            let log = log_of(&records).await;
+            let log = log_with_records(&records).await;
             let mut stops: Vec<usize> = stops.iter().map(|stop| stop.index(records.len() + 1)).collect();
             stops.sort_unstable();
             let mut last_position = 0;
@@ -152,10 +153,10 @@ async fn snapshot_is_ignored_if_truncated_or_from_another_version_or_log() {
     assert_snapshot_ignored(&log, "another version").await;
     write(&|_| {});
     let all = records(&facts);
-    assert_snapshot_ignored(&log_of(&all[..all.len() - 1]).await, "ahead of the log").await;
+    assert_snapshot_ignored(&log_with_records(&all[..all.len() - 1]).await, "ahead of the log").await;
     let mut others = all.clone();
     others.last_mut().unwrap().record.headers.tenure += 1;
-    assert_snapshot_ignored(&log_of(&others).await, "another log").await;
+    assert_snapshot_ignored(&log_with_records(&others).await, "another log").await;
     let (_, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
     assert_eq!(start_positions, [all.len() as Offset; 2], "nothing is wrong with it");
 }
@@ -165,7 +166,7 @@ async fn snapshot_taken_during_concurrent_joins_is_consistent() {
     let crowd = (0..20_000).map(|number| joined(visitor(number), None));
     let facts = to_history([opening_scheduled()].into_iter().chain(crowd));
     let (records, directory) = (records(&facts), tempfile::tempdir().unwrap());
-    let log = log_of(&records).await;
+    let log = log_with_records(&records).await;
     let (fixture, _) = SnapshotFixture::start(&log, directory.path()).await;
     fixture.apply_new_records(&records[..5_000]).await;
     let joining = async {
@@ -233,7 +234,7 @@ async fn opening_that_is_corrupt_in_its_snapshot_is_rebuilt_from_the_log() {
 async fn committed_snapshot_of_the_current_version_matches_a_full_replay() {
     let (facts, _) = every_event();
     let records = records(&facts);
-    let log = log_of(&records).await;
+    let log = log_with_records(&records).await;
     let golden_dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/views/kept").join(VERSION.to_string());
     if !golden_dir.exists() {
         let (fixture, _) = SnapshotFixture::start(&log, &golden_dir).await;

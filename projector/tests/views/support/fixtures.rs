@@ -14,14 +14,14 @@ use usher_projector::validation::validate_records;
 pub(crate) use usher_testing::events::*;
 use uuid::Uuid;
 
-use crate::support::history::{LogEntry, PARTITION, batches, records};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::random_history::schedule;
 
 pub(crate) fn opening() -> OpeningId {
     OpeningId::new("premiere").unwrap()
 }
 
-pub(crate) fn payment(reference: &str) -> PaymentReference {
+pub(crate) fn parse_payment_reference(reference: &str) -> PaymentReference {
     PaymentReference::new(reference).unwrap()
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn booking_confirmed(ticket: Ticket, hold: HoldId, names: &[&str], vi
         ticket,
         showing: evening(),
         seats: seats(names),
-        payment_reference: payment("pay-1"),
+        payment_reference: parse_payment_reference("pay-1"),
         late: false,
         visit_ended,
         reference: None,
@@ -124,7 +124,7 @@ pub(crate) fn to_history(events: impl IntoIterator<Item = Event>) -> Vec<LogEntr
 }
 
 pub(crate) async fn apply_history(store: &dyn Store, facts: &[LogEntry], size: usize) {
-    for batch in batches(&records(facts), &[size]) {
+    for batch in split_into_batches(&records(facts), &[size]) {
         store.apply(&batch).await.unwrap();
     }
 }
@@ -148,7 +148,7 @@ pub(crate) async fn views_after_history(facts: &[LogEntry]) -> MemoryViews {
     views
 }
 
-pub(crate) async fn views_after(events: impl IntoIterator<Item = Event>) -> MemoryViews {
+pub(crate) async fn views_after_events(events: impl IntoIterator<Item = Event>) -> MemoryViews {
     views_after_history(&to_history(events)).await
 }
 
@@ -166,18 +166,18 @@ impl MemoryViews {
         map.seats.into_iter().find(|seat| seat.seat.as_str() == name).unwrap().state
     }
 
-    pub(crate) async fn hold(&self, hold: HoldId) -> (HoldState, Vec<SeatId>) {
+    pub(crate) async fn hold_state_and_seats(&self, hold: HoldId) -> (HoldState, Vec<SeatId>) {
         let hold = self.bookings.hold(&opening(), PARTITION, hold).await.unwrap().value.unwrap();
         (hold.state, hold.seats)
     }
 
-    pub(crate) async fn booking(&self, id: u128) -> (BookingState, Vec<SeatId>) {
+    pub(crate) async fn booking_state_and_seats(&self, id: u128) -> (BookingState, Vec<SeatId>) {
         let found = self.bookings.booking(&opening(), PARTITION, booking_id(id)).await.unwrap();
         found.value.map(|booking| (booking.state, booking.seats)).unwrap()
     }
 
     pub(crate) async fn refund_reason(&self, payment_reference: &str) -> Option<RefundReason> {
-        let payment = payment(payment_reference);
+        let payment = parse_payment_reference(payment_reference);
         let found = self.bookings.settlement(&opening(), PARTITION, hold_id(1), &payment).await.unwrap();
         found.value.unwrap().refund
     }

@@ -68,7 +68,7 @@ pub(crate) struct ThrottledLog {
 
 struct ThrottledReader {
     reader: Box<dyn LogReader>,
-    buffered: Vec<Vec<StoredRecord>>,
+    buffered_batches: Vec<Vec<StoredRecord>>,
     records_per_read: usize,
 }
 
@@ -80,7 +80,11 @@ impl Log for ThrottledLog {
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
         let reader = self.log.read(partition, from);
-        Box::new(ThrottledReader { reader, buffered: Vec::new(), records_per_read: self.records_per_read })
+        Box::new(ThrottledReader {
+            reader,
+            buffered_batches: Vec::new(),
+            records_per_read: self.records_per_read,
+        })
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
@@ -91,12 +95,12 @@ impl Log for ThrottledLog {
 #[async_trait]
 impl LogReader for ThrottledReader {
     async fn next(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
-        if self.buffered.is_empty() {
+        if self.buffered_batches.is_empty() {
             let records = self.reader.next().await?;
             let parts = records.chunks(self.records_per_read).map(<[StoredRecord]>::to_vec);
-            self.buffered = parts.flat_map(|part| [part.clone(), part]).rev().collect();
+            self.buffered_batches = parts.flat_map(|part| [part.clone(), part]).rev().collect();
         }
-        Ok(self.buffered.pop().unwrap_or_default())
+        Ok(self.buffered_batches.pop().unwrap_or_default())
     }
 }
 
@@ -114,13 +118,13 @@ pub(crate) enum CallOutcome {
 /// Wraps a store so that its first `apply` calls have the given outcomes; later calls succeed.
 pub(crate) struct FaultyStore<S> {
     store: S,
-    outcomes: Mutex<Vec<CallOutcome>>,
+    remaining_outcomes: Mutex<Vec<CallOutcome>>,
 }
 
 impl<S: Store> FaultyStore<S> {
     pub(crate) fn new(store: S, mut outcomes: Vec<CallOutcome>) -> Self {
         outcomes.reverse();
-        Self { store, outcomes: Mutex::new(outcomes) }
+        Self { store, remaining_outcomes: Mutex::new(outcomes) }
     }
 }
 
@@ -143,7 +147,7 @@ impl<S: Store> Store for FaultyStore<S> {
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
-        let outcome = self.outcomes.lock().unwrap().pop().unwrap_or(CallOutcome::Success);
+        let outcome = self.remaining_outcomes.lock().unwrap().pop().unwrap_or(CallOutcome::Success);
         let lost = Err(StoreError::Unavailable("disturbed".to_owned()));
         match outcome {
             CallOutcome::Success => self.store.apply(batch).await,

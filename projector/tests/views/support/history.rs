@@ -42,7 +42,7 @@ pub(crate) fn continued_after_restore(
     since: Timestamp,
     facts: &[LogEntry],
 ) -> Vec<StoredRecord> {
-    let mut builder = RecordBuilder { records: backup.to_vec(), token: None, tenures: 1 << 40 };
+    let mut builder = RecordBuilder { records: backup.to_vec(), fencing_token: None, tenure_count: 1 << 40 };
     builder.take_over(since);
     facts.iter().for_each(|entry| builder.write(entry));
     builder.records
@@ -51,8 +51,8 @@ pub(crate) fn continued_after_restore(
 #[derive(Default)]
 struct RecordBuilder {
     records: Vec<StoredRecord>,
-    token: Option<FencingToken>,
-    tenures: u64,
+    fencing_token: Option<FencingToken>,
+    tenure_count: u64,
 }
 
 impl RecordBuilder {
@@ -83,25 +83,25 @@ impl RecordBuilder {
                     Some(opening.clone()),
                     encode(event).unwrap(),
                 );
-                self.token = None;
+                self.fencing_token = None;
             }
         }
     }
 
     fn take_over(&mut self, at: Timestamp) {
-        self.tenures += 1;
+        self.tenure_count += 1;
         let takeover =
             WriterClaimed { at, address: "http://writer".into(), version: "1".into(), partitions: 1 };
-        let (drawn, offset) = (u64::MAX - self.tenures, self.records.len() as u64);
+        let (drawn, offset) = (u64::MAX - self.tenure_count, self.records.len() as u64);
         self.push_record(FencingToken { tenure: drawn, n: 0 }, None, encode(&takeover.into()).unwrap());
-        self.token = Some(FencingToken { tenure: tenure_id(drawn, offset), n: 0 });
+        self.fencing_token = Some(FencingToken { tenure: tenure_id(drawn, offset), n: 0 });
     }
 
     fn next_token(&mut self) -> FencingToken {
-        if self.token.is_none() {
+        if self.fencing_token.is_none() {
             self.take_over(Timestamp(0));
         }
-        let stamp = self.token.as_mut().unwrap();
+        let stamp = self.fencing_token.as_mut().unwrap();
         stamp.n += 1;
         *stamp
     }
@@ -139,7 +139,7 @@ fn is_operator_event(event: &Event) -> bool {
 }
 
 /// Splits records into batches, cycling through `sizes`.
-pub(crate) fn batches(records: &[StoredRecord], sizes: &[usize]) -> Vec<Batch> {
+pub(crate) fn split_into_batches(records: &[StoredRecord], sizes: &[usize]) -> Vec<Batch> {
     let (mut rest, mut checkpoint, mut batches) = (records, Checkpoint::default(), Vec::new());
     for size in sizes.iter().cycle() {
         if rest.is_empty() {

@@ -34,7 +34,7 @@ impl QuerySet {
         let mut queries = Self::default();
         for fact in facts {
             if let LogEntry::Event(opening, event) = fact {
-                queries.0.entry(opening.clone()).or_default().add(event);
+                queries.0.entry(opening.clone()).or_default().add_ids_from_event(event);
             }
         }
         for ids in queries.0.values_mut() {
@@ -154,7 +154,7 @@ impl QuerySet {
 }
 
 impl OpeningIds {
-    fn add(&mut self, event: &Event) {
+    fn add_ids_from_event(&mut self, event: &Event) {
         match event {
             Event::OpeningScheduled(event) => {
                 self.plans.extend(event.plans.keys().cloned());
@@ -195,7 +195,7 @@ pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, openi
 }
 
 /// Asserts that two lists of results are equal, reporting the first line that differs.
-pub(crate) fn assert_same(name: &str, found: &[String], expected: &[String]) {
+pub(crate) fn assert_same_results(name: &str, found: &[String], expected: &[String]) {
     let pairs = found.iter().zip(expected);
     for (found, expected) in pairs {
         assert_eq!(found, expected, "{name} answers otherwise than the view in memory");

@@ -13,15 +13,13 @@ use usher_events::ids::{
 use usher_events::plan::{OpensAt, Plan, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
-use usher_opening::{
-    Command, Decision, DueTimer, EventEnvelope as Decided, Opening, Request, Schedule, schedule_id,
-};
+use usher_opening::{Command, Decision, DueTimer, EventEnvelope, Opening, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
 use crate::support::history::LogEntry;
 
-const SEED: Hash = Hash([7; 32]);
-const START: Timestamp = Timestamp(1_800_000_000_000);
+const DRAW_SEED: Hash = Hash([7; 32]);
+const START_TIME: Timestamp = Timestamp(1_800_000_000_000);
 
 /// One random choice: the action, the visitor, a variant, and the seconds that pass first.
 pub(crate) type Choice = (u8, u8, u8, u8);
@@ -30,16 +28,16 @@ pub(crate) type Choice = (u8, u8, u8, u8);
 pub(crate) fn generate_history(choices: &[Choice]) -> Vec<LogEntry> {
     let mut generator = HistoryGenerator::new(["premiere", "encore"]);
     for choice in choices {
-        generator.step(*choice);
+        generator.apply_choice(*choice);
     }
-    generator.facts
+    generator.history
 }
 
 struct HistoryGenerator {
     openings: [(OpeningId, Opening); 2],
     now: Timestamp,
-    ids: u128,
-    facts: Vec<LogEntry>,
+    id_counter: u128,
+    history: Vec<LogEntry>,
     /// Each hold with the index of its opening and its ticket.
     holds: Vec<(usize, HoldId, Ticket)>,
     bookings: Vec<(usize, BookingId)>,
@@ -67,7 +65,7 @@ pub(crate) fn hall() -> Plan {
 /// The standard test hall, with one seat that goes on sale later.
 fn hall_with_later_release() -> Plan {
     let mut hall = hall();
-    hall.details.opens_at = BTreeMap::from([(SeatId::new("C4").unwrap(), OpensAt(START.plus_s(300)))]);
+    hall.details.opens_at = BTreeMap::from([(SeatId::new("C4").unwrap(), OpensAt(START_TIME.plus_s(300)))]);
     hall
 }
 
@@ -78,7 +76,7 @@ pub(crate) fn showing(name: &str, plan: &str) -> Showing {
         titles: Default::default(),
         showing: ShowingId::new(name).unwrap(),
         title: format!("The {name}"),
-        starts_at: START.plus_s(86_400),
+        starts_at: START_TIME.plus_s(86_400),
         time_zone: None,
         plan: PlanName::new(plan).unwrap(),
         ends_at: None,
@@ -93,9 +91,9 @@ pub(crate) fn schedule() -> Schedule {
     Schedule {
         titles: Default::default(),
         title: "The premiere".to_owned(),
-        opens_at: START.plus_s(60),
+        opens_at: START_TIME.plus_s(60),
         drains_at: None,
-        closes_at: START.plus_s(36_000),
+        closes_at: START_TIME.plus_s(36_000),
         policy: Policy {
             capacity: 4,
             enter_within_s: 20,
@@ -107,27 +105,33 @@ pub(crate) fn schedule() -> Schedule {
         beacon: None,
         plans: BTreeMap::from([(PlanName::new("hall").unwrap(), hall())]),
         showings: vec![showing("evening", "hall"), showing("matinee", "hall")],
-        seed_commitment: commitment(&SEED),
+        seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "key-1".to_owned(),
         poster: None,
     }
 }
 
 /// Derives the id of the single payment that is started for a hold.
-fn payment_of(hold: HoldId) -> PaymentId {
+fn payment_id_for_hold(hold: HoldId) -> PaymentId {
     PaymentId(Uuid::from_u128(hold.0.as_u128() + 1))
 }
 
 impl HistoryGenerator {
     fn new(names: [&str; 2]) -> Self {
         let openings = names.map(|name| (OpeningId::new(name).unwrap(), Opening::default()));
-        let mut generator =
-            Self { openings, now: START, ids: 0, facts: Vec::new(), holds: Vec::new(), bookings: Vec::new() };
-        generator.command(0, Actor::Operator("op".into()), Command::Schedule(Box::new(schedule())));
+        let mut generator = Self {
+            openings,
+            now: START_TIME,
+            id_counter: 0,
+            history: Vec::new(),
+            holds: Vec::new(),
+            bookings: Vec::new(),
+        };
+        generator.submit_command(0, Actor::Operator("op".into()), Command::Schedule(Box::new(schedule())));
         generator
     }
 
-    fn step(&mut self, (action, visitor_pick, variant, seconds): Choice) {
+    fn apply_choice(&mut self, (action, visitor_pick, variant, seconds): Choice) {
         self.now = self.now.plus_s(u32::from(seconds % 6));
         self.run_due_timers();
         let at = usize::from(variant >= 200);
@@ -139,7 +143,7 @@ impl HistoryGenerator {
             0..=7 => (anyone, Command::Join { ticket: anyone }),
             8 if variant % 2 == 0 => {
                 let command = Command::Remove { ticket: anyone, reason: "a script".to_owned() };
-                self.command(at, Actor::Operator("op".into()), command);
+                self.submit_command(at, Actor::Operator("op".into()), command);
                 return self.run_due_timers();
             }
             8 => (anyone, Command::Leave { ticket: anyone }),
@@ -159,7 +163,7 @@ impl HistoryGenerator {
             16..=19 => {
                 let ticket = someone(self, TicketState::Inside);
                 let showing = if variant % 2 == 0 { "evening" } else { "matinee" };
-                let (showing, seats) = (ShowingId::new(showing).unwrap(), self.seats(variant));
+                let (showing, seats) = (ShowingId::new(showing).unwrap(), self.pick_seats(variant));
                 (
                     ticket,
                     Command::Hold {
@@ -173,7 +177,7 @@ impl HistoryGenerator {
                 )
             }
             20..=23 => return self.act_on_recent_hold(action, visitor_pick, variant),
-            24 => return self.cancel(visitor_pick),
+            24 => return self.cancel_recent_booking(visitor_pick),
             25 => return self.presence_command(at, anyone, |indexes| Command::GoAway { indexes }),
             26 => return self.transfer_ticket(at, anyone),
             27 => {
@@ -181,13 +185,13 @@ impl HistoryGenerator {
                 return self.run_due_timers();
             }
             28 => {
-                self.facts.push(LogEntry::Takeover(self.now));
+                self.history.push(LogEntry::Takeover(self.now));
                 return self.openings.iter_mut().for_each(|(_, opening)| opening.apply_takeover(self.now));
             }
             29 => return self.write_void_record(at, anyone),
             _ => return self.operator_command(at, visitor_pick, variant),
         };
-        self.command(at, Actor::Visitor(ticket), command);
+        self.submit_command(at, Actor::Visitor(ticket), command);
         self.run_due_timers();
     }
 
@@ -206,17 +210,17 @@ impl HistoryGenerator {
         let (actor, command) = match action % 32 {
             20 if variant.is_multiple_of(4) => (
                 Actor::Visitor(ticket),
-                Command::StartPayment { hold, payment: payment_of(hold), pay_by: None },
+                Command::StartPayment { hold, payment: payment_id_for_hold(hold), pay_by: None },
             ),
             20 if variant % 4 == 1 => {
-                (Actor::Visitor(ticket), Command::EndPayment { hold, payment: payment_of(hold) })
+                (Actor::Visitor(ticket), Command::EndPayment { hold, payment: payment_id_for_hold(hold) })
             }
             20 => {
                 let extension = ExtensionId(self.next_id());
                 (Actor::Visitor(ticket), Command::Extend { hold, ticket, extension })
             }
             21 if variant.is_multiple_of(2) => {
-                let seats = self.seats(variant);
+                let seats = self.pick_seats(variant);
                 (
                     Actor::Visitor(ticket),
                     Command::Swap {
@@ -242,24 +246,24 @@ impl HistoryGenerator {
                 (Actor::Merchant("shop".into()), command)
             }
         };
-        self.command(at, actor, command);
+        self.submit_command(at, actor, command);
     }
 
-    fn cancel(&mut self, visitor_pick: u8) {
+    fn cancel_recent_booking(&mut self, visitor_pick: u8) {
         if let Some((at, booking)) = self.bookings.iter().rev().nth(usize::from(visitor_pick % 3)).copied() {
-            let seat = visitor_pick.is_multiple_of(2).then(|| self.seats(visitor_pick).remove(0));
-            self.command(at, Actor::Merchant("shop".into()), Command::Cancel { booking, seat });
+            let seat = visitor_pick.is_multiple_of(2).then(|| self.pick_seats(visitor_pick).remove(0));
+            self.submit_command(at, Actor::Merchant("shop".into()), Command::Cancel { booking, seat });
         }
     }
 
-    fn seats(&self, variant: u8) -> Vec<SeatId> {
+    fn pick_seats(&self, variant: u8) -> Vec<SeatId> {
         let seat = |i: u8| SeatId::new(&format!("{}{}", ["A", "B", "C"][usize::from(i / 4 % 3)], i % 4 + 1));
         (0..=variant % 3).map(|i| seat(variant.wrapping_add(i)).unwrap()).collect()
     }
 
     fn next_id(&mut self) -> Uuid {
-        self.ids += 1;
-        Uuid::from_u128(self.ids << 64)
+        self.id_counter += 1;
+        Uuid::from_u128(self.id_counter << 64)
     }
 
     fn operator_command(&mut self, at: usize, visitor_pick: u8, variant: u8) {
@@ -288,13 +292,13 @@ impl HistoryGenerator {
             11 if variant > 180 => Command::Close,
             _ => Command::Schedule(Box::new(schedule())),
         };
-        self.command(at, Actor::Operator("op".into()), command);
+        self.submit_command(at, Actor::Operator("op".into()), command);
     }
 
     /// Sends a presence command about a visitor, if they have joined.
     fn presence_command(&mut self, at: usize, ticket: Ticket, command: impl Fn(Vec<u32>) -> Command) {
         if let Some(index) = self.openings[at].1.queue().index_of(&ticket) {
-            self.command(at, Actor::Timer("presence"), command(vec![index]));
+            self.submit_command(at, Actor::Timer("presence"), command(vec![index]));
         }
         self.run_due_timers();
     }
@@ -304,20 +308,20 @@ impl HistoryGenerator {
         if state.is_final() || state == TicketState::Inside {
             return;
         }
-        self.ids += 1;
-        let to = visitor(1_000 + u32::try_from(self.ids).unwrap());
+        self.id_counter += 1;
+        let to = visitor(1_000 + u32::try_from(self.id_counter).unwrap());
         let moved = TicketMoved { at: self.now, from, to, number, state, subject: Hash::default() };
         self.record_event(at, moved.into());
     }
 
     fn write_void_record(&mut self, at: usize, ticket: Ticket) {
         let event = VisitorsWentAway { at: self.now, tickets: vec![ticket] };
-        self.facts.push(LogEntry::Void(self.openings[at].0.clone(), event.into()));
-        self.facts.push(LogEntry::Takeover(self.now));
+        self.history.push(LogEntry::Void(self.openings[at].0.clone(), event.into()));
+        self.history.push(LogEntry::Takeover(self.now));
         self.openings.iter_mut().for_each(|(_, opening)| opening.apply_takeover(self.now));
     }
 
-    fn command(&mut self, at: usize, actor: Actor, command: Command) {
+    fn submit_command(&mut self, at: usize, actor: Actor, command: Command) {
         let name = &self.openings[at].0;
         let digest = command.digest(name);
         let own = match &command {
@@ -327,25 +331,31 @@ impl HistoryGenerator {
         let id = own.unwrap_or_else(|| CommandId(self.next_id()));
         let request = Request { id, digest, actor, now: self.now, command };
         if let Ok(Decision::Accepted(event)) = self.openings[at].1.decide(&request) {
-            self.fold(at, id, digest, event);
+            self.apply_event(at, id, digest, event);
         }
     }
 
     fn record_event(&mut self, at: usize, event: Event) {
         let id = CommandId(self.next_id());
-        self.fold(at, id, Hash::default(), event);
+        self.apply_event(at, id, Hash::default(), event);
     }
 
-    fn fold(&mut self, at: usize, command_id: CommandId, digest: Hash, event: Event) {
+    fn apply_event(&mut self, at: usize, command_id: CommandId, digest: Hash, event: Event) {
         match &event {
             Event::SeatsHeld(held) => self.holds.push((at, held.hold, held.ticket)),
             Event::BookingConfirmed(booked) => self.bookings.push((at, booked.booking)),
             _ => {}
         }
         let (name, opening) = &mut self.openings[at];
-        self.facts.push(LogEntry::Event(name.clone(), event.clone()));
+        self.history.push(LogEntry::Event(name.clone(), event.clone()));
         opening
-            .fold(&Decided { command_id, digest, event: event.into(), numbering: None, by_visitor: false })
+            .fold(&EventEnvelope {
+                command_id,
+                digest,
+                event: event.into(),
+                numbering: None,
+                by_visitor: false,
+            })
             .unwrap();
     }
 
@@ -356,13 +366,13 @@ impl HistoryGenerator {
                     DueTimer::Decide(command) => command,
                     DueTimer::Random(command) => command(u32::MAX / 2),
                     DueTimer::Hash(job) => {
-                        let seed = job.needs_seed().map(|_| SEED);
+                        let seed = job.needs_seed().map(|_| DRAW_SEED);
                         job.run(seed)
                     }
                 };
-                let facts = self.facts.len();
-                self.command(at, Actor::Timer("test"), command);
-                assert!(self.facts.len() > facts, "a timer that is due does something");
+                let facts = self.history.len();
+                self.submit_command(at, Actor::Timer("test"), command);
+                assert!(self.history.len() > facts, "a timer that is due does something");
             }
         }
     }

@@ -117,7 +117,7 @@ impl PostgresDatabase {
     }
 
     /// Returns every row of every table, as text and in a stable order.
-    pub(crate) async fn rows(&self) -> Vec<String> {
+    pub(crate) async fn dump_rows(&self) -> Vec<String> {
         let tables = "SELECT relid::regclass::text FROM pg_stat_user_tables ORDER BY 1";
         let tables: Vec<String> = sqlx::query_scalar(tables).fetch_all(&self.pool).await.unwrap();
         let mut rows = Vec::new();
@@ -132,7 +132,7 @@ impl PostgresDatabase {
     }
 
     /// Sets a password for `role` and connects as it.
-    pub(crate) async fn as_role(&self, role: &str) -> PgPool {
+    pub(crate) async fn connect_as_role(&self, role: &str) -> PgPool {
         let set_password = format!("ALTER ROLE {role} PASSWORD 'given'");
         sqlx::query(sqlx::AssertSqlSafe(set_password)).execute(&self.pool).await.unwrap();
         let options = sqlx::postgres::PgConnectOptions::new().username(role).password("given");

@@ -24,7 +24,7 @@ use usher_testing::free_port;
 use crate::support::fixtures::*;
 use crate::support::harness::WAIT;
 use crate::support::history::LogEntry;
-use crate::webhooks::outbox::{OutboxFixture, SECRET, receivers};
+use crate::webhooks::outbox::{OutboxFixture, SIGNING_SECRET, receivers};
 
 /// Chooses a receiver's response from the request's index and webhook id.
 type ResponseScript = Box<dyn Fn(usize, &str) -> MockResponse + Send + Sync>;
@@ -48,14 +48,14 @@ struct MockReceiver {
     /// The ids of the webhooks that got a success response.
     accepted: Mutex<Vec<String>>,
     /// The bodies of all requests.
-    deliver_via_each_outbox: Mutex<Vec<Value>>,
+    request_bodies: Mutex<Vec<Value>>,
 }
 
 async fn handle_webhook(State(shop): State<Arc<MockReceiver>>, headers: HeaderMap, body: Bytes) -> Response {
-    Webhook::new(SECRET).unwrap().verify(&body, &headers).unwrap();
+    Webhook::new(SIGNING_SECRET).unwrap().verify(&body, &headers).unwrap();
     assert_eq!(headers["content-type"], "application/cloudevents+json; charset=utf-8");
     let event: Value = serde_json::from_slice(&body).unwrap();
-    shop.deliver_via_each_outbox.lock().unwrap().push(event.clone());
+    shop.request_bodies.lock().unwrap().push(event.clone());
     let id = headers["webhook-id"].to_str().unwrap().to_owned();
     assert_eq!(event["id"], id);
     let nth = {
@@ -85,7 +85,7 @@ async fn handle_webhook(State(shop): State<Arc<MockReceiver>>, headers: HeaderMa
 impl MockReceiver {
     fn new(responses: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static) -> Arc<Self> {
         let (received, accepted, bodies) = Default::default();
-        Arc::new(Self { script: Box::new(responses), received, accepted, deliver_via_each_outbox: bodies })
+        Arc::new(Self { script: Box::new(responses), received, accepted, request_bodies: bodies })
     }
 
     fn listen(self: &Arc<Self>, listener: TcpListener) -> JoinHandle<()> {
@@ -102,7 +102,7 @@ impl MockReceiver {
     }
 }
 
-fn policy() -> RetryPolicy {
+fn fast_retry_policy() -> RetryPolicy {
     RetryPolicy {
         timeout: Duration::from_millis(300),
         back_off: (Duration::from_millis(10), Duration::from_secs(2)),
@@ -113,7 +113,7 @@ fn policy() -> RetryPolicy {
 
 struct Dispatchers {
     stop: CancellationToken,
-    running: Vec<JoinHandle<()>>,
+    tasks: Vec<JoinHandle<()>>,
 }
 
 impl Dispatchers {
@@ -122,19 +122,19 @@ impl Dispatchers {
         let dispatchers = Dispatcher::for_all(outbox, receivers, policy).unwrap();
         let running =
             dispatchers.into_iter().map(|dispatcher| tokio::spawn(dispatcher.run(stop.clone()))).collect();
-        Self { stop, running }
+        Self { stop, tasks: running }
     }
 
     async fn stop(self) {
         self.stop.cancel();
-        for running in self.running {
+        for running in self.tasks {
             running.await.unwrap();
         }
     }
 }
 
 /// Two openings, in each of which Ann holds seats, swaps them and extends the hold.
-fn two_openings() -> Vec<LogEntry> {
+fn history_with_two_openings() -> Vec<LogEntry> {
     let events =
         || events_until_ann_holds().into_iter().chain([hold_swapped(&["A2", "A3"]), hold_extended(at(150))]);
     let other = OpeningId::new("matinee").unwrap();
@@ -151,7 +151,7 @@ fn expected_ids() -> [Vec<String>; 2] {
 }
 
 /// Groups ids by opening, dropping consecutive repeats and the suffix that distinguishes logs.
-fn by_opening(ids: &[String]) -> [Vec<String>; 2] {
+fn group_ids_by_opening(ids: &[String]) -> [Vec<String>; 2] {
     let place = |id: &String| id.rsplit_once('-').unwrap().0.to_owned();
     ["premiere", "matinee"].map(|opening| {
         let mut ids: Vec<_> = ids.iter().filter(|id| id.starts_with(opening)).collect();
@@ -179,13 +179,13 @@ async fn deliver_via_each_outbox(
     policy: RetryPolicy,
 ) -> Vec<Arc<MockReceiver>> {
     let mut shops = Vec::new();
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
         let shop = shop();
         let listening = shop.listen(listener);
         let outbox = fixture.open(&receivers).await;
-        apply_history(&*outbox, &two_openings(), 4).await;
+        apply_history(&*outbox, &history_with_two_openings(), 4).await;
         let dispatchers = Dispatchers::start(&outbox, &receivers, policy);
         wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
@@ -199,9 +199,10 @@ async fn deliver_via_each_outbox(
 #[tokio::test]
 async fn healthy_receiver_gets_each_webhook_once_in_order() {
     for shop in
-        deliver_via_each_outbox(|| MockReceiver::new(|_, _| MockResponse::Status(204)), policy()).await
+        deliver_via_each_outbox(|| MockReceiver::new(|_, _| MockResponse::Status(204)), fast_retry_policy())
+            .await
     {
-        assert_eq!(by_opening(&shop.received()), expected_ids());
+        assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
         assert_eq!(shop.received().len(), 6);
     }
 }
@@ -209,9 +210,9 @@ async fn healthy_receiver_gets_each_webhook_once_in_order() {
 #[tokio::test]
 async fn failed_webhooks_are_retried_in_order_with_the_same_id() {
     let fails = |nth, _: &str| MockResponse::Status(if nth % 3 == 2 { 200 } else { 500 });
-    for shop in deliver_via_each_outbox(|| MockReceiver::new(fails), policy()).await {
-        assert_eq!(by_opening(&shop.received()), expected_ids());
-        assert_eq!(by_opening(&shop.accepted()), expected_ids());
+    for shop in deliver_via_each_outbox(|| MockReceiver::new(fails), fast_retry_policy()).await {
+        assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
+        assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
         assert!(shop.received().len() >= 18);
     }
 }
@@ -219,20 +220,20 @@ async fn failed_webhooks_are_retried_in_order_with_the_same_id() {
 #[tokio::test]
 async fn timed_out_webhooks_are_retried_in_order() {
     let slow = |nth, _: &str| if nth % 2 == 0 { MockResponse::Hang } else { MockResponse::Status(200) };
-    for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), policy()).await {
-        assert_eq!(by_opening(&shop.received()), expected_ids());
-        assert_eq!(by_opening(&shop.accepted()), expected_ids());
+    for shop in deliver_via_each_outbox(|| MockReceiver::new(slow), fast_retry_policy()).await {
+        assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
+        assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
     }
 }
 
 #[tokio::test]
 async fn unreachable_receiver_gets_all_webhooks_in_order_after_recovering() {
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let address = format!("127.0.0.1:{}", free_port());
         let receivers = receivers(&format!("http://{address}/hook"));
         let outbox = fixture.open(&receivers).await;
-        apply_history(&*outbox, &two_openings(), 4).await;
-        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
+        apply_history(&*outbox, &history_with_two_openings(), 4).await;
+        let dispatchers = Dispatchers::start(&outbox, &receivers, fast_retry_policy());
         let tried_twice = async || {
             let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
             queue.next.is_some_and(|next| next.attempts >= 2 && next.fault.is_some())
@@ -244,14 +245,14 @@ async fn unreachable_receiver_gets_all_webhooks_in_order_after_recovering() {
         wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
-        assert_eq!(by_opening(&shop.accepted()), expected_ids());
+        assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
         assert_eq!(shop.received().len(), 6);
         fixture.remove().await;
     }
 }
 
 /// Reads one HTTP request and returns its webhook id.
-async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
+async fn read_webhook_id(stream: &mut tokio::net::TcpStream) -> Option<String> {
     let (mut bytes, mut part) = (Vec::new(), [0; 4_096]);
     loop {
         let count = stream.read(&mut part).await.ok().filter(|count| *count > 0)?;
@@ -267,7 +268,7 @@ async fn read_request(stream: &mut tokio::net::TcpStream) -> Option<String> {
 
 #[tokio::test]
 async fn duplicate_http_responses_do_not_skip_or_reorder_webhooks() {
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
         let received = Arc::new(Mutex::new(Vec::new()));
@@ -277,7 +278,7 @@ async fn duplicate_http_responses_do_not_skip_or_reorder_webhooks() {
                 let (mut stream, _) = listener.accept().await.unwrap();
                 let recorded = Arc::clone(&recorded);
                 tokio::spawn(async move {
-                    while let Some(id) = read_request(&mut stream).await {
+                    while let Some(id) = read_webhook_id(&mut stream).await {
                         recorded.lock().unwrap().push(id);
                         let twice = "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n".repeat(2);
                         drop(stream.write_all(twice.as_bytes()).await);
@@ -286,19 +287,19 @@ async fn duplicate_http_responses_do_not_skip_or_reorder_webhooks() {
             }
         });
         let outbox = fixture.open(&receivers).await;
-        apply_history(&*outbox, &two_openings(), 4).await;
-        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
+        apply_history(&*outbox, &history_with_two_openings(), 4).await;
+        let dispatchers = Dispatchers::start(&outbox, &receivers, fast_retry_policy());
         wait_until_drained(&*outbox).await;
         dispatchers.stop().await;
         listening.abort();
-        assert_eq!(by_opening(&received.lock().unwrap()), expected_ids());
+        assert_eq!(group_ids_by_opening(&received.lock().unwrap()), expected_ids());
         fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn webhook_rejected_three_times_is_dead_lettered_and_later_ones_are_sent() {
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
         let responses = Arc::new(Mutex::new(400));
@@ -312,11 +313,11 @@ async fn webhook_rejected_three_times_is_dead_lettered_and_later_ones_are_sent()
         });
         let listening = shop.listen(listener);
         let outbox = fixture.open(&receivers).await;
-        apply_history(&*outbox, &two_openings(), 4).await;
-        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
+        apply_history(&*outbox, &history_with_two_openings(), 4).await;
+        let dispatchers = Dispatchers::start(&outbox, &receivers, fast_retry_policy());
         wait_until_drained(&*outbox).await;
         let [mut premiere, matinee] = expected_ids();
-        assert_eq!(by_opening(&shop.received()), [premiere.clone(), matinee.clone()]);
+        assert_eq!(group_ids_by_opening(&shop.received()), [premiere.clone(), matinee.clone()]);
         assert_eq!(shop.received().iter().filter(|id| id.starts_with("premiere-9-0-")).count(), 3);
         let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         assert_eq!((queue.dead_count, queue.dead[0].refusals), (1, 3));
@@ -329,7 +330,7 @@ async fn webhook_rejected_three_times_is_dead_lettered_and_later_ones_are_sent()
         listening.abort();
         let refused = premiere.remove(1);
         premiere.push(refused);
-        assert_eq!(by_opening(&shop.accepted()), [premiere, matinee]);
+        assert_eq!(group_ids_by_opening(&shop.accepted()), [premiere, matinee]);
         fixture.remove().await;
     }
 }
@@ -342,7 +343,7 @@ async fn webhook_pending_too_long_is_dead_lettered_even_on_server_errors() {
     let shop = MockReceiver::new(|_, _| MockResponse::Status(503));
     let listening = shop.listen(listener);
     let outbox = fixture.open(&receivers).await;
-    apply_history(&*outbox, &two_openings(), 4).await;
+    apply_history(&*outbox, &history_with_two_openings(), 4).await;
     // Redrive the messages first, which resets their pending time to now.
     let give_up_after = Duration::from_millis(100);
     for queue in outbox.take("shop", 9, Duration::ZERO).await.unwrap() {
@@ -353,13 +354,14 @@ async fn webhook_pending_too_long_is_dead_lettered_even_on_server_errors() {
         outbox.give_back(&queue).await.unwrap();
         assert_eq!(outbox.redrive("shop", &queue.opening).await.unwrap(), 3);
     }
-    let dispatchers = Dispatchers::start(&outbox, &receivers, RetryPolicy { give_up_after, ..policy() });
+    let dispatchers =
+        Dispatchers::start(&outbox, &receivers, RetryPolicy { give_up_after, ..fast_retry_policy() });
     wait_until_drained(&*outbox).await;
     dispatchers.stop().await;
     listening.abort();
     let queue = outbox.lines(&opening()).await.unwrap().pop().unwrap();
     assert_eq!((queue.dead_count, queue.dead[0].refusals), (3, 0));
-    assert_eq!(by_opening(&shop.received()), expected_ids());
+    assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
 }
 
 #[tokio::test]
@@ -367,12 +369,12 @@ async fn retry_waits_for_the_receivers_retry_after_header() {
     // HTTP dates have whole seconds, so a date two seconds ahead leaves at least one.
     for retry_after in [MockResponse::RetryAfterSeconds(1), MockResponse::RetryAfterDate(2)] {
         let later = move |nth, _: &str| if nth == 0 { retry_after } else { MockResponse::Status(200) };
-        for shop in deliver_via_each_outbox(|| MockReceiver::new(later), policy()).await {
+        for shop in deliver_via_each_outbox(|| MockReceiver::new(later), fast_retry_policy()).await {
             let received = shop.received.lock().unwrap().clone();
             let (first, at) = &received[0];
             let again = received[1..].iter().find(|(id, _)| id == first).unwrap();
             assert!(again.1 - *at >= Duration::from_millis(990), "{:?}", again.1 - *at);
-            assert_eq!(by_opening(&shop.accepted()), expected_ids());
+            assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
         }
     }
 }
@@ -386,13 +388,13 @@ async fn status_410_suspends_delivery_without_loss_when_stop_when_gone_is_set() 
     let shop = gone_once();
     let listening = shop.listen(listener);
     let outbox = fixture.open(&receivers).await;
-    apply_history(&*outbox, &two_openings(), 1).await;
-    let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..policy() };
+    apply_history(&*outbox, &history_with_two_openings(), 1).await;
+    let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..fast_retry_policy() };
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
     WAIT.until("the first webhook", async || !shop.received().is_empty()).await;
     // Control: dispatchers without `stop_when_gone` start later, get the same 410, and deliver everything.
     for control in deliver_via_each_outbox(gone_once, RetryPolicy { stop_when_gone: false, ..policy }).await {
-        assert_eq!(by_opening(&control.accepted()), expected_ids());
+        assert_eq!(group_ids_by_opening(&control.accepted()), expected_ids());
     }
     dispatcher.stop().await;
     assert_eq!(shop.received().len(), 1);
@@ -400,7 +402,7 @@ async fn status_410_suspends_delivery_without_loss_when_stop_when_gone_is_set() 
     wait_until_drained(&*outbox).await;
     dispatcher.stop().await;
     listening.abort();
-    assert_eq!(by_opening(&shop.accepted()), expected_ids());
+    assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
     fixture.remove().await;
 }
 
@@ -412,25 +414,27 @@ async fn webhook_waits_for_the_booking_view_and_includes_seat_labels() {
     let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
     let listening = shop.listen(listener);
     let outbox = fixture.open(&receivers).await;
-    apply_history(&*outbox, &two_openings(), 100).await;
+    apply_history(&*outbox, &history_with_two_openings(), 100).await;
     let bookings = MemoryBookings::new(1);
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), 1));
     let stop = CancellationToken::new();
-    let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..policy() };
+    let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..fast_retry_policy() };
     let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
     let running = tokio::spawn(dispatcher.with_seat_names(&names).run(stop.clone()));
     // Control: the dispatcher leases both openings together, and the view learns only of the first.
-    let facts = two_openings();
+    let facts = history_with_two_openings();
     apply_history(&bookings, &facts[..facts.len() / 2], 100).await;
-    WAIT.until("the first opening's webhooks", async || by_opening(&shop.accepted())[0] == expected_ids()[0])
-        .await;
-    assert_eq!(by_opening(&shop.received())[1], [""; 0], "nobody knows the hall yet");
+    WAIT.until("the first opening's webhooks", async || {
+        group_ids_by_opening(&shop.accepted())[0] == expected_ids()[0]
+    })
+    .await;
+    assert_eq!(group_ids_by_opening(&shop.received())[1], [""; 0], "nobody knows the hall yet");
     apply_remaining(&bookings, &facts).await;
     wait_until_drained(&*outbox).await;
     stop.cancel();
     running.await.unwrap();
     listening.abort();
-    let bodies = shop.deliver_via_each_outbox.lock().unwrap().clone();
+    let bodies = shop.request_bodies.lock().unwrap().clone();
     let swapped = bodies.iter().rfind(|bodies| bodies["data"]["freed"].is_array()).unwrap();
     let places = swapped["data"]["places"].as_array().unwrap();
     let labels: Vec<_> = places.iter().map(|place| (&place["seat"], &place["row"])).collect();
@@ -447,14 +451,14 @@ async fn two_instances_deliver_each_webhook_once_in_order() {
     let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
     let listening = shop.listen(listener);
     let (one, two) = (fixture.open(&receivers).await, fixture.open(&receivers).await);
-    let dispatchers = [&one, &two].map(|outbox| Dispatchers::start(outbox, &receivers, policy()));
-    apply_history(&*one, &two_openings(), 1).await;
+    let dispatchers = [&one, &two].map(|outbox| Dispatchers::start(outbox, &receivers, fast_retry_policy()));
+    apply_history(&*one, &history_with_two_openings(), 1).await;
     wait_until_drained(&*one).await;
     for dispatcher in dispatchers {
         dispatcher.stop().await;
     }
     listening.abort();
-    assert_eq!(by_opening(&shop.received()), expected_ids());
+    assert_eq!(group_ids_by_opening(&shop.received()), expected_ids());
     assert_eq!(shop.received().len(), 6);
     fixture.remove().await;
 }

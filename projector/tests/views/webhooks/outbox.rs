@@ -13,11 +13,11 @@ use usher_projector::webhooks::*;
 use crate::contents::every_event::every_event;
 use crate::support::fixtures::*;
 use crate::support::harness::{RecordedDeadLetters, TempLog, WAIT, start_projections, wait_until_caught_up};
-use crate::support::history::{LogEntry, PARTITION, batches, records};
+use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::servers::PostgresDatabase;
 
-pub(crate) const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
-const LEASE: Duration = Duration::from_mins(1);
+pub(crate) const SIGNING_SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
+const LEASE_DURATION: Duration = Duration::from_mins(1);
 
 /// The storage behind a test's outbox.
 pub(crate) enum OutboxFixture {
@@ -26,7 +26,7 @@ pub(crate) enum OutboxFixture {
 }
 
 impl OutboxFixture {
-    pub(crate) async fn all() -> [Self; 2] {
+    pub(crate) async fn all_backends() -> [Self; 2] {
         [Self::File(tempfile::tempdir().unwrap()), Self::Database(PostgresDatabase::new().await)]
     }
 
@@ -56,7 +56,7 @@ pub(crate) fn receivers(url: &str) -> Arc<Vec<Receiver>> {
     let config = |name: &str| ReceiverConfig {
         name: name.into(),
         url: url.into(),
-        secrets: vec![SECRET.into()],
+        secrets: vec![SIGNING_SECRET.into()],
         prefixes: Vec::new(),
         types: Vec::new(),
     };
@@ -74,14 +74,14 @@ async fn outbox_with_history(fixture: &OutboxFixture, facts: &[LogEntry]) -> Arc
 }
 
 /// A history in which Ann holds A1 and A2, swaps them and extends the hold.
-fn three_messages() -> Vec<LogEntry> {
+fn history_with_three_webhooks() -> Vec<LogEntry> {
     to_history(
         events_until_ann_holds().into_iter().chain([hold_swapped(&["A2", "A3"]), hold_extended(at(150))]),
     )
 }
 
 async fn lease_only_queue(outbox: &dyn Outbox) -> DeliveryQueue {
-    let mut queues = outbox.take("shop", 9, LEASE).await.unwrap();
+    let mut queues = outbox.take("shop", 9, LEASE_DURATION).await.unwrap();
     assert_eq!(queues.len(), 1);
     queues.pop().unwrap()
 }
@@ -98,7 +98,7 @@ fn id_without_suffix(id: &str) -> &str {
     id.rsplit_once('-').unwrap().0
 }
 
-fn failure(fault: &str, refused: bool) -> DeliveryFailure {
+fn delivery_failure(fault: &str, refused: bool) -> DeliveryFailure {
     DeliveryFailure { fault: fault.to_owned(), refused }
 }
 
@@ -106,7 +106,7 @@ fn failure(fault: &str, refused: bool) -> DeliveryFailure {
 async fn every_hold_and_booking_event_produces_a_webhook_in_order() {
     let (history, _) = every_event();
     let mut by_outbox = Vec::new();
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let outbox = outbox_with_history(&fixture, &history).await;
         let queue = lease_only_queue(&*outbox).await;
         let messages = outbox.next(&queue, 1_000).await.unwrap();
@@ -179,7 +179,7 @@ async fn receiver_gets_no_events_from_before_its_registration() {
         }
         other => other,
     };
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let events = events_until_ann_holds().into_iter().map(long_ago).chain([hold_swapped(&["A2"])]);
         let outbox = outbox_with_history(&fixture, &to_history(events)).await;
         let waiting = pending_ids(&*outbox).await;
@@ -191,7 +191,7 @@ async fn receiver_gets_no_events_from_before_its_registration() {
 #[tokio::test]
 async fn webhook_ids_differ_between_logs_at_the_same_offset() {
     let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
-    let first = pending_ids(&*outbox_with_history(&fixture, &three_messages()).await).await;
+    let first = pending_ids(&*outbox_with_history(&fixture, &history_with_three_webhooks()).await).await;
     let later = |event: Event| match event {
         Event::SeatsHeld(mut held) => {
             held.hold = hold_id(77);
@@ -210,15 +210,15 @@ async fn webhook_ids_differ_between_logs_at_the_same_offset() {
 
 #[tokio::test]
 async fn delivery_queue_is_leased_to_one_dispatcher_at_a_time() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let queue = lease_only_queue(&*outbox).await;
-        assert_eq!(outbox.take("shop", 9, LEASE).await.unwrap(), []);
-        assert_eq!(outbox.take("somebody", 9, LEASE).await.unwrap(), []);
+        assert_eq!(outbox.take("shop", 9, LEASE_DURATION).await.unwrap(), []);
+        assert_eq!(outbox.take("somebody", 9, LEASE_DURATION).await.unwrap(), []);
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
         outbox.give_back(&queue).await.unwrap();
         // The released lease is no longer valid.
-        assert_eq!(outbox.delivered(&queue, &message, LEASE).await, Err(OutboxError::Lost));
+        assert_eq!(outbox.delivered(&queue, &message, LEASE_DURATION).await, Err(OutboxError::Lost));
         assert_eq!(outbox.give_back(&queue).await, Err(OutboxError::Lost));
         let next = lease_only_queue(&*outbox).await;
         assert_eq!(outbox.next(&next, 1).await.unwrap(), [message]);
@@ -228,8 +228,8 @@ async fn delivery_queue_is_leased_to_one_dispatcher_at_a_time() {
 
 #[tokio::test]
 async fn expired_lease_passes_the_queue_to_another_dispatcher() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let expired_lease = outbox.take("shop", 1, Duration::ZERO).await.unwrap().pop().unwrap();
         let other = match &fixture {
             OutboxFixture::File(_) => Arc::clone(&outbox),
@@ -237,26 +237,29 @@ async fn expired_lease_passes_the_queue_to_another_dispatcher() {
         };
         let queue = lease_only_queue(&*other).await;
         let message = other.next(&queue, 1).await.unwrap().pop().unwrap();
-        assert_eq!(outbox.delivered(&expired_lease, &message, LEASE).await, Err(OutboxError::Lost));
+        assert_eq!(outbox.delivered(&expired_lease, &message, LEASE_DURATION).await, Err(OutboxError::Lost));
         assert_eq!(
-            outbox.failed(&expired_lease, &message, &failure("x", false), LEASE).await,
+            outbox.failed(&expired_lease, &message, &delivery_failure("x", false), LEASE_DURATION).await,
             Err(OutboxError::Lost)
         );
-        other.delivered(&queue, &message, LEASE).await.unwrap();
-        assert_eq!(other.take("shop", 9, LEASE).await.unwrap(), [], "the lease goes on");
+        other.delivered(&queue, &message, LEASE_DURATION).await.unwrap();
+        assert_eq!(other.take("shop", 9, LEASE_DURATION).await.unwrap(), [], "the lease goes on");
         fixture.remove().await;
     }
 }
 
 #[tokio::test]
 async fn failed_message_stays_first_in_its_queue_during_the_retry_delay() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let all = pending_ids(&*outbox).await;
         let queue = lease_only_queue(&*outbox).await;
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
-        outbox.failed(&queue, &message, &failure("answered 500", false), LEASE).await.unwrap();
-        assert_eq!(outbox.take("shop", 9, LEASE).await.unwrap(), []);
+        outbox
+            .failed(&queue, &message, &delivery_failure("answered 500", false), LEASE_DURATION)
+            .await
+            .unwrap();
+        assert_eq!(outbox.take("shop", 9, LEASE_DURATION).await.unwrap(), []);
 
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         let next = state.next.unwrap();
@@ -268,11 +271,14 @@ async fn failed_message_stays_first_in_its_queue_during_the_retry_delay() {
 
 #[tokio::test]
 async fn failed_message_is_due_again_after_the_retry_delay() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let queue = lease_only_queue(&*outbox).await;
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
-        outbox.failed(&queue, &message, &failure("no", true), Duration::from_millis(20)).await.unwrap();
+        outbox
+            .failed(&queue, &message, &delivery_failure("no", true), Duration::from_millis(20))
+            .await
+            .unwrap();
         WAIT.until("its time", async || !outbox.take("shop", 9, Duration::ZERO).await.unwrap().is_empty())
             .await;
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
@@ -283,12 +289,12 @@ async fn failed_message_is_due_again_after_the_retry_delay() {
 
 #[tokio::test]
 async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let all = pending_ids(&*outbox).await;
         let queue = lease_only_queue(&*outbox).await;
         let message = outbox.next(&queue, 1).await.unwrap().pop().unwrap();
-        outbox.bury(&queue, &message, &failure("answered 400", true), LEASE).await.unwrap();
+        outbox.bury(&queue, &message, &delivery_failure("answered 400", true), LEASE_DURATION).await.unwrap();
         outbox.give_back(&queue).await.unwrap();
         assert_eq!(pending_ids(&*outbox).await, all[1..]);
 
@@ -309,13 +315,13 @@ async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven()
 
 #[tokio::test]
 async fn pending_messages_and_dead_letters_survive_a_restart() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let all = pending_ids(&*outbox).await;
         let queue = lease_only_queue(&*outbox).await;
         let messages = outbox.next(&queue, 2).await.unwrap();
-        outbox.delivered(&queue, &messages[0], LEASE).await.unwrap();
-        outbox.bury(&queue, &messages[1], &failure("no", true), LEASE).await.unwrap();
+        outbox.delivered(&queue, &messages[0], LEASE_DURATION).await.unwrap();
+        outbox.bury(&queue, &messages[1], &delivery_failure("no", true), LEASE_DURATION).await.unwrap();
         outbox.give_back(&queue).await.unwrap();
         drop(outbox);
 
@@ -323,7 +329,7 @@ async fn pending_messages_and_dead_letters_survive_a_restart() {
         assert_eq!(pending_ids(&*outbox).await, all[2..]);
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         assert_eq!((state.dead_count, state.dead[0].id.clone()), (1, all[1].clone()));
-        let written = batches(&records(&three_messages()), &[1_000]).pop().unwrap();
+        let written = split_into_batches(&records(&history_with_three_webhooks()), &[1_000]).pop().unwrap();
         assert_eq!(outbox.checkpoint(PARTITION).await.unwrap().position, written.to.position);
         fixture.remove().await;
     }
@@ -331,10 +337,10 @@ async fn pending_messages_and_dead_letters_survive_a_restart() {
 
 #[tokio::test]
 async fn batch_with_a_stale_checkpoint_is_refused_and_adds_no_messages() {
-    for fixture in OutboxFixture::all().await {
-        let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    for fixture in OutboxFixture::all_backends().await {
+        let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
         let all = pending_ids(&*outbox).await;
-        let first = batches(&records(&three_messages()), &[1_000]).pop().unwrap();
+        let first = split_into_batches(&records(&history_with_three_webhooks()), &[1_000]).pop().unwrap();
         assert_eq!(outbox.apply(&first).await, Err(StoreError::Refused));
         assert_eq!(pending_ids(&*outbox).await, all);
         fixture.remove().await;
@@ -346,24 +352,24 @@ async fn rebuilding_views_does_not_resend_webhooks() {
     let database = PostgresDatabase::new().await;
     let pool = database.pool.clone();
     let fixture = OutboxFixture::Database(database);
-    let outbox = outbox_with_history(&fixture, &three_messages()).await;
+    let outbox = outbox_with_history(&fixture, &history_with_three_webhooks()).await;
     let queue = lease_only_queue(&*outbox).await;
     for message in outbox.next(&queue, 2).await.unwrap() {
-        outbox.delivered(&queue, &message, LEASE).await.unwrap();
+        outbox.delivered(&queue, &message, LEASE_DURATION).await.unwrap();
     }
     outbox.give_back(&queue).await.unwrap();
     let left = pending_ids(&*outbox).await;
     assert_eq!(left.len(), 1);
 
     sqlx::query("DELETE FROM places").execute(&pool).await.unwrap();
-    apply_history(&*outbox, &three_messages(), 2).await;
+    apply_history(&*outbox, &history_with_three_webhooks(), 2).await;
     assert_eq!(pending_ids(&*outbox).await, left);
     fixture.remove().await;
 }
 
 #[tokio::test]
 async fn two_restarting_projectors_write_each_message_once() {
-    for fixture in OutboxFixture::all().await {
+    for fixture in OutboxFixture::all_backends().await {
         let disk = TempLog::new();
         disk.append(&records(&every_event().0)).await;
         let log: Arc<dyn Log> = Arc::new(disk);

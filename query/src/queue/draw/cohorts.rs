@@ -35,7 +35,7 @@ pub(super) struct InclusionProof {
 pub(super) struct Cohort {
     tickets: Arc<[Ticket]>,
     tree: MerkleTree,
-    drawn: Option<DrawnOrder>,
+    drawn_order: Option<DrawnOrder>,
 }
 
 #[derive(Debug)]
@@ -50,11 +50,11 @@ struct DrawnOrder {
 impl Cohort {
     fn new((tickets, order): &DrawLists) -> Self {
         let drawn = order.as_ref().map(|order| DrawnOrder::new(tickets, order));
-        Self { tree: MerkleTree::new(tickets), tickets: Arc::clone(tickets), drawn }
+        Self { tree: MerkleTree::new(tickets), tickets: Arc::clone(tickets), drawn_order: drawn }
     }
 
     fn roots(&self) -> DrawRoots {
-        (self.tree.root(), self.drawn.as_ref().map(|drawn| drawn.tree.root()))
+        (self.tree.root(), self.drawn_order.as_ref().map(|drawn| drawn.tree.root()))
     }
 
     pub(super) fn len(&self) -> usize {
@@ -72,12 +72,15 @@ impl Cohort {
 
     /// Returns a ticket's inclusion proofs for the cohort and, after the draw, for the drawn order. `None` if
     /// it is not in the cohort.
-    pub(super) fn prove(&self, ticket: &Ticket) -> Option<(InclusionProof, Option<InclusionProof>)> {
+    pub(super) fn inclusion_proofs(
+        &self,
+        ticket: &Ticket,
+    ) -> Option<(InclusionProof, Option<InclusionProof>)> {
         let index = self.tickets.binary_search(ticket).ok()?;
-        let path = self.tree.path(index, |at| self.tickets[at]);
-        let drawn = self.drawn.as_ref().map(|drawn| {
+        let path = self.tree.audit_path(index, |at| self.tickets[at]);
+        let drawn = self.drawn_order.as_ref().map(|drawn| {
             let position = drawn.positions[index] as usize;
-            let path = drawn.tree.path(position, |at| self.tickets[drawn.order[at] as usize]);
+            let path = drawn.tree.audit_path(position, |at| self.tickets[drawn.order[at] as usize]);
             InclusionProof { index: position, path }
         });
         Some((InclusionProof { index, path }, drawn))
@@ -213,7 +216,7 @@ mod tests {
             })
         });
         for (cohort, position) in futures::future::join_all(requests).await.into_iter().zip(0..) {
-            let (in_cohort, drawn) = cohort.unwrap().prove(&order[position]).unwrap();
+            let (in_cohort, drawn) = cohort.unwrap().inclusion_proofs(&order[position]).unwrap();
             assert_eq!((lists.0[in_cohort.index], drawn.unwrap().index), (order[position], position));
         }
         assert_eq!(reads.load(Ordering::Relaxed), 1);
@@ -254,7 +257,7 @@ mod tests {
         let cohorts = CohortCache::default();
         let cohort = |tickets: usize| {
             let tree = MerkleTree::new(&[]);
-            Arc::new(Cohort { tickets: vec![Ticket::default(); tickets].into(), tree, drawn: None })
+            Arc::new(Cohort { tickets: vec![Ticket::default(); tickets].into(), tree, drawn_order: None })
         };
         let roots = (Hash::default(), None);
         let keep = |name, tickets| {

@@ -10,7 +10,7 @@ pub(super) const LEAVES_PER_BLOCK: usize = 8;
 /// The Merkle tree of RFC 6962, section 2.1, over a sequence of tickets.
 #[derive(Debug)]
 pub(super) struct MerkleTree {
-    leaves: usize,
+    leaf_count: usize,
     /// The stored levels, from the blocks' roots up to the tree's root.
     levels: Vec<Vec<Hash>>,
 }
@@ -24,7 +24,7 @@ impl MerkleTree {
             levels.push(std::mem::replace(&mut level, above));
         }
         levels.push(level);
-        Self { leaves: tickets.len(), levels }
+        Self { leaf_count: tickets.len(), levels }
     }
 
     pub(super) fn root(&self) -> Hash {
@@ -34,9 +34,9 @@ impl MerkleTree {
 
     /// Returns the audit path of RFC 6962, section 2.1.1, for the leaf at `index`: sibling hashes from the
     /// leaf up. `leaf` returns the ticket at an index.
-    pub(super) fn path(&self, index: usize, leaf: impl Fn(usize) -> Ticket) -> Vec<Hash> {
+    pub(super) fn audit_path(&self, index: usize, leaf: impl Fn(usize) -> Ticket) -> Vec<Hash> {
         let first = index / LEAVES_PER_BLOCK * LEAVES_PER_BLOCK;
-        let block = first..self.leaves.min(first + LEAVES_PER_BLOCK);
+        let block = first..self.leaf_count.min(first + LEAVES_PER_BLOCK);
         let mut level: Vec<Hash> = block.map(|at| leaf_hash(&leaf(at))).collect();
         let (mut at, mut path) = (index - first, Vec::with_capacity(32));
         while level.len() > 1 {
@@ -90,7 +90,7 @@ mod tests {
             let tree = MerkleTree::new(&tickets);
             assert_eq!(tree.root(), merkle_root(&tickets), "{count} tickets");
             for index in (0..tickets.len()).step_by(if count < 70 { 1 } else { 37 }) {
-                let path = tree.path(index, |at| tickets[at]);
+                let path = tree.audit_path(index, |at| tickets[at]);
                 assert_eq!(Some(path), inclusion_proof(&tickets, index), "{index} of {count}");
             }
         }

@@ -11,7 +11,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
 use super::{Column, PageResult, StaffList};
-use crate::staff::spreadsheet::{cell, time_cell};
+use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
 /// Booking filters.
@@ -146,25 +146,25 @@ impl BookingList {
 impl StaffList for BookingList {
     type Id = BookingId;
     type Row = ListedBooking;
-    const NAME: &'static str = "bookings";
+    const FILE_STEM: &'static str = "bookings";
     const COLUMNS: &'static [Column<ListedBooking>] = &[
-        ("reference", |row, _| cell(&row.reference)),
+        ("reference", |row, _| format_cell(&row.reference)),
         ("seats", |row, _| row.seated.seat_labels()),
-        ("showing", |row, _| cell(&row.seated.showing)),
+        ("showing", |row, _| format_cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
-        ("state", |row, _| cell(&row.state)),
-        ("payment_reference", |row, _| cell(&row.payment_reference)),
-        ("booking", |row, _| cell(&row.booking)),
+        ("state", |row, _| format_cell(&row.state)),
+        ("payment_reference", |row, _| format_cell(&row.payment_reference)),
+        ("booking", |row, _| format_cell(&row.booking)),
         ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
-        ("booked_at", |row, _| time_cell(row.booked_at)),
-        ("check_ins", |row, _| cell(&row.check_ins.len())),
-        ("checked_in_at", |row, _| time_cell(row.first_check_in().map(|first| first.at))),
-        ("door", |row, _| cell(&row.first_check_in().map(|first| &first.door))),
+        ("booked_at", |row, _| format_time_cell(row.booked_at)),
+        ("check_ins", |row, _| format_cell(&row.check_ins.len())),
+        ("checked_in_at", |row, _| format_time_cell(row.first_check_in().map(|first| first.at))),
+        ("door", |row, _| format_cell(&row.first_check_in().map(|first| &first.door))),
         ("ticket_types", |row, _| row.seated.ticket_types()),
     ];
 
-    async fn read(
+    async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
@@ -190,7 +190,7 @@ impl StaffList for BookingList {
             .await
     }
 
-    fn id(row: &ListedBooking) -> BookingId {
+    fn row_id(row: &ListedBooking) -> BookingId {
         row.booking
     }
 }

@@ -10,7 +10,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
 use super::{Column, PageResult, StaffList};
-use crate::staff::spreadsheet::{cell, time_cell};
+use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
 /// Hold filters.
@@ -72,22 +72,22 @@ impl HoldList {
 impl StaffList for HoldList {
     type Id = HoldId;
     type Row = ListedHold;
-    const NAME: &'static str = "holds";
+    const FILE_STEM: &'static str = "holds";
     const COLUMNS: &'static [Column<ListedHold>] = &[
         ("seats", |row, _| row.seated.seat_labels()),
-        ("showing", |row, _| cell(&row.seated.showing)),
+        ("showing", |row, _| format_cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
-        ("state", |row, _| cell(&row.state)),
+        ("state", |row, _| format_cell(&row.state)),
         ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
-        ("expires_at", |row, _| time_cell(Some(row.expires_at))),
-        ("ticket", |row, _| cell(&row.ticket)),
-        ("hold", |row, _| cell(&row.hold)),
-        ("booking", |row, _| cell(&row.booking)),
+        ("expires_at", |row, _| format_time_cell(Some(row.expires_at))),
+        ("ticket", |row, _| format_cell(&row.ticket)),
+        ("hold", |row, _| format_cell(&row.hold)),
+        ("booking", |row, _| format_cell(&row.booking)),
         ("ticket_types", |row, _| row.seated.ticket_types()),
     ];
 
-    async fn read(
+    async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
@@ -113,7 +113,7 @@ impl StaffList for HoldList {
             .await
     }
 
-    fn id(row: &ListedHold) -> HoldId {
+    fn row_id(row: &ListedHold) -> HoldId {
         row.hold
     }
 }

@@ -9,7 +9,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
 use super::{Column, PageResult, StaffList};
-use crate::staff::spreadsheet::{cell, time_cell};
+use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
 /// Refund filters.
@@ -72,7 +72,7 @@ pub(crate) struct ListedRefund {
 impl ListedRefund {
     fn new(view: RefundView, seated: PricedSeats) -> Self {
         let (state, booking) = (view.state(), view.refund.booking);
-        let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), cell);
+        let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), format_cell);
         let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, .. } = view;
         Self { refund, state, reason, booking, reference, ticket, payment_reference, seated, due_at, paid_at }
     }
@@ -81,23 +81,23 @@ impl ListedRefund {
 impl StaffList for RefundList {
     type Id = RefundId;
     type Row = ListedRefund;
-    const NAME: &'static str = "refunds";
+    const FILE_STEM: &'static str = "refunds";
     const COLUMNS: &'static [Column<ListedRefund>] = &[
-        ("payment_reference", |row, _| cell(&row.payment_reference)),
+        ("payment_reference", |row, _| format_cell(&row.payment_reference)),
         ("amount", |row, decimal| row.seated.amount_cell(decimal)),
         ("currency", |row, _| row.seated.currency()),
-        ("state", |row, _| cell(&row.state)),
-        ("reason", |row, _| cell(&row.reason)),
-        ("reference", |row, _| cell(&row.reference)),
+        ("state", |row, _| format_cell(&row.state)),
+        ("reason", |row, _| format_cell(&row.reason)),
+        ("reference", |row, _| format_cell(&row.reference)),
         ("seats", |row, _| row.seated.seat_labels()),
-        ("showing", |row, _| cell(&row.seated.showing)),
+        ("showing", |row, _| format_cell(&row.seated.showing)),
         ("title", |row, _| row.seated.title.clone()),
-        ("due_at", |row, _| time_cell(row.due_at)),
-        ("paid_at", |row, _| time_cell(row.paid_at)),
-        ("refund", |row, _| cell(&row.refund)),
+        ("due_at", |row, _| format_time_cell(row.due_at)),
+        ("paid_at", |row, _| format_time_cell(row.paid_at)),
+        ("refund", |row, _| format_cell(&row.refund)),
     ];
 
-    async fn read(
+    async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
@@ -119,7 +119,7 @@ impl StaffList for RefundList {
             .await
     }
 
-    fn id(row: &ListedRefund) -> RefundId {
+    fn row_id(row: &ListedRefund) -> RefundId {
         row.refund
     }
 }

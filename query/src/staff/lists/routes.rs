@@ -70,7 +70,7 @@ macro_rules! endpoint {
             request: ListRequest<$List>,
             headers: HeaderMap,
         ) -> Result<Response, Problem> {
-            state.keys.caller(&headers)?.$permission(&opening)?;
+            state.api_keys.caller(&headers)?.$permission(&opening)?;
             let document = |Page { rows, total }, next, as_of| $Document { $name: rows, next, total, as_of };
             request.respond(state, opening, document).await
         }

@@ -71,7 +71,7 @@ impl QueryState {
             let showing_info = showings.get(showing);
             let (places, amount) = match former.or(showing_info.map(|showing_info| &showing_info.plan)) {
                 Some(plan) => {
-                    let hall = self.names.hall(opening, plan).await?;
+                    let hall = self.seat_names.hall(opening, plan).await?;
                     (fares.priced(hall.labels(seats)), hall.total(seats, fares))
                 }
                 None => (Vec::new(), None),

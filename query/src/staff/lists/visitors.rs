@@ -9,7 +9,7 @@ use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
 use super::{Column, PageResult, StaffList};
-use crate::staff::spreadsheet::cell;
+use crate::staff::spreadsheet::format_cell;
 use crate::state::QueryState;
 use crate::views::after::RequiredViews;
 
@@ -45,16 +45,16 @@ const MAX_CONCURRENT_TICKET_READS: usize = 256;
 impl StaffList for VisitorList {
     type Id = Ticket;
     type Row = ListedVisitor;
-    const NAME: &'static str = "visitors";
-    const VIEWS: RequiredViews = RequiredViews::Queue;
+    const FILE_STEM: &'static str = "visitors";
+    const REQUIRED_VIEWS: RequiredViews = RequiredViews::Queue;
     const COLUMNS: &'static [Column<ListedVisitor>] = &[
-        ("number", |row, _| cell(&row.number)),
-        ("state", |row, _| cell(&row.state)),
-        ("reached", |row, _| cell(&row.reached)),
-        ("ticket", |row, _| cell(&row.ticket)),
+        ("number", |row, _| format_cell(&row.number)),
+        ("state", |row, _| format_cell(&row.state)),
+        ("reached", |row, _| format_cell(&row.reached)),
+        ("ticket", |row, _| format_cell(&row.ticket)),
     ];
 
-    async fn read(
+    async fn read_page(
         &self,
         state: &QueryState,
         opening: &OpeningId,
@@ -74,7 +74,7 @@ impl StaffList for VisitorList {
         Ok(found.map(|page| Page { rows, total: page.total }))
     }
 
-    fn id(row: &ListedVisitor) -> Ticket {
+    fn row_id(row: &ListedVisitor) -> Ticket {
         row.ticket
     }
 }

@@ -18,7 +18,7 @@ const MAX_ROWS: usize = 200_000;
 const NUMERIC_COLUMNS: [&str; 2] = ["amount", "check_ins"];
 /// Excel's limit on the length of a cell's text.
 const MAX_CELL_CHARS: usize = 32_767;
-const MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+const XLSX_MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 pub(super) async fn xlsx_response<L: StaffList>(
     list: L,
@@ -37,17 +37,17 @@ pub(super) async fn xlsx_response<L: StaffList>(
         rows.extend(page.rows.iter().map(cells));
         let behind @ Some(_) = next_cursor::<L>(&page, EXPORT_PAGE_SIZE) else { break };
         page = list
-            .read(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE })
+            .read_page(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE })
             .await
             .map_err(view_unavailable)?
             .value;
     }
     let columns: Vec<&str> = L::COLUMNS.iter().map(|(name, _)| *name).collect();
-    let written = tokio::task::spawn_blocking(move || write_workbook(L::NAME, &columns, rows)).await;
+    let written = tokio::task::spawn_blocking(move || write_workbook(L::FILE_STEM, &columns, rows)).await;
     let bytes = written.map_err(Problem::internal)?.map_err(Problem::internal)?;
-    let disposition = format!("attachment; filename=\"{}.xlsx\"", L::NAME);
+    let disposition = format!("attachment; filename=\"{}.xlsx\"", L::FILE_STEM);
     let headers = [
-        (header::CONTENT_TYPE, MEDIA_TYPE),
+        (header::CONTENT_TYPE, XLSX_MEDIA_TYPE),
         (header::CONTENT_DISPOSITION, &disposition),
         (header::CACHE_CONTROL, "no-store"),
     ];

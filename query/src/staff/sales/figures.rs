@@ -49,7 +49,7 @@ fn add_money(sums: &mut Vec<Money>, amounts: &[Money]) {
 }
 
 impl Figures {
-    pub(super) fn plus(mut self, other: &Self) -> Self {
+    pub(super) fn add_figures(mut self, other: &Self) -> Self {
         self.free += other.free;
         self.kept += other.kept;
         self.held += other.held;
@@ -144,7 +144,7 @@ pub(super) struct DoorFigures {
 }
 
 impl DoorFigures {
-    pub(super) fn plus(mut self, guests: &GuestCounts) -> Self {
+    pub(super) fn add_guest_counts(mut self, guests: &GuestCounts) -> Self {
         self.bookings += guests.bookings;
         self.checked_in += guests.checked_in;
         self.guests_in += guests.seats_in;

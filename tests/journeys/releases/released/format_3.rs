@@ -11,12 +11,12 @@ use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
 use super::is_json_subset;
-use super::staff::{call, command, text};
+use super::staff::{call_api, json_string, send_opening_command};
 
-pub(super) const OPENING: &str = "fares";
+pub(super) const OPENING_ID: &str = "fares";
 /// The file with this opening's extract.
-pub(super) const EXTRACT: &str = "extract.usher";
-const SCRIPT_ADDRESS: &str = "203.0.113.7";
+pub(super) const EXTRACT_FILE: &str = "extract.usher";
+const BLOCKED_BOT_ADDRESS: &str = "203.0.113.7";
 
 /// The codes, receipt and responses that the released build issued.
 #[derive(Serialize, Deserialize)]
@@ -30,7 +30,7 @@ pub(super) struct RecordedFormat3 {
     responses: Vec<(String, Value)>,
 }
 
-fn won(amount: u32) -> Value {
+fn money_in_krw(amount: u32) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
@@ -38,14 +38,14 @@ fn won(amount: u32) -> Value {
 fn hall(seats: u32) -> (Value, Value) {
     let details = json!({
         "kinds": {"S0": "house"},
-        "category_prices": {"All": won(12_000)},
-        "ticket_types": [{"name": "Adult"}, {"name": "Youth", "category_prices": {"All": won(9_000)}}],
+        "category_prices": {"All": money_in_krw(12_000)},
+        "ticket_types": [{"name": "Adult"}, {"name": "Youth", "category_prices": {"All": money_in_krw(9_000)}}],
     });
     (super::staff::hall(seats), details)
 }
 
-async fn as_operator(doors: &ApiClient, route: &str, body: Value) -> Value {
-    command(doors, route, OPERATOR_KEY, Some(body).filter(|body| !body.is_null())).await
+async fn send_as_operator(doors: &ApiClient, route: &str, body: Value) -> Value {
+    send_opening_command(doors, route, OPERATOR_KEY, Some(body).filter(|body| !body.is_null())).await
 }
 
 async fn schedule(doors: &ApiClient) {
@@ -63,27 +63,33 @@ async fn schedule(doors: &ApiClient) {
             "showing": "evening", "title": "Evening", "plan": "hall",
             "starts_at": "2100-02-01T20:00:00Z", "ends_at": "2100-02-01T22:00:00Z",
             "venue": "Gangnam", "region": "Seoul", "external_id": "show-1",
-            "prices": {"category_prices": {"All": won(13_000)}},
+            "prices": {"category_prices": {"All": money_in_krw(13_000)}},
         }],
     });
-    as_operator(doors, "PUT ", opening).await;
+    send_as_operator(doors, "PUT ", opening).await;
 }
 
 /// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment then causes a
 /// refund.
-async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, second]: [&str; 2]) -> Uuid {
+async fn book_two_seats(
+    doors: &ApiClient,
+    merchant: &str,
+    visitor: &Visitor,
+    [first, second]: [&str; 2],
+) -> Uuid {
     let (hold, payment, booking) = (Uuid::new_v4(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
     visitor.hold(doors, hold, &[first]).await;
     let swap = json!({"seats": [first, second], "ticket_types": {second: "Youth"}});
-    command(doors, &format!("PATCH /holds/{hold}"), &visitor.secret, Some(swap)).await;
+    send_opening_command(doors, &format!("PATCH /holds/{hold}"), &visitor.secret, Some(swap)).await;
     let pay_by = (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(1)).to_string();
-    as_operator(doors, &format!("PUT /holds/{hold}/payments/{payment}"), json!({"pay_by": pay_by})).await;
-    as_operator(doors, &format!("DELETE /holds/{hold}/payments/{payment}"), Value::Null).await;
-    let amounts = json!({first: won(10_000), second: won(8_000)});
+    send_as_operator(doors, &format!("PUT /holds/{hold}/payments/{payment}"), json!({"pay_by": pay_by}))
+        .await;
+    send_as_operator(doors, &format!("DELETE /holds/{hold}/payments/{payment}"), Value::Null).await;
+    let amounts = json!({first: money_in_krw(10_000), second: money_in_krw(8_000)});
     let paid = |reference: &str| json!({"hold": hold, "payment_reference": reference, "paid": amounts});
-    command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid("first"))).await;
+    send_opening_command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid("first"))).await;
     let again = format!("/bookings/{}", Uuid::new_v4());
     let again = doors.command(Method::PUT, &again, merchant, Some(paid("second"))).await;
     assert_eq!(again.body["type"], "urn:usher:problem:refund-due", "{again:?}");
@@ -95,26 +101,28 @@ async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, seco
 pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     schedule(doors).await;
     let key = json!({"name": "merchant-2", "role": "merchant"});
-    let merchant = text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(key)).await["key"]);
-    let script = doors.behind_proxy(SCRIPT_ADDRESS);
+    let merchant = json_string(&call_api(doors, "POST /v1/keys", OPERATOR_KEY, Some(key)).await["key"]);
+    let script = doors.behind_proxy(BLOCKED_BOT_ADDRESS);
     let (ann, bob, waitlisted, scripted) = (Visitor::new(), Visitor::new(), Visitor::new(), Visitor::new());
-    let booking = sell(doors, &merchant, &ann, ["S1", "S3"]).await;
-    as_operator(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
-    let cancelled = sell(doors, &merchant, &bob, ["S3", "S4"]).await;
+    let booking = book_two_seats(doors, &merchant, &ann, ["S1", "S3"]).await;
+    send_as_operator(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
+    let cancelled = book_two_seats(doors, &merchant, &bob, ["S3", "S4"]).await;
 
     // The hall is sold out, so these visitors stay in the queue.
     waitlisted.join(doors).await;
     let waitlist = format!("PUT /tickets/{}/waitlist", waitlisted.ticket);
-    command(doors, &waitlist, &waitlisted.secret, None).await;
+    send_opening_command(doors, &waitlist, &waitlisted.secret, None).await;
     for visitor in [&scripted, &Visitor::new()] {
         visitor.join(&script).await;
     }
-    let source = text(&as_operator(doors, "POST /source-reports", json!({})).await["sources"][0]["source"]);
+    let source = json_string(
+        &send_as_operator(doors, "POST /source-reports", json!({})).await["sources"][0]["source"],
+    );
 
-    let ask = async |route: String| command(doors, &route, &ann.secret, Some(json!({}))).await;
-    let replaced_code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
-    as_operator(doors, &format!("DELETE /bookings/{booking}/code"), Value::Null).await;
-    let code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    let ask = async |route: String| send_opening_command(doors, &route, &ann.secret, Some(json!({}))).await;
+    let replaced_code = json_string(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    send_as_operator(doors, &format!("DELETE /bookings/{booking}/code"), Value::Null).await;
+    let code = json_string(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
     let (undone, (seating, details)) = (Uuid::new_v4(), hall(6));
     for (route, body) in [
         (format!("DELETE /sources/{source}/tickets?block=true&reason=script"), Value::Null),
@@ -124,7 +132,7 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
         (format!("DELETE /bookings/{cancelled}/seats/S4"), Value::Null),
         ("PATCH /showings/evening/seats".to_owned(), json!({"free": ["S0"]})),
     ] {
-        as_operator(doors, &route, body).await;
+        send_as_operator(doors, &route, body).await;
     }
     // The house seat goes to the waitlist.
     assert_eq!(waitlisted.enter(doors).await.status, 201);
@@ -136,12 +144,12 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
         ("PATCH /policy", json!({"max_per_source": 5})),
         ("PUT /plans/larger", json!({"seating": seating, "details": details})),
         ("PATCH /showings/evening", json!({"plan": "larger"})),
-        ("PATCH /showings/evening", json!({"prices": {"category_prices": {"All": won(14_000)}}})),
+        ("PATCH /showings/evening", json!({"prices": {"category_prices": {"All": money_in_krw(14_000)}}})),
         ("PUT /showings/late", late),
     ] {
-        as_of = text(&as_operator(doors, route, body).await["as_of"]);
+        as_of = json_string(&send_as_operator(doors, route, body).await["as_of"]);
     }
-    let receipt = text(&ask(format!("POST /tickets/{}/receipt", ann.ticket)).await["receipt"]);
+    let receipt = json_string(&ask(format!("POST /tickets/{}/receipt", ann.ticket)).await["receipt"]);
 
     doors.caught_up(&as_of).await;
     let mut responses = Vec::new();
@@ -155,7 +163,7 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
 
 impl RecordedFormat3 {
     /// Asserts that everything behaves as it did under the released build.
-    pub(super) async fn check(&self, doors: &ApiClient) {
+    pub(super) async fn assert_still_valid(&self, doors: &ApiClient) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
@@ -171,7 +179,7 @@ impl RecordedFormat3 {
             let response = doors.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await;
             assert_eq!(response.body["type"], problem, "{seat}: {response:?}");
         }
-        let refused = Visitor::new().join(&doors.behind_proxy(SCRIPT_ADDRESS)).await;
+        let refused = Visitor::new().join(&doors.behind_proxy(BLOCKED_BOT_ADDRESS)).await;
         assert_eq!(refused.body["type"], "urn:usher:problem:source-blocked", "{refused:?}");
     }
 

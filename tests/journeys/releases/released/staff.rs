@@ -11,13 +11,13 @@ use uuid::Uuid;
 
 use super::is_json_subset;
 
-pub(super) const OPENING: &str = "staff";
+pub(super) const OPENING_ID: &str = "staff";
 /// An operator key that is revoked although it stays in the settings.
 const RETIRED_KEY: &str = "retired-key-retired-key-retired-key";
-const RETIRED_SHA256: &str = "c60ce955f66808ca48629673de73de986b325f77b3ae33416838e95045ad4e85";
+const RETIRED_KEY_SHA256: &str = "c60ce955f66808ca48629673de73de986b325f77b3ae33416838e95045ad4e85";
 
 pub(super) fn retired_key_setting() -> (String, String) {
-    let keys = format!(r#"[{{name = "retired", kind = "operator", sha256 = "{RETIRED_SHA256}"}}]"#);
+    let keys = format!(r#"[{{name = "retired", kind = "operator", sha256 = "{RETIRED_KEY_SHA256}"}}]"#);
     ("USHER_AUTH__KEYS".to_owned(), keys)
 }
 
@@ -36,7 +36,7 @@ pub(super) struct RecordedStaff {
 }
 
 /// Sends a `route` like `GET /v1/keys` to the instance that takes commands, and expects success.
-pub(super) async fn call(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
+pub(super) async fn call_api(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
     let (method, path) = route.split_once(' ').unwrap();
     let request = doors.client.request(method.parse().unwrap(), format!("{}{path}", doors.commands[0]));
     let mut request = request.bearer_auth(key).header("Idempotency-Key", Uuid::new_v4().to_string());
@@ -49,11 +49,16 @@ pub(super) async fn call(doors: &ApiClient, route: &str, key: &str, body: Option
 }
 
 /// Like `call`, but the path is relative to the opening.
-pub(super) async fn command(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
-    call(doors, &route.replace(' ', &format!(" /v1/openings/{}", doors.opening)), key, body).await
+pub(super) async fn send_opening_command(
+    doors: &ApiClient,
+    route: &str,
+    key: &str,
+    body: Option<Value>,
+) -> Value {
+    call_api(doors, &route.replace(' ', &format!(" /v1/openings/{}", doors.opening)), key, body).await
 }
 
-pub(super) fn text(value: &Value) -> String {
+pub(super) fn json_string(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
@@ -65,26 +70,28 @@ pub(super) fn hall(seats: u32) -> Value {
 
 struct Sale {
     booking: Uuid,
-    code: String,
+    door_code: String,
     receipt: String,
 }
 
 /// Sells a seat to a visitor whose first payment fails.
-async fn sell(doors: &ApiClient, merchant: &str, seat: &str) -> Sale {
+async fn sell_seat(doors: &ApiClient, merchant: &str, seat: &str) -> Sale {
     let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
     visitor.hold(doors, hold, &[seat]).await;
     let payment = Uuid::new_v4();
     for method in ["PUT", "DELETE"] {
-        command(doors, &format!("{method} /holds/{hold}/payments/{payment}"), merchant, None).await;
+        send_opening_command(doors, &format!("{method} /holds/{hold}/payments/{payment}"), merchant, None)
+            .await;
     }
     let paid = json!({"hold": hold, "payment_reference": format!("paid for {seat}"), "seats": [seat]});
-    command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid)).await;
-    let ask = async |route: String| command(doors, &route, &visitor.secret, Some(json!({}))).await;
-    let code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
-    let receipt = text(&ask(format!("POST /tickets/{}/receipt", visitor.ticket)).await["receipt"]);
-    Sale { booking, code, receipt }
+    send_opening_command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid)).await;
+    let ask =
+        async |route: String| send_opening_command(doors, &route, &visitor.secret, Some(json!({}))).await;
+    let code = json_string(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    let receipt = json_string(&ask(format!("POST /tickets/{}/receipt", visitor.ticket)).await["receipt"]);
+    Sale { booking, door_code: code, receipt }
 }
 
 /// Writes every event type that format 2 added. `halfway` runs after the first sale,
@@ -101,20 +108,21 @@ pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -
             "time_zone": "Asia/Seoul", "plan": "hall",
         }],
     });
-    command(doors, "PUT ", RETIRED_KEY, Some(opening)).await;
+    send_opening_command(doors, "PUT ", RETIRED_KEY, Some(opening)).await;
     let create = async |role: &str| {
         let wanted = json!({"name": format!("{role}-1"), "role": role});
-        text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(wanted)).await["key"])
+        json_string(&call_api(doors, "POST /v1/keys", OPERATOR_KEY, Some(wanted)).await["key"])
     };
     let (merchant, revoked_key) = (create("merchant").await, create("operator").await);
-    let used = sell(doors, &merchant, "S1").await;
+    let used = sell_seat(doors, &merchant, "S1").await;
     halfway();
 
     let door_key = create("door").await;
-    let (unused, refunded) = (sell(doors, &merchant, "S2").await, sell(doors, &merchant, "S3").await);
+    let (unused, refunded) =
+        (sell_seat(doors, &merchant, "S2").await, sell_seat(doors, &merchant, "S3").await);
     let mut as_of = String::new();
     for (route, body) in [
-        (format!("PUT /check-ins/{}", Uuid::new_v4()), Some(json!({"code": used.code}))),
+        (format!("PUT /check-ins/{}", Uuid::new_v4()), Some(json!({"code": used.door_code}))),
         (format!("PATCH /bookings/{}", unused.booking), Some(json!({"seats": ["S4"]}))),
         (format!("DELETE /bookings/{}", refunded.booking), None),
         (format!("PUT /refunds/{}.0/payment", refunded.booking), None),
@@ -122,10 +130,10 @@ pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -
         ("PATCH /showings/evening".to_owned(), Some(json!({"title": "Late evening"}))),
         ("PATCH /showings/evening".to_owned(), Some(json!({"plan": "larger"}))),
     ] {
-        as_of = text(&command(doors, &route, &revoked_key, body).await["as_of"]);
+        as_of = json_string(&send_opening_command(doors, &route, &revoked_key, body).await["as_of"]);
     }
     for name in ["operator-1", "retired"] {
-        call(doors, &format!("DELETE /v1/keys/{name}"), OPERATOR_KEY, None).await;
+        call_api(doors, &format!("DELETE /v1/keys/{name}"), OPERATOR_KEY, None).await;
     }
     doors.caught_up(&as_of).await;
     let mut responses = Vec::new();
@@ -134,14 +142,19 @@ pub(super) async fn record_scenario(doors: &ApiClient, halfway: impl FnOnce()) -
         assert_eq!(response.status, 200, "{path}: {response:?}");
         responses.push((path.to_owned(), response.body));
     }
-    let pass_key = call(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await["keys"][0].take();
-    let (used_code, unused_code, receipt) = (used.code, unused.code, unused.receipt);
+    let pass_key = call_api(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await["keys"][0].take();
+    let (used_code, unused_code, receipt) = (used.door_code, unused.door_code, unused.receipt);
     RecordedStaff { door_key, revoked_key, used_code, unused_code, receipt, pass_key, as_of, responses }
 }
 
 impl RecordedStaff {
     /// Asserts that everything behaves as it did under the released build. `log` is passed to `usher audit`.
-    pub(super) async fn check(&self, doors: &ApiClient, log: &str, environment: &[(String, String)]) {
+    pub(super) async fn assert_still_valid(
+        &self,
+        doors: &ApiClient,
+        log: &str,
+        environment: &[(String, String)],
+    ) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
@@ -157,7 +170,7 @@ impl RecordedStaff {
             let response = doors.command(Method::PUT, &path, key, Some(json!({"code": code}))).await;
             assert_eq!(response.status, status, "with {key}: {response:?}");
         }
-        let published = call(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await;
+        let published = call_api(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await;
         assert!(published["keys"].as_array().unwrap().contains(&self.pass_key), "{published}");
         let receipt = tempfile::NamedTempFile::new().unwrap();
         fs::write(&receipt, &self.receipt).unwrap();

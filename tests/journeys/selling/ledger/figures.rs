@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use serde_json::{Value, json};
 use usher_events::ids::Ticket;
 
-use super::TABLES;
+use super::ANALYTICS_TABLES;
 use super::history::RandomSale;
 
 pub(super) struct FigureSources {
@@ -14,7 +14,7 @@ pub(super) struct FigureSources {
     pub(super) report: Value,
     pub(super) bookings: Value,
     pub(super) holds: Value,
-    pub(super) compare_refunds: Value,
+    pub(super) refunds: Value,
     pub(super) audit: Value,
     /// The rows of each of [`TABLES`].
     pub(super) exports: Vec<Vec<Value>>,
@@ -26,15 +26,15 @@ fn json_items(value: &Value) -> impl Iterator<Item = &Value> + Clone {
     value.as_array().into_iter().flatten()
 }
 
-fn number(value: &Value) -> u64 {
+fn u64_or_zero(value: &Value) -> u64 {
     value.as_u64().unwrap_or(0)
 }
 
-fn sum<'a>(rows: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u64 {
-    rows.into_iter().filter_map(|row| row.pointer(pointer)).map(number).sum()
+fn sum_field<'a>(rows: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u64 {
+    rows.into_iter().filter_map(|row| row.pointer(pointer)).map(u64_or_zero).sum()
 }
 
-fn is_house(row: &Value) -> bool {
+fn belongs_to_house(row: &Value) -> bool {
     row["ticket"] == Ticket::HOUSE.to_string()
 }
 
@@ -105,21 +105,21 @@ impl FigureSources {
             }))
         };
         let exported = |column: &str| {
-            sum_by_key(self.exports[0].iter().map(|row| (key(row, row), number(&row[column]))))
+            sum_by_key(self.exports[0].iter().map(|row| (key(row, row), u64_or_zero(&row[column]))))
         };
         let booked = |bookings: &[Value], extract: fn(&Value) -> u64| {
-            let sold = bookings.iter().filter(|booking| !is_house(booking));
+            let sold = bookings.iter().filter(|booking| !belongs_to_house(booking));
             sum_by_key(sold.flat_map(|booking| {
                 json_items(&booking["places"]).map(move |place| (key(booking, place), extract(place)))
             }))
         };
         let (listed, from_webhooks) =
             (self.bookings["bookings"].as_array().unwrap(), self.bookings_from_webhooks());
-        let price = |place: &Value| number(&place["price"]["amount"]);
+        let price = |place: &Value| u64_or_zero(&place["price"]["amount"]);
         found.compare(
             "sold",
             &[
-                ("/sales", live(&|it| number(&it["sold"]))),
+                ("/sales", live(&|it| u64_or_zero(&it["sold"]))),
                 ("export", exported("sold")),
                 ("/bookings", booked(listed, |_| 1)),
                 ("webhooks", booked(&from_webhooks, |_| 1)),
@@ -128,14 +128,14 @@ impl FigureSources {
         found.compare(
             "revenue",
             &[
-                ("/sales", live(&|it| sum(json_items(&it["revenue"]), "/amount"))),
+                ("/sales", live(&|it| sum_field(json_items(&it["revenue"]), "/amount"))),
                 ("export", exported("revenue")),
                 ("/bookings", booked(listed, price)),
                 ("webhooks", booked(&from_webhooks, price)),
             ],
         );
         let not_blocked =
-            |it: &Value| ["free", "kept", "held", "booked"].map(|state| number(&it[state])).iter().sum();
+            |it: &Value| ["free", "kept", "held", "booked"].map(|state| u64_or_zero(&it[state])).iter().sum();
         found.compare("seats", &[("/sales", live(&not_blocked)), ("export", exported("seats"))]);
     }
 
@@ -159,16 +159,16 @@ impl FigureSources {
         let held = json_items(&self.holds["holds"]).filter(|hold| hold["state"] == "live");
         found.compare(
             "held",
-            &[("/sales", number(&total["held"])), ("/holds", count(held.clone().collect(), "seats"))],
+            &[("/sales", u64_or_zero(&total["held"])), ("/holds", count(held.clone().collect(), "seats"))],
         );
-        let for_sale = number(&total["free"])
-            + number(&total["sold"])
-            + count(held.filter(|hold| !is_house(hold)).collect(), "seats");
-        found.compare("for sale", &[("/sales", for_sale), ("audit", number(&self.audit["seats"]))]);
+        let for_sale = u64_or_zero(&total["free"])
+            + u64_or_zero(&total["sold"])
+            + count(held.filter(|hold| !belongs_to_house(hold)).collect(), "seats");
+        found.compare("for sale", &[("/sales", for_sale), ("audit", u64_or_zero(&self.audit["seats"]))]);
         for (column, kind, field) in
             [("/booked", "booking.confirmed", "seats"), ("/cancelled", "booking.cancelled", "freed")]
         {
-            let minutes = sum(json_items(&self.report["sell_through"]), column);
+            let minutes = sum_field(json_items(&self.report["sell_through"]), column);
             found.compare(
                 column,
                 &[("/report", minutes), ("webhooks", count(self.webhook_data(&[kind]).collect(), field))],
@@ -191,23 +191,26 @@ impl FigureSources {
         };
         let guests = json_items(&self.bookings["bookings"])
             .map(|it| json_items(&it["seats"]).filter(|seat| is_in(it, seat)).count() as u64);
-        found.compare("guests", &[("/sales", number(&total["guests_in"])), ("/bookings", guests.sum())]);
+        found.compare("guests", &[("/sales", u64_or_zero(&total["guests_in"])), ("/bookings", guests.sum())]);
         let was_paid = |booking: &&Value| booking["payment_reference"].as_str().unwrap().starts_with("paid");
         let paid = json_items(&self.bookings["bookings"]).filter(was_paid);
-        let kept = sum(paid.clone().filter(|it| !is_house(it)), "/amount/amount");
-        found.compare("kept", &[("/bookings", kept), ("audit", sum([&self.audit], "/kept/amounts/KRW"))]);
+        let kept = sum_field(paid.clone().filter(|it| !belongs_to_house(it)), "/amount/amount");
+        found.compare(
+            "kept",
+            &[("/bookings", kept), ("audit", sum_field([&self.audit], "/kept/amounts/KRW"))],
+        );
         found.compare(
             "house",
             &[
-                ("/sales", sum(json_items(&total["house_value"]), "/amount")),
-                ("/bookings", sum(paid.filter(|it| is_house(it)), "/amount/amount")),
-                ("audit", sum([&self.audit], "/house/amounts/KRW")),
+                ("/sales", sum_field(json_items(&total["house_value"]), "/amount")),
+                ("/bookings", sum_field(paid.filter(|it| belongs_to_house(it)), "/amount/amount")),
+                ("audit", sum_field([&self.audit], "/house/amounts/KRW")),
             ],
         );
     }
 
     fn compare_refunds(&self, history: &RandomSale, found: &mut Disagreements) {
-        let all = || json_items(&self.compare_refunds["refunds"]);
+        let all = || json_items(&self.refunds["refunds"]);
         let by_id = |rows: Vec<&Value>| -> BTreeMap<String, Value> {
             let owed = rows.into_iter().filter(|row| !row["refund"].is_null());
             owed.map(|row| (row["refund"].to_string(), row["amount"].clone())).collect()
@@ -223,13 +226,16 @@ impl FigureSources {
             let (listed, audit) = (all().filter(|refund| refund["state"] == state), &self.audit[figure]);
             let counts = [
                 listed.clone().count() as u64,
-                number(&self.report["refunds"][state]),
-                number(&audit["count"]),
+                u64_or_zero(&self.report["refunds"][state]),
+                u64_or_zero(&audit["count"]),
             ];
             found.compare(state, &[("/refunds", counts[0]), ("/report", counts[1]), ("audit", counts[2])]);
             found.compare(
                 figure,
-                &[("/refunds", sum(listed, "/amount/amount")), ("audit", sum([audit], "/amounts/KRW"))],
+                &[
+                    ("/refunds", sum_field(listed, "/amount/amount")),
+                    ("audit", sum_field([audit], "/amounts/KRW")),
+                ],
             );
         }
         // Every payment must be fully accounted for as booked or refunded. A refund without an amount is the
@@ -238,8 +244,8 @@ impl FigureSources {
         let whole = |refund: &Value| history.payments_taken.get(&reference(refund)).copied().unwrap_or(1);
         let refunded =
             all().map(|it| (reference(it), it["amount"]["amount"].as_u64().unwrap_or_else(|| whole(it))));
-        let booked =
-            json_items(&self.bookings["bookings"]).map(|it| (reference(it), number(&it["amount"]["amount"])));
+        let booked = json_items(&self.bookings["bookings"])
+            .map(|it| (reference(it), u64_or_zero(&it["amount"]["amount"])));
         let accounted =
             sum_by_key(booked.filter(|(reference, _)| reference.starts_with("paid")).chain(refunded));
         found.compare(
@@ -266,7 +272,7 @@ impl FigureSources {
             &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
         ];
         for (((name, columns), exported), sql) in
-            TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())
+            ANALYTICS_TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())
         {
             let rows = |rows: &[Value]| {
                 sum_by_key(

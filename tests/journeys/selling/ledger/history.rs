@@ -10,14 +10,14 @@ use usher_events::time::Timestamp;
 use usher_testing::{OPERATOR_KEY, Visitor, until};
 use uuid::Uuid;
 
-use super::{Api, MERCHANT_KEY};
+use super::{MERCHANT_KEY, OpeningApi};
 
-const STEPS: usize = 300;
-const SHOWINGS: [&str; 3] = ["early", "late", "spare"];
+const STEPS_PER_SALE: usize = 300;
+const SHOWING_IDS: [&str; 3] = ["early", "late", "spare"];
 /// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
-pub(super) const LAST_TITLE: &str = "The end";
+pub(super) const FINAL_SHOWING_TITLE: &str = "The end";
 /// The commands that a sale tries, with their relative weights.
-pub(super) const COMMANDS: [(&str, u32); 23] = [
+pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 23] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
@@ -45,14 +45,14 @@ pub(super) const COMMANDS: [(&str, u32); 23] = [
 
 struct TrackedHold {
     /// The hold as the API last returned it.
-    state: Value,
-    key: String,
-    ticket: Option<String>,
+    last_response: Value,
+    bearer_token: String,
+    ticket_path: Option<String>,
     payments: Vec<Uuid>,
 }
 
 pub(super) struct RandomSale {
-    pub(super) api: Api,
+    pub(super) api: OpeningApi,
     rng: StdRng,
     /// Odd seeds have ticket types, changed prices and stated amounts.
     has_fares: bool,
@@ -65,19 +65,19 @@ pub(super) struct RandomSale {
     pub(super) payments_taken: BTreeMap<String, u64>,
     /// The `refund-due` problems that were returned.
     pub(super) refund_problems: Vec<Value>,
-    pub(super) accepted: BTreeSet<&'static str>,
-    pub(super) as_of: String,
+    pub(super) accepted_commands: BTreeSet<&'static str>,
+    pub(super) final_log_position: String,
 }
 
 fn krw(amount: u64) -> Value {
     json!({"amount": amount, "currency": "KRW"})
 }
 
-fn text(value: &Value) -> String {
+fn json_string(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-fn seating(rows: &[&str]) -> Value {
+fn seating_plan(rows: &[&str]) -> Value {
     let row = |row: &&str| {
         let category = if *row == "A" { "Prime" } else { "Standard" };
         let seats: Vec<_> =
@@ -89,7 +89,7 @@ fn seating(rows: &[&str]) -> Value {
 }
 
 impl RandomSale {
-    pub(super) async fn run(api: Api, seed: u64) -> Self {
+    pub(super) async fn run(api: OpeningApi, seed: u64) -> Self {
         let mut sale = Self {
             api,
             rng: StdRng::seed_from_u64(seed),
@@ -100,20 +100,23 @@ impl RandomSale {
             check_ins: Vec::new(),
             payments_taken: BTreeMap::new(),
             refund_problems: Vec::new(),
-            accepted: BTreeSet::new(),
-            as_of: String::new(),
+            accepted_commands: BTreeSet::new(),
+            final_log_position: String::new(),
         };
         sale.schedule().await;
         sale.let_holds_expire().await;
-        for _ in 0..STEPS {
-            let (command, _) = *COMMANDS.choose_weighted(&mut sale.rng, |(_, weight)| *weight).unwrap();
-            if sale.step(command).await.is_some() {
-                sale.accepted.insert(command);
+        for _ in 0..STEPS_PER_SALE {
+            let (command, _) =
+                *WEIGHTED_COMMANDS.choose_weighted(&mut sale.rng, |(_, weight)| *weight).unwrap();
+            if sale.try_command(command).await.is_some() {
+                sale.accepted_commands.insert(command);
             }
         }
-        let last =
-            sale.send_as_operator("PATCH /showings/early", json!({"title": LAST_TITLE})).await.unwrap();
-        sale.as_of = text(&last["as_of"]);
+        let last = sale
+            .send_as_operator("PATCH /showings/early", json!({"title": FINAL_SHOWING_TITLE}))
+            .await
+            .unwrap();
+        sale.final_log_position = json_string(&last["as_of"]);
         sale
     }
 
@@ -140,8 +143,8 @@ impl RandomSale {
             details
         };
         let in_s = |seconds| Timestamp::now().plus_s(seconds).to_rfc3339();
-        let showings =
-            SHOWINGS.map(|id| json!({"showing": id, "title": id, "starts_at": in_s(86_400), "plan": "hall"}));
+        let showings = SHOWING_IDS
+            .map(|id| json!({"showing": id, "title": id, "starts_at": in_s(86_400), "plan": "hall"}));
         let mut policy = json!({
             "capacity": 1_000, "stay_for_s": 7_200, "hold_for_s": 5, "max_seats": 4, "books_again": true,
             "cancel_until_s": 0, "late_payment_grace_s": 7_200, "payment": if self.is_free { "none" } else { "merchant" },
@@ -151,7 +154,7 @@ impl RandomSale {
         }
         let opening = json!({
             "title": "Random", "opens_at": in_s(0), "closes_at": in_s(7_200), "policy": policy, "showings": showings,
-            "plans": {"hall": seating(&["A", "B", "C"]), "larger": seating(&["D", "A", "B", "C"]), "dearer": seating(&["A", "B"])},
+            "plans": {"hall": seating_plan(&["A", "B", "C"]), "larger": seating_plan(&["D", "A", "B", "C"]), "dearer": seating_plan(&["A", "B"])},
             "details": {"hall": details(10_000), "larger": details(10_000), "dearer": details(25_000)},
         });
         let (status, body) = self.api.send(OPERATOR_KEY, "PUT ", opening).await;
@@ -169,9 +172,9 @@ impl RandomSale {
         let as_of =
             self.send_as_operator("PATCH /policy", json!({"hold_for_s": 3_600})).await.unwrap()["as_of"]
                 .clone();
-        let live = format!("/holds?state=live&after={}", text(&as_of));
+        let live = format!("/holds?state=live&after={}", json_string(&as_of));
         until("holds to expire", async || self.api.get(&live).await["total"] == 0).await;
-        self.confirm(0).await;
+        self.confirm_hold(0).await;
         self.send_as_operator("PATCH /showings/spare", json!({"plan": "dearer"})).await;
     }
 
@@ -186,7 +189,12 @@ impl RandomSale {
 
     async fn hold_as(&mut self, key: String, ticket: Option<String>, body: Value) -> Option<Value> {
         let state = self.send(&key, &format!("PUT /holds/{}", Uuid::new_v4()), body).await?;
-        self.holds.push(TrackedHold { state: state.clone(), key, ticket, payments: Vec::new() });
+        self.holds.push(TrackedHold {
+            last_response: state.clone(),
+            bearer_token: key,
+            ticket_path: ticket,
+            payments: Vec::new(),
+        });
         Some(state)
     }
 
@@ -220,16 +228,18 @@ impl RandomSale {
         (count > 0).then(|| self.rng.random_range(count.saturating_sub(back)..count))
     }
 
-    async fn confirm(&mut self, at: usize) -> Option<Value> {
-        let TrackedHold { state, key, ticket, .. } = &self.holds[at];
+    async fn confirm_hold(&mut self, at: usize) -> Option<Value> {
+        let TrackedHold { last_response: state, bearer_token: key, ticket_path: ticket, .. } =
+            &self.holds[at];
         let (state, own_key, is_house) = (state.clone(), key.clone(), ticket.is_none());
         let is_unpaid = self.is_free && !is_house && self.rng.random_bool(0.7);
         let reference = format!("{}-{}", if is_unpaid { "unpaid" } else { "paid" }, Uuid::new_v4());
         let mut body =
             json!({"hold": state["hold"], "payment_reference": reference, "seats": state["seats"]});
         let places = state["places"].as_array().unwrap().iter();
-        let mut paid: BTreeMap<_, _> =
-            places.map(|place| (text(&place["seat"]), place["price"]["amount"].as_u64().unwrap())).collect();
+        let mut paid: BTreeMap<_, _> = places
+            .map(|place| (json_string(&place["seat"]), place["price"]["amount"].as_u64().unwrap()))
+            .collect();
         if self.rng.random_bool(0.08) {
             paid = BTreeMap::from([(self.random_seats(1).remove(0), 1_000)]);
             // Add a seat that no hall has, so that the paid seats never match the hold's.
@@ -251,8 +261,8 @@ impl RandomSale {
         (status == 201).then_some(response)
     }
 
-    async fn step(&mut self, command: &str) -> Option<Value> {
-        let showing = *SHOWINGS.choose(&mut self.rng)?;
+    async fn try_command(&mut self, command: &str) -> Option<Value> {
+        let showing = *SHOWING_IDS.choose(&mut self.rng)?;
         let of_showing = format!("PATCH /showings/{showing}");
         match command {
             "hold" => {
@@ -302,11 +312,11 @@ impl RandomSale {
             "pay refund" => {
                 let (booking, _) = self.bookings.choose(&mut self.rng)?;
                 let of_booking =
-                    format!("{}.{}", text(&booking["booking"]), booking["seats"].as_array()?.len());
+                    format!("{}.{}", json_string(&booking["booking"]), booking["seats"].as_array()?.len());
                 let of_problem = self
                     .refund_problems
                     .choose(&mut self.rng)
-                    .map(|problem| format!("{}.0", text(&problem["booking"])));
+                    .map(|problem| format!("{}.0", json_string(&problem["booking"])));
                 let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
                 self.send(MERCHANT_KEY, &format!("PUT /refunds/{refund}/payment"), Value::Null).await
             }
@@ -319,22 +329,24 @@ impl RandomSale {
 
     async fn change_hold(&mut self, command: &str) -> Option<Value> {
         let at = self.pick_recent_index(self.holds.len())?;
-        let (path, key) =
-            (format!("/holds/{}", text(&self.holds[at].state["hold"])), self.holds[at].key.clone());
+        let (path, key) = (
+            format!("/holds/{}", json_string(&self.holds[at].last_response["hold"])),
+            self.holds[at].bearer_token.clone(),
+        );
         let state = match command {
-            "confirm" => return self.confirm(at).await,
+            "confirm" => return self.confirm_hold(at).await,
             "leave" => {
                 return self
-                    .send(&key, &format!("DELETE {}", self.holds[at].ticket.as_ref()?), Value::Null)
+                    .send(&key, &format!("DELETE {}", self.holds[at].ticket_path.as_ref()?), Value::Null)
                     .await;
             }
             "remove" => {
-                let route = format!("DELETE {}?reason=script", self.holds[at].ticket.as_ref()?);
+                let route = format!("DELETE {}?reason=script", self.holds[at].ticket_path.as_ref()?);
                 return self.send_as_operator(&route, Value::Null).await;
             }
             "swap" => {
                 let body = self.with_random_seats(json!({}));
-                self.holds[at].state = self.send(&key, &format!("PATCH {path}"), body).await?;
+                self.holds[at].last_response = self.send(&key, &format!("PATCH {path}"), body).await?;
                 return Some(Value::Null);
             }
             "extend" => {
@@ -353,8 +365,11 @@ impl RandomSale {
             }
             "end payment" => {
                 let hold = self.holds.iter_mut().rfind(|hold| !hold.payments.is_empty())?;
-                let route =
-                    format!("DELETE /holds/{}/payments/{}", text(&hold.state["hold"]), hold.payments.pop()?);
+                let route = format!(
+                    "DELETE /holds/{}/payments/{}",
+                    json_string(&hold.last_response["hold"]),
+                    hold.payments.pop()?
+                );
                 self.send(MERCHANT_KEY, &route, Value::Null).await
             }
             _ => None,
@@ -366,9 +381,9 @@ impl RandomSale {
         let at = self.pick_recent_index(self.bookings.len())?;
         let (booking, own_key) = self.bookings[at].clone();
         let (path, mut seats) =
-            (format!("/bookings/{}", text(&booking["booking"])), booking["seats"].as_array()?.clone());
+            (format!("/bookings/{}", json_string(&booking["booking"])), booking["seats"].as_array()?.clone());
         let key = *[own_key.as_str(), MERCHANT_KEY, OPERATOR_KEY].choose(&mut self.rng)?;
-        let seat = text(seats.choose(&mut self.rng)?);
+        let seat = json_string(seats.choose(&mut self.rng)?);
         self.bookings[at].0 = match command {
             "cancel" => self.send(key, &format!("DELETE {path}"), Value::Null).await?,
             "cancel seat" => self.send(key, &format!("DELETE {path}/seats/{seat}"), Value::Null).await?,

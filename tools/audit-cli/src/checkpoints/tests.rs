@@ -11,7 +11,7 @@ use super::*;
 
 const LOG_NAME: &str = "tickets.example/log";
 
-fn head(opening: &str, seq: u64) -> ChainHead {
+fn chain_head(opening: &str, seq: u64) -> ChainHead {
     let opening = OpeningId::new(opening).unwrap();
     ChainHead { opening, partition: 0, position: seq * 2, seq, chain: Chain([seq as u8; 32]) }
 }
@@ -34,15 +34,18 @@ fn verify_folder(folder: &Path) -> Result<(), CheckpointError> {
 async fn a_checkpoint_covers_all_heads_and_earlier_checkpoints_stay_valid() {
     let (folder, key) = (tempfile::tempdir().unwrap(), SecretString::from(generate_secret()));
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
-    assert!(publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap());
+    assert!(publishing.publish([chain_head("a", 1), chain_head("b", 4)].into_iter()).await.unwrap());
     fs::copy(folder.path().join(CHECKPOINT_FILE), folder.path().join("checkpoint-of-monday")).unwrap();
-    assert!(!publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap(), "nothing is new");
+    assert!(
+        !publishing.publish([chain_head("a", 1), chain_head("b", 4)].into_iter()).await.unwrap(),
+        "nothing is new"
+    );
     // A new process resumes publishing with a different key.
     let mut publishing = publisher(folder.path(), &SecretString::from(generate_secret()), None).unwrap();
-    assert!(publishing.publish([head("a", 1), head("b", 9)].into_iter()).await.unwrap());
+    assert!(publishing.publish([chain_head("a", 1), chain_head("b", 9)].into_iter()).await.unwrap());
     let (published, keys) =
         (PublishedTree::read(folder.path()).unwrap(), PublishedTree::read_keys(folder.path()).unwrap());
-    assert_eq!(published.heads, [head("a", 1), head("b", 4), head("b", 9)]);
+    assert_eq!(published.heads, [chain_head("a", 1), chain_head("b", 4), chain_head("b", 9)]);
     let checkpoint_files = PublishedTree::checkpoint_files(folder.path()).unwrap();
     assert_eq!(checkpoint_files.len(), 2);
     for checkpoint in checkpoint_files {
@@ -54,7 +57,7 @@ async fn a_checkpoint_covers_all_heads_and_earlier_checkpoints_stay_valid() {
 async fn heads_modified_after_signing_fail_verification() {
     let (folder, key) = (tempfile::tempdir().unwrap(), SecretString::from(generate_secret()));
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
-    publishing.publish([head("a", 1), head("b", 4)].into_iter()).await.unwrap();
+    publishing.publish([chain_head("a", 1), chain_head("b", 4)].into_iter()).await.unwrap();
     let file = folder.path().join(HEADS_FILE);
     let honest = fs::read_to_string(&file).unwrap();
     fs::write(&file, honest.replace("\"seq\":4", "\"seq\":5")).unwrap();
@@ -68,7 +71,7 @@ async fn heads_modified_after_signing_fail_verification() {
     fs::write(&file, honest + "{\"opening\":").unwrap();
     verify_folder(folder.path()).unwrap();
     let mut publishing = publisher(folder.path(), &key, None).unwrap();
-    publishing.publish([head("c", 1)].into_iter()).await.unwrap();
+    publishing.publish([chain_head("c", 1)].into_iter()).await.unwrap();
     verify_folder(folder.path()).unwrap();
 }
 
@@ -115,18 +118,21 @@ async fn a_witness_cosigns_only_checkpoints_that_extend_the_previous_one() {
     };
     let mut publishing = publisher(folder.path(), &key, Some(url.clone())).unwrap();
     for seq in 1..4 {
-        publishing.publish([head("a", seq)].into_iter()).await.unwrap();
+        publishing.publish([chain_head("a", seq)].into_iter()).await.unwrap();
         assert_eq!((signatures(), known_tree.lock().unwrap().0), (2, seq));
     }
     // A restarted publisher learns the witness's tree size from the witness.
     let mut publishing = publisher(folder.path(), &key, Some(url.clone())).unwrap();
-    assert!(publishing.publish([head("a", 3)].into_iter()).await.unwrap(), "it asks although nothing is new");
-    publishing.publish([head("b", 1), head("c", 1)].into_iter()).await.unwrap();
+    assert!(
+        publishing.publish([chain_head("a", 3)].into_iter()).await.unwrap(),
+        "it asks although nothing is new"
+    );
+    publishing.publish([chain_head("b", 1), chain_head("c", 1)].into_iter()).await.unwrap();
     assert_eq!((signatures(), known_tree.lock().unwrap().0), (2, 5));
     // The witness refuses to cosign a different log with the same name.
     let other = tempfile::tempdir().unwrap();
     let mut impostor = publisher(other.path(), &key, Some(url)).unwrap();
-    let refused = impostor.publish([head("a", 1)].into_iter()).await.unwrap_err().to_string();
+    let refused = impostor.publish([chain_head("a", 1)].into_iter()).await.unwrap_err().to_string();
     assert!(refused.contains("it has witnessed a different log"), "{refused}");
     verify_folder(other.path()).unwrap();
 }

@@ -15,8 +15,8 @@ use usher_log::wire;
 use uuid::Uuid;
 
 use super::{
-    HEADER_TAG, Header, MAGIC, MAGIC_PREFIX, MAX_ITEM_BYTES, MAX_RUN_RECORDS, OMITTED_TAG, OmittedRun,
-    RECORD_TAG, TRAILER_TAG, Trailer, read_magic,
+    HEADER_TAG, Header, MAGIC, MAGIC_PREFIX, MAX_ITEM_BYTES, MAX_OMITTED_RUN_RECORDS, OMITTED_TAG,
+    OmittedRun, RECORD_TAG, TRAILER_TAG, Trailer, read_magic,
 };
 
 /// The maximum allowed value of `log.partitions`.
@@ -24,7 +24,7 @@ const MAX_PARTITIONS: u32 = 1_024;
 const BATCH_RECORDS: usize = 1_024;
 const BATCH_BYTES: usize = 4 * 1024 * 1024;
 /// The value of a placeholder: an event that belongs to no opening and changes nothing.
-const PLACEHOLDER: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
+const PLACEHOLDER_EVENT_JSON: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
 
 /// An error in reading an extract.
 #[derive(Debug, thiserror::Error)]
@@ -41,7 +41,7 @@ enum ReadErrorCause {
     #[error("the extract is damaged: {0}. Get a new copy, and transfer it as a binary file")]
     Damaged(&'static str),
     #[error("the extract has a newer format: use the usher that wrote it")]
-    Newer,
+    NewerFormat,
     #[error(transparent)]
     Io(io::Error),
 }
@@ -69,7 +69,7 @@ impl Extract {
         let verified = match magic.strip_prefix(MAGIC_PREFIX) {
             _ if magic == MAGIC => Self::verify(path),
             _ if MAGIC.starts_with(&magic) => Err(ReadErrorCause::Truncated),
-            Some([b'2'..=b'9', b'\n']) => Err(ReadErrorCause::Newer),
+            Some([b'2'..=b'9', b'\n']) => Err(ReadErrorCause::NewerFormat),
             Some(_) => Err(ReadErrorCause::Damaged("its first line was changed")),
             None => return Ok(None),
         };
@@ -108,7 +108,12 @@ impl Extract {
     }
 
     pub fn into_source(self) -> ExtractSource {
-        ExtractSource { extract: self, run: OmittedRun::default(), next_offset: 0, has_ended: false }
+        ExtractSource {
+            extract: self,
+            pending_omitted_run: OmittedRun::default(),
+            next_offset: 0,
+            has_ended: false,
+        }
     }
 }
 
@@ -130,7 +135,7 @@ fn read_item(file: &mut impl Read) -> Result<(u8, Bytes), ReadErrorCause> {
 pub struct ExtractSource {
     extract: Extract,
     /// The omitted records for which placeholders have yet to be produced.
-    run: OmittedRun,
+    pending_omitted_run: OmittedRun,
     /// The offset after the last item.
     next_offset: Offset,
     has_ended: bool,
@@ -140,7 +145,7 @@ impl ExtractSource {
     fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadErrorCause> {
         let (mut records, mut bytes) = (Vec::with_capacity(BATCH_RECORDS), 0);
         while !self.has_ended && records.len() < BATCH_RECORDS && bytes < BATCH_BYTES {
-            if self.run.count > 0 {
+            if self.pending_omitted_run.count > 0 {
                 records.push(self.next_placeholder());
                 continue;
             }
@@ -148,7 +153,7 @@ impl ExtractSource {
             bytes += content.len();
             match kind {
                 RECORD_TAG => records.push(self.parse_record(&content)?),
-                OMITTED_TAG => self.run = self.parse_omitted_run(&content)?,
+                OMITTED_TAG => self.pending_omitted_run = self.parse_omitted_run(&content)?,
                 TRAILER_TAG if self.next_offset == self.extract.trailer.end => self.has_ended = true,
                 _ => return Err(ReadErrorCause::Damaged("its items are out of order")),
             }
@@ -166,7 +171,7 @@ impl ExtractSource {
             return Err(ReadErrorCause::Damaged("it has a record of another opening"));
         }
         let offset = u64::from_be_bytes(*offset);
-        self.advance(offset, 1)?;
+        self.advance_offset(offset, 1)?;
         Ok(StoredRecord { offset, appended_at: Timestamp(i64::from_be_bytes(*time)), record })
     }
 
@@ -175,22 +180,28 @@ impl ExtractSource {
         let (&[offset, tenure, n, count], []) = content.as_chunks::<8>() else { return Err(invalid()) };
         let [offset, tenure, n, count] = [offset, tenure, n, count].map(u64::from_be_bytes);
         // A record with `n` = 0 is a takeover, which is never omitted.
-        if n == 0 || !(1..=MAX_RUN_RECORDS).contains(&count) || n.checked_add(count - 1).is_none() {
+        if n == 0 || !(1..=MAX_OMITTED_RUN_RECORDS).contains(&count) || n.checked_add(count - 1).is_none() {
             return Err(invalid());
         }
-        self.advance(offset, count)?;
-        Ok(OmittedRun { offset, tenure, n, count })
+        self.advance_offset(offset, count)?;
+        Ok(OmittedRun { first_offset: offset, tenure, first_fencing_counter: n, count })
     }
 
-    fn advance(&mut self, offset: Offset, count: u64) -> Result<(), ReadErrorCause> {
+    fn advance_offset(&mut self, offset: Offset, count: u64) -> Result<(), ReadErrorCause> {
         let next = offset.checked_add(count).filter(|next| offset >= self.next_offset && *next < Offset::MAX);
         self.next_offset = next.ok_or(ReadErrorCause::Damaged("its items are out of order"))?;
         Ok(())
     }
 
     fn next_placeholder(&mut self) -> StoredRecord {
-        let OmittedRun { offset, tenure, n, count } = self.run;
-        self.run = OmittedRun { offset: offset + 1, tenure, n: n.wrapping_add(1), count: count - 1 };
+        let OmittedRun { first_offset: offset, tenure, first_fencing_counter: n, count } =
+            self.pending_omitted_run;
+        self.pending_omitted_run = OmittedRun {
+            first_offset: offset + 1,
+            tenure,
+            first_fencing_counter: n.wrapping_add(1),
+            count: count - 1,
+        };
         let headers = Headers {
             tenure,
             n,
@@ -200,7 +211,7 @@ impl ExtractSource {
             actor: Box::default(),
             chain: Hash::default(),
         };
-        let record = Record { key: None, value: PLACEHOLDER.into(), headers };
+        let record = Record { key: None, value: PLACEHOLDER_EVENT_JSON.into(), headers };
         StoredRecord { offset, appended_at: Timestamp(0), record }
     }
 }

@@ -11,14 +11,14 @@ use usher_log::tenure::{Cursor, FencingToken, Verdict, tenure_id};
 use super::*;
 
 struct FakeSource {
-    remaining: VecDeque<StoredRecord>,
+    remaining_records: VecDeque<StoredRecord>,
     has_gaps: bool,
 }
 
 #[async_trait]
 impl Source for FakeSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        let records: Vec<_> = self.remaining.drain(..self.remaining.len().min(5)).collect();
+        let records: Vec<_> = self.remaining_records.drain(..self.remaining_records.len().min(5)).collect();
         Ok((!records.is_empty()).then_some(Appended { partition: 0, records }))
     }
 
@@ -31,15 +31,15 @@ impl Source for FakeSource {
     }
 }
 
-fn takeover(offset: Offset, nonce: u64) -> StoredRecord {
+fn takeover_record(offset: Offset, nonce: u64) -> StoredRecord {
     let (address, version) = ("http://10.0.0.7:8081".to_owned(), "0.3.0".to_owned());
     let event = Event::WriterClaimed(WriterClaimed { at: Timestamp(1_000), address, version, partitions: 1 });
     let record = Record::for_writer(FencingToken { tenure: nonce, n: 0 }, &event).unwrap();
     StoredRecord { offset, appended_at: Timestamp(1_001), record }
 }
 
-fn record_of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -> StoredRecord {
-    let mut stored = takeover(offset, tenure);
+fn opening_record(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -> StoredRecord {
+    let mut stored = takeover_record(offset, tenure);
     stored.record.key = Some(OpeningId::new(opening).unwrap());
     stored.record.value = format!("an event of {opening}").into();
     (stored.record.headers.n, stored.record.headers.seq) = (n, seq);
@@ -51,23 +51,23 @@ fn record_of(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u64) -
 fn sample_partition() -> Vec<StoredRecord> {
     let second = tenure_id(20, 7);
     vec![
-        takeover(0, 7),
-        record_of("theirs", 1, (7, 1), 1),
-        record_of("theirs", 2, (7, 2), 2),
-        record_of("ours", 3, (7, 3), 1),
-        record_of("theirs", 4, (7, 5), 4),
-        record_of("theirs", 5, (0, u64::MAX), 0),
-        record_of("ours", 6, (7, 6), 2),
-        takeover(7, 20),
-        record_of("theirs", 8, (second, 1), 3),
-        record_of("theirs", 10, (second, 2), 4),
-        record_of("ours", 11, (second, 3), 2),
+        takeover_record(0, 7),
+        opening_record("theirs", 1, (7, 1), 1),
+        opening_record("theirs", 2, (7, 2), 2),
+        opening_record("ours", 3, (7, 3), 1),
+        opening_record("theirs", 4, (7, 5), 4),
+        opening_record("theirs", 5, (0, u64::MAX), 0),
+        opening_record("ours", 6, (7, 6), 2),
+        takeover_record(7, 20),
+        opening_record("theirs", 8, (second, 1), 3),
+        opening_record("theirs", 10, (second, 2), 4),
+        opening_record("ours", 11, (second, 3), 2),
         // Adjacent records that must not share a run: first with different tenures, then with a gap in `n`.
-        record_of("theirs", 12, (second, 4), 5),
-        record_of("theirs", 13, (7, 5), 5),
-        takeover(14, 30),
-        record_of("theirs", 15, (tenure_id(30, 14), 1), 6),
-        record_of("theirs", 16, (tenure_id(30, 14), 3), 8),
+        opening_record("theirs", 12, (second, 4), 5),
+        opening_record("theirs", 13, (7, 5), 5),
+        takeover_record(14, 30),
+        opening_record("theirs", 15, (tenure_id(30, 14), 1), 6),
+        opening_record("theirs", 16, (tenure_id(30, 14), 3), 8),
     ]
 }
 
@@ -79,7 +79,7 @@ async fn write_chunks(
     let header = Header::new(OpeningId::new("ours").unwrap(), 1, Vec::new());
     let mut extraction = ExtractWriter::new(header, until, vec![(0, 2), (0, 3), (1, 11)])?;
     let (mut source, mut chunks) =
-        (FakeSource { remaining: log.iter().cloned().collect(), has_gaps }, Vec::new());
+        (FakeSource { remaining_records: log.iter().cloned().collect(), has_gaps }, Vec::new());
     loop {
         let chunk = extraction.next_chunk(&mut source).await?;
         chunks.push(chunk.bytes);
@@ -100,7 +100,7 @@ async fn read_extract(bytes: &[u8]) -> Result<(Trailer, Vec<StoredRecord>), Stri
     Ok((trailer, records))
 }
 
-fn verdicts(records: &[StoredRecord]) -> Vec<(Offset, Verdict)> {
+fn fencing_verdicts(records: &[StoredRecord]) -> Vec<(Offset, Verdict)> {
     let mut cursor = Cursor::default();
     records
         .iter()
@@ -113,7 +113,7 @@ async fn an_extract_keeps_offsets_and_fencing_results_but_only_one_openings_reco
     let log = sample_partition();
     let bytes = write_chunks(&log, None, true).await.unwrap().concat();
     let (trailer, records) = read_extract(&bytes).await.unwrap();
-    assert_eq!(verdicts(&records), verdicts(&log));
+    assert_eq!(fencing_verdicts(&records), fencing_verdicts(&log));
     assert_eq!((trailer.end, trailer.seq, trailer.pass_over), (17, 2, vec![3]));
     let (own, others): (Vec<_>, Vec<_>) = records.iter().partition(|stored| stored.record.key.is_some());
     assert_eq!(own, [&log[3], &log[6], &log[10]]);
@@ -133,7 +133,7 @@ async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before
     let log = sample_partition();
     let (trailer, records) =
         read_extract(&write_chunks(&log, Some(7), false).await.unwrap().concat()).await.unwrap();
-    assert_eq!((trailer.seq, verdicts(&records)), (1, verdicts(&log[..7])));
+    assert_eq!((trailer.seq, fencing_verdicts(&records)), (1, fencing_verdicts(&log[..7])));
     assert!(matches!(write_chunks(&log, Some(3), true).await, Err(WriteError::UnknownOpening(_))));
     assert!(matches!(write_chunks(&log, Some(19), true).await, Err(WriteError::EndsEarly { end: 17, .. })));
     assert!(matches!(write_chunks(&log, None, false).await, Err(WriteError::Missing { from: 9, to: 9, .. })));
@@ -142,18 +142,18 @@ async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before
 
 #[tokio::test]
 async fn long_runs_of_omitted_records_are_compact_and_still_produce_chunks() {
-    let (last, other) = (2 * MAX_RUN_RECORDS + 20, record_of("theirs", 0, (7, 0), 0));
-    let mut log = vec![takeover(0, 7)];
+    let (last, other) = (2 * MAX_OMITTED_RUN_RECORDS + 20, opening_record("theirs", 0, (7, 0), 0));
+    let mut log = vec![takeover_record(0, 7)];
     for offset in 1..last {
         let mut stored = StoredRecord { offset, ..other.clone() };
         stored.record.headers.n = offset;
         log.push(stored);
     }
-    log.push(record_of("ours", last, (7, last), 1));
+    log.push(opening_record("ours", last, (7, last), 1));
     let chunks = write_chunks(&log, None, false).await.unwrap();
     assert_eq!(chunks.len(), 3);
     assert!(chunks.iter().all(|chunk| (1..500).contains(&chunk.len())));
-    assert!(verdicts(&read_extract(&chunks.concat()).await.unwrap().1) == verdicts(&log));
+    assert!(fencing_verdicts(&read_extract(&chunks.concat()).await.unwrap().1) == fencing_verdicts(&log));
 }
 
 #[tokio::test]
@@ -175,7 +175,7 @@ async fn an_extract_that_is_cut_changed_or_extended_at_any_byte_is_refused() {
 async fn invalid_items_are_refused_even_with_a_matching_checksum() {
     let run = |fields: [u64; 4]| (OMITTED_TAG, fields.map(u64::to_be_bytes).concat());
     let mut foreign = vec![0; 16];
-    usher_log::wire::write(&record_of("theirs", 0, (7, 1), 1).record, &mut foreign);
+    usher_log::wire::write(&opening_record("theirs", 0, (7, 1), 1).record, &mut foreign);
     for (items, why) in [
         (vec![run([0, 7, 1, u64::MAX])], "run of omitted records"),
         (vec![run([0, 7, 0, 1])], "run of omitted records"),

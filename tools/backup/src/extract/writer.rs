@@ -11,7 +11,8 @@ use usher_log::tenure::{Cursor, FencingToken, Verdict};
 use usher_log::{Partition, wire};
 
 use super::{
-    HEADER_TAG, Header, MAGIC, MAX_RUN_RECORDS, OMITTED_TAG, OmittedRun, RECORD_TAG, TRAILER_TAG, Trailer,
+    HEADER_TAG, Header, MAGIC, MAX_OMITTED_RUN_RECORDS, OMITTED_TAG, OmittedRun, RECORD_TAG, TRAILER_TAG,
+    Trailer,
 };
 
 const CHUNK_BYTES: usize = 256 * 1024;
@@ -48,10 +49,10 @@ pub struct Chunk {
 pub struct ExtractWriter {
     header: Header,
     partition: Partition,
-    until: Option<Offset>,
-    pass_over: Vec<(Partition, Offset)>,
-    cursor: Cursor,
-    run: OmittedRun,
+    end_offset: Option<Offset>,
+    excluded_records: Vec<(Partition, Offset)>,
+    fencing_cursor: Cursor,
+    omitted_run: OmittedRun,
     trailer: Trailer,
     buffer: Vec<u8>,
     hasher: blake3::Hasher,
@@ -68,10 +69,10 @@ impl ExtractWriter {
         let mut extraction = Self {
             partition: header.partition(),
             header: header.clone(),
-            until,
-            pass_over,
-            cursor: Cursor::default(),
-            run: OmittedRun::default(),
+            end_offset: until,
+            excluded_records: pass_over,
+            fencing_cursor: Cursor::default(),
+            omitted_run: OmittedRun::default(),
             trailer: Trailer::default(),
             buffer: MAGIC.to_vec(),
             hasher: blake3::Hasher::new(),
@@ -85,37 +86,37 @@ impl ExtractWriter {
     pub async fn next_chunk(&mut self, source: &mut dyn Source) -> Result<Chunk, WriteError> {
         let begin = self.trailer.end;
         while self.buffer.len() < CHUNK_BYTES
-            && (self.buffer.is_empty() || self.trailer.end - begin < MAX_RUN_RECORDS)
+            && (self.buffer.is_empty() || self.trailer.end - begin < MAX_OMITTED_RUN_RECORDS)
         {
             let more = tokio::time::timeout(READ_TIMEOUT, source.more()).await;
             let Some(appended) = more.map_err(|_| WriteError::TimedOut)?? else { return self.finish() };
             if appended.partition != self.partition {
                 continue;
             }
-            let until = self.until.unwrap_or(Offset::MAX);
+            let until = self.end_offset.unwrap_or(Offset::MAX);
             for stored in appended.records.iter().filter(|stored| stored.offset < until) {
-                self.add(stored, source.has_gaps())?;
+                self.add_record(stored, source.has_gaps())?;
             }
             if appended.records.last().is_some_and(|last| last.offset + 1 >= until) {
-                self.until = None;
+                self.end_offset = None;
                 return self.finish();
             }
         }
         Ok(Chunk { bytes: self.take_buffer(), trailer: None })
     }
 
-    fn add(&mut self, stored: &StoredRecord, has_gaps: bool) -> Result<(), WriteError> {
+    fn add_record(&mut self, stored: &StoredRecord, has_gaps: bool) -> Result<(), WriteError> {
         let (offset, record, from) = (stored.offset, &stored.record, self.trailer.end);
         if offset > from && (from == 0 || !has_gaps) {
             return Err(WriteError::Missing { partition: self.partition, from, to: offset - 1 });
         }
         self.trailer.end = offset + 1;
-        let verdict = self.cursor.advance(offset, record.stamp());
+        let verdict = self.fencing_cursor.advance(offset, record.stamp());
         if record.key.as_ref() == Some(&self.header.opening) {
             if verdict != Verdict::Void {
                 self.trailer.seq = record.headers.seq;
             }
-            if self.pass_over.contains(&(self.partition, offset)) {
+            if self.excluded_records.contains(&(self.partition, offset)) {
                 self.trailer.pass_over.push(offset);
             }
             self.put_record(stored, record);
@@ -129,25 +130,27 @@ impl ExtractWriter {
             let takeover = WriterClaimed { at: event.at(), address, version, partitions };
             self.put_record(stored, &Record::for_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
         } else {
-            self.omit(offset, record.stamp());
+            self.omit_record(offset, record.stamp());
         }
         Ok(())
     }
 
-    fn omit(&mut self, offset: Offset, FencingToken { tenure, n }: FencingToken) {
-        let run = self.run;
-        let continues = run.offset + run.count == offset
+    fn omit_record(&mut self, offset: Offset, FencingToken { tenure, n }: FencingToken) {
+        let run = self.omitted_run;
+        let continues = run.first_offset + run.count == offset
             && run.tenure == tenure
-            && run.n.checked_add(run.count) == Some(n);
-        if !continues || run.count == MAX_RUN_RECORDS {
-            self.end_run();
-            self.run = OmittedRun { offset, tenure, n, count: 0 };
+            && run.first_fencing_counter.checked_add(run.count) == Some(n);
+        if !continues || run.count == MAX_OMITTED_RUN_RECORDS {
+            self.flush_omitted_run();
+            self.omitted_run =
+                OmittedRun { first_offset: offset, tenure, first_fencing_counter: n, count: 0 };
         }
-        self.run.count += 1;
+        self.omitted_run.count += 1;
     }
 
-    fn end_run(&mut self) {
-        let OmittedRun { offset, tenure, n, count } = std::mem::take(&mut self.run);
+    fn flush_omitted_run(&mut self) {
+        let OmittedRun { first_offset: offset, tenure, first_fencing_counter: n, count } =
+            std::mem::take(&mut self.omitted_run);
         if count > 0 {
             self.put_item(OMITTED_TAG, |out| {
                 out.extend([offset, tenure, n, count].map(u64::to_be_bytes).as_flattened())
@@ -156,7 +159,7 @@ impl ExtractWriter {
     }
 
     fn put_record(&mut self, at: &StoredRecord, record: &Record) {
-        self.end_run();
+        self.flush_omitted_run();
         self.put_item(RECORD_TAG, |out| {
             out.extend(at.offset.to_be_bytes());
             out.extend(at.appended_at.0.to_be_bytes());
@@ -187,13 +190,13 @@ impl ExtractWriter {
         let trailer = self.trailer.clone();
         // Allow `until` to be one past the end, because Kafka may have written a control record after the
         // last record.
-        if let Some(until) = self.until.filter(|until| trailer.end + 1 < *until) {
+        if let Some(until) = self.end_offset.filter(|until| trailer.end + 1 < *until) {
             return Err(WriteError::EndsEarly { partition: self.partition, end: trailer.end, until });
         }
         if trailer.seq == 0 {
             return Err(WriteError::UnknownOpening(self.header.opening.clone()));
         }
-        self.end_run();
+        self.flush_omitted_run();
         self.put_json(TRAILER_TAG, &trailer)?;
         let mut bytes = self.take_buffer();
         bytes.extend(self.hasher.finalize().as_bytes());

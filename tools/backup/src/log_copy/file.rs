@@ -34,9 +34,9 @@ pub(super) struct FileScan {
     /// The newest trailer. The live log of `serve` has none.
     pub(super) trailer: Option<BackupState>,
     /// The position at which each partition begins in this file.
-    pub(super) base: BTreeMap<Partition, PartitionTip>,
+    pub(super) partition_starts: BTreeMap<Partition, PartitionTip>,
     /// The end offset of each partition.
-    pub(super) ends: BTreeMap<Partition, u64>,
+    pub(super) end_offsets: BTreeMap<Partition, u64>,
     /// Whether records follow the newest trailer.
     pub(super) has_records_after_trailer: bool,
     pub(super) damage: Option<String>,
@@ -79,17 +79,17 @@ impl FileScan {
             if partition == AUXILIARY_PARTITION {
                 trailer = records.pop();
             } else if let (Some(first), Some(last)) = (records.first(), records.last())
-                && found.ends.insert(partition, last.offset + 1).is_none()
+                && found.end_offsets.insert(partition, last.offset + 1).is_none()
                 && first.offset > 0
             {
-                found.base.insert(partition, PartitionTip::assumed_before(first));
+                found.partition_starts.insert(partition, PartitionTip::assumed_before(first));
             }
         };
         let trailer = trailer.map(|stored| serde_json::from_slice(&stored.record.value)).transpose();
         found.trailer = trailer.map_err(io::Error::other)?;
         for (partition, tip) in found.manifest().map(|manifest| manifest.base.clone()).unwrap_or_default() {
-            found.base.insert(partition, tip);
-            found.ends.entry(partition).or_insert(tip.end);
+            found.partition_starts.insert(partition, tip);
+            found.end_offsets.entry(partition).or_insert(tip.end);
         }
         Ok(found)
     }

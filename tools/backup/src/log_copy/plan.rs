@@ -18,11 +18,11 @@ pub(super) struct CopyPlan {
     pub(super) to: CopyEndpoint,
     pub(super) manifest: Manifest,
     /// The tally of the destination before the copy.
-    pub(super) before: Tally,
+    pub(super) tally_before_copy: Tally,
     /// The tally that the destination must have after the copy.
     pub(super) expected: Tally,
     /// The offsets up to which the source is copied.
-    pub(super) ends: EndOffsets,
+    pub(super) source_end_offsets: EndOffsets,
     /// The source's state, merged with the destination's.
     pub(super) state: BackupState,
     /// Whether the outbox in `state` is to be written to a deployment.
@@ -37,24 +37,27 @@ impl CopyPlan {
         // read after it, so that every event has its key.
         let mut state = BackupState::default();
         from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
-        from.inspect(options.up_to_tear)?;
-        let ends = from.ends().await?;
+        from.scan_file(options.up_to_tear)?;
+        let ends = from.end_offsets().await?;
         from.read_state(&mut state, |kind| kind != StateKind::Outbox).await?;
 
         to.ensure_unlocked()?;
-        if !to.is_new() {
+        if !to.is_missing_or_empty_file() {
             // Tolerate a damaged end, because this run discards a write that a crash interrupted.
-            to.inspect(true)?;
+            to.scan_file(true)?;
         }
-        if let LogStorage::Cluster(cluster) = &to.origin {
+        if let LogStorage::Cluster(cluster) = &to.storage {
             // Do not create a topic with the wrong partition count.
-            partition_count([from.partitions().or(from.origin.partitions(config).ok()), to.partitions()])?;
+            agreed_partition_count([
+                from.partitions().or(from.storage.partitions(config).ok()),
+                to.partitions(),
+            ])?;
             cluster.create_topics().await?;
         }
         let (since, earlier_keys) = read_since_backup(config, options, &from, &ends).await?;
-        if to.is_new() {
-            to.file.base.clone_from(&since.tips);
-        } else if since.check_continuous_with(&to.file.base).is_err() {
+        if to.is_missing_or_empty_file() {
+            to.file.partition_starts.clone_from(&since.tips);
+        } else if since.check_continuous_with(&to.file.partition_starts).is_err() {
             return Err(Error::BeginsLater);
         }
         let before = to.tally().await?;
@@ -72,9 +75,9 @@ impl CopyPlan {
         };
         let counts =
             [expected.partitions, since.partitions, from.partitions(), before.partitions, to.partitions()];
-        let partitions = partition_count(counts)?.unwrap_or(config.log.partitions);
+        let partitions = agreed_partition_count(counts)?.unwrap_or(config.log.partitions);
         if from.file.trailer.is_some() && from.file.manifest().is_none() && !options.up_to_tear {
-            check_format_1(&state, &expected, partitions)?;
+            check_format_1_backup_complete(&state, &expected, partitions)?;
         }
 
         let mut existing = BackupState::default();
@@ -101,8 +104,17 @@ impl CopyPlan {
         {
             return Err(Error::NeedsDatabase);
         }
-        let manifest = Manifest { format: BACKUP_FORMAT, partitions, base: to.file.base.clone() };
-        Ok(Self { from, to, manifest, before, expected, ends, state, restores_outbox })
+        let manifest = Manifest { format: BACKUP_FORMAT, partitions, base: to.file.partition_starts.clone() };
+        Ok(Self {
+            from,
+            to,
+            manifest,
+            tally_before_copy: before,
+            expected,
+            source_end_offsets: ends,
+            state,
+            restores_outbox,
+        })
     }
 }
 
@@ -115,9 +127,10 @@ async fn read_since_backup(
 ) -> Result<(Tally, BackupState), Error> {
     let Some(location) = &options.since else { return Ok(Default::default()) };
     let mut earlier = CopyEndpoint::new(config, location)?;
-    earlier.inspect(false)?;
+    earlier.scan_file(false)?;
     let tally = earlier.tally().await?;
-    ensure_not_ahead(location, &tally, from, ends).map_err(|_| Error::ForeignSince(location.to_string()))?;
+    ensure_copy_not_ahead_of_source(location, &tally, from, ends)
+        .map_err(|_| Error::ForeignSince(location.to_string()))?;
     let partitions = tally.partitions.or(earlier.partitions());
     let keys = BackupState { webhooks: None, ..earlier.file.trailer.unwrap_or_default() };
     Ok((Tally { partitions, ..tally }, keys))
@@ -130,12 +143,12 @@ async fn expected_tally(
     location: &Location,
     before: &Tally,
 ) -> Result<Tally, Error> {
-    before.check_continuous_with(&from.file.base)?;
-    ensure_not_ahead(location, before, from, ends)?;
+    before.check_continuous_with(&from.file.partition_starts)?;
+    ensure_copy_not_ahead_of_source(location, before, from, ends)?;
     from.continue_tally(before.clone(), ends).await
 }
 
-fn ensure_not_ahead(
+fn ensure_copy_not_ahead_of_source(
     location: &Location,
     tally: &Tally,
     from: &CopyEndpoint,
@@ -154,7 +167,7 @@ fn ensure_not_ahead(
 
 /// Checks that the destination's log is the source's, or continues it.
 async fn ensure_same_log(from: &CopyEndpoint, to: &CopyEndpoint, before: &Tally) -> Result<Tally, Error> {
-    let (backup, ends) = (from.tally().await?, to.ends().await?);
+    let (backup, ends) = (from.tally().await?, to.end_offsets().await?);
     if to.state_store().is_none() || before.check_continuous_with(&backup.tips).is_err() {
         return Err(Error::StateNeedsLog);
     }
@@ -165,7 +178,7 @@ async fn ensure_same_log(from: &CopyEndpoint, to: &CopyEndpoint, before: &Tally)
 }
 
 /// Returns the partition count on which all given values agree, or an error if they differ.
-fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Option<u32>, Error> {
+fn agreed_partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Option<u32>, Error> {
     let mut stated = stated.into_iter().flatten();
     let Some(actual) = stated.next() else { return Ok(None) };
     stated
@@ -176,7 +189,11 @@ fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Opti
 /// Checks that a format 1 backup is complete. That format does not record which backup it continues, but
 /// every partition of a complete log has a takeover, and the outbox's checkpoints give a lower bound for the
 /// log's end.
-fn check_format_1(state: &BackupState, expected: &Tally, partitions: u32) -> Result<(), Error> {
+fn check_format_1_backup_complete(
+    state: &BackupState,
+    expected: &Tally,
+    partitions: u32,
+) -> Result<(), Error> {
     if let Some(partition) = (0..partitions).find(|partition| expected.end(*partition) == 0) {
         return Err(Error::NotFull(partition));
     }

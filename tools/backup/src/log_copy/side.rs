@@ -13,7 +13,7 @@ use usher_log::tally::Tally;
 
 use super::Error;
 use super::file::FileScan;
-use super::state::{BackupState, Home};
+use super::state::{BackupState, StateStore};
 use crate::extract;
 use crate::inventory::StateKind;
 use crate::logs::{Location, LogStorage, RecordReader};
@@ -22,7 +22,7 @@ pub(super) type EndOffsets = BTreeMap<Partition, Offset>;
 
 pub(super) struct CopyEndpoint {
     pub(super) location: Location,
-    pub(super) origin: LogStorage,
+    pub(super) storage: LogStorage,
     /// The result of scanning the file. It is empty for a topic, and until [`CopyEndpoint::inspect`] is
     /// called.
     pub(super) file: FileScan,
@@ -36,16 +36,16 @@ impl CopyEndpoint {
         {
             return Err(Error::Extract(path.clone()));
         }
-        Ok(Self { location: location.clone(), origin, file: FileScan::default() })
+        Ok(Self { location: location.clone(), storage: origin, file: FileScan::default() })
     }
 
     /// Returns whether this is a file that is missing or empty.
-    pub(super) fn is_new(&self) -> bool {
-        matches!(&self.origin, LogStorage::File(path, _) if !path.metadata().is_ok_and(|file| file.len() > 0))
+    pub(super) fn is_missing_or_empty_file(&self) -> bool {
+        matches!(&self.storage, LogStorage::File(path, _) if !path.metadata().is_ok_and(|file| file.len() > 0))
     }
 
     pub(super) fn ensure_unlocked(&self) -> Result<(), Error> {
-        match &self.origin {
+        match &self.storage {
             LogStorage::File(path, _)
                 if File::open(path)
                     .is_ok_and(|file| matches!(file.try_lock(), Err(TryLockError::WouldBlock))) =>
@@ -57,8 +57,8 @@ impl CopyEndpoint {
     }
 
     /// Scans a file from beginning to end, and fails on damage unless `accepts_damage` is set.
-    pub(super) fn inspect(&mut self, accepts_damage: bool) -> Result<(), Error> {
-        let LogStorage::File(path, dir) = &self.origin else { return Ok(()) };
+    pub(super) fn scan_file(&mut self, accepts_damage: bool) -> Result<(), Error> {
+        let LogStorage::File(path, dir) = &self.storage else { return Ok(()) };
         self.file = FileScan::scan(path, dir.is_some())?;
         match &self.file.damage {
             Some(damage) if !accepts_damage => Err(Error::Incomplete(path.clone(), damage.clone())),
@@ -68,19 +68,19 @@ impl CopyEndpoint {
 
     /// Returns the partition count from the settings or the backup's manifest.
     pub(super) fn partitions(&self) -> Option<u32> {
-        match &self.origin {
+        match &self.storage {
             LogStorage::Cluster(cluster) => Some(cluster.partitions()),
             LogStorage::File(..) => self.file.manifest().map(|manifest| manifest.partitions),
         }
     }
 
     pub(super) fn shares_database(&self, other: &Self) -> bool {
-        matches!((&self.origin, &other.origin), (LogStorage::Cluster(one), LogStorage::Cluster(other)) if one.shares_database(other))
+        matches!((&self.storage, &other.storage), (LogStorage::Cluster(one), LogStorage::Cluster(other)) if one.shares_database(other))
     }
 
-    pub(super) fn state_store(&self) -> Option<Home<'_>> {
-        match &self.origin {
-            LogStorage::File(_, dir) => dir.as_deref().map(Home::Directory),
+    pub(super) fn state_store(&self) -> Option<StateStore<'_>> {
+        match &self.storage {
+            LogStorage::File(_, dir) => dir.as_deref().map(StateStore::Directory),
             LogStorage::Cluster(cluster) => cluster.home(),
         }
     }
@@ -102,14 +102,14 @@ impl CopyEndpoint {
     pub(super) fn reader_after(&self, tally: &Tally) -> Result<RecordReader, Error> {
         let partitions = 0..self.partitions().unwrap_or(0);
         Ok(RecordReader::new(
-            &self.origin,
+            &self.storage,
             partitions.map(|partition| (partition, tally.end(partition).saturating_sub(1))),
         )?)
     }
 
     /// Returns the partitions' end offsets: current ones for Kafka, and those at inspection for a file.
-    pub(super) async fn ends(&self) -> Result<EndOffsets, Error> {
-        let LogStorage::Cluster(cluster) = &self.origin else { return Ok(self.file.ends.clone()) };
+    pub(super) async fn end_offsets(&self) -> Result<EndOffsets, Error> {
+        let LogStorage::Cluster(cluster) = &self.storage else { return Ok(self.file.end_offsets.clone()) };
         Ok(cluster.ends().await?)
     }
 
@@ -124,33 +124,38 @@ impl CopyEndpoint {
 
     /// Tallies the whole log.
     pub(super) async fn tally(&self) -> Result<Tally, Error> {
-        self.continue_tally(Tally { tips: self.file.base.clone(), ..Tally::default() }, &self.ends().await?)
-            .await
+        self.continue_tally(
+            Tally { tips: self.file.partition_starts.clone(), ..Tally::default() },
+            &self.end_offsets().await?,
+        )
+        .await
     }
 
     pub(super) fn bounded_source(&self, tally: &Tally, ends: &EndOffsets) -> Result<BoundedSource, Error> {
         let mut unread = ends.clone();
-        unread.retain(|partition, end| *end > self.file.base.get(partition).map_or(0, |base| base.end));
-        Ok(BoundedSource { reader: self.reader_after(tally)?, unread })
+        unread.retain(|partition, end| {
+            *end > self.file.partition_starts.get(partition).map_or(0, |base| base.end)
+        });
+        Ok(BoundedSource { reader: self.reader_after(tally)?, pending_end_offsets: unread })
     }
 }
 
 /// A log source that stops at fixed offsets, so that several passes over a growing log see the same records.
 pub(super) struct BoundedSource {
     reader: RecordReader,
-    unread: EndOffsets,
+    pending_end_offsets: EndOffsets,
 }
 
 #[async_trait]
 impl Source for BoundedSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        if self.unread.is_empty() {
+        if self.pending_end_offsets.is_empty() {
             return Ok(None);
         }
         let Some(mut appended) = self.reader.source().more().await? else { return Ok(None) };
-        let end = self.unread.get(&appended.partition).copied().unwrap_or(0);
+        let end = self.pending_end_offsets.get(&appended.partition).copied().unwrap_or(0);
         if appended.records.last().is_some_and(|last| last.offset + 1 >= end) {
-            self.unread.remove(&appended.partition);
+            self.pending_end_offsets.remove(&appended.partition);
         }
         appended.records.retain(|stored| stored.offset < end);
         Ok(Some(appended))

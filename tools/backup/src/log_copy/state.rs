@@ -24,20 +24,20 @@ use {
 
 use super::Error;
 use super::file::Manifest;
-use crate::inventory::{DRAW_KEY, PASS_KEY, RECEIPT_KEY, STATE, StateItem, StateKind};
+use crate::inventory::{DRAW_KEY_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE, STATE_ITEMS, StateItem, StateKind};
 
 type BoxError = Box<dyn std::error::Error + Send + Sync>;
 
 /// Where a deployment stores the state that the log cannot rebuild: a data directory or a database.
 #[derive(Clone, Copy)]
-pub(crate) enum Home<'a> {
+pub(crate) enum StateStore<'a> {
     Directory(&'a Path),
     /// A Postgres database, with the log's partition count.
     #[cfg(feature = "servers")]
     Database(&'a Database, u32),
 }
 
-impl Home<'_> {
+impl StateStore<'_> {
     fn key_store(self) -> KeyStore {
         match self {
             Self::Directory(dir) => KeyStore::in_directory(dir),
@@ -84,25 +84,25 @@ impl BackupState {
     /// Reads the items of the `wanted` kinds.
     pub(super) async fn read(
         &mut self,
-        home: Home<'_>,
+        home: StateStore<'_>,
         wanted: impl Fn(StateKind) -> bool,
     ) -> Result<(), Error> {
-        for item in STATE.iter().filter(|item| wanted(item.kind)) {
+        for item in STATE_ITEMS.iter().filter(|item| wanted(item.kind)) {
             self.read_item(home, item).await.map_err(|cause| home.error(item, cause))?;
         }
         Ok(())
     }
 
-    async fn read_item(&mut self, home: Home<'_>, item: &StateItem) -> Result<(), BoxError> {
+    async fn read_item(&mut self, home: StateStore<'_>, item: &StateItem) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (StateKind::GeneratedKey, Home::Directory(dir)) => {
+            (StateKind::GeneratedKey, StateStore::Directory(dir)) => {
                 match fs::read_to_string(dir.join(item.file)) {
                     Err(error) if error.kind() == ErrorKind::NotFound => {}
                     text => drop(self.keys.insert(item.file.to_owned(), text?.trim().to_owned())),
                 }
             }
             #[cfg(feature = "servers")]
-            (StateKind::GeneratedKey, Home::Database(..)) => {}
+            (StateKind::GeneratedKey, StateStore::Database(..)) => {}
             (StateKind::KeyRegister, _) => self.register = home.key_store().read().await?.unwrap_or_default(),
             (StateKind::SubjectKeys, _) => {
                 let store = home.subject_key_store(item);
@@ -113,12 +113,12 @@ impl BackupState {
                 }
                 self.subjects.extend(store.destroyed().await?.into_iter().map(|opening| (opening, None)));
             }
-            (StateKind::Outbox, Home::Directory(dir)) => {
+            (StateKind::Outbox, StateStore::Directory(dir)) => {
                 let file = dir.join(item.file);
                 self.webhooks = file.exists().then(|| EmbeddedOutbox::contents(&file)).transpose()?;
             }
             #[cfg(feature = "servers")]
-            (StateKind::Outbox, Home::Database(database, partitions)) => {
+            (StateKind::Outbox, StateStore::Database(database, partitions)) => {
                 let contents = PostgresOutbox::contents(database, partitions).await?;
                 self.webhooks = (!contents.receivers.is_empty()).then_some(contents);
             }
@@ -129,10 +129,10 @@ impl BackupState {
     /// Restores every state item. `openings` lists all openings in the log, with their partitions.
     pub(super) async fn write(
         &self,
-        home: Home<'_>,
+        home: StateStore<'_>,
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), Error> {
-        for item in STATE {
+        for item in STATE_ITEMS {
             self.write_item(home, item, openings).await.map_err(|cause| home.error(item, cause))?;
         }
         Ok(())
@@ -141,18 +141,18 @@ impl BackupState {
     #[cfg_attr(not(feature = "servers"), expect(unused_variables))]
     async fn write_item(
         &self,
-        home: Home<'_>,
+        home: StateStore<'_>,
         item: &StateItem,
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), BoxError> {
         match (item.kind, home) {
-            (StateKind::GeneratedKey, Home::Directory(dir)) => {
+            (StateKind::GeneratedKey, StateStore::Directory(dir)) => {
                 if let Some(text) = self.keys.get(item.file) {
                     text_file::replace(dir, item.file, text)?;
                 }
             }
             #[cfg(feature = "servers")]
-            (StateKind::GeneratedKey, Home::Database(..)) => {}
+            (StateKind::GeneratedKey, StateStore::Database(..)) => {}
             (StateKind::KeyRegister, _) => home.key_store().merge(&self.register).await?,
             (StateKind::SubjectKeys, _) => {
                 for (opening, key) in &self.subjects {
@@ -167,11 +167,11 @@ impl BackupState {
                 }
             }
             (StateKind::Outbox, _) => match (&self.webhooks, home) {
-                (Some(outbox), Home::Directory(dir)) => {
+                (Some(outbox), StateStore::Directory(dir)) => {
                     EmbeddedOutbox::restore(&dir.join(item.file), outbox)?
                 }
                 #[cfg(feature = "servers")]
-                (Some(outbox), Home::Database(database, _)) => {
+                (Some(outbox), StateStore::Database(database, _)) => {
                     PostgresOutbox::restore(database, outbox, openings).await?
                 }
                 (None, _) => {}
@@ -182,15 +182,20 @@ impl BackupState {
 
     fn generated_signing_keys(&self) -> Vec<(KeyPurpose, PublicKey)> {
         let public = |file: &str| key_ring::public_key_of(&self.keys.get(file)?.as_str().into()).ok();
-        let files = [(PASS_KEY, KeyPurpose::Passes), (RECEIPT_KEY, KeyPurpose::Receipts)];
+        let files = [(PASS_KEY_FILE, KeyPurpose::Passes), (RECEIPT_KEY_FILE, KeyPurpose::Receipts)];
         files.into_iter().filter_map(|(file, purpose)| Some((purpose, public(file)?))).collect()
     }
 
     /// Adds whatever only `older` has, so that a copy never loses a key or undoes a removal. Fails if the two
     /// differ in a key that events depend on.
     pub(super) fn merge(&mut self, older: &Self) -> Result<(), Error> {
-        if self.keys.get(DRAW_KEY).zip(older.keys.get(DRAW_KEY)).is_some_and(|(own, other)| own != other) {
-            return Err(Error::Conflict(DRAW_KEY.to_owned()));
+        if self
+            .keys
+            .get(DRAW_KEY_FILE)
+            .zip(older.keys.get(DRAW_KEY_FILE))
+            .is_some_and(|(own, other)| own != other)
+        {
+            return Err(Error::Conflict(DRAW_KEY_FILE.to_owned()));
         }
         for (opening, other) in &older.subjects {
             let own = self.subjects.entry(opening.clone()).or_insert_with(|| other.clone());
@@ -232,7 +237,7 @@ impl BackupState {
             || !logged.includes(&self.register)
     }
 
-    pub(super) fn is_same(&self, other: &Self) -> bool {
+    pub(super) fn has_same_contents(&self, other: &Self) -> bool {
         (&self.keys, &self.subjects, &self.webhooks, &self.register)
             == (&other.keys, &other.subjects, &other.webhooks, &other.register)
     }

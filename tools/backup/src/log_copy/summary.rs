@@ -9,10 +9,10 @@ use usher_runtime::key_rings::{self, GENERATED_DRAW_KEY_ID};
 use usher_text::terminal;
 
 use super::plan::CopyPlan;
-use crate::inventory::{DRAW_KEY, OPERATOR_HASH};
+use crate::inventory::{DRAW_KEY_FILE, OPERATOR_HASH_FILE};
 use crate::logs::Location;
 
-pub(super) fn print_position(copier: &Copier, plan: &CopyPlan) {
+pub(super) fn print_copy_position(copier: &Copier, plan: &CopyPlan) {
     let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
     let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
     let summary = copier.summary();
@@ -48,7 +48,9 @@ pub(super) fn print_contents(CopyPlan { expected, state, .. }: &CopyPlan) {
     terminal::print(&text);
 }
 
-pub(super) fn warn_of_gaps(CopyPlan { from, to, expected, before, state, .. }: &CopyPlan) {
+pub(super) fn warn_of_missing_data(
+    CopyPlan { from, to, expected, tally_before_copy: before, state, .. }: &CopyPlan,
+) {
     if let Some(damage) = &from.file.damage {
         terminal::print(&format!("{} was copied only in part: {damage}\n", from.location));
     }
@@ -80,12 +82,12 @@ pub(super) fn warn_of_gaps(CopyPlan { from, to, expected, before, state, .. }: &
         warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
     }
     if matches!(to.location, Location::Kafka(_)) {
-        if state.keys.contains_key(DRAW_KEY) {
+        if state.keys.contains_key(DRAW_KEY_FILE) {
             warn!(
                 "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the id `local` (docs/backup.md)"
             );
         }
-        if let Some(sha256) = state.keys.get(OPERATOR_HASH) {
+        if let Some(sha256) = state.keys.get(OPERATOR_HASH_FILE) {
             warn!(
                 sha256,
                 "the roles accept the operator key that `serve` generated only if its hash is in auth.keys"
@@ -97,7 +99,7 @@ pub(super) fn warn_of_gaps(CopyPlan { from, to, expected, before, state, .. }: &
 /// Warns of openings that were scheduled with a generated draw key that is neither in the copy nor in
 /// the settings. Other draw keys belong to the settings, which a backup does not contain.
 pub(super) fn warn_of_lost_draw_key(config: &Config, CopyPlan { expected, state, .. }: &CopyPlan) {
-    let generated = state.keys.get(DRAW_KEY).map(|secret| secret.as_str().into());
+    let generated = state.keys.get(DRAW_KEY_FILE).map(|secret| secret.as_str().into());
     let rings = [generated, None].map(|generated| key_rings::build_draw_keys(config, generated).ok());
     for (opening, undrawn) in &expected.undrawn {
         let mut seeds =

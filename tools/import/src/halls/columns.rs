@@ -62,7 +62,7 @@ fn normalize_heading(heading: &str) -> String {
     words(heading.split(['(', '[']).next().unwrap_or("")).concat()
 }
 
-fn role_of(heading: &str) -> Option<ColumnRole> {
+fn role_of_heading(heading: &str) -> Option<ColumnRole> {
     let term = normalize_heading(heading);
     HEADINGS.iter().find(|(_, known)| is_in_word_list(&term, known)).map(|(role, _)| *role)
 }
@@ -73,7 +73,7 @@ fn role_of(heading: &str) -> Option<ColumnRole> {
 fn heading_score(row: &Row) -> usize {
     let cells = || row.non_empty_cells().take(SAMPLE_ROWS).filter(|cell| cell.len() < 100);
     let mut roles: Vec<ColumnRole> =
-        cells().filter_map(role_of).filter(|role| *role < ColumnRole::X).collect();
+        cells().filter_map(role_of_heading).filter(|role| *role < ColumnRole::X).collect();
     roles.sort();
     roles.dedup();
     let has_seats = roles.contains(&ColumnRole::Seat)
@@ -93,22 +93,27 @@ pub(super) fn has_heading(rows: &[Row]) -> bool {
 pub(super) struct SeatListColumns<'a> {
     pub(super) heading_row: Option<&'a Row>,
     /// The index of the first row of seats.
-    pub(super) start: usize,
+    pub(super) first_seat_row_index: usize,
     first_seat_row: &'a Row,
     /// The column index of each role. `None` means that the user has ruled the role out.
-    roles: BTreeMap<ColumnRole, Option<usize>>,
+    column_by_role: BTreeMap<ColumnRole, Option<usize>>,
 }
 
 impl<'a> SeatListColumns<'a> {
     pub(super) fn detect(rows: &'a [Row], chosen: &[String]) -> Result<Self, ImportError> {
         let (start, head) = start(rows).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
         let example = rows.get(start).ok_or_else(|| ImportError::new(Cause::NotAHall, &[]))?;
-        let mut columns = Self { heading_row: head, start, first_seat_row: example, roles: BTreeMap::new() };
+        let mut columns = Self {
+            heading_row: head,
+            first_seat_row_index: start,
+            first_seat_row: example,
+            column_by_role: BTreeMap::new(),
+        };
         for choice in chosen {
             columns.apply_choice(choice)?;
         }
         for (role, _) in HEADINGS {
-            if !columns.roles.contains_key(&role) {
+            if !columns.column_by_role.contains_key(&role) {
                 columns.detect_role(role)?;
             }
         }
@@ -117,31 +122,36 @@ impl<'a> SeatListColumns<'a> {
             // Without a seat column, an id such as `A7` can name the seat.
             let id =
                 columns.index_of(ColumnRole::Id).filter(|at| split_label(example.cell(*at), true).is_some());
-            let id = id.ok_or_else(|| columns.which_column_error(ColumnRole::Seat, columns.unused()))?;
-            columns.roles.insert(ColumnRole::Seat, Some(id));
+            let id =
+                id.ok_or_else(|| columns.ambiguous_column_error(ColumnRole::Seat, columns.unused_columns()))?;
+            columns.column_by_role.insert(ColumnRole::Seat, Some(id));
         }
         let seat = columns.cell(example, ColumnRole::Seat);
-        if !columns.roles.contains_key(&ColumnRole::Row) && split_label(seat, true).is_none() {
-            return Err(columns.which_column_error(ColumnRole::Row, columns.unused()));
+        if !columns.column_by_role.contains_key(&ColumnRole::Row) && split_label(seat, true).is_none() {
+            return Err(columns.ambiguous_column_error(ColumnRole::Row, columns.unused_columns()));
         }
         match (has(&columns, ColumnRole::X), has(&columns, ColumnRole::Y)) {
-            (true, false) => return Err(columns.which_column_error(ColumnRole::Y, columns.unused())),
-            (false, true) => return Err(columns.which_column_error(ColumnRole::X, columns.unused())),
+            (true, false) => {
+                return Err(columns.ambiguous_column_error(ColumnRole::Y, columns.unused_columns()));
+            }
+            (false, true) => {
+                return Err(columns.ambiguous_column_error(ColumnRole::X, columns.unused_columns()));
+            }
             _ => {}
         }
         // Ask about unknown text columns: one may hold the categories, and ignoring it would give all seats
         // the same price.
-        let unknown = columns.unused();
-        if !columns.roles.contains_key(&ColumnRole::Category)
+        let unknown = columns.unused_columns();
+        if !columns.column_by_role.contains_key(&ColumnRole::Category)
             && unknown.iter().any(|at| columns.has_text(*at))
         {
-            return Err(columns.which_column_error(ColumnRole::Category, unknown));
+            return Err(columns.ambiguous_column_error(ColumnRole::Category, unknown));
         }
         Ok(columns)
     }
 
     pub(super) fn index_of(&self, role: ColumnRole) -> Option<usize> {
-        self.roles.get(&role).copied().flatten()
+        self.column_by_role.get(&role).copied().flatten()
     }
 
     pub(super) fn cell<'r>(&self, row: &'r Row, role: ColumnRole) -> &'r str {
@@ -153,7 +163,7 @@ impl<'a> SeatListColumns<'a> {
     }
 
     /// Returns a column's heading, or its number if it has none.
-    pub(super) fn title(&self, at: usize) -> String {
+    pub(super) fn heading_or_number(&self, at: usize) -> String {
         if self.heading(at).is_empty() { (at + 1).to_string() } else { self.heading(at).to_owned() }
     }
 
@@ -165,10 +175,10 @@ impl<'a> SeatListColumns<'a> {
         self.heading_row.map_or(self.first_seat_row.len(), Row::len)
     }
 
-    pub(super) fn unused(&self) -> Vec<usize> {
+    pub(super) fn unused_columns(&self) -> Vec<usize> {
         let is_filled =
             |at: &usize| !self.heading(*at).is_empty() || !self.first_seat_row.cell(*at).is_empty();
-        let is_used = |at: &usize| self.roles.values().any(|used| *used == Some(*at));
+        let is_used = |at: &usize| self.column_by_role.values().any(|used| *used == Some(*at));
         (0..self.width()).filter(|at| is_filled(at) && !is_used(at)).collect()
     }
 
@@ -176,7 +186,7 @@ impl<'a> SeatListColumns<'a> {
         self.first_seat_row.cell(at).contains(char::is_alphabetic)
     }
 
-    fn which_column_error(&self, role: ColumnRole, choices: Vec<usize>) -> ImportError {
+    fn ambiguous_column_error(&self, role: ColumnRole, choices: Vec<usize>) -> ImportError {
         self.with_column_candidates(ImportError::new(Cause::WhichHallColumn, &[&role.name()]), role, choices)
     }
 
@@ -211,19 +221,19 @@ impl<'a> SeatListColumns<'a> {
         let (role, column) = parsed.ok_or_else(|| {
             ImportError::new(Cause::UnknownRole, &[&choice, &roles.map(ColumnRole::name).join(", ")])
         })?;
-        self.roles.insert(role, None);
+        self.column_by_role.insert(role, None);
         let is_match = |at: &usize| match column.parse::<usize>() {
             Ok(number) => at + 1 == number,
             Err(_) => words(self.heading(*at)) == words(column),
         };
-        let at = match Vec::from_iter(self.unused().into_iter().filter(is_match))[..] {
+        let at = match Vec::from_iter(self.unused_columns().into_iter().filter(is_match))[..] {
             _ if column == "none" => None,
             [at] => Some(at),
             [] => {
                 return Err(self.with_column_candidates(
                     ImportError::new(Cause::UnknownColumn, &[&column]),
                     role,
-                    self.unused(),
+                    self.unused_columns(),
                 ));
             }
             ref several => {
@@ -234,23 +244,23 @@ impl<'a> SeatListColumns<'a> {
                 ));
             }
         };
-        self.roles.insert(role, at);
+        self.column_by_role.insert(role, at);
         Ok(())
     }
 
     fn detect_role(&mut self, role: ColumnRole) -> Result<(), ImportError> {
-        let mut found = self.unused();
-        found.retain(|at| role_of(self.heading(*at)) == Some(role));
+        let mut found = self.unused_columns();
+        found.retain(|at| role_of_heading(self.heading(*at)) == Some(role));
         if found.is_empty() && role == ColumnRole::Seat {
-            found = self.unused();
+            found = self.unused_columns();
             found.retain(|at| is_in_word_list(&normalize_heading(self.heading(*at)), NUMBER_HEADINGS));
         }
         match found[..] {
             [] => {}
             [at] => {
-                self.roles.insert(role, Some(at));
+                self.column_by_role.insert(role, Some(at));
             }
-            _ => return Err(self.which_column_error(role, found)),
+            _ => return Err(self.ambiguous_column_error(role, found)),
         }
         Ok(())
     }

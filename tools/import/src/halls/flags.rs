@@ -48,7 +48,7 @@ impl FlagColumn {
         let at = columns.index_of(role);
         Self {
             column_index: at,
-            title: at.map(|at| columns.title(at)).unwrap_or_default(),
+            title: at.map(|at| columns.heading_or_number(at)).unwrap_or_default(),
             cross_meaning: cross,
             circle_meaning: circle,
         }

@@ -51,8 +51,8 @@ pub(super) fn read(rows: &[Row]) -> Option<Result<ParsedSeats, ImportError>> {
     let stated =
         rows.iter().flat_map(Row::non_empty_cells).map(|cell| split_cell(cell).0.to_lowercase()).collect();
     let mut doubts = misfits::suspected_obstacles(entries, &stated);
-    doubts.extend(misfits::suspected_counts(entries).chain(misfits::suspected_totals(entries)));
-    grid.parsed.add_misfit_errors(doubts);
+    doubts.extend(misfits::suspected_seat_counts(entries).chain(misfits::suspected_totals(entries)));
+    grid.parsed.add_suspect_seat_errors(doubts);
     Some(Ok(grid.parsed))
 }
 
@@ -73,7 +73,7 @@ fn split_cell(cell: &str) -> (&str, &str, bool) {
     (category.trim(), plain.trim(), plain != seat)
 }
 
-fn is_labelled(cell: &str) -> bool {
+fn has_row_and_number(cell: &str) -> bool {
     split_label(split_cell(cell).1, true).is_some()
 }
 
@@ -84,20 +84,23 @@ impl<'a> GridParser<'a> {
         let mut cells = Vec::from_iter(row.cells.iter().enumerate().filter(|(_, cell)| !is_gap(cell)));
         let Some(&(at, first)) = cells.first() else { return Some(()) };
         if cells.iter().all(|(_, cell)| is_in_word_list(&words(cell).concat(), STAGE_WORDS)) {
-            self.parsed.front = Some(if self.previous_row.is_none() { Front::Top } else { Front::Bottom });
+            self.parsed.stage_side =
+                Some(if self.previous_row.is_none() { Front::Top } else { Front::Bottom });
             return Some(());
         }
-        if self.previous_row.is_none() && self.number_heading.is_none() && is_numbering(&cells) {
+        if self.previous_row.is_none() && self.number_heading.is_none() && is_seat_number_heading(&cells) {
             self.number_heading = Some(row);
             return Some(());
         }
-        if is_in_word_list(&first.to_lowercase(), TOTAL_WORDS) || (cells.len() == 1 && !is_labelled(first)) {
-            self.parsed.ignored.lines.push(row.line);
+        if is_in_word_list(&first.to_lowercase(), TOTAL_WORDS)
+            || (cells.len() == 1 && !has_row_and_number(first))
+        {
+            self.parsed.ignored_parts.lines.push(row.line);
             return Some(());
         }
         let is_numbered =
             self.number_heading.is_some_and(|numbers| parse_whole_number(numbers.cell(at)).is_some());
-        let name = parse_label(first, '열').filter(|_| !is_labelled(first) && !is_numbered);
+        let name = parse_label(first, '열').filter(|_| !has_row_and_number(first) && !is_numbered);
         if let Some(name) = &name {
             cells.remove(0);
             // Row names are often repeated on the right.
@@ -117,19 +120,20 @@ impl<'a> GridParser<'a> {
             if number == Some(None)
                 && let (Some(name), Some(_)) = (&name, parse_whole_number(cell))
             {
-                self.parsed.add(row.line, Err(ImportError::new(Cause::CountOrSeat, &[&cell, name])));
+                self.parsed
+                    .add_seat_or_error(row.line, Err(ImportError::new(Cause::CountOrSeat, &[&cell, name])));
                 continue;
             }
             let position = Some(Point { x: at as f64, y });
             let entry = parse_seat(cell, name.as_deref(), number.flatten());
-            self.parsed.add(row.line, entry.map(|entry| SeatEntry { position, ..entry }));
+            self.parsed.add_seat_or_error(row.line, entry.map(|entry| SeatEntry { position, ..entry }));
         }
         Some(())
     }
 }
 
 /// Returns whether the cells are a heading of seat numbers, with nothing or a title above the row names.
-fn is_numbering(cells: &[(usize, &str)]) -> bool {
+fn is_seat_number_heading(cells: &[(usize, &str)]) -> bool {
     let corner = cells
         .first()
         .filter(|(_, cell)| words(cell).iter().any(|word| is_in_word_list(word, "row reihe 열 행")));

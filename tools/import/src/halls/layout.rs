@@ -16,10 +16,10 @@ const SECTION_MARGIN_SEATS: f64 = 5.0;
 /// The width of the drawing relative to its height.
 const ASPECT_RATIO: f64 = 1.3;
 
-type IdentifiedSeat<'a> = (&'a SeatEntry, &'a SeatId);
+type SeatWithId<'a> = (&'a SeatEntry, &'a SeatId);
 
 /// Groups seats by `key`, in order of first appearance.
-fn group_by<'a>(members: &[IdentifiedSeat<'a>], key: fn(&SeatEntry) -> &str) -> Vec<Vec<IdentifiedSeat<'a>>> {
+fn group_by<'a>(members: &[SeatWithId<'a>], key: fn(&SeatEntry) -> &str) -> Vec<Vec<SeatWithId<'a>>> {
     let (mut groups, mut indices) = (Vec::<Vec<_>>::new(), HashMap::new());
     for member in members {
         let at = *indices.entry(key(member.0)).or_insert(groups.len());
@@ -42,14 +42,14 @@ pub(super) fn build_zones(entries: &[SeatEntry], ids: &[SeatId]) -> Vec<Zone> {
     zones
 }
 
-fn build_zone(members: &[IdentifiedSeat<'_>]) -> Zone {
-    let seat = |(entry, id): &IdentifiedSeat<'_>| Seat {
+fn build_zone(members: &[SeatWithId<'_>]) -> Zone {
+    let seat = |(entry, id): &SeatWithId<'_>| Seat {
         seat_guid: (*id).clone(),
         seat_number: entry.number.clone(),
         position: entry.position.unwrap_or_default(),
         category: entry.category.clone(),
     };
-    let row = |members: &Vec<IdentifiedSeat<'_>>| Row {
+    let row = |members: &Vec<SeatWithId<'_>>| Row {
         row_number: members[0].0.row.clone(),
         row_label: None,
         seat_label: None,
@@ -102,7 +102,7 @@ fn odd_even_sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
 
 /// Rejects a row such as `1 3 5 2 4 6` without positions. Mirrored sides (`5 3 1 2 4 6`) must be in the
 /// hall's order, but these may merely have been sorted.
-pub(super) fn check_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), ImportError> {
+pub(super) fn check_seat_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), ImportError> {
     let members = Vec::from_iter(entries.iter().zip(ids).filter(|(entry, _)| entry.position.is_none()));
     let sections = group_by(&members, |entry| &entry.section);
     for row in sections.iter().flat_map(|section| group_by(section, |entry| &entry.row)) {
@@ -123,7 +123,7 @@ pub(super) fn check_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), I
 
 /// Assigns a column to each seat number, with an aisle where numbers are skipped. A block may have only odd
 /// or only even numbers.
-fn number_columns(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
+fn columns_by_seat_number(numbers: &BTreeSet<u32>) -> BTreeMap<u32, f64> {
     let is_one_side =
         numbers.iter().all(|number| numbers.first().is_some_and(|first| first % 2 == number % 2));
     let step = if is_one_side { 2 } else { 1 };
@@ -143,14 +143,14 @@ fn max_or_zero(values: impl Iterator<Item = f64>) -> f64 {
 /// centred instead.
 fn place_rows(rows: &mut [Row]) {
     let numbered = Vec::from_iter(rows.iter().map(sortable_numbers));
-    let shared = number_columns(&numbered.iter().flatten().flatten().copied().collect());
+    let shared = columns_by_seat_number(&numbered.iter().flatten().flatten().copied().collect());
     let span = |numbers: &Vec<u32>| Some(shared[numbers.iter().max()?] - shared[numbers.iter().min()?]);
     let is_aligned = 1.5 * max_or_zero(numbered.iter().flatten().filter_map(span))
         >= max_or_zero(shared.values().copied());
     let of_row = |(row, numbers): (&Row, &Option<Vec<u32>>)| match numbers {
         Some(numbers) if is_aligned => Vec::from_iter(numbers.iter().map(|number| shared[number])),
         Some(numbers) => {
-            let own = number_columns(&numbers.iter().copied().collect());
+            let own = columns_by_seat_number(&numbers.iter().copied().collect());
             numbers.iter().map(|number| own[number]).collect()
         }
         None => (0..row.seats.len()).map(|at| at as f64).collect(),

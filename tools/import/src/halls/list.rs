@@ -22,18 +22,19 @@ const KIND_WORDS: [(SeatKind, &str); 4] = [
     (SeatKind::House, "house houseseat dienstplatz 보유석 유보석"),
 ];
 const BLOCKED_WORDS: &str = "blocked notforsale gesperrt 판매불가 판매안함";
-const ORDINARY_WORDS: &str = "standard normal regular ordinary seat 일반 일반석";
+const ORDINARY_SEAT_WORDS: &str = "standard normal regular ordinary seat 일반 일반석";
 /// Larger coordinates are mistakes, and would overflow when scaled.
 const MAX_COORDINATE: f64 = 1e9;
 
 pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<ParsedSeats, ImportError> {
     let mut found = ParsedSeats::default();
-    found.ignored.columns = columns.unused().into_iter().map(|at| columns.title(at)).collect();
+    found.ignored_parts.columns =
+        columns.unused_columns().into_iter().map(|at| columns.heading_or_number(at)).collect();
     let head = columns.heading_row.map(|head| &head.cells);
     let mut seats = Vec::new();
     for (at, row) in rows.iter().enumerate().filter(|(_, row)| head != Some(&row.cells)) {
-        if at < columns.start || is_note(row) || is_subtotal(row, columns) {
-            found.ignored.lines.push(row.line);
+        if at < columns.first_seat_row_index || is_total_or_footnote(row) || is_subtotal(row, columns) {
+            found.ignored_parts.lines.push(row.line);
         } else {
             seats.push(row);
         }
@@ -41,7 +42,7 @@ pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<Parsed
     let flags =
         [ColumnRole::Wheelchair, ColumnRole::Blocked].map(|role| FlagColumn::detect(&seats, columns, role));
     for row in seats {
-        found.add(row.line, parse_seat(row, columns, &flags));
+        found.add_seat_or_error(row.line, parse_seat(row, columns, &flags));
     }
     let mut seen = HashSet::new();
     let is_one_per_row = found.entries.iter().all(|entry| seen.insert((&entry.section, &entry.row)));
@@ -50,7 +51,7 @@ pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<Parsed
     }
     // Look for totals only in lists without coordinates, because a line with coordinates is never a total.
     if columns.index_of(ColumnRole::X).is_none() {
-        found.add_misfit_errors(misfits::suspected_totals(&found.entries).collect());
+        found.add_suspect_seat_errors(misfits::suspected_totals(&found.entries).collect());
     }
     Ok(found)
 }
@@ -64,7 +65,7 @@ fn is_subtotal(row: &Row, columns: &SeatListColumns<'_>) -> bool {
 
 /// Returns whether a line is a total or a footnote. A lone row name, or a line with another separator, is an
 /// incomplete seat instead.
-fn is_note(row: &Row) -> bool {
+fn is_total_or_footnote(row: &Row) -> bool {
     let first = row.non_empty_cells().next().unwrap_or("");
     let is_sentence = first.split_whitespace().count() > 2 && !first.contains([';', '\t', '|']);
     words(first).first().is_some_and(|word| is_in_word_list(word, TOTAL_WORDS))
@@ -80,7 +81,9 @@ fn parse_seat(
         return Err(ImportError::new(Cause::StrayCell, &[&stray]));
     }
     let required = |role| match columns.index_of(role) {
-        Some(at) if row.cell(at).is_empty() => Err(ImportError::new(Cause::EmptyCell, &[&columns.title(at)])),
+        Some(at) if row.cell(at).is_empty() => {
+            Err(ImportError::new(Cause::EmptyCell, &[&columns.heading_or_number(at)]))
+        }
         _ => Ok(columns.cell(row, role)),
     };
     let (row_name, number) = parse_row_and_number(required(ColumnRole::Row)?, required(ColumnRole::Seat)?)?;
@@ -127,7 +130,7 @@ fn parse_kind(cell: &str) -> Result<(Option<SeatKind>, bool), ImportError> {
     match KIND_WORDS.iter().find(|(_, known)| is_in_word_list(&word, known)) {
         Some((kind, _)) => Ok((Some(*kind), false)),
         None if is_in_word_list(&word, BLOCKED_WORDS) => Ok((None, true)),
-        None if word.is_empty() || is_in_word_list(&word, ORDINARY_WORDS) => Ok((None, false)),
+        None if word.is_empty() || is_in_word_list(&word, ORDINARY_SEAT_WORDS) => Ok((None, false)),
         None => Err(ImportError::new(Cause::BadKind, &[&cell])),
     }
 }

@@ -36,15 +36,18 @@ pub(super) fn suspected_totals(entries: &[SeatEntry]) -> impl Iterator<Item = Im
 }
 
 /// Finds numbers at either end of a grid line that count its seats instead of continuing their sequence.
-pub(super) fn suspected_counts(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
+pub(super) fn suspected_seat_counts(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     entries.chunk_by(|a, b| a.line == b.line).filter_map(|line| {
-        let end = leading_count(line.iter().rev()).or_else(|| leading_count(line.iter()))?;
+        let end =
+            leading_seat_count_cell(line.iter().rev()).or_else(|| leading_seat_count_cell(line.iter()))?;
         Some(ImportError::new(Cause::CountOrSeat, &[&end.number, &end.row]).at_line(end.line))
     })
 }
 
 /// Returns the first of `seats` if its number equals the count of the others and is out of their sequence.
-fn leading_count<'a>(mut seats: impl ExactSizeIterator<Item = &'a SeatEntry>) -> Option<&'a SeatEntry> {
+fn leading_seat_count_cell<'a>(
+    mut seats: impl ExactSizeIterator<Item = &'a SeatEntry>,
+) -> Option<&'a SeatEntry> {
     let end = seats.next()?;
     let others = seats.len();
     let (next, after) = (seats.next()?, seats.next()?);

@@ -100,7 +100,7 @@ pub(super) fn parse_amount(
     // In a currency without minor units, the comma in 27,000 is a thousands separator.
     let stated = stated.or((digits == 0 && doubtful == Some(',')).then_some(Decimal::Point));
     let reading = |decimal| {
-        let amount = minor_units(number, decimal, digits)?;
+        let amount = parse_minor_units(number, decimal, digits)?;
         Some(AmountReading { decimal, price: Money { amount, currency: currency.to_owned() } })
     };
     let marks = [Decimal::Comma, Decimal::Point]
@@ -142,7 +142,7 @@ fn are_thousands_groups(groups: &[&str]) -> bool {
     groups.iter().copied().all(are_digits) && (rest.is_empty() || is_grouped)
 }
 
-fn minor_units(number: &str, decimal: Decimal, digits: usize) -> Option<u64> {
+fn parse_minor_units(number: &str, decimal: Decimal, digits: usize) -> Option<u64> {
     let (mark, thousands) = if decimal == Decimal::Comma { (',', '.') } else { ('.', ',') };
     let (whole, fraction) = number.split_once(mark).unwrap_or((number, ""));
     let groups: Vec<&str> = whole.split(|c| c == thousands || THOUSANDS_SEPARATORS.contains(&c)).collect();

@@ -29,11 +29,11 @@ impl Column<'_> {
     /// optional.
     fn has_price_heading(&self) -> bool {
         self.heading.is_empty()
-            || self.role == ColumnRole::TypePrice
+            || self.role == ColumnRole::TicketTypePrice
             || heading::is_price_heading(self.heading)
     }
 
-    fn candidate(&self, field: MappingField) -> MappingCandidate {
+    fn to_mapping_candidate(&self, field: MappingField) -> MappingCandidate {
         let example = || format!("{}, ...", self.cells.first().unwrap_or(&""));
         let label = if self.heading.is_empty() { example() } else { self.heading.to_owned() };
         MappingCandidate { field, value: (self.index + 1).to_string(), label }
@@ -41,7 +41,7 @@ impl Column<'_> {
 }
 
 pub(super) fn table_columns<'a>(table: &'a PriceTable, names: &PlanNames) -> Vec<Column<'a>> {
-    let mut rows: Vec<&Row> = table.rows.iter().filter(|row| row.has_plan_name(names)).collect();
+    let mut rows: Vec<&Row> = table.rows.iter().filter(|row| row.names_category_or_seat(names)).collect();
     if rows.is_empty() {
         rows.extend(&table.rows);
     }
@@ -60,12 +60,12 @@ pub(super) struct PriceLayout<'a> {
     table: &'a PriceTable,
     columns: &'a [Column<'a>],
     /// The columns of category or seat names. In each row, the first non-empty one is used.
-    pub(super) names: ColumnRefs<'a>,
+    pub(super) name_columns: ColumnRefs<'a>,
     /// The price columns. If there are several, each is for one ticket type.
-    pub(super) prices: ColumnRefs<'a>,
+    pub(super) price_columns: ColumnRefs<'a>,
     /// The column that names the ticket type, in a table with one row per type.
-    pub(super) ticket_type: Option<&'a Column<'a>>,
-    pub(super) currency: Option<&'a Column<'a>>,
+    pub(super) ticket_type_column: Option<&'a Column<'a>>,
+    pub(super) currency_column: Option<&'a Column<'a>>,
 }
 
 impl<'a> PriceLayout<'a> {
@@ -75,27 +75,33 @@ impl<'a> PriceLayout<'a> {
         names: &PlanNames,
         mapping: &TableMapping,
     ) -> Result<Self, ImportError> {
-        let mut layout =
-            Self { table, columns, names: Vec::new(), prices: Vec::new(), ticket_type: None, currency: None };
+        let mut layout = Self {
+            table,
+            columns,
+            name_columns: Vec::new(),
+            price_columns: Vec::new(),
+            ticket_type_column: None,
+            currency_column: None,
+        };
         if let Some(wanted) = &mapping.name_column {
-            layout.names.push(layout.find_chosen(MappingField::NameColumn, wanted)?);
+            layout.name_columns.push(layout.find_chosen_column(MappingField::NameColumn, wanted)?);
         }
         if let Some(wanted) = &mapping.type_column {
-            layout.ticket_type = Some(layout.find_chosen(MappingField::TypeColumn, wanted)?);
+            layout.ticket_type_column = Some(layout.find_chosen_column(MappingField::TypeColumn, wanted)?);
         }
         for wanted in &mapping.price_columns {
-            layout.prices.push(layout.find_chosen(MappingField::PriceColumns, wanted)?);
+            layout.price_columns.push(layout.find_chosen_column(MappingField::PriceColumns, wanted)?);
         }
-        if layout.names.is_empty() {
-            layout.names = layout.find_names(names)?;
+        if layout.name_columns.is_empty() {
+            layout.name_columns = layout.find_name_columns(names)?;
         }
-        if layout.prices.is_empty() {
-            layout.prices = layout.find_prices()?;
+        if layout.price_columns.is_empty() {
+            layout.price_columns = layout.find_price_columns()?;
         }
-        layout.ticket_type = layout.ticket_type.or_else(|| layout.find_ticket_type());
-        if layout.ticket_type.is_some() && layout.prices.len() > 1 {
+        layout.ticket_type_column = layout.ticket_type_column.or_else(|| layout.find_ticket_type_column());
+        if layout.ticket_type_column.is_some() && layout.price_columns.len() > 1 {
             let error = ImportError::new(Cause::OnePriceColumn, &[]);
-            return Err(layout.ambiguity_error(MappingField::PriceColumns, error, &layout.prices));
+            return Err(layout.ambiguity_error(MappingField::PriceColumns, error, &layout.price_columns));
         }
         let has_currencies = |column: &&Column<'_>| match column.role {
             ColumnRole::Currency => true,
@@ -105,12 +111,12 @@ impl<'a> PriceLayout<'a> {
             }
             _ => false,
         };
-        layout.currency = layout.unused().into_iter().find(has_currencies);
+        layout.currency_column = layout.unused_columns().into_iter().find(has_currencies);
         Ok(layout)
     }
 
-    fn unused(&self) -> ColumnRefs<'a> {
-        let used = || self.names.iter().chain(&self.prices).chain(&self.ticket_type);
+    fn unused_columns(&self) -> ColumnRefs<'a> {
+        let used = || self.name_columns.iter().chain(&self.price_columns).chain(&self.ticket_type_column);
         self.columns.iter().filter(|column| used().all(|used| used.index != column.index)).collect()
     }
 
@@ -124,13 +130,13 @@ impl<'a> PriceLayout<'a> {
         error: ImportError,
         choices: &[&Column<'_>],
     ) -> ImportError {
-        let candidates = choices.iter().map(|column| column.candidate(field)).collect();
+        let candidates = choices.iter().map(|column| column.to_mapping_candidate(field)).collect();
         error.with_candidates(candidates).at_line(self.heading_line())
     }
 
     /// Returns the unused column with the number or heading `wanted`.
-    fn find_chosen(&self, field: MappingField, wanted: &str) -> Result<&'a Column<'a>, ImportError> {
-        let (unused, folded_wanted) = (self.unused(), normalize_name(wanted));
+    fn find_chosen_column(&self, field: MappingField, wanted: &str) -> Result<&'a Column<'a>, ImportError> {
+        let (unused, folded_wanted) = (self.unused_columns(), normalize_name(wanted));
         let number = wanted.parse().ok().filter(|number| (1..=self.columns.len()).contains(number));
         let is_match = |column: &&Column<'_>| match number {
             Some(number) => column.index + 1 == number,
@@ -147,19 +153,19 @@ impl<'a> PriceLayout<'a> {
         }
     }
 
-    fn find_names(&self, names: &PlanNames) -> Result<ColumnRefs<'a>, ImportError> {
-        let unused = self.unused();
+    fn find_name_columns(&self, names: &PlanNames) -> Result<ColumnRefs<'a>, ImportError> {
+        let unused = self.unused_columns();
         let with = |roles: &[ColumnRole]| -> ColumnRefs<'a> {
             unused.iter().copied().filter(|column| roles.contains(&column.role)).collect()
         };
-        let has_names = |column: &&Column<'_>| column.cells.iter().any(|cell| names.has(cell));
+        let has_names = |column: &&Column<'_>| column.cells.iter().any(|cell| names.contains_name(cell));
         // Always keep seat columns, so that misspelt seats cause errors instead of pricing their whole
         // category.
         let mut seats = with(&[ColumnRole::Seat]);
-        let mut found = with(&[ColumnRole::Category, ColumnRole::Name]);
+        let mut found = with(&[ColumnRole::Category, ColumnRole::CategoryOrSeat]);
         found.retain(has_names);
         if found.is_empty() && !seats.iter().any(has_names) {
-            found = with(&[ColumnRole::Type, ColumnRole::Note, ColumnRole::Unknown]);
+            found = with(&[ColumnRole::TicketType, ColumnRole::Note, ColumnRole::Unknown]);
             found.retain(has_names);
         }
         // Prefer non-numeric columns, because row numbers and amounts may equal seat ids.
@@ -180,8 +186,8 @@ impl<'a> PriceLayout<'a> {
             // No cell matches a name in the plan. Take the likeliest column, so that each row reports an
             // error.
             let likely = [
-                with(&[ColumnRole::Category, ColumnRole::Name]),
-                with(&[ColumnRole::Type, ColumnRole::Unknown]),
+                with(&[ColumnRole::Category, ColumnRole::CategoryOrSeat]),
+                with(&[ColumnRole::TicketType, ColumnRole::Unknown]),
             ]
             .concat();
             seats.extend(likely.into_iter().find(|column| !column.cells.is_empty()));
@@ -196,28 +202,31 @@ impl<'a> PriceLayout<'a> {
         Ok(seats)
     }
 
-    fn find_prices(&self) -> Result<ColumnRefs<'a>, ImportError> {
-        let unused = self.unused();
+    fn find_price_columns(&self) -> Result<ColumnRefs<'a>, ImportError> {
+        let unused = self.unused_columns();
         let columns_where = |keep: &dyn Fn(&Column<'_>) -> bool| -> ColumnRefs<'a> {
             unused.iter().copied().filter(|column| keep(column)).collect()
         };
         let any_numeric = |role| unused.iter().any(|column| column.role == role && column.is_numeric());
-        let (has_types, has_price) = (any_numeric(ColumnRole::TypePrice), any_numeric(ColumnRole::Price));
+        let (has_types, has_price) =
+            (any_numeric(ColumnRole::TicketTypePrice), any_numeric(ColumnRole::Price));
         let mut found = columns_where(&|column| match column.role {
-            ColumnRole::TypePrice => has_types,
+            ColumnRole::TicketTypePrice => has_types,
             ColumnRole::Price => column.is_numeric() || !(has_price || has_types),
-            ColumnRole::Unknown | ColumnRole::Category | ColumnRole::Type => column.is_numeric(),
+            ColumnRole::Unknown | ColumnRole::Category | ColumnRole::TicketType => column.is_numeric(),
             _ => false,
         });
         if found.is_empty() {
             // No cell is a valid amount. Take the likely columns, so that each row reports an error.
             found = columns_where(&|column| {
-                matches!(column.role, ColumnRole::Unknown | ColumnRole::TypePrice) && !column.cells.is_empty()
+                matches!(column.role, ColumnRole::Unknown | ColumnRole::TicketTypePrice)
+                    && !column.cells.is_empty()
             });
         }
         let mut seen = HashSet::new();
         let mut is_new_type = |column: &&Column<'_>| {
-            column.role == ColumnRole::TypePrice && seen.insert(heading::ticket_type_words(column.heading))
+            column.role == ColumnRole::TicketTypePrice
+                && seen.insert(heading::ticket_type_words(column.heading))
         };
         match found[..] {
             [] => Err(self.ambiguity_error(
@@ -225,8 +234,10 @@ impl<'a> PriceLayout<'a> {
                 ImportError::new(Cause::NoPriceColumn, &[]),
                 &unused,
             )),
-            [one] if one.role == ColumnRole::Type && heading::is_price_heading(one.heading) => Ok(found),
-            [one] if matches!(one.role, ColumnRole::Category | ColumnRole::Type) => Err(self
+            [one] if one.role == ColumnRole::TicketType && heading::is_price_heading(one.heading) => {
+                Ok(found)
+            }
+            [one] if matches!(one.role, ColumnRole::Category | ColumnRole::TicketType) => Err(self
                 .ambiguity_error(
                     MappingField::PriceColumns,
                     ImportError::new(Cause::NoPriceColumn, &[]),
@@ -256,13 +267,15 @@ impl<'a> PriceLayout<'a> {
 
     /// Finds the ticket type column. A heading `Type` may also mean the type of seat, so the cells are
     /// considered too.
-    fn find_ticket_type(&self) -> Option<&'a Column<'a>> {
+    fn find_ticket_type_column(&self) -> Option<&'a Column<'a>> {
         let mut seen = HashSet::new();
         let repeats = !self.table.rows.iter().all(|row| seen.insert(normalize_name(self.row_name(row).0)));
         let is_type = |cell: &&str| !heading::ticket_type_words(cell).is_empty();
-        self.unused().into_iter().find(|column| match column.role {
-            ColumnRole::Type => !column.cells.is_empty() && (repeats || column.cells.iter().any(is_type)),
-            ColumnRole::Category | ColumnRole::Name | ColumnRole::Unknown => {
+        self.unused_columns().into_iter().find(|column| match column.role {
+            ColumnRole::TicketType => {
+                !column.cells.is_empty() && (repeats || column.cells.iter().any(is_type))
+            }
+            ColumnRole::Category | ColumnRole::CategoryOrSeat | ColumnRole::Unknown => {
                 repeats && column.cells.first().is_some_and(is_type)
             }
             _ => false,
@@ -271,18 +284,19 @@ impl<'a> PriceLayout<'a> {
 
     /// Returns a row's category or seat name, which may be empty, and the role of its column.
     pub(super) fn row_name<'r>(&self, row: &'r Row) -> (&'r str, ColumnRole) {
-        let mut cells = self.names.iter().map(|column| (row.cell(column.index), column.role));
-        cells.find(|(name, _)| !name.is_empty()).unwrap_or(("", ColumnRole::Name))
+        let mut cells = self.name_columns.iter().map(|column| (row.cell(column.index), column.role));
+        cells.find(|(name, _)| !name.is_empty()).unwrap_or(("", ColumnRole::CategoryOrSeat))
     }
 
     /// Returns the ticket type of each price column, or an empty list for a single column that names none.
-    pub(super) fn column_types(&self) -> Result<Vec<String>, ImportError> {
-        if self.ticket_type.is_some() || matches!(self.prices[..], [one] if one.role != ColumnRole::TypePrice)
+    pub(super) fn column_ticket_types(&self) -> Result<Vec<String>, ImportError> {
+        if self.ticket_type_column.is_some()
+            || matches!(self.price_columns[..], [one] if one.role != ColumnRole::TicketTypePrice)
         {
             return Ok(Vec::new());
         }
         let mut types: Vec<String> = Vec::new();
-        for column in &self.prices {
+        for column in &self.price_columns {
             let mut name = heading::ticket_type_name(column.heading);
             if name.is_empty() && types.is_empty() && !column.heading.is_empty() {
                 name.push_str(if column.heading.contains(is_hangul) { "일반" } else { "Standard" });
@@ -307,7 +321,7 @@ impl<'a> PriceLayout<'a> {
             }
         });
         let mut signs: Vec<_> = self
-            .prices
+            .price_columns
             .iter()
             .filter_map(|column| heading::currency_in_heading(column.heading))
             .chain(of_notes)
@@ -321,7 +335,7 @@ impl<'a> PriceLayout<'a> {
     /// unit.
     pub(super) fn unit(&self, chosen: Option<Unit>) -> Result<Unit, ImportError> {
         let headed: Vec<_> =
-            self.prices.iter().filter_map(|column| unit::unit_in_heading(column.heading)).collect();
+            self.price_columns.iter().filter_map(|column| unit::unit_in_heading(column.heading)).collect();
         if let Some([(_, one), (_, other)]) = headed.array_windows().find(|[one, other]| one.0 != other.0) {
             return Err(ImportError::new(Cause::MixedUnits, &[one, other]).at_line(self.heading_line()));
         }
@@ -336,7 +350,7 @@ impl<'a> PriceLayout<'a> {
             };
             Some((mention?, note.line))
         });
-        let beside = self.unused().into_iter().filter(|column| column.role == ColumnRole::Unknown);
+        let beside = self.unused_columns().into_iter().filter(|column| column.role == ColumnRole::Unknown);
         let beside = beside.filter_map(|column| unit::unit_in_note(column.cells.first()?));
         let mut mentions =
             headed.into_iter().chain(beside).map(|mention| (mention, self.heading_line())).chain(of_notes);
@@ -353,9 +367,9 @@ impl<'a> PriceLayout<'a> {
 
     /// Rejects an unquoted decimal comma, so that `Prime,19,50` is not read as 19, unless the next column is
     /// known to hold numbers.
-    pub(super) fn check_commas(&self, row: &Row) -> Result<(), ImportError> {
+    pub(super) fn reject_unquoted_decimal_comma(&self, row: &Row) -> Result<(), ImportError> {
         let is_wider = self.table.heading_row.as_ref().is_some_and(|head| row.len() > head.len());
-        for column in self.prices.iter().filter(|_| self.table.separator == b',') {
+        for column in self.price_columns.iter().filter(|_| self.table.separator == b',') {
             let (amount, next) = (row.cell(column.index), row.cell(column.index + 1));
             let may_continue = amount.ends_with(|c: char| c.is_ascii_digit())
                 && !amount.contains(',')

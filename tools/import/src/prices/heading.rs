@@ -8,12 +8,12 @@ pub(super) enum ColumnRole {
     Category,
     Seat,
     /// Names that may be categories or seats.
-    Name,
+    CategoryOrSeat,
     Price,
     /// The prices of one ticket type.
-    TypePrice,
+    TicketTypePrice,
     /// Names of ticket types.
-    Type,
+    TicketType,
     Currency,
     /// Numbers that are not prices.
     OtherNumber,
@@ -29,10 +29,10 @@ const PRICE_WORDS: &str = "amount price prices cost fare preis preise betrag pri
 const AMOUNT_WORDS: &str = "amount betrag 금액";
 pub(crate) const TOTAL_WORDS: &str =
     "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
-const TYPE_WORDS: &str = "type tickettype ticketart tarif 권종 대상";
+const TICKET_TYPE_HEADING_WORDS: &str = "type tickettype ticketart tarif 권종 대상";
 const NOTE_WORDS: &str =
     "note notes comment comments description remark remarks bemerkung beschreibung 비고 설명 메모";
-const OTHER_NUMBER_WORDS: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
+const NON_PRICE_NUMBER_WORDS: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
     colour date anzahl plätze reihe 번호 순번 연번 코드 좌석수 수량 매수 인원 매출 날짜";
 /// Words for surcharges. They do not mean a price on their own, but `Price + fee` does.
 const SURCHARGE_WORDS: &str = "fee fees tax vat gst gebühr mwst 수수료 부가세";
@@ -47,12 +47,12 @@ const DISCOUNT_WORDS: &str = "% discount off rabatt 할인 할인액 할인율";
 /// ISO 4217 codes that are also English words or abbreviations.
 const WORD_LIKE_CURRENCY_CODES: &str = "all bob cup gel mad mop pen sos std top try";
 
-const WHOLE_HEADINGS: [(ColumnRole, &str); 6] = [
+const EXACT_HEADING_ROLES: [(ColumnRole, &str); 6] = [
     (ColumnRole::Category, CATEGORY_WORDS),
     (ColumnRole::Seat, "seat seatguid seatid seatno seatnumber platz sitz sitzplatz 좌석 좌석번호"),
-    (ColumnRole::Name, "name categoryorseat categoryseat categoryname 이름 등급명"),
+    (ColumnRole::CategoryOrSeat, "name categoryorseat categoryseat categoryname 이름 등급명"),
     (ColumnRole::Price, PRICE_WORDS),
-    (ColumnRole::Type, TYPE_WORDS),
+    (ColumnRole::TicketType, TICKET_TYPE_HEADING_WORDS),
     (ColumnRole::Currency, "currency währung 통화"),
 ];
 
@@ -79,34 +79,34 @@ fn matches_word_list(word: &str, known: &str) -> bool {
 }
 
 /// Splits a cell into the text before a bracket and the text inside it.
-fn split_bracket(cell: &str) -> (&str, &str) {
+fn split_at_bracket(cell: &str) -> (&str, &str) {
     let (outer, inner) = cell.split_once(['(', '[', '（']).unwrap_or((cell, ""));
     (outer.trim(), inner.trim().trim_end_matches([')', ']', '）']))
 }
 
 /// Returns the role of a heading that consists of exactly one known term.
 pub(super) fn exact_role(cell: &str) -> Option<ColumnRole> {
-    let whole = words(split_bracket(cell).0).concat();
-    WHOLE_HEADINGS.iter().find(|(_, known)| is_in_word_list(&whole, known)).map(|(role, _)| *role)
+    let whole = words(split_at_bracket(cell).0).concat();
+    EXACT_HEADING_ROLES.iter().find(|(_, known)| is_in_word_list(&whole, known)).map(|(role, _)| *role)
 }
 
 pub(super) fn heading_role(cell: &str) -> ColumnRole {
     if !ticket_type_words(cell).is_empty() {
-        return ColumnRole::TypePrice;
+        return ColumnRole::TicketTypePrice;
     }
     if let Some(role) = exact_role(cell) {
         return role;
     }
     // The last noun decides: `Price category` holds categories, `Category price per seat` holds prices.
-    let mut nouns = words(split_bracket(cell).0);
+    let mut nouns = words(split_at_bracket(cell).0);
     let end = nouns.iter().position(|word| is_in_word_list(word, "per pro for with without incl excl inkl"));
     nouns.truncate(end.unwrap_or(nouns.len()));
     let ends_in = |known| nouns.last().is_some_and(|word| matches_word_list(word, known));
     let by_noun = [
         (ColumnRole::Category, CATEGORY_WORDS),
-        (ColumnRole::Type, TYPE_WORDS),
+        (ColumnRole::TicketType, TICKET_TYPE_HEADING_WORDS),
         (ColumnRole::Note, NOTE_WORDS),
-        (ColumnRole::OtherNumber, OTHER_NUMBER_WORDS),
+        (ColumnRole::OtherNumber, NON_PRICE_NUMBER_WORDS),
     ];
     if let Some((role, _)) = by_noun.into_iter().find(|(_, known)| ends_in(known)) {
         role
@@ -123,7 +123,7 @@ pub(super) fn heading_role(cell: &str) -> ColumnRole {
 
 /// Whether a heading says that its column has prices, unlike `Remaining`, `Discount amount` and `Price (%)`.
 pub(super) fn is_price_heading(cell: &str) -> bool {
-    let outer = words(split_bracket(cell).0);
+    let outer = words(split_at_bracket(cell).0);
     let is_ticket =
         |text: &str| text.is_empty() || is_in_word_list(text, "ticket seat gross net 티켓 좌석 판매");
     let is_price =
@@ -159,7 +159,7 @@ pub(super) fn ticket_type_name(cell: &str) -> String {
         });
         Vec::from_iter(tokens.filter(|token| !token.is_empty())).join(" ")
     };
-    let (outer, inner) = split_bracket(cell);
+    let (outer, inner) = split_at_bracket(cell);
     let is_unit = super::unit::unit_in_heading(inner).is_some();
     match (without_money(outer), without_money(if is_unit { "" } else { inner })) {
         (outer, inner) if outer.is_empty() || inner.is_empty() => outer + &inner,
@@ -171,13 +171,13 @@ pub(super) fn ticket_type_name(cell: &str) -> String {
 /// `Youth discount` do.
 pub(super) fn ticket_type_words(cell: &str) -> Vec<String> {
     let name = ticket_type_name(cell);
-    let (outer, inner) = split_bracket(&name);
+    let (outer, inner) = split_at_bracket(&name);
     let (types, rest): (Vec<_>, Vec<_>) =
         words(outer).into_iter().partition(|word| is_in_word_list(word, TICKET_TYPE_WORDS));
     let is_plain =
         rest.iter().all(|word| is_in_word_list(word, QUALIFIER_WORDS) || word.contains(char::is_numeric))
             && !words(inner).iter().any(|word| {
-                is_in_word_list(word, DISCOUNT_WORDS) || matches_word_list(word, OTHER_NUMBER_WORDS)
+                is_in_word_list(word, DISCOUNT_WORDS) || matches_word_list(word, NON_PRICE_NUMBER_WORDS)
             });
     if is_plain { types } else { Vec::new() }
 }

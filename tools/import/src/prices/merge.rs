@@ -3,7 +3,7 @@
 use usher_events::plan::Plan;
 use usher_events::prices::TicketType;
 
-use super::{ParsedPrices, PriceLine, PriceTarget, currencies, normalize_name};
+use super::{ParsedPrices, PriceLine, PriceTarget, normalize_name, plan_currencies};
 use crate::cause::Cause;
 use crate::files::ImportError;
 
@@ -24,7 +24,7 @@ pub(crate) fn apply_prices(mut plan: Plan, parsed: &ParsedPrices) -> Result<Plan
     let sold =
         types.into_iter().enumerate().filter(|(nth, one)| *nth == 0 || !one.category_prices.is_empty());
     plan.details.ticket_types = sold.map(|(_, one)| one).collect();
-    if let [one, other, ..] = Vec::from_iter(currencies(&plan))[..] {
+    if let [one, other, ..] = Vec::from_iter(plan_currencies(&plan))[..] {
         return Err(ImportError::new(Cause::TwoCurrencies, &[&one, &other]));
     }
     plan.check().map_err(ImportError::from_plan_error)?;

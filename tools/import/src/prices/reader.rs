@@ -17,7 +17,7 @@ use crate::sheet::{Row, Sheet};
 const MAX_TICKET_TYPES: usize = 20;
 
 pub(super) struct PriceReader<'a> {
-    pub(super) names: PlanNames,
+    pub(super) plan_names: PlanNames,
     pub(super) hints: &'a PriceHints,
     pub(super) mapping: &'a TableMapping,
     /// The currency of the plan's existing prices.
@@ -26,36 +26,40 @@ pub(super) struct PriceReader<'a> {
 
 impl PriceReader<'_> {
     pub(super) fn read(&self, sheet: &Sheet) -> ParsedPrices {
-        self.read_rows(sheet).unwrap_or_else(ParsedPrices::failed)
+        self.read_rows(sheet).unwrap_or_else(ParsedPrices::from_error)
     }
 
     fn read_rows(&self, sheet: &Sheet) -> Result<ParsedPrices, ImportError> {
-        let table = PriceTable::read(sheet, &self.names)?;
-        let columns = columns::table_columns(&table, &self.names);
-        let layout = PriceLayout::detect(&table, &columns, &self.names, self.mapping)?;
+        let table = PriceTable::read(sheet, &self.plan_names)?;
+        let columns = columns::table_columns(&table, &self.plan_names);
+        let layout = PriceLayout::detect(&table, &columns, &self.plan_names, self.mapping)?;
         let ignored = table.notes.iter().map(|note| note.line).collect();
         let mut rows = RowParser {
             reader: self,
             table: &table,
             unit: layout.unit(self.mapping.unit)?,
             currencies: layout.currencies(),
-            parsed: ParsedPrices { ticket_types: layout.column_types()?, ignored, ..ParsedPrices::default() },
+            parsed_prices: ParsedPrices {
+                ticket_types: layout.column_ticket_types()?,
+                ignored_lines: ignored,
+                ..ParsedPrices::default()
+            },
             layout,
             previous_target: None,
-            seen: HashMap::new(),
+            priced_lines: HashMap::new(),
         };
         for row in &table.rows {
-            if let Err(error) = rows.add(row) {
-                rows.parsed.errors.push(error.at_line(row.line));
+            if let Err(error) = rows.add_row(row) {
+                rows.parsed_prices.errors.push(error.at_line(row.line));
             }
-            if rows.parsed.errors.len() == MAX_ERRORS {
+            if rows.parsed_prices.errors.len() == MAX_ERRORS {
                 break;
             }
         }
-        if rows.parsed.errors.is_empty() {
-            rows.check_defaults();
+        if rows.parsed_prices.errors.is_empty() {
+            rows.check_default_type_prices();
         }
-        Ok(rows.parsed)
+        Ok(rows.parsed_prices)
     }
 }
 
@@ -69,42 +73,42 @@ struct RowParser<'a> {
     /// The category or seat of the previous row.
     previous_target: Option<PriceTarget>,
     /// The line in which each category or seat was priced, per ticket type, for detecting duplicates.
-    seen: HashMap<(PriceTarget, usize), usize>,
-    parsed: ParsedPrices,
+    priced_lines: HashMap<(PriceTarget, usize), usize>,
+    parsed_prices: ParsedPrices,
 }
 
 impl RowParser<'_> {
-    fn add(&mut self, row: &Row) -> Result<(), ImportError> {
+    fn add_row(&mut self, row: &Row) -> Result<(), ImportError> {
         let target = self.row_target(row)?;
-        self.layout.check_commas(row)?;
-        let first = self.row_type(row, &target)?;
-        if let Some(before) = self.seen.insert((target.clone(), first), row.line) {
+        self.layout.reject_unquoted_decimal_comma(row)?;
+        let first = self.row_ticket_type_index(row, &target)?;
+        if let Some(before) = self.priced_lines.insert((target.clone(), first), row.line) {
             return Err(ImportError::new(Cause::PricedTwice, &[&target.noun(), &target.name(), &before]));
         }
         let mut prices: Vec<(usize, Money)> = Vec::new();
-        for (nth, column) in (first..).zip(&self.layout.prices) {
+        for (nth, column) in (first..).zip(&self.layout.price_columns) {
             let cell = row.cell(column.index);
             if matches!(target, PriceTarget::Seat(_)) && nth > 0 {
                 if !cell.is_empty()
-                    && self.price(row, column).ok().as_ref() != prices.first().map(|(_, price)| price)
+                    && self.parse_price(row, column).ok().as_ref() != prices.first().map(|(_, price)| price)
                 {
                     return Err(seat_with_types_error(&target));
                 }
-            } else if !amount::is_blank(cell) || self.parsed.ticket_types.is_empty() {
-                prices.push((nth, self.price(row, column)?));
+            } else if !amount::is_blank(cell) || self.parsed_prices.ticket_types.is_empty() {
+                prices.push((nth, self.parse_price(row, column)?));
             } else if nth == 0 {
                 return Err(self.missing_default_error(&target));
             }
         }
         for (nth, price) in prices {
             let ticket_type = self
-                .parsed
+                .parsed_prices
                 .ticket_types
                 .get(nth)
                 .filter(|_| matches!(target, PriceTarget::Category(_)))
                 .cloned();
             let (line, text) = (row.line, self.table.row_text(row));
-            self.parsed.lines.push(PriceLine { line, text, of: target.clone(), ticket_type, price });
+            self.parsed_prices.lines.push(PriceLine { line, text, of: target.clone(), ticket_type, price });
         }
         Ok(())
     }
@@ -113,17 +117,17 @@ impl RowParser<'_> {
         let found = match (self.layout.row_name(row), self.previous_target.take()) {
             // Reuse the previous row's name, because a cell merged across a category's ticket types is saved
             // in its first row only.
-            (("", _), Some(above)) if self.layout.ticket_type.is_some() => above,
+            (("", _), Some(above)) if self.layout.ticket_type_column.is_some() => above,
             (("", _), _) => return Err(ImportError::new(Cause::NoName, &[&self.table.row_text(row)])),
-            ((name, role), _) => self.reader.names.find(name, role)?,
+            ((name, role), _) => self.reader.plan_names.find(name, role)?,
         };
         Ok(self.previous_target.insert(found).clone())
     }
 
     /// The index of the ticket type that the row names, or 0.
-    fn row_type(&mut self, row: &Row, target: &PriceTarget) -> Result<usize, ImportError> {
-        let Some(column) = self.layout.ticket_type else { return Ok(0) };
-        let (name, types) = (row.cell(column.index), &mut self.parsed.ticket_types);
+    fn row_ticket_type_index(&mut self, row: &Row, target: &PriceTarget) -> Result<usize, ImportError> {
+        let Some(column) = self.layout.ticket_type_column else { return Ok(0) };
+        let (name, types) = (row.cell(column.index), &mut self.parsed_prices.ticket_types);
         let known = types.iter().position(|known| normalize_name(known) == normalize_name(name));
         match (target, known) {
             (PriceTarget::Seat(_), _) if name.is_empty() => Ok(0),
@@ -140,18 +144,23 @@ impl RowParser<'_> {
         }
     }
 
-    fn price(&self, row: &Row, column: &Column<'_>) -> Result<Money, ImportError> {
+    fn parse_price(&self, row: &Row, column: &Column<'_>) -> Result<Money, ImportError> {
         let PriceReader { hints, plan_currency: of_plan, .. } = self.reader;
         let (before, number, after) = amount::split_amount(row.cell(column.index))?;
-        let mut signs = vec![before, after, self.layout.currency.map_or("", |column| row.cell(column.index))];
+        let mut signs =
+            vec![before, after, self.layout.currency_column.map_or("", |column| row.cell(column.index))];
         signs.extend(self.currencies.iter().chain(&hints.currency).map(String::as_str));
         amount::parse_amount(number, &amount::resolve_currency(&signs, *of_plan)?, hints.decimal, self.unit)
     }
 
     /// Reports categories that lack a row for the default ticket type, in a table with one row per type.
-    fn check_defaults(&mut self) {
-        let lacking = self.parsed.lines.iter().filter(|line| !self.seen.contains_key(&(line.of.clone(), 0)));
-        self.parsed.errors = lacking
+    fn check_default_type_prices(&mut self) {
+        let lacking = self
+            .parsed_prices
+            .lines
+            .iter()
+            .filter(|line| !self.priced_lines.contains_key(&(line.of.clone(), 0)));
+        self.parsed_prices.errors = lacking
             .take(MAX_ERRORS)
             .map(|line| self.missing_default_error(&line.of).at_line(line.line))
             .collect();
@@ -160,7 +169,7 @@ impl RowParser<'_> {
     /// Returns the error for a missing default price. The default ticket type is always on sale, so it needs
     /// one.
     fn missing_default_error(&self, target: &PriceTarget) -> ImportError {
-        let default = self.parsed.ticket_types.first().map_or("", String::as_str);
+        let default = self.parsed_prices.ticket_types.first().map_or("", String::as_str);
         ImportError::new(Cause::NoDefaultPrice, &[&target.noun(), &target.name(), &default])
     }
 }

@@ -7,12 +7,12 @@ use crate::files::ImportError;
 use crate::sheet::{Row, SAMPLE_ROWS, Sheet};
 
 const MAX_COLUMNS: usize = 100;
-const WORD_BREAKS: [char; 6] = [' ', ',', ';', '\t', '|', ':'];
+const WORD_SEPARATORS: [char; 6] = [' ', ',', ';', '\t', '|', ':'];
 const FOOTNOTE_MARKS: [char; 5] = ['※', '*', '#', '†', '('];
 
 impl Row {
-    pub(super) fn has_plan_name(&self, names: &PlanNames) -> bool {
-        self.non_empty_cells().any(|cell| names.has(cell))
+    pub(super) fn names_category_or_seat(&self, names: &PlanNames) -> bool {
+        self.non_empty_cells().any(|cell| names.contains_name(cell))
     }
 
     fn has_amount(&self) -> bool {
@@ -20,15 +20,17 @@ impl Row {
     }
 
     fn is_price_row(&self, names: &PlanNames) -> bool {
-        self.has_amount() && self.has_plan_name(names)
+        self.has_amount() && self.names_category_or_seat(names)
     }
 
     /// Returns whether the row is certainly a heading. Categories may be called `Standard` or `Category 1`,
     /// so one familiar word is not enough.
     fn is_surely_heading(&self, names: &PlanNames) -> bool {
-        let is_term = |cell: &str| heading::exact_role(cell).is_some() && !names.has(cell);
+        let is_term = |cell: &str| heading::exact_role(cell).is_some() && !names.contains_name(cell);
         let types = || {
-            self.non_empty_cells().filter(|cell| heading::heading_role(cell) == ColumnRole::TypePrice).count()
+            self.non_empty_cells()
+                .filter(|cell| heading::heading_role(cell) == ColumnRole::TicketTypePrice)
+                .count()
         };
         self.width() > 1
             && self.non_empty_cells().count() + usize::from(self.cell(0).is_empty()) > 1
@@ -40,13 +42,13 @@ impl Row {
         let is_known = |cell| {
             matches!(
                 heading::heading_role(cell),
-                ColumnRole::Category | ColumnRole::Price | ColumnRole::TypePrice
+                ColumnRole::Category | ColumnRole::Price | ColumnRole::TicketTypePrice
             )
         };
         self.is_surely_heading(names)
             || (self.non_empty_cells().count() > 1
                 && !self.has_amount()
-                && !self.has_plan_name(names)
+                && !self.names_category_or_seat(names)
                 && self.non_empty_cells().any(is_known))
     }
 
@@ -59,7 +61,7 @@ impl Row {
                 .chain(words.first())
                 .any(|word| heading::is_in_word_list(word, TOTAL_WORDS))
         };
-        labels.peek().is_some_and(is_total) && !labels.any(|label| names.has(label))
+        labels.peek().is_some_and(is_total) && !labels.any(|label| names.contains_name(label))
     }
 
     /// Returns whether the row is a footnote. A price with a misspelt name or another separator does not
@@ -67,17 +69,19 @@ impl Row {
     fn is_footnote(&self, names: &PlanNames) -> bool {
         let first = self.non_empty_cells().next().unwrap_or("");
         let is_marked = first.starts_with(FOOTNOTE_MARKS);
-        if self.is_price_row(names) || (self.has_plan_name(names) && (names.has(first) || !is_marked)) {
+        if self.is_price_row(names)
+            || (self.names_category_or_seat(names) && (names.contains_name(first) || !is_marked))
+        {
             return false;
         }
         if is_marked {
-            return !names.has(first.trim_matches(FOOTNOTE_MARKS).trim_end_matches(')'));
+            return !names.contains_name(first.trim_matches(FOOTNOTE_MARKS).trim_end_matches(')'));
         }
         let has_digit = |cell: &str| cell.contains(|c: char| c.is_ascii_digit());
-        let last_word = first.rsplit(WORD_BREAKS).next().unwrap_or("");
-        let mut breaks = first.match_indices(WORD_BREAKS).take(SAMPLE_ROWS);
+        let last_word = first.rsplit(WORD_SEPARATORS).next().unwrap_or("");
+        let mut breaks = first.match_indices(WORD_SEPARATORS).take(SAMPLE_ROWS);
         let is_unsplit = (has_digit(last_word) || !amount::currency_codes(last_word).is_empty())
-            && breaks.any(|(at, _)| names.has(&first[..at]));
+            && breaks.any(|(at, _)| names.contains_name(&first[..at]));
         !is_unsplit && !amount::is_amount(first) && !self.non_empty_cells().skip(1).any(has_digit)
     }
 }
@@ -100,7 +104,7 @@ pub(super) struct PriceTable {
 
 impl PriceTable {
     pub(super) fn read(sheet: &Sheet, names: &PlanNames) -> Result<Self, ImportError> {
-        let (separator, mut above) = sheet.rows(MAX_COLUMNS, |row| row.has_plan_name(names))?;
+        let (separator, mut above) = sheet.rows(MAX_COLUMNS, |row| row.names_category_or_seat(names))?;
         let width = above.iter().map(Row::width).max().unwrap_or(0);
         let (first, has_head) = find_first_price_row(&above, names);
         let below = above.split_off(first);
@@ -110,12 +114,12 @@ impl PriceTable {
             table.add_note(row, row.may_be_heading(names));
         }
         for row in below {
-            table.add(row, names)?;
+            table.add_row(row, names)?;
         }
         if table.rows.is_empty() {
             return Err(ImportError::new(Cause::NoPrices, &[]));
         }
-        let is_named = |row: &&Row| row.has_plan_name(names);
+        let is_named = |row: &&Row| row.names_category_or_seat(names);
         if let Some(head) = table.heading_row.as_ref().filter(is_named)
             && !table.rows.iter().any(|row| is_named(&row))
         {
@@ -124,11 +128,11 @@ impl PriceTable {
         Ok(table)
     }
 
-    fn add(&mut self, row: Row, names: &PlanNames) -> Result<(), ImportError> {
+    fn add_row(&mut self, row: Row, names: &PlanNames) -> Result<(), ImportError> {
         if self.heading_row.as_ref().is_some_and(|head| head.cells == row.cells) {
             return Ok(());
         }
-        if !names.has(row.cell(0)) && !row.has_amount() && row.is_surely_heading(names) {
+        if !names.contains_name(row.cell(0)) && !row.has_amount() && row.is_surely_heading(names) {
             return Err(ImportError::new(Cause::SecondTable, &[]).at_line(row.line));
         }
         if row.is_total(names) || row.is_footnote(names) {
@@ -155,8 +159,10 @@ fn find_first_price_row(rows: &[Row], names: &PlanNames) -> (usize, bool) {
     let last = |is: fn(&Row, &PlanNames) -> bool| rows[..above].iter().rposition(|row| is(row, names));
     // A first price with a misspelt name must not be taken for a title: it has an amount, or is below the
     // heading.
-    let first =
-        rows.iter().position(|row| row.has_plan_name(names) || row.has_amount()).unwrap_or(rows.len());
+    let first = rows
+        .iter()
+        .position(|row| row.names_category_or_seat(names) || row.has_amount())
+        .unwrap_or(rows.len());
     let unknown = first.checked_sub(1).filter(|at| rows[*at].non_empty_cells().count() > 1);
     let head = last(Row::is_surely_heading).or_else(|| last(Row::may_be_heading).max(unknown));
     head.map_or((first, false), |at| (at + 1, true))

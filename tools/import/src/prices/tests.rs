@@ -13,7 +13,7 @@ fn plan_json(details: serde_json::Value) -> Vec<u8> {
 }
 
 /// Summarises the plan's resulting prices and ticket types, or the errors.
-fn summary(result: ImportResult) -> String {
+fn summarize_import(result: ImportResult) -> String {
     if !result.faults.is_empty() {
         return Vec::from_iter(result.faults.iter().map(ImportError::to_string)).join("; ");
     }
@@ -34,12 +34,17 @@ fn import_summary(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decim
     let result = ImportResult::from_files(plan_json(json!({})), Some(table.as_ref()), &hints);
     let has_prices = !result.plan.as_ref().unwrap().details.prices().is_empty();
     assert_eq!(has_prices, result.faults.is_empty(), "a table counts whole or not at all");
-    summary(result)
+    summarize_import(result)
 }
 
 fn import_summary_with_mapping(table: &str, currency: &str, mapping: &TableMapping) -> String {
     let hints = PriceHints { currency: Some(currency.to_owned()), decimal: None };
-    summary(ImportResult::with_mapping(plan_json(json!({})), Some(table.as_bytes()), &hints, mapping))
+    summarize_import(ImportResult::with_mapping(
+        plan_json(json!({})),
+        Some(table.as_bytes()),
+        &hints,
+        mapping,
+    ))
 }
 
 /// Encodes a table with `|` between its cells in each separator, line ending and encoding that spreadsheets
@@ -60,7 +65,7 @@ pub(crate) fn csv_variants(table: &str) -> Vec<Vec<u8>> {
     variants
 }
 
-fn assert_variants(table: &str, currency: &str, is_right: impl Fn(&str) -> bool) {
+fn assert_all_csv_variants(table: &str, currency: &str, is_right: impl Fn(&str) -> bool) {
     for variant in csv_variants(table) {
         let outcome = import_summary(&variant, currency, None);
         assert!(is_right(&outcome), "{}\n=> {outcome}", String::from_utf8_lossy(&variant));
@@ -129,17 +134,17 @@ fn ticket_types_are_read_from_columns_or_rows_with_the_first_as_the_default() {
         "Category|Ticket type|Price\nPrime|Adult|15\n|Youth|11\n|Senior|-\nStandard|Senior|8\nStandard|adult|12\n\
          Standard|Youth|9\nA1||20",
     ] {
-        assert_variants(table, "EUR", |outcome| outcome == expected);
+        assert_all_csv_variants(table, "EUR", |outcome| outcome == expected);
     }
     let expected = "R석 15000 KRW; 성인 []; 청소년 (만 18세 이하) [R석 12000 KRW]; 경로 [R석 7000 KRW]; 우대 [R석 0 KRW]";
     for table in [
         "관람료 안내\n(단위: 원)\n구분|성인|청소년(만 18세 이하)|경로 요금|우대가\nR석|15,000|12,000|7,000|0",
         "좌석등급|구분|요금(원)\nR석|성인|15000\nR석|청소년 (만 18세 이하)|12000\nR석|경로|7000\nR석|우대|0",
     ] {
-        assert_variants(table, "", |outcome| outcome == expected);
+        assert_all_csv_variants(table, "", |outcome| outcome == expected);
     }
     let expected = "Bühne 9.90 EUR; Erwachsene []; Ermäßigt [Bühne 5.00 EUR]";
-    assert_variants("Kategorie|Erwachsene|Ermäßigt\nBühne|9,90 €|5,- €", "", |outcome| {
+    assert_all_csv_variants("Kategorie|Erwachsene|Ermäßigt\nBühne|9,90 €|5,- €", "", |outcome| {
         outcome == expected
     });
 }
@@ -157,9 +162,12 @@ fn a_table_replaces_the_plans_ticket_types_but_keeps_what_it_does_not_name() {
     let typed = "category;adult;youth;child\nPrime;5;-;2";
     assert_eq!(read(typed).plan.unwrap().details.ticket_types[1].titles["ko"], "청소년");
     let standard = "B 1.00 EUR; Prime 5.00 EUR; Adult []";
-    assert_eq!(summary(read(typed)), format!("{standard}; Youth [B 1.00 EUR]; child [Prime 2.00 EUR]"));
-    assert_eq!(summary(read("Prime;5")), format!("{standard}; Youth [B 1.00 EUR, Prime 1.00 EUR]"));
-    assert!(summary(read("category;Youth\nPrime;5")).starts_with("the table starts with `Youth`"));
+    assert_eq!(
+        summarize_import(read(typed)),
+        format!("{standard}; Youth [B 1.00 EUR]; child [Prime 2.00 EUR]")
+    );
+    assert_eq!(summarize_import(read("Prime;5")), format!("{standard}; Youth [B 1.00 EUR, Prime 1.00 EUR]"));
+    assert!(summarize_import(read("category;Youth\nPrime;5")).starts_with("the table starts with `Youth`"));
 }
 
 #[test]
@@ -192,7 +200,7 @@ fn totals_footnotes_and_columns_without_prices_are_ignored() {
         "Catégorie|Tarif\nPrime|27000",
         "Category|KRW\nPrime|27000",
     ] {
-        assert_variants(table, "KRW", |outcome| outcome == "Prime 27000 KRW");
+        assert_all_csv_variants(table, "KRW", |outcome| outcome == "Prime 27000 KRW");
     }
 }
 
@@ -215,7 +223,7 @@ fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
     ] {
         let currency = &expected[expected.len() - 3..];
         let expected_error = format!("confirm the unit. Candidates: {} (", unit.name_and_example().0);
-        assert_variants(table, currency, |outcome| outcome.contains(&expected_error));
+        assert_all_csv_variants(table, currency, |outcome| outcome.contains(&expected_error));
         assert_eq!(
             import_summary_with_mapping(
                 table,
@@ -240,7 +248,9 @@ fn a_lone_column_of_numbers_is_a_price_only_if_its_heading_or_the_user_says_so()
     for heading in ["잔여", "할인율(%)", "할인금액", "Discount %", "Tax amount", "Price (%)", "unit_amount"]
     {
         let table = format!("Category|{heading}\nPrime|10");
-        assert_variants(&table, "EUR", |outcome| outcome.contains("` is not a known heading of prices"));
+        assert_all_csv_variants(&table, "EUR", |outcome| {
+            outcome.contains("` is not a known heading of prices")
+        });
         let expected = if heading == "unit_amount" { "Candidates: minor" } else { "Prime 10.00 EUR" };
         assert!(import_summary_with_mapping(&table, "EUR", &chosen).contains(expected), "{heading}");
     }
@@ -257,7 +267,9 @@ fn ambiguous_price_columns_are_listed_as_candidates_and_can_be_chosen() {
         ("Adult", "Youth discount"),
     ] {
         let table = format!("Category|Seats|{one}|{other}\nPrime|40|5|4");
-        assert_variants(&table, "EUR", |outcome| outcome.ends_with(&format!("3 (`{one}`), 4 (`{other}`)")));
+        assert_all_csv_variants(&table, "EUR", |outcome| {
+            outcome.ends_with(&format!("3 (`{one}`), 4 (`{other}`)"))
+        });
         for column in [other, "4"] {
             let mapping = TableMapping { price_columns: vec![column.to_owned()], ..TableMapping::default() };
             assert_eq!(import_summary_with_mapping(&table, "EUR", &mapping), "Prime 4.00 EUR");

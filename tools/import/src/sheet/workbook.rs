@@ -6,16 +6,16 @@ use std::io::{Cursor, Read};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use zip::ZipArchive;
 
-use super::{MAX_CELLS, MAX_FILE_BYTES, MB};
+use super::{BYTES_PER_MB, MAX_CELLS, MAX_FILE_BYTES};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 
-const MAX_UNPACKED_BYTES: u64 = 64 * MB as u64;
+const MAX_UNPACKED_BYTES: u64 = 64 * BYTES_PER_MB as u64;
 /// Maximum size of each archive part that calamine loads into memory. It streams only worksheets.
-const MAX_LOADED_PART_BYTES: u64 = 8 * MB as u64;
-const MAX_STYLE_COPY_BYTES: usize = 512 * MB;
-const MAX_PATH_COPY_BYTES: u64 = 128 * MB as u64;
-const MAX_PARTS: usize = 2_000;
+const MAX_LOADED_PART_BYTES: u64 = 8 * BYTES_PER_MB as u64;
+const MAX_STYLE_COPY_BYTES: usize = 512 * BYTES_PER_MB;
+const MAX_PATH_COPY_BYTES: u64 = 128 * BYTES_PER_MB as u64;
+const MAX_ARCHIVE_PARTS: usize = 2_000;
 const MAX_SHEETS: usize = 100;
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
@@ -24,7 +24,7 @@ fn broken_workbook_error(error: impl Display) -> ImportError {
     ImportError::new(Cause::BrokenWorkbook, &[&error])
 }
 
-fn too_large() -> ImportError {
+fn workbook_too_large_error() -> ImportError {
     ImportError::new(Cause::WorkbookTooLarge, &[])
 }
 
@@ -35,7 +35,7 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
     let shown = sheets.filter(|one| one.typ == SheetType::WorkSheet && one.visible == SheetVisible::Visible);
     let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
     if names.len() > MAX_SHEETS {
-        return Err(too_large());
+        return Err(workbook_too_large_error());
     }
     if let Some(name) = names.iter().find(|name| Some(name.as_str()) == chosen) {
         return sheet_text(&mut workbook, name);
@@ -61,8 +61,8 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: MappingField) -> R
 /// be false.
 fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken_workbook_error)?;
-    if archive.len() > MAX_PARTS {
-        return Err(too_large());
+    if archive.len() > MAX_ARCHIVE_PARTS {
+        return Err(workbook_too_large_error());
     }
     let (mut remaining, mut is_xlsx, mut format) = (MAX_UNPACKED_BYTES, false, "ZIP");
     let (mut sheets, mut links) = (0, 0);
@@ -73,20 +73,20 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
         if size > remaining
             || (size > MAX_LOADED_PART_BYTES && is_loaded.iter().any(|end| name.ends_with(end)))
         {
-            return Err(too_large());
+            return Err(workbook_too_large_error());
         }
         remaining -= size;
         let mut content = Vec::new();
         if part.take(size + 1).read_to_end(&mut content).map_err(broken_workbook_error)? as u64 > size
             || (name.ends_with("styles.xml") && style_copy_bytes(&content) > MAX_STYLE_COPY_BYTES)
         {
-            return Err(too_large());
+            return Err(workbook_too_large_error());
         }
         // calamine copies a relationship's target for each sheet. The part that lists them can have any name.
-        sheets = sheets.max(sheet_entries(&content));
+        sheets = sheets.max(count_sheet_elements(&content));
         links = links.max(if name.ends_with(".rels") { size } else { 0 });
         if sheets * links > MAX_PATH_COPY_BYTES {
-            return Err(too_large());
+            return Err(workbook_too_large_error());
         }
         match name.as_str() {
             "xl/workbook.bin" => format = "xlsb",
@@ -108,7 +108,7 @@ fn style_copy_bytes(styles: &[u8]) -> usize {
 }
 
 /// Returns an upper bound on the number of `sheet` elements, with any namespace prefix.
-fn sheet_entries(xml: &[u8]) -> u64 {
+fn count_sheet_elements(xml: &[u8]) -> u64 {
     let is_entry = |[start, name @ .., end]: &&[u8; 7]| {
         matches!(start, b'<' | b':') && name == b"sheet" && !end.is_ascii_alphabetic()
     };
@@ -157,7 +157,7 @@ fn sheet_text(workbook: &mut Workbook<'_>, name: &str) -> Result<String, ImportE
         let tabs = if row == last_row { column - last_column } else { column };
         count += tabs;
         if count > MAX_CELLS || text.len() + value.len() + (row - last_row) > MAX_FILE_BYTES {
-            return Err(too_large());
+            return Err(workbook_too_large_error());
         }
         text.extend(std::iter::repeat_n('\n', row - last_row).chain(std::iter::repeat_n('\t', tabs)));
         let value = value.replace(['\t', '\n', '\r'], " ");

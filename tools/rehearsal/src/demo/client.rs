@@ -16,8 +16,8 @@ use crate::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome};
 use crate::request_factory::basic_request;
 
 /// 198.18.0.0/15 is reserved for benchmarks (RFC 2544), so no real visitor comes from it.
-const NETWORK: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
-const NETWORK_SIZE: u32 = 1 << 17;
+const SIMULATED_IP_RANGE_START: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
+const SIMULATED_IP_RANGE_SIZE: u32 = 1 << 17;
 
 /// An in-process API client for simulated visitors. It has no API key.
 #[derive(Debug, Clone)]
@@ -43,18 +43,25 @@ impl Client {
 
     /// Sends a request from the visitor's own address.
     pub(super) async fn send(&self, visitor: u32, api_request: ApiRequest) -> RequestOutcome {
-        let response_future = tokio::time::timeout(RESPONSE_TIMEOUT, self.exchange(visitor, api_request));
+        let response_future =
+            tokio::time::timeout(RESPONSE_TIMEOUT, self.send_and_receive(visitor, api_request));
         response_future.await.unwrap_or(Err(NoResponse::TimedOut)).unwrap_or_else(RequestOutcome::NoResponse)
     }
 
-    async fn exchange(&self, visitor: u32, api_request: ApiRequest) -> Result<RequestOutcome, NoResponse> {
-        let ApiRequest { choice, rank_of, keep_body, .. } = api_request;
+    async fn send_and_receive(
+        &self,
+        visitor: u32,
+        api_request: ApiRequest,
+    ) -> Result<RequestOutcome, NoResponse> {
+        let ApiRequest { seat_choice: choice, ticket_to_rank: rank_of, keep_body, .. } = api_request;
         let mut request = build_http_request(api_request)?.map(Body::new);
-        let address = Ipv4Addr::from_bits(NETWORK.to_bits() + visitor % NETWORK_SIZE);
+        let address =
+            Ipv4Addr::from_bits(SIMULATED_IP_RANGE_START.to_bits() + visitor % SIMULATED_IP_RANGE_SIZE);
         request.extensions_mut().insert(ConnectInfo(Peer(IpAddr::V4(address))));
         let Ok(response) = self.0.clone().oneshot(request).await;
         let (head, body) = response.into_parts();
-        let body = axum::body::to_bytes(body, MAX_RESPONSE_BYTES).await.map_err(|_| NoResponse::Broken)?;
+        let body =
+            axum::body::to_bytes(body, MAX_RESPONSE_BYTES).await.map_err(|_| NoResponse::ConnectionBroken)?;
         Ok(parse_response(&head, body, choice, rank_of, keep_body))
     }
 }

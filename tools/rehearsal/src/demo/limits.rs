@@ -12,10 +12,10 @@ use crate::tally::QueueGauges;
 /// The admission rate for which the number of simulated visitors is sized.
 pub const ADMISSIONS_PER_MINUTE: u32 = 180;
 /// Maximum queue length, which is 20 seconds of admissions.
-const MAX_QUEUE: u32 = ADMISSIONS_PER_MINUTE / 3;
+const MAX_QUEUE_LENGTH: u32 = ADMISSIONS_PER_MINUTE / 3;
 /// Maximum number of visitors queueing or in the seat window. It is below the capacity of 200, so that a
 /// person never waits for a slot, even while the visitors of an earlier process time out.
-const MAX_PRESENT: u32 = 180;
+const MAX_PRESENT_VISITORS: u32 = 180;
 /// Maximum number of tickets over the opening's lifetime, which bounds its log and memory across restarts.
 const MAX_TOTAL_TICKETS: u32 = 20_000;
 /// How long visitors keep arriving after a person's last action. The log only grows, so an
@@ -82,19 +82,19 @@ pub(super) fn arrival_count(status: &Status, idle: Duration, rng: &mut SeededRng
     }
     let QueueGauges { away, done, left, spent, .. } = status.tickets;
     let total = status.present_count() + away + done + left + spent;
-    let room = MAX_QUEUE
+    let room = MAX_QUEUE_LENGTH
         .saturating_sub(status.queue_length())
-        .min(MAX_PRESENT.saturating_sub(status.present_count()))
+        .min(MAX_PRESENT_VISITORS.saturating_sub(status.present_count()))
         .min(MAX_TOTAL_TICKETS.saturating_sub(total));
     // Refill a short queue quickly, so that after an idle period it is back by the time the person presses
     // the join button.
-    let is_rush = status.state != OpeningState::Scheduled && status.queue_length() < MAX_QUEUE * 2 / 3;
+    let is_rush = status.state != OpeningState::Scheduled && status.queue_length() < MAX_QUEUE_LENGTH * 2 / 3;
     let wanted = if is_rush { rng.between(10, 20) } else { rng.between(1, 5) };
     wanted.min(room.into())
 }
 
 /// Whether a simulated visitor may hold `seats` more in a hall.
-pub(super) fn may_take(hall: Occupancy, seats: usize) -> bool {
+pub(super) fn may_hold_seats(hall: Occupancy, seats: usize) -> bool {
     hall.free.saturating_sub(seats) * 100 >= hall.total * MIN_FREE_PERCENT
 }
 

@@ -53,16 +53,16 @@ impl Chart {
                         @for (at, series) in self.series.iter().enumerate() {
                             span { i class={ "c" (at) } {} (series.name) } " "
                         }
-                        @if let Some((name, _)) = self.reference_line { span { i.reference_line {} (name) } }
+                        @if let Some((name, _)) = self.reference_line { span { i.level {} (name) } }
                     }
                 }
                 svg viewBox=(format!("0 0 {WIDTH} {HEIGHT}")) role="img" aria-label=(self.title) {
                     (self.axes(&x, &y))
                     @if self.is_scatter {
-                        path.reference_line d={ "M" (point((0.0, 0.0))) "L" (point((x.end, x.end))) } {}
+                        path.level d={ "M" (point((0.0, 0.0))) "L" (point((x.max_value, x.max_value))) } {}
                     }
                     @if let Some((_, level)) = self.reference_line {
-                        path.reference_line d={ "M" (point((0.0, level))) "L" (point((x.end, level))) } {}
+                        path.level d={ "M" (point((0.0, level))) "L" (point((x.max_value, level))) } {}
                     }
                     @for (at, series) in self.series.iter().enumerate() {
                         @let points = series.points.iter().copied().map(point);
@@ -84,11 +84,11 @@ impl Chart {
                 @let at = y.position_of(value);
                 path.grid d=(format!("M{MARGIN_LEFT} {at:.1}H{}", WIDTH - MARGIN_RIGHT)) {}
                 text.y x=(MARGIN_LEFT - 6.0) y=(format!("{:.1}", at + 4.0)) {
-                    (format_tick(value)) @if value >= y.end { (self.y_unit) }
+                    (format_tick(value)) @if value >= y.max_value { (self.y_unit) }
                 }
             }
             @for value in x.ticks() {
-                @let is_last = value >= x.end;
+                @let is_last = value >= x.max_value;
                 text.x.last[is_last] x=(format!("{:.1}", x.position_of(value))) y=(HEIGHT - 8.0) {
                     (format_tick(value)) @if is_last { (self.x_unit) }
                 }
@@ -99,10 +99,10 @@ impl Chart {
 
 /// A chart axis that runs from 0 to a round number.
 struct Axis {
-    end: f64,
-    step: f64,
-    from: f64,
-    to: f64,
+    max_value: f64,
+    tick_step: f64,
+    start_coordinate: f64,
+    end_coordinate: f64,
 }
 
 impl Axis {
@@ -113,15 +113,21 @@ impl Axis {
         let step =
             [1.0, 2.0, 2.5, 5.0, 10.0].into_iter().map(|times| times * unit).find(|step| *step >= rough);
         let step = step.unwrap_or(rough);
-        Self { end: (high / step).ceil().max(1.0) * step, step, from, to }
+        Self {
+            max_value: (high / step).ceil().max(1.0) * step,
+            tick_step: step,
+            start_coordinate: from,
+            end_coordinate: to,
+        }
     }
 
     fn position_of(&self, value: f64) -> f64 {
-        self.from + (self.to - self.from) * (value / self.end).clamp(0.0, 1.0)
+        self.start_coordinate
+            + (self.end_coordinate - self.start_coordinate) * (value / self.max_value).clamp(0.0, 1.0)
     }
 
     fn ticks(&self) -> impl Iterator<Item = f64> {
-        let (step, end) = (self.step, self.end);
+        let (step, end) = (self.tick_step, self.max_value);
         (0..=10u32).map(move |nth| f64::from(nth) * step).take_while(move |value| *value <= end * 1.000_1)
     }
 }

@@ -11,7 +11,7 @@ use crate::tally::{Quantiles, SecondStats};
 const MAX_LINE_POINTS: usize = 240;
 
 /// Renders the report as an HTML page.
-pub(crate) fn html(report: &Report) -> String {
+pub(crate) fn render_html(report: &Report) -> String {
     let title = format!("Rehearsal of {}", report.rehearsed.opening);
     let page = html! {
         (DOCTYPE)
@@ -29,7 +29,7 @@ pub(crate) fn html(report: &Report) -> String {
                     (parameters_section(report))
                     (verdict_section(&report.verdict))
                     (key_figures(report))
-                    @if let Some(got) = &report.shares { (shares_section(got)) }
+                    @if let Some(got) = &report.shares { (group_results_section(got)) }
                     h2 { "Timeline" }
                     div.charts { @for chart in charts(report) { (chart.draw()) } }
                     (latency_section(report))
@@ -60,10 +60,10 @@ fn parameters_section(report: &Report) -> Markup {
 
 fn verdict_section(verdict: &Verdict) -> Markup {
     let Some(held) = verdict.held else {
-        return html! { section.verdict_section.none { p { "No verdict" } p { (verdict.source) } } };
+        return html! { section.verdict.none { p { "No verdict" } p { (verdict.source) } } };
     };
     html! {
-        section.verdict_section.held[held].broken[!held] {
+        section.verdict.held[held].broken[!held] {
             p { @if held { "Every rule held" } @else { "A rule was broken" } }
             ul.rules {
                 @for rule in &verdict.rules {
@@ -92,7 +92,7 @@ fn key_figures(report: &Report) -> Markup {
     let (requests, totals) = (&report.requests, &report.verdict.totals);
     let figure = |what: &str, value: String| html! { div { dt { (what) } dd { (value) } } };
     html! {
-        dl.key_figures {
+        dl.figures {
             (figure("responses", format_count(requests.answers)))
             (figure("peak responses per second", format_count(requests.most_per_s.into())))
             @if report.verdict.held.is_some() {
@@ -110,21 +110,21 @@ fn key_figures(report: &Report) -> Markup {
     }
 }
 
-fn headings(names: &[&str]) -> Markup {
+fn heading_row(names: &[&str]) -> Markup {
     html! { tr { @for name in names { th { (name) } } } }
 }
 
-fn row(label: &str, cells: impl IntoIterator<Item = String>) -> Markup {
+fn table_row(label: &str, cells: impl IntoIterator<Item = String>) -> Markup {
     html! { tr { td { (label) } @for cell in cells { td { (cell) } } } }
 }
 
-fn shares_section(shares: &GroupResults) -> Markup {
+fn group_results_section(shares: &GroupResults) -> Markup {
     html! {
         h2 { "Who got what" }
         div.wide {
             table {
                 tr { th { "group" } @for heading in shares.headings() { th { (heading) } } }
-                @for (group, share) in &shares.groups { (row(&display_name(group), share.figures().map(format_count))) }
+                @for (group, share) in &shares.groups { (table_row(&display_name(group), share.figures().map(format_count))) }
             }
         }
     }
@@ -239,7 +239,10 @@ fn downsample(seconds: &[SecondStats]) -> Vec<SecondStats> {
 fn quantiles_row(what: &str, times: &Quantiles, per_s: Option<f64>) -> Markup {
     let decimal = |value: f64| format!("{value:.1}");
     let counts = [format_count(times.count), per_s.map(decimal).unwrap_or_default()];
-    row(what, counts.into_iter().chain([times.p50_ms, times.p95_ms, times.p99_ms, times.max_ms].map(decimal)))
+    table_row(
+        what,
+        counts.into_iter().chain([times.p50_ms, times.p95_ms, times.p99_ms, times.max_ms].map(decimal)),
+    )
 }
 
 fn latency_section(report: &Report) -> Markup {
@@ -251,7 +254,7 @@ fn latency_section(report: &Report) -> Markup {
         h2 { "Latency as seen by visitors" }
         div.wide {
             table {
-                (headings(&["request", "count", "per second", "p50 ms", "p95 ms", "p99 ms", "max ms"]))
+                (heading_row(&["request", "count", "per second", "p50 ms", "p95 ms", "p99 ms", "max ms"]))
                 @for kind in &report.requests.by_kind { (quantiles_row(kind.name, &kind.times, Some(kind.per_s))) }
                 @for (what, times) in delays {
                     @if let Some(times) = times { (quantiles_row(what, &times, None)) }
@@ -270,24 +273,24 @@ fn estimates_section(estimates: &EstimateAccuracy) -> Markup {
         };
         let [median, p90] =
             [accuracy.median_error_s, accuracy.p90_error_s].map(|error| format!("{error:.1} s"));
-        row(
+        table_row(
             &what,
             [format_count(accuracy.count as u64), format!("{:.0} %", accuracy.within_percent), median, p90],
         )
     });
     let chances = estimates.chances.iter().map(|chance| {
         let cells = [format_count(chance.count as u64), format!("{:.0} %", chance.found_percent)];
-        row(&format!("{} in 10", chance.in_ten), cells)
+        table_row(&format!("{} in 10", chance.in_ten), cells)
     });
     html! {
         h2 { "Accuracy of estimates" }
         div.wide {
             table {
-                (headings(&["actual wait", "estimates", "within bounds", "median error", "p90 error"]))
+                (heading_row(&["actual wait", "estimates", "within bounds", "median error", "p90 error"]))
                 @for wait in waits { (wait) }
             }
             table {
-                (headings(&["estimated chance of a seat", "visitors", "found a free seat"]))
+                (heading_row(&["estimated chance of a seat", "visitors", "found a free seat"]))
                 @for chance in chances { (chance) }
             }
         }
@@ -299,8 +302,8 @@ fn outcomes_section(report: &Report) -> Markup {
         section {
             h2 { "Outcomes" }
             table {
-                @for (end, count) in &report.ends { (row(&display_name(end), [format_count(*count)])) }
-                @if report.unfinished > 0 { (row("not finished", [format_count(report.unfinished)])) }
+                @for (end, count) in &report.ends { (table_row(&display_name(end), [format_count(*count)])) }
+                @if report.unfinished > 0 { (table_row("not finished", [format_count(report.unfinished)])) }
             }
         }
     }
@@ -312,9 +315,9 @@ fn refusals_section(requests: &RequestStats) -> Markup {
             h2 { "Refusals" }
             table {
                 @for refusal in &requests.refusals {
-                    (row(&refusal.reason, [refusal.status.to_string(), format_count(refusal.count)]))
+                    (table_row(&refusal.reason, [refusal.status.to_string(), format_count(refusal.count)]))
                 }
-                @for (why, count) in &requests.lost { (row(why, [String::new(), format_count(*count)])) }
+                @for (why, count) in &requests.lost { (table_row(why, [String::new(), format_count(*count)])) }
             }
         }
     }
@@ -334,7 +337,7 @@ fn resource_section(load: &ResourceUsage) -> Markup {
             h2 { "Resource usage" }
             table {
                 @for (what, value, unit) in rows {
-                    @if let Some(value) = value { (row(what, [format!("{value:.0} {unit}")])) }
+                    @if let Some(value) = value { (table_row(what, [format!("{value:.0} {unit}")])) }
                 }
             }
         }

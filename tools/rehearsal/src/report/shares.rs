@@ -38,14 +38,14 @@ impl GroupResults {
         for visitor in 0..options.total_tickets() {
             groups.entry(of.group_of(visitor)).or_default().tried += 1;
         }
-        for visitor in &ledger.in_lobby {
+        for visitor in &ledger.lobby_visitors {
             groups.entry(of.group_of(*visitor)).or_default().in_draw += 1;
         }
-        for (visitor, acknowledgement) in &ledger.acknowledged {
+        for (visitor, acknowledgement) in &ledger.acknowledgements {
             let share = groups.entry(of.group_of(*visitor)).or_default();
             match acknowledgement {
                 Acknowledgement::Joined => share.tickets += 1,
-                Acknowledgement::Numbered(number) => {
+                Acknowledgement::NumberAssigned(number) => {
                     share.first_numbers += u64::from(*number <= first_numbers)
                 }
                 Acknowledgement::Held { seats } => share.seats_held += seats.len() as u64,

@@ -8,7 +8,7 @@ use super::{
 use crate::tally::Quantiles;
 
 /// Returns the report formatted for a terminal.
-pub(crate) fn text(report: &Report) -> Result<String, fmt::Error> {
+pub(crate) fn render_text(report: &Report) -> Result<String, fmt::Error> {
     let mut text = String::new();
     write_report(&mut text, report)?;
     Ok(text)
@@ -39,7 +39,7 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     }
     write_verdict(out, &report.verdict)?;
     if let Some(got) = &report.shares {
-        write_shares(out, got)?;
+        write_group_results(out, got)?;
     }
     writeln!(out, "\nHow it ended")?;
     for (end, count) in &report.ends {
@@ -107,7 +107,7 @@ fn write_verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
     )
 }
 
-fn write_shares(out: &mut String, shares: &GroupResults) -> fmt::Result {
+fn write_group_results(out: &mut String, shares: &GroupResults) -> fmt::Result {
     let columns = |cells: [String; 6]| cells.map(|cell| format!("{cell:>14}")).concat();
     writeln!(out, "\n{:<16}{}", "Who got what", columns(shares.headings()))?;
     for (group, share) in &shares.groups {

@@ -77,7 +77,7 @@ fn violation_counts(verdict: &Verdict) -> BTreeMap<Rule, u64> {
 }
 
 /// Returns the event that schedules an opening with the given capacity and a hall of two seats.
-fn scheduled(capacity: u32) -> Event {
+fn scheduled_event(capacity: u32) -> Event {
     let seats = ["G7", "G8"].map(|seat| json!({"seat_guid": seat}));
     let hall = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
     let showing = json!({"showing": "evening", "title": "Evening", "starts_at": NOW.0, "plan": "hall"});
@@ -87,7 +87,7 @@ fn scheduled(capacity: u32) -> Event {
     Event::OpeningScheduled(serde_json::from_value(event).unwrap())
 }
 
-fn joined(script: &RequestFactory, visitor: u32) -> Event {
+fn joined_event(script: &RequestFactory, visitor: u32) -> Event {
     VisitorJoined {
         at: NOW,
         ticket: script.ticket(visitor),
@@ -98,7 +98,7 @@ fn joined(script: &RequestFactory, visitor: u32) -> Event {
     .into()
 }
 
-fn admitted(script: &RequestFactory, visitors: &[u32]) -> Event {
+fn admitted_event(script: &RequestFactory, visitors: &[u32]) -> Event {
     let one = |visitor: &u32| Admitted { ticket: script.ticket(*visitor), number: visitor + 1 };
     let serving_number = visitors.last().unwrap() + 1;
     VisitorsAdmitted {
@@ -113,7 +113,7 @@ fn admitted(script: &RequestFactory, visitors: &[u32]) -> Event {
     .into()
 }
 
-fn entered(script: &RequestFactory, visitor: u32) -> Event {
+fn entered_event(script: &RequestFactory, visitor: u32) -> Event {
     VisitorEntered { at: NOW, ticket: script.ticket(visitor), leave_by: NOW.plus_s(600) }.into()
 }
 
@@ -121,7 +121,7 @@ fn seats() -> Vec<SeatId> {
     ["G7", "G8"].iter().map(|seat| SeatId::new(seat).unwrap()).collect()
 }
 
-fn held(script: &RequestFactory, visitor: u32) -> Event {
+fn held_event(script: &RequestFactory, visitor: u32) -> Event {
     SeatsHeld {
         at: NOW,
         hold: HoldId(script.hold_id(visitor)),
@@ -135,7 +135,7 @@ fn held(script: &RequestFactory, visitor: u32) -> Event {
     .into()
 }
 
-fn booked(script: &RequestFactory, visitor: u32) -> Event {
+fn booked_event(script: &RequestFactory, visitor: u32) -> Event {
     BookingConfirmed {
         at: NOW,
         booking: BookingId(script.booking_id(visitor)),
@@ -153,20 +153,20 @@ fn booked(script: &RequestFactory, visitor: u32) -> Event {
 }
 
 /// Returns the events that open a sale with a capacity of two and queue all three visitors.
-fn three_waiting(script: &RequestFactory) -> Vec<Event> {
+fn events_with_three_waiting(script: &RequestFactory) -> Vec<Event> {
     let empty_root = merkle_root(&[]);
     let open = vec![
-        scheduled(2),
+        scheduled_event(2),
         LobbyClosed { at: NOW, cohort_root: empty_root, count: 0 }.into(),
         DrawHeld { at: NOW, seed: SEED, beacon: None, order_root: empty_root }.into(),
         OpeningOpened { at: NOW }.into(),
     ];
-    followed_by(open, [0, 1, 2].map(|visitor| joined(script, visitor)))
+    followed_by(open, [0, 1, 2].map(|visitor| joined_event(script, visitor)))
 }
 
 /// Returns the events that bring the first two visitors into the seat window.
-fn two_inside(script: &RequestFactory) -> Vec<Event> {
-    vec![admitted(script, &[0, 1]), entered(script, 0), entered(script, 1)]
+fn events_with_two_inside(script: &RequestFactory) -> Vec<Event> {
+    vec![admitted_event(script, &[0, 1]), entered_event(script, 0), entered_event(script, 1)]
 }
 
 fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -> Vec<Event> {
@@ -175,7 +175,7 @@ fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -
 }
 
 fn ledger_with(acknowledgements: impl IntoIterator<Item = (u32, Acknowledgement)>) -> ResponseLedger {
-    ResponseLedger { acknowledged: acknowledgements.into_iter().collect(), ..ResponseLedger::default() }
+    ResponseLedger { acknowledgements: acknowledgements.into_iter().collect(), ..ResponseLedger::default() }
 }
 
 fn acknowledged_seats() -> Box<[Box<str>]> {
@@ -187,21 +187,21 @@ fn acknowledged_seats() -> Box<[Box<str>]> {
 fn a_valid_sale_violates_no_rule_and_exits_with_0() {
     let script = request_factory();
     let events = [
-        admitted(&script, &[0, 1]),
-        entered(&script, 0),
-        held(&script, 0),
-        booked(&script, 0),
-        admitted(&script, &[2]),
+        admitted_event(&script, &[0, 1]),
+        entered_event(&script, 0),
+        held_event(&script, 0),
+        booked_event(&script, 0),
+        admitted_event(&script, &[2]),
     ];
     let ledger = ledger_with([
         (0, Acknowledgement::Joined),
-        (0, Acknowledgement::Numbered(1)),
+        (0, Acknowledgement::NumberAssigned(1)),
         (0, Acknowledgement::Entered),
         (0, Acknowledgement::Held { seats: acknowledged_seats() }),
         (0, Acknowledgement::Booked { seats: acknowledged_seats() }),
         (2, Acknowledgement::Joined),
     ]);
-    let verdict = verdict_for(&script, followed_by(three_waiting(&script), events), &ledger);
+    let verdict = verdict_for(&script, followed_by(events_with_three_waiting(&script), events), &ledger);
     assert_eq!(violation_counts(&verdict), BTreeMap::new());
     assert_eq!((verdict.held, exit_code(&verdict)), (Some(true), 0));
     assert_eq!((verdict.records, verdict.totals.booked), (13, 2));
@@ -212,7 +212,7 @@ fn an_out_of_order_admission_exits_with_1() {
     let script = request_factory();
     let verdict = verdict_for(
         &script,
-        followed_by(three_waiting(&script), [admitted(&script, &[1])]),
+        followed_by(events_with_three_waiting(&script), [admitted_event(&script, &[1])]),
         &ResponseLedger::default(),
     );
     assert_eq!(violation_counts(&verdict), BTreeMap::from([(Rule::Order, 1)]));
@@ -224,18 +224,19 @@ fn an_out_of_order_admission_exits_with_1() {
 #[test]
 fn excess_capacity_double_holds_and_unadmitted_entries_are_detected() {
     let script = request_factory();
-    let more = [admitted(&script, &[0, 1, 2])];
+    let more = [admitted_event(&script, &[0, 1, 2])];
     let found = |more: Vec<Event>| {
         violation_counts(&verdict_for(
             &script,
-            followed_by(three_waiting(&script), more),
+            followed_by(events_with_three_waiting(&script), more),
             &ResponseLedger::default(),
         ))
     };
     assert_eq!(found(more.to_vec()), BTreeMap::from([(Rule::Capacity, 1)]));
-    let twice = followed_by(two_inside(&script), [held(&script, 0), held(&script, 1)]);
+    let twice =
+        followed_by(events_with_two_inside(&script), [held_event(&script, 0), held_event(&script, 1)]);
     assert_eq!(found(twice), BTreeMap::from([(Rule::Seats, 2)]), "both of the two seats");
-    assert_eq!(found(vec![entered(&script, 0)]), BTreeMap::from([(Rule::Entry, 1)]));
+    assert_eq!(found(vec![entered_event(&script, 0)]), BTreeMap::from([(Rule::Entry, 1)]));
 }
 
 #[test]
@@ -249,7 +250,7 @@ fn an_acknowledged_command_missing_from_the_log_is_detected() {
         (2, Acknowledgement::Booked { seats: acknowledged_seats() }),
         (2, Acknowledgement::Released),
     ]);
-    let verdict = verdict_for(&script, vec![scheduled(2)], &lost);
+    let verdict = verdict_for(&script, vec![scheduled_event(2)], &lost);
     assert_eq!(violation_counts(&verdict), BTreeMap::from([(Rule::Durable, 6)]));
 }
 
@@ -257,7 +258,10 @@ fn an_acknowledged_command_missing_from_the_log_is_detected() {
 fn logged_seats_that_differ_from_the_acknowledged_ones_are_detected() {
     let script = request_factory();
     let other = ledger_with([(0, Acknowledgement::Held { seats: Box::from([Box::from("G7")]) })]);
-    let history = followed_by(followed_by(three_waiting(&script), two_inside(&script)), [held(&script, 0)]);
+    let history = followed_by(
+        followed_by(events_with_three_waiting(&script), events_with_two_inside(&script)),
+        [held_event(&script, 0)],
+    );
     assert_eq!(
         violation_counts(&verdict_for(&script, history, &other)),
         BTreeMap::from([(Rule::Durable, 1)])
@@ -268,7 +272,7 @@ fn logged_seats_that_differ_from_the_acknowledged_ones_are_detected() {
 fn an_acknowledged_join_whose_record_was_fenced_out_counts_as_lost() {
     let script = request_factory();
     let mut verifier = LogVerifier::new(opening(), &script, 3);
-    let mut records = log_of(three_waiting(&script));
+    let mut records = log_of(events_with_three_waiting(&script));
     records[1].record.headers.n = 9;
     records.iter().for_each(|record| verifier.apply(0, record).unwrap());
     let ledger = ledger_with([(0, Acknowledgement::Joined)]);
@@ -280,17 +284,17 @@ fn an_acknowledged_join_whose_record_was_fenced_out_counts_as_lost() {
 fn a_duplicated_hold_and_a_mismatched_queue_number_are_detected() {
     let script = request_factory();
     let twice = followed_by(
-        followed_by(three_waiting(&script), two_inside(&script)),
-        [held(&script, 0), held(&script, 0)],
+        followed_by(events_with_three_waiting(&script), events_with_two_inside(&script)),
+        [held_event(&script, 0), held_event(&script, 0)],
     );
     assert_eq!(
         violation_counts(&verdict_for(&script, twice, &ResponseLedger::default())),
         BTreeMap::from([(Rule::Durable, 1), (Rule::Once, 1)]),
         "the audit also rejects the reused id"
     );
-    let other = ledger_with([(2, Acknowledgement::Numbered(4))]);
+    let other = ledger_with([(2, Acknowledgement::NumberAssigned(4))]);
     assert_eq!(
-        violation_counts(&verdict_for(&script, three_waiting(&script), &other)),
+        violation_counts(&verdict_for(&script, events_with_three_waiting(&script), &other)),
         BTreeMap::from([(Rule::Kept, 1)])
     );
 }
@@ -307,7 +311,7 @@ fn inconsistent_responses_count_as_violations() {
         },
     );
     let script = request_factory();
-    let found = violation_counts(&verdict_for(&script, three_waiting(&script), &ledger));
+    let found = violation_counts(&verdict_for(&script, events_with_three_waiting(&script), &ledger));
     assert_eq!(found, BTreeMap::from([(Rule::Kept, 1), (Rule::Once, 1)]));
 }
 
@@ -319,8 +323,8 @@ fn violations_beyond_the_storage_limits_count_under_their_own_rule() {
         ledger.record_inconsistency(1, Inconsistency::DifferentResponse { kind, answer: "201".to_owned() });
     }
     let script = request_factory();
-    let mut events = three_waiting(&script);
-    events.extend(std::iter::repeat_n(entered(&script, 0), 1_500));
+    let mut events = events_with_three_waiting(&script);
+    events.extend(std::iter::repeat_n(entered_event(&script, 0), 1_500));
     let found = violation_counts(&verdict_for(&script, events, &ledger));
     assert_eq!((found.get(&Rule::Once), found.get(&Rule::Order)), (Some(&1_500), None), "{found:?}");
     assert!(found[&Rule::Entry] >= 1_500, "{found:?}");

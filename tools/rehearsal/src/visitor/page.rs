@@ -4,9 +4,9 @@ use usher_events::event::TicketState;
 
 use crate::request::RequestKind;
 
-const NEVER: u64 = u64::MAX;
+const NOT_SCHEDULED: u64 = u64::MAX;
 /// The requests that a page schedules, in order of priority when two are due at the same time.
-const SCHEDULED_KINDS: [RequestKind; 6] = [
+const SCHEDULED_REQUEST_KINDS: [RequestKind; 6] = [
     RequestKind::Place,
     RequestKind::Presence,
     RequestKind::Status,
@@ -25,7 +25,7 @@ pub(super) enum RankState {
     /// The draw has not been held.
     Undrawn,
     /// The draw is being fetched.
-    Wanted,
+    FetchingDraw,
     /// The rank was estimated from the draw, which was received at `at`.
     Estimated { at: u64, lowest: u32 },
     /// The visitor has their number.
@@ -34,13 +34,13 @@ pub(super) enum RankState {
 
 #[derive(Debug)]
 pub(super) struct PageState {
-    due: [u64; SCHEDULED_KINDS.len()],
-    pub(super) ticket: Option<TicketState>,
+    due_times_ms: [u64; SCHEDULED_REQUEST_KINDS.len()],
+    pub(super) ticket_state: Option<TicketState>,
     pub(super) was_in_lobby: bool,
-    pub(super) rank: RankState,
+    pub(super) rank_state: RankState,
     pub(super) has_sent_heartbeat: bool,
     /// Whether a status has shown that the serving number reached the visitor's number.
-    pub(super) was_reached: bool,
+    pub(super) number_was_reached: bool,
     /// The opening's state. This and the following fields come from the latest status.
     pub(super) opening_state: Option<Box<str>>,
     pub(super) serving_number: u32,
@@ -51,12 +51,12 @@ pub(super) struct PageState {
 impl Default for PageState {
     fn default() -> Self {
         Self {
-            due: [NEVER; SCHEDULED_KINDS.len()],
-            ticket: None,
+            due_times_ms: [NOT_SCHEDULED; SCHEDULED_REQUEST_KINDS.len()],
+            ticket_state: None,
             was_in_lobby: false,
-            rank: RankState::Undrawn,
+            rank_state: RankState::Undrawn,
             has_sent_heartbeat: false,
-            was_reached: false,
+            number_was_reached: false,
             opening_state: None,
             serving_number: 0,
             poll_after_ms: 5_000,
@@ -69,12 +69,12 @@ impl Default for PageState {
 
 impl PageState {
     /// Returns the next request and when it is due.
-    pub(super) fn next(&self) -> (RequestKind, u64) {
-        SCHEDULED_KINDS
+    pub(super) fn next_request(&self) -> (RequestKind, u64) {
+        SCHEDULED_REQUEST_KINDS
             .into_iter()
-            .zip(self.due)
+            .zip(self.due_times_ms)
             .min_by_key(|(_, at)| *at)
-            .unwrap_or((RequestKind::Status, NEVER))
+            .unwrap_or((RequestKind::Status, NOT_SCHEDULED))
     }
 
     pub(super) fn schedule(&mut self, kind: RequestKind, at: u64) {
@@ -87,26 +87,26 @@ impl PageState {
     }
 
     pub(super) fn cancel(&mut self, kind: RequestKind) {
-        self.schedule(kind, NEVER);
+        self.schedule(kind, NOT_SCHEDULED);
     }
 
     fn update_due_time(&mut self, kind: RequestKind, to: impl FnOnce(u64) -> u64) {
-        if let Some(index) = SCHEDULED_KINDS.iter().position(|scheduled| *scheduled == kind) {
-            self.due[index] = to(self.due[index]);
+        if let Some(index) = SCHEDULED_REQUEST_KINDS.iter().position(|scheduled| *scheduled == kind) {
+            self.due_times_ms[index] = to(self.due_times_ms[index]);
         }
     }
 
     /// Returns how long the visitor with this number delays a request, so that those further ahead are served
     /// first.
-    pub(super) fn back_delay_ms(&self, number: u32) -> u64 {
+    pub(super) fn stagger_delay_ms(&self, number: u32) -> u64 {
         (number.saturating_sub(self.serving_number).saturating_sub(FRONT_GROUP_SIZE) / BACK_REQUESTS_PER_MS)
             .into()
     }
 
     /// Schedules the first request for the number, or brings it forward if the queue has moved.
-    pub(super) fn follow_estimate(&mut self) {
-        if let RankState::Estimated { at, lowest } = self.rank {
-            self.schedule_no_later_than(RequestKind::Place, at + self.back_delay_ms(lowest));
+    pub(super) fn schedule_place_request_from_rank(&mut self) {
+        if let RankState::Estimated { at, lowest } = self.rank_state {
+            self.schedule_no_later_than(RequestKind::Place, at + self.stagger_delay_ms(lowest));
         }
     }
 }

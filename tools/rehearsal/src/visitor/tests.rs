@@ -9,23 +9,23 @@ use crate::request::NoResponse;
 /// A plan to arrive at once, wait, enter, hold two seats and pay.
 fn basic_plan() -> VisitorPlan {
     VisitorPlan {
-        arrives_ms: 0,
-        listens: false,
-        reloads_ms: None,
-        away: None,
-        leaves_ms: None,
+        arrives_at_ms: 0,
+        uses_event_stream: false,
+        reloads_after_ms: None,
+        absence: None,
+        leaves_after_ms: None,
         no_show: false,
-        no_show_back_ms: None,
+        no_show_returns_after_ms: None,
         only_joins: false,
-        hesitates_ms: 500,
-        chooses_ms: 2_000,
-        pays_ms: 3_000,
-        extends: false,
-        seats: 2,
-        showing: 0,
+        entry_delay_ms: 500,
+        seat_choice_ms: 2_000,
+        payment_delay_ms: 3_000,
+        extends_hold: false,
+        seat_count: 2,
+        first_showing_index: 0,
         ending: VisitEnding::Pays,
         is_script: false,
-        retries_ms: None,
+        rejoins_at_ms: None,
     }
 }
 
@@ -38,10 +38,10 @@ struct VisitorHarness {
 
 impl VisitorHarness {
     fn new(plan: VisitorPlan) -> Self {
-        Self::repeating(plan, 0.0)
+        Self::with_repeat_percent(plan, 0.0)
     }
 
-    fn repeating(plan: VisitorPlan, repeat: f64) -> Self {
+    fn with_repeat_percent(plan: VisitorPlan, repeat: f64) -> Self {
         let habits = VisitorSettings { repeat_percent: repeat, estimate_sample_step: 1 };
         let visitor = Visitor::new(0, plan, SeededRng::new(1, 0), habits);
         Self { visitor, ledger: ResponseLedger::default(), now: 0 }
@@ -57,7 +57,7 @@ impl VisitorHarness {
             match self.next_action() {
                 NextAction::Send(kind) => return kind,
                 NextAction::SleepUntil(at) => self.now = at,
-                NextAction::Finished => panic!("it is over: {:?}", self.visitor.end()),
+                NextAction::Finished => panic!("it is over: {:?}", self.visitor.outcome()),
             }
         }
     }
@@ -160,21 +160,21 @@ fn open_status(serving_number: u32) -> Value {
     json!({"state": "open", "serving_number": serving_number, "poll_after_ms": 4_000, "poll_jitter": 0.0})
 }
 
-fn problem(kind: &str) -> Value {
+fn problem_document(kind: &str) -> Value {
     json!({"type": format!("urn:usher:problem:{kind}")})
 }
 
 #[test]
 fn a_visitor_joins_on_schedule_and_queries_its_place_after_the_joins_position() {
-    let mut harness = VisitorHarness::new(VisitorPlan { arrives_ms: 900, ..basic_plan() });
+    let mut harness = VisitorHarness::new(VisitorPlan { arrives_at_ms: 900, ..basic_plan() });
     assert_eq!(harness.next_action(), NextAction::SleepUntil(900));
     assert_eq!(harness.next_request(), RequestKind::Join);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7, "as_of": "3.14"}));
     assert_eq!(
-        (harness.next_action(), harness.visitor.after.as_deref()),
+        (harness.next_action(), harness.visitor.min_log_position.as_deref()),
         (NextAction::Send(RequestKind::Place), Some("3.14"))
     );
-    assert!(harness.ledger.acknowledged.contains(&(0, Acknowledgement::Joined)));
+    assert!(harness.ledger.acknowledgements.contains(&(0, Acknowledgement::Joined)));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn the_place_is_polled_periodically_and_when_the_serving_number_reaches_it() {
 
 #[test]
 fn a_visitor_with_an_event_stream_polls_rarely() {
-    let mut harness = VisitorHarness::queueing(VisitorPlan { listens: true, ..basic_plan() });
+    let mut harness = VisitorHarness::queueing(VisitorPlan { uses_event_stream: true, ..basic_plan() });
     assert!(harness.visitor.wants_event_stream());
     harness.visitor.receives_events = true;
     assert_eq!((harness.next_request(), harness.now), (RequestKind::Status, 4_000));
@@ -254,16 +254,17 @@ fn a_paying_visitor_joins_enters_holds_and_books() {
     assert_eq!(harness.next_request(), RequestKind::Booking);
     harness.respond(RequestKind::Booking, 201, json!({"state": "booked"}));
     assert_eq!(
-        (harness.next_action(), harness.visitor.end()),
+        (harness.next_action(), harness.visitor.outcome()),
         (NextAction::Finished, Some(VisitorOutcome::Booked))
     );
     let seats = || Box::from([Box::from("G7"), Box::from("G8")]);
-    let told: Vec<Acknowledgement> = harness.ledger.acknowledged.into_iter().map(|(_, what)| what).collect();
+    let told: Vec<Acknowledgement> =
+        harness.ledger.acknowledgements.into_iter().map(|(_, what)| what).collect();
     let (held, booked) =
         (Acknowledgement::Held { seats: seats() }, Acknowledgement::Booked { seats: seats() });
     assert_eq!(
         told,
-        [Acknowledgement::Numbered(7), Acknowledgement::Joined, Acknowledgement::Entered, held, booked]
+        [Acknowledgement::NumberAssigned(7), Acknowledgement::Joined, Acknowledgement::Entered, held, booked]
     );
 }
 
@@ -272,13 +273,13 @@ fn a_no_show_visitor_returns_only_if_planned() {
     let mut harness = VisitorHarness::queueing(VisitorPlan { no_show: true, ..basic_plan() });
     harness.admit();
     assert_eq!(
-        (harness.next_action(), harness.visitor.end()),
+        (harness.next_action(), harness.visitor.outcome()),
         (NextAction::Finished, Some(VisitorOutcome::NoShow))
     );
 
     let mut harness = VisitorHarness::queueing(VisitorPlan {
         no_show: true,
-        no_show_back_ms: Some(30_000),
+        no_show_returns_after_ms: Some(30_000),
         ..basic_plan()
     });
     harness.admit();
@@ -291,9 +292,12 @@ fn a_no_show_visitor_returns_only_if_planned() {
 
 #[test]
 fn an_away_visitor_sends_no_requests_until_they_return() {
-    let away = Absence { after_ms: 1_000, for_ms: 60_000 };
-    let mut harness =
-        VisitorHarness::queueing(VisitorPlan { away: Some(away), listens: true, ..basic_plan() });
+    let away = Absence { starts_after_ms: 1_000, duration_ms: 60_000 };
+    let mut harness = VisitorHarness::queueing(VisitorPlan {
+        absence: Some(away),
+        uses_event_stream: true,
+        ..basic_plan()
+    });
     harness.now = 1_000;
     assert_eq!(harness.next_action(), NextAction::SleepUntil(61_000));
     assert!(!harness.visitor.wants_event_stream());
@@ -302,23 +306,26 @@ fn an_away_visitor_sends_no_requests_until_they_return() {
 
 #[test]
 fn giving_up_sends_a_leave_and_reloading_queries_the_place() {
-    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
+    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_after_ms: Some(2_000), ..basic_plan() });
     assert_eq!((harness.next_request(), harness.now), (RequestKind::Leave, 2_000));
     harness.respond(RequestKind::Leave, 200, json!({"state": "left"}));
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::LeftLine));
-    assert!(harness.ledger.acknowledged.contains(&(0, Acknowledgement::Left)));
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::LeftLine));
+    assert!(harness.ledger.acknowledgements.contains(&(0, Acknowledgement::Left)));
 
-    let mut harness = VisitorHarness::queueing(VisitorPlan { reloads_ms: Some(2_000), ..basic_plan() });
+    let mut harness = VisitorHarness::queueing(VisitorPlan { reloads_after_ms: Some(2_000), ..basic_plan() });
     assert_eq!((harness.next_request(), harness.now), (RequestKind::Place, 2_000));
 }
 
 #[test]
 fn leaving_with_a_spent_ticket_records_no_acknowledgement() {
-    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_ms: Some(2_000), ..basic_plan() });
+    let mut harness = VisitorHarness::queueing(VisitorPlan { leaves_after_ms: Some(2_000), ..basic_plan() });
     harness.now = 2_000;
     harness.respond(RequestKind::Leave, 200, json!({"state": "spent"}));
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Spent));
-    assert!(!harness.ledger.acknowledged.contains(&(0, Acknowledgement::Left)), "the log has no such event");
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::Spent));
+    assert!(
+        !harness.ledger.acknowledgements.contains(&(0, Acknowledgement::Left)),
+        "the log has no such event"
+    );
 }
 
 #[test]
@@ -326,7 +333,7 @@ fn a_command_with_an_unknown_outcome_is_retried_until_it_gets_a_response() {
     let mut harness = VisitorHarness::holding(basic_plan());
     assert_eq!(harness.next_request(), RequestKind::Booking);
     let begun = harness.now;
-    harness.deliver(RequestKind::Booking, RequestOutcome::NoResponse(NoResponse::Cut));
+    harness.deliver(RequestKind::Booking, RequestOutcome::NoResponse(NoResponse::DroppedOnPurpose));
     assert_eq!(harness.next_request(), RequestKind::Booking);
     let unknown =
         RequestOutcome::RetryLater { status: 503, problem: "outcome-unknown".into(), retry_after_ms: 3_000 };
@@ -336,7 +343,7 @@ fn a_command_with_an_unknown_outcome_is_retried_until_it_gets_a_response() {
     assert_eq!(harness.next_request(), RequestKind::Booking);
     assert!(harness.now >= sent + 3_000, "not before the server says");
     harness.respond(RequestKind::Booking, 200, json!({"state": "booked"}));
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Booked));
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::Booked));
 }
 
 #[test]
@@ -345,7 +352,7 @@ fn a_visitor_retries_when_seats_are_taken_and_leaves_when_none_are_free() {
     for _ in 1..MAX_SEAT_ATTEMPTS {
         assert_eq!(harness.next_request(), RequestKind::SeatMap);
         harness.choose_seats(&["G7"]);
-        harness.respond(RequestKind::Hold, 409, problem("seats-taken"));
+        harness.respond(RequestKind::Hold, 409, problem_document("seats-taken"));
     }
     assert_eq!(harness.next_request(), RequestKind::SeatMap);
     for _ in 1..MAX_SHOWING_ATTEMPTS {
@@ -354,7 +361,7 @@ fn a_visitor_retries_when_seats_are_taken_and_leaves_when_none_are_free() {
     }
     harness.choose_seats(&[]);
     harness.respond(RequestKind::LeaveWindow, 200, json!({"state": "left"}));
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::SoldOut));
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::SoldOut));
 }
 
 #[test]
@@ -363,29 +370,32 @@ fn a_visitor_who_does_not_pay_releases_the_hold_or_abandons_it() {
     assert_eq!(harness.next_request(), RequestKind::Release);
     harness.respond(RequestKind::Release, 200, json!({"state": "released"}));
     harness.respond(RequestKind::LeaveWindow, 200, json!({"state": "left"}));
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::GaveBack));
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::GaveBack));
 
-    let mut harness =
-        VisitorHarness::holding(VisitorPlan { ending: VisitEnding::Vanishes, extends: true, ..basic_plan() });
+    let mut harness = VisitorHarness::holding(VisitorPlan {
+        ending: VisitEnding::AbandonsHold,
+        extends_hold: true,
+        ..basic_plan()
+    });
     assert_eq!(harness.next_request(), RequestKind::Extension);
     harness.respond(RequestKind::Extension, 201, json!({"state": "live"}));
     let NextAction::SleepUntil(until) = harness.next_action() else { panic!("rests") };
     harness.now = until;
     assert_eq!(
-        (harness.next_action(), harness.visitor.end()),
+        (harness.next_action(), harness.visitor.outcome()),
         (NextAction::Finished, Some(VisitorOutcome::Vanished))
     );
 }
 
 #[test]
 fn a_repeated_command_that_does_not_return_200_is_an_inconsistency() {
-    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
+    let mut harness = VisitorHarness::with_repeat_percent(basic_plan(), 100.0);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     assert_eq!(harness.next_request(), RequestKind::Join);
     harness.respond(RequestKind::Join, 200, json!({"state": "waiting", "number": 7}));
     assert_eq!((harness.ledger.inconsistencies.len(), harness.next_request()), (0, RequestKind::Place));
 
-    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
+    let mut harness = VisitorHarness::with_repeat_percent(basic_plan(), 100.0);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 7}));
     assert_eq!(harness.next_request(), RequestKind::Join);
     harness.respond(RequestKind::Join, 201, json!({"state": "waiting", "number": 8}));
@@ -398,13 +408,13 @@ fn a_repeated_command_that_does_not_return_200_is_an_inconsistency() {
 
 #[test]
 fn a_repeated_entry_may_return_410_after_an_outage() {
-    let mut harness = VisitorHarness::repeating(basic_plan(), 100.0);
-    (harness.visitor.phase, harness.visitor.number) = (Phase::Admitted { enter_at: 0 }, Some(7));
+    let mut harness = VisitorHarness::with_repeat_percent(basic_plan(), 100.0);
+    (harness.visitor.phase, harness.visitor.number) = (VisitorPhase::Admitted { enter_at: 0 }, Some(7));
     harness.respond(RequestKind::Entry, 200, json!({"state": "inside", "number": 7}));
     assert_eq!(harness.next_request(), RequestKind::Entry);
     harness.deliver(RequestKind::Entry, RequestOutcome::NoResponse(NoResponse::NoConnection));
     assert_eq!(harness.next_request(), RequestKind::Entry);
-    harness.respond(RequestKind::Entry, 410, problem("gone"));
+    harness.respond(RequestKind::Entry, 410, problem_document("gone"));
     assert_eq!((harness.ledger.inconsistencies.len(), harness.next_request()), (0, RequestKind::SeatMap));
 }
 
@@ -416,12 +426,12 @@ fn a_changed_number_and_a_forgotten_ticket_are_recorded_as_inconsistencies() {
     harness.respond(RequestKind::Place, 200, json!({"state": "waiting", "number": 8}));
     assert_eq!(harness.ledger.inconsistencies, [(0, Inconsistency::NumberChanged { before: 7, now: 8 })]);
     harness.visitor.page.schedule(RequestKind::Presence, harness.now);
-    harness.respond(RequestKind::Presence, 404, problem("unknown-ticket"));
+    harness.respond(RequestKind::Presence, 404, problem_document("unknown-ticket"));
     assert_eq!(
         harness.ledger.inconsistencies[1],
         (0, Inconsistency::TicketForgotten { kind: RequestKind::Presence })
     );
-    assert_eq!(harness.visitor.end(), Some(VisitorOutcome::Astray));
+    assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::Astray));
 }
 
 #[test]
@@ -435,5 +445,5 @@ fn wait_estimates_are_recorded_in_the_ledger() {
         json!({"state": "waiting", "number": 7, "ahead": 6, "eta": eta}),
     );
     assert_eq!(harness.ledger.estimates.len(), 1);
-    assert!(harness.ledger.estimates[0].early < harness.ledger.estimates[0].late);
+    assert!(harness.ledger.estimates[0].earliest_at < harness.ledger.estimates[0].latest_at);
 }

@@ -19,10 +19,10 @@ pub enum SecretSource {
 
 /// A setting's secret reference is malformed or cannot be resolved.
 #[derive(Debug, thiserror::Error)]
-#[error("{setting}: {why}")]
+#[error("{setting}: {cause}")]
 pub struct SecretReferenceError {
     setting: String,
-    why: ReferenceError,
+    cause: ReferenceError,
 }
 
 /// Why a reference cannot be resolved. No message quotes the secret.
@@ -124,7 +124,8 @@ pub(super) fn collect_sources(
     sources: &mut BTreeSet<SecretSource>,
 ) -> Result<(), SecretReferenceError> {
     if let Some(reference) = SecretReference::parse(value) {
-        let reference = reference.map_err(|why| SecretReferenceError { setting: setting.to_owned(), why })?;
+        let reference =
+            reference.map_err(|why| SecretReferenceError { setting: setting.to_owned(), cause: why })?;
         sources.insert(reference.source);
         return Ok(());
     }
@@ -180,7 +181,7 @@ fn resolve_all(
 ) -> Result<Value, SecretReferenceError> {
     if let Some(reference) = SecretReference::parse(value) {
         let value = reference.and_then(|reference| reference.resolve(default, contents));
-        return value.map_err(|why| SecretReferenceError { setting: setting.to_owned(), why });
+        return value.map_err(|why| SecretReferenceError { setting: setting.to_owned(), cause: why });
     }
     match value {
         Value::Dict(tag, table) => {
@@ -202,7 +203,7 @@ mod tests {
     use super::*;
 
     /// Resolves `settings` when both the referenced file and the AWS secret contain `text`.
-    fn read(settings: &str, text: &str) -> Result<Option<Value>, String> {
+    fn resolve_settings(settings: &str, text: &str) -> Result<Option<Value>, String> {
         let contents = SecretContents::from([
             (SecretSource::File("/secret".into()), text.into()),
             (SecretSource::Aws("usher/db".to_owned()), text.into()),
@@ -214,7 +215,7 @@ mod tests {
         resolved_overrides(&settings, Some(&defaults), "", &contents).map_err(|fault| fault.to_string())
     }
 
-    fn value(text: &str) -> Option<Value> {
+    fn parse_settings(text: &str) -> Option<Value> {
         Some(text.parse().unwrap())
     }
 
@@ -223,7 +224,8 @@ mod tests {
         for (text, password) in
             [("12345\n", "12345"), ("true", "true"), (" a b \r\n", " a b "), ("[a]", "[a]")]
         {
-            let found = read("{postgres = {password = {file = \"/secret\"}}}", text).unwrap().unwrap();
+            let found =
+                resolve_settings("{postgres = {password = {file = \"/secret\"}}}", text).unwrap().unwrap();
             assert_eq!(found.find_ref("postgres.password").and_then(Value::as_str), Some(password));
         }
     }
@@ -232,11 +234,11 @@ mod tests {
     fn a_key_selects_one_field_of_a_json_secret() {
         let setting = "{postgres = {password = {aws_secret = \"usher/db\", key = \"password\"}}}";
         let json = r#"{"username": "usher", "password": "p@ss \"word\"", "port": 5432}"#;
-        let found = read(setting, json).unwrap().unwrap();
+        let found = resolve_settings(setting, json).unwrap().unwrap();
         assert_eq!(found.find_ref("postgres.password").and_then(Value::as_str), Some("p@ss \"word\""));
         for (text, why) in [("{\"s3cret\": 1}", "there is no `password`"), ("s3cret", "is not a JSON object")]
         {
-            let fault = read(setting, text).unwrap_err();
+            let fault = resolve_settings(setting, text).unwrap_err();
             assert!(fault.starts_with("postgres.password: ") && fault.contains(why), "{fault}");
             assert!(!fault.contains("s3cret"), "{fault}");
         }
@@ -244,23 +246,26 @@ mod tests {
 
     #[test]
     fn a_whole_list_or_a_value_inside_it_can_be_a_secret_reference() {
-        let ring = value("{draw = {keys = [{id = \"a\", secret = \"s\"}]}}");
+        let ring = parse_settings("{draw = {keys = [{id = \"a\", secret = \"s\"}]}}");
         for text in [r#"[{"id": "a", "secret": "s"}]"#, r#"[{id = "a", secret = "s"}]"#] {
-            assert_eq!(read("{draw = {keys = {file = \"/secret\"}}}", text).unwrap(), ring);
+            assert_eq!(resolve_settings("{draw = {keys = {file = \"/secret\"}}}", text).unwrap(), ring);
         }
         let within = "{draw = {keys = [{id = \"a\", secret = {file = \"/secret\"}}]}}";
-        assert_eq!(read(within, "s").unwrap(), ring);
+        assert_eq!(resolve_settings(within, "s").unwrap(), ring);
     }
 
     #[test]
     fn settings_without_references_produce_no_overrides() {
-        assert_eq!(read("{postgres = {password = \"plain\"}, log = {partitions = 4}}", "").unwrap(), None);
+        assert_eq!(
+            resolve_settings("{postgres = {password = \"plain\"}, log = {partitions = 4}}", "").unwrap(),
+            None
+        );
     }
 
     #[test]
     fn a_malformed_secret_reference_is_reported_with_its_setting() {
         for table in ["{file = 7}", "{file = \"a\", aws_secret = \"b\"}", "{file = \"a\", name = \"b\"}"] {
-            let fault = read(&format!("{{postgres = {{password = {table}}}}}"), "").unwrap_err();
+            let fault = resolve_settings(&format!("{{postgres = {{password = {table}}}}}"), "").unwrap_err();
             assert!(fault.starts_with("postgres.password: expected { file"), "{fault}");
         }
     }

@@ -37,9 +37,9 @@ struct RotationState {
 
 #[derive(Default)]
 struct Subscribers {
-    all: Vec<Subscriber>,
+    callbacks: Vec<Subscriber>,
     /// The settings after the latest rotation; `None` before the first.
-    newest: Option<Config>,
+    latest_config: Option<Config>,
 }
 
 impl fmt::Debug for Rotation {
@@ -69,10 +69,10 @@ impl Rotation {
             }
         };
         let mut subscribers = shared.subscribers.lock();
-        if let Some(newest) = &subscribers.newest {
+        if let Some(newest) = &subscribers.latest_config {
             subscriber(newest);
         }
-        subscribers.all.push(Box::new(subscriber));
+        subscribers.callbacks.push(Box::new(subscriber));
     }
 }
 
@@ -149,8 +149,8 @@ impl SecretRefresher {
             Ok(config) => {
                 info!(target: LOG_TARGET, "rotated secrets");
                 let mut subscribers = shared.subscribers.lock();
-                subscribers.all.iter().for_each(|subscriber| subscriber(&config));
-                subscribers.newest = Some(config);
+                subscribers.callbacks.iter().for_each(|subscriber| subscriber(&config));
+                subscribers.latest_config = Some(config);
                 true
             }
             Err(error) => {

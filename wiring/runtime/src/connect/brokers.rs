@@ -31,7 +31,7 @@ pub fn kafka(config: &Config) -> Result<KafkaConfig, RoleError> {
         message_timeout: Duration::from_millis(kafka.message_timeout_ms.into()),
         owners_group: kafka.group.clone(),
         owners_session: Duration::from_millis(kafka.session_timeout_ms.into()),
-        security: security(config)?,
+        security: rotating_security(config)?,
         options: kafka.options.0.clone(),
         ..KafkaConfig::new(&kafka.brokers)
     })
@@ -42,7 +42,7 @@ fn setting_error(what: impl Into<String>) -> RoleError {
 }
 
 /// Builds the brokers' TLS and login settings, and keeps them current when secrets or tokens are rotated.
-fn security(config: &Config) -> Result<Security, RoleError> {
+fn rotating_security(config: &Config) -> Result<Security, RoleError> {
     let (trigger, refused) = (config.rotation.trigger(), Arc::new(Notify::new()));
     let notify_refused = Arc::clone(&refused);
     let security = Security::new(broker_access(&config.kafka)?, move || {
@@ -58,7 +58,7 @@ fn security(config: &Config) -> Result<Security, RoleError> {
 }
 
 fn broker_access(kafka: &Kafka) -> Result<Access, RoleError> {
-    let access = Access { tls: tls(kafka)?, login: login(kafka)? };
+    let access = Access { tls: tls_settings(kafka)?, login: sasl_login(kafka)? };
     if !HAS_TLS && (access.tls.is_some() || access.login.is_some()) {
         return Err(setting_error(
             "kafka.security and kafka.mechanism: this build supports neither TLS nor SASL for Kafka; use a \
@@ -68,7 +68,7 @@ fn broker_access(kafka: &Kafka) -> Result<Access, RoleError> {
     Ok(access)
 }
 
-fn tls(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
+fn tls_settings(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
     let identity = client_identity("kafka", &kafka.certificate_file, &kafka.key_file)?;
     if kafka.security == config::Security::Plaintext {
         if identity.is_some() || !kafka.ca_file.is_empty() {
@@ -83,7 +83,7 @@ fn tls(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
     Ok(Some(Tls { authorities, identity }))
 }
 
-fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
+fn sasl_login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
     let mechanism = match kafka.mechanism {
         Mechanism::None => {
             let is_empty =

@@ -14,7 +14,7 @@ use usher_reach::token::{self, ClientCredentials};
 
 /// The minimum time between two token requests, and the maximum backoff after a failure.
 const MIN_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
-const AFTER_FAILURE: Backoff = Backoff::new(MIN_REFRESH_INTERVAL, Duration::from_secs(30));
+const RETRY_BACKOFF: Backoff = Backoff::new(MIN_REFRESH_INTERVAL, Duration::from_secs(30));
 /// The fraction of a token's lifetime after which it is replaced. Kafka clients request a new one at four
 /// fifths.
 const REFRESH_AT_LIFETIME_FRACTION: f64 = 0.6;
@@ -73,7 +73,7 @@ pub(super) async fn refresh_forever(source: TokenSource, security: Security, ref
                 }
                 failures += 1;
                 security.set_token(Err(why));
-                AFTER_FAILURE.delay(failures)
+                RETRY_BACKOFF.delay(failures)
             }
         };
         tokio::time::sleep(MIN_REFRESH_INTERVAL).await;

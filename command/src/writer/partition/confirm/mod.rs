@@ -59,7 +59,7 @@ impl<T> Partition<T> {
                 Progress::TakenOver { offset } => self.on_takeover_appended(offset, now),
                 Progress::Confirmed { through } => confirmed = through,
                 Progress::Over if !was_over => {
-                    self.confirm(epoch, confirmed);
+                    self.apply_confirmed_records(epoch, confirmed);
                     let reason = match &report.outcome {
                         Ok(offset) => {
                             format!("record {} was written at unexpected offset {offset}", report.n)
@@ -76,32 +76,32 @@ impl<T> Partition<T> {
             }
         }
         if self.is_serving() {
-            self.confirm(epoch, confirmed);
+            self.apply_confirmed_records(epoch, confirmed);
         }
         self.decide_backlog(now);
         self.advance_ownership(now, random);
     }
 
     /// Applies the tenure's records up to `through`, which are durable and valid, and releases their replies.
-    fn confirm(&mut self, epoch: Option<Offset>, through: u64) {
-        let Some(epoch) = epoch.filter(|_| self.confirmed.cursor.n < through) else { return };
+    fn apply_confirmed_records(&mut self, epoch: Option<Offset>, through: u64) {
+        let Some(epoch) = epoch.filter(|_| self.confirmed_state.cursor.n < through) else { return };
         let mut changes: Vec<PresenceChange> = Vec::new();
-        while self.confirmed.cursor.n < through {
+        while self.confirmed_state.cursor.n < through {
             let Some((effect, sent_at)) = self.pipeline.confirm_next() else { break };
-            let at = if let RecordEffect::Opening { fact: envelope, .. } = &effect {
+            let at = if let RecordEffect::Opening { envelope, .. } = &effect {
                 envelope.event.at()
             } else {
                 sent_at
             };
-            for opening in self.confirmed.archive_expired(at) {
-                self.working.remove(&opening);
+            for opening in self.confirmed_state.archive_expired(at) {
+                self.working_set.remove(&opening);
                 changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Archived] });
             }
             match effect {
                 RecordEffect::Heartbeat => {}
-                RecordEffect::Keys(keys) => self.confirmed.keys.apply(&keys.0, &keys.1),
-                RecordEffect::Opening { opening, fact: envelope, seq, chain } => {
-                    match self.confirmed.apply_event(&opening, &envelope, seq, chain) {
+                RecordEffect::Keys(keys) => self.confirmed_state.keys.apply(&keys.0, &keys.1),
+                RecordEffect::Opening { opening, envelope, seq, chain } => {
+                    match self.confirmed_state.apply_event(&opening, &envelope, seq, chain) {
                         Ok(Some(after)) => presence::push_changes(
                             &envelope,
                             after,
@@ -121,30 +121,31 @@ impl<T> Partition<T> {
                     }
                 }
             }
-            self.confirmed.cursor.n += 1;
+            self.confirmed_state.cursor.n += 1;
         }
-        let Cursor { tenure, n, .. } = self.confirmed.cursor;
-        (self.confirmed.position, self.confirmed.last) = (epoch + n + 1, Some(FencingToken { tenure, n }));
+        let Cursor { tenure, n, .. } = self.confirmed_state.cursor;
+        (self.confirmed_state.position, self.confirmed_state.last) =
+            (epoch + n + 1, Some(FencingToken { tenure, n }));
         if !changes.is_empty() {
-            self.outputs.push(Output::Changed(changes, self.confirmed.position));
+            self.outputs.push(Output::Changed(changes, self.confirmed_state.position));
         }
-        self.release_through(epoch, through);
+        self.release_replies_through(epoch, through);
     }
 
     /// Sends the replies whose records are confirmed.
     pub(super) fn release_replies(&mut self) {
         let Some(epoch) = self.tenure.epoch() else { return };
-        self.release_through(epoch, self.tenure.confirmed());
+        self.release_replies_through(epoch, self.tenure.confirmed());
     }
 
-    fn release_through(&mut self, epoch: Offset, through: u64) {
+    fn release_replies_through(&mut self, epoch: Offset, through: u64) {
         let through = if self.config.rules.reply_when_durable { through } else { u64::MAX };
         while let Some((submitted, reply)) = self.replies.release(through, epoch) {
             if let Reply::Refused { refusal, .. } = &reply
-                && self.confirmed.openings.contains_key(&submitted.opening)
+                && self.confirmed_state.openings.contains_key(&submitted.opening)
                 && !matches!(**refusal, Refusal::Archived { .. })
             {
-                self.refusals.add(&submitted.opening, refusal, submitted.request.now);
+                self.refusal_counts.add(&submitted.opening, refusal, submitted.request.now);
             }
             self.outputs.push(Output::Reply(submitted.reply_to, reply));
         }

@@ -18,7 +18,7 @@ pub(crate) enum RecordEffect {
     /// No change: the record only proves ownership.
     Heartbeat,
     /// An opening's event, with its position in the opening's hash chain.
-    Opening { opening: OpeningId, fact: EventEnvelope, seq: u64, chain: Hash },
+    Opening { opening: OpeningId, envelope: EventEnvelope, seq: u64, chain: Hash },
     /// The event and actor of a record with key changes.
     Keys(Box<(Event, Box<str>)>),
 }
@@ -27,36 +27,36 @@ pub(crate) enum RecordEffect {
 #[derive(Debug, Default)]
 pub(crate) struct RecordPipeline {
     /// Records that the driver has not taken yet.
-    unsent: Vec<Record>,
+    unsent_records: Vec<Record>,
     /// The effect and send time of every unconfirmed record, including the unsent ones.
     in_flight: VecDeque<(RecordEffect, Timestamp)>,
     /// When the newest confirmed record was sent. This instance owned the partition then.
-    owned_at: Timestamp,
+    ownership_proven_at: Timestamp,
 }
 
 impl RecordPipeline {
     /// Starts a tenure, whose first confirmed record is its takeover.
     pub(crate) fn start(&mut self, takeover_sent_at: Timestamp) {
-        self.owned_at = takeover_sent_at;
+        self.ownership_proven_at = takeover_sent_at;
     }
 
     pub(crate) fn push(&mut self, record: Record, effect: RecordEffect, now: Timestamp) {
-        self.unsent.push(record);
+        self.unsent_records.push(record);
         self.in_flight.push_back((effect, now));
     }
 
     pub(super) fn take_unsent(&mut self) -> Option<Vec<Record>> {
-        (!self.unsent.is_empty()).then(|| std::mem::take(&mut self.unsent))
+        (!self.unsent_records.is_empty()).then(|| std::mem::take(&mut self.unsent_records))
     }
 
     /// Confirms the oldest record. Returns its effect and send time.
     pub(super) fn confirm_next(&mut self) -> Option<(RecordEffect, Timestamp)> {
-        self.in_flight.pop_front().inspect(|(_, sent_at)| self.owned_at = *sent_at)
+        self.in_flight.pop_front().inspect(|(_, sent_at)| self.ownership_proven_at = *sent_at)
     }
 
     /// Whether a confirmed record is recent enough to prove ownership.
     pub(crate) fn proves_ownership(&self, now: Timestamp) -> bool {
-        now.0.saturating_sub(self.owned_at.0) <= OWNERSHIP_PROOF_MS
+        now.0.saturating_sub(self.ownership_proven_at.0) <= OWNERSHIP_PROOF_MS
     }
 
     pub(crate) fn has_key_changes(&self) -> bool {
@@ -68,11 +68,11 @@ impl RecordPipeline {
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.in_flight.is_empty() && self.unsent.is_empty()
+        self.in_flight.is_empty() && self.unsent_records.is_empty()
     }
 
     pub(crate) fn clear(&mut self) {
         self.in_flight.clear();
-        self.unsent.clear();
+        self.unsent_records.clear();
     }
 }

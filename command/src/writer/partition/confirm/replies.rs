@@ -22,9 +22,9 @@ pub(crate) enum CommandOutcome {
 #[derive(Debug)]
 struct PendingReply<T> {
     /// The tenure's records up to this one must be confirmed first.
-    n: u64,
+    awaited_record: u64,
     /// The outcome describes the state after this record of the tenure.
-    as_of: u64,
+    as_of_record: u64,
     submitted: Box<SubmittedCommand<T>>,
     outcome: CommandOutcome,
 }
@@ -50,8 +50,8 @@ impl<T> PendingReplies<T> {
         outcome: CommandOutcome,
     ) {
         self.pending.push_back(PendingReply {
-            n: n.max(self.last_awaited_record()),
-            as_of,
+            awaited_record: n.max(self.last_awaited_record()),
+            as_of_record: as_of,
             submitted,
             outcome,
         });
@@ -59,7 +59,7 @@ impl<T> PendingReplies<T> {
 
     /// The highest record that a reply waits for.
     pub(super) fn last_awaited_record(&self) -> u64 {
-        self.pending.back().map_or(0, |pending| pending.n)
+        self.pending.back().map_or(0, |pending| pending.awaited_record)
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -72,8 +72,8 @@ impl<T> PendingReplies<T> {
         confirmed: u64,
         epoch: Offset,
     ) -> Option<(Box<SubmittedCommand<T>>, Reply)> {
-        let PendingReply { as_of, submitted, outcome, .. } =
-            self.pending.pop_front_if(|pending| pending.n <= confirmed)?;
+        let PendingReply { as_of_record: as_of, submitted, outcome, .. } =
+            self.pending.pop_front_if(|pending| pending.awaited_record <= confirmed)?;
         let position = epoch + as_of + 1;
         let reply = match outcome {
             CommandOutcome::Done { created, resource } => Reply::Done { created, resource, position },

@@ -16,9 +16,9 @@ type CommandQueue<T> = VecDeque<Box<SubmittedCommand<T>>>;
 #[derive(Debug)]
 pub(crate) struct Backlog<T> {
     /// Commands that wait for the writer to catch up, take over or have capacity.
-    ready: ByPriority<CommandQueue<T>>,
+    ready_commands: ByPriority<CommandQueue<T>>,
     /// Openings with a hash job on another thread.
-    hashing: HashMap<OpeningId, RunningHashJob<T>>,
+    hash_jobs: HashMap<OpeningId, RunningHashJob<T>>,
 }
 
 #[derive(Debug)]
@@ -26,50 +26,51 @@ struct RunningHashJob<T> {
     /// Whether the job closes the lobby. If so, all of the opening's commands are parked, because they would
     /// change the lobby. During the draw, only commands that draw are parked.
     closes_lobby: bool,
-    parked: CommandQueue<T>,
+    parked_commands: CommandQueue<T>,
 }
 
 impl<T> Backlog<T> {
     pub(crate) fn new() -> Self {
-        Self { ready: ByPriority::new(VecDeque::new), hashing: HashMap::new() }
+        Self { ready_commands: ByPriority::new(VecDeque::new), hash_jobs: HashMap::new() }
     }
 
     pub(super) fn push_back(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        self.ready.get_mut(Priority::for_command(&submitted.request.command)).push_back(submitted);
+        self.ready_commands.get_mut(Priority::for_command(&submitted.request.command)).push_back(submitted);
     }
 
     pub(crate) fn push_front(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        self.ready.get_mut(Priority::for_command(&submitted.request.command)).push_front(submitted);
+        self.ready_commands.get_mut(Priority::for_command(&submitted.request.command)).push_front(submitted);
     }
 
     pub(crate) fn pop_front(&mut self) -> Option<Box<SubmittedCommand<T>>> {
-        self.ready.high.pop_front().or_else(|| self.ready.low.pop_front())
+        self.ready_commands.high.pop_front().or_else(|| self.ready_commands.low.pop_front())
     }
 
     pub(crate) fn start_hashing(&mut self, opening: &OpeningId, closes_lobby: bool) {
-        self.hashing.insert(opening.clone(), RunningHashJob { closes_lobby, parked: VecDeque::new() });
+        self.hash_jobs
+            .insert(opening.clone(), RunningHashJob { closes_lobby, parked_commands: VecDeque::new() });
     }
 
     pub(crate) fn is_hashing(&self, opening: &OpeningId) -> bool {
-        self.hashing.contains_key(opening)
+        self.hash_jobs.contains_key(opening)
     }
 
     pub(super) fn is_closing_lobby(&self, opening: &OpeningId) -> bool {
-        self.hashing.get(opening).is_some_and(|job| job.closes_lobby)
+        self.hash_jobs.get(opening).is_some_and(|job| job.closes_lobby)
     }
 
     /// Holds a command until its opening's hash job finishes.
     pub(crate) fn park(&mut self, submitted: Box<SubmittedCommand<T>>) {
-        match self.hashing.get_mut(&submitted.opening) {
-            Some(job) => job.parked.push_back(submitted),
+        match self.hash_jobs.get_mut(&submitted.opening) {
+            Some(job) => job.parked_commands.push_back(submitted),
             None => self.push_back(submitted),
         }
     }
 
     /// Gives the hashes in `result` to the parked commands and unparks them. Returns false if `opening` has no job.
     pub(crate) fn finish_hashing(&mut self, opening: &OpeningId, result: &Command) -> bool {
-        let Some(job) = self.hashing.remove(opening) else { return false };
-        for mut submitted in job.parked.into_iter().rev() {
+        let Some(job) = self.hash_jobs.remove(opening) else { return false };
+        for mut submitted in job.parked_commands.into_iter().rev() {
             submitted.request.command.take_hashes(result);
             self.push_front(submitted);
         }
@@ -78,8 +79,8 @@ impl<T> Backlog<T> {
 
     /// Abandons the hash jobs at the end of a tenure. The `unconfirmed` commands go first, then the parked ones.
     pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<SubmittedCommand<T>>>) {
-        let parked = std::mem::take(&mut self.hashing).into_values().flat_map(|job| job.parked);
-        let ByPriority { high, low } = std::mem::take(&mut self.ready);
+        let parked = std::mem::take(&mut self.hash_jobs).into_values().flat_map(|job| job.parked_commands);
+        let ByPriority { high, low } = std::mem::take(&mut self.ready_commands);
         for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
             // Discard the hashes, because the lobby may change before it is closed again.
             submitted.request.command.drop_hashes();
@@ -88,13 +89,17 @@ impl<T> Backlog<T> {
     }
 
     pub(crate) fn next_timeout(&self) -> Timestamp {
-        let queues = self.hashing.values().map(|job| &job.parked).chain([&self.ready.high, &self.ready.low]);
+        let queues = self
+            .hash_jobs
+            .values()
+            .map(|job| &job.parked_commands)
+            .chain([&self.ready_commands.high, &self.ready_commands.low]);
         queues.filter_map(VecDeque::front).map(|oldest| oldest.patience_until).min().unwrap_or(Timestamp::MAX)
     }
 
     pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<SubmittedCommand<T>>> {
-        let ByPriority { high, low } = &mut self.ready;
-        let mut queues = self.hashing.values_mut().map(|job| &mut job.parked).chain([high, low]);
+        let ByPriority { high, low } = &mut self.ready_commands;
+        let mut queues = self.hash_jobs.values_mut().map(|job| &mut job.parked_commands).chain([high, low]);
         queues.find_map(|queue| queue.pop_front_if(|oldest| oldest.patience_until <= now))
     }
 }

@@ -28,7 +28,7 @@ pub(super) enum AppendFailure {
     /// The event's record would exceed the log's size limit.
     TooLarge { max_bytes: usize },
     /// A running instance cannot read the event's format.
-    TooNew,
+    FormatTooNew,
     /// The tenure has ended, or the event cannot be encoded or applied.
     Failed,
 }
@@ -55,7 +55,7 @@ impl<T> Partition<T> {
         if !self.is_deciding()
             || !self.has_capacity()
             || !self.has_opening(opening)
-            || !self.reload(opening, now)
+            || !self.reload_if_evicted(opening, now)
         {
             return;
         }
@@ -82,7 +82,7 @@ impl<T> Partition<T> {
 
     fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let refused = |refusal| CommandOutcome::Refused(Box::new(refusal));
-        if let Some(refusal) = self.missing_opening(&submitted) {
+        if let Some(refusal) = self.missing_opening_refusal(&submitted) {
             return self.replies.push(
                 self.refusal_barrier(now),
                 self.tenure.sent(),
@@ -91,7 +91,7 @@ impl<T> Partition<T> {
             );
         }
         if matches!(submitted.request.command, Command::AskWhenOver)
-            && let Some(evicted) = self.confirmed.evicted.get(&submitted.opening)
+            && let Some(evicted) = self.confirmed_state.evicted.get(&submitted.opening)
         {
             // Key expiry queries every opening's end time hourly, so respond without reloading an evicted
             // opening.
@@ -115,7 +115,7 @@ impl<T> Partition<T> {
                 Err(AppendFailure::TooLarge { max_bytes }) => {
                     (sent, sent, refused(Refusal::TooLarge { max_bytes }))
                 }
-                Err(AppendFailure::TooNew) => (sent, sent, refused(Refusal::OlderInstances)),
+                Err(AppendFailure::FormatTooNew) => (sent, sent, refused(Refusal::OlderInstances)),
                 Err(AppendFailure::Failed) => {
                     return self.outputs.push(Output::Reply(submitted.reply_to, Reply::Unknown));
                 }
@@ -129,14 +129,14 @@ impl<T> Partition<T> {
         };
         let schedules = matches!(submitted.request.command, Command::Schedule(_));
         if schedules && self.working_copy(&opening).seq == 0 {
-            self.working.drop_copy(&opening);
+            self.working_set.drop_copy(&opening);
         }
         self.replies.push(n, as_of, submitted, outcome);
     }
 
     /// The refusal for a command whose opening is archived or unknown.
-    fn missing_opening(&self, submitted: &SubmittedCommand<T>) -> Option<Refusal> {
-        if let Some(archived) = self.confirmed.archived.get(&submitted.opening) {
+    fn missing_opening_refusal(&self, submitted: &SubmittedCommand<T>) -> Option<Refusal> {
+        if let Some(archived) = self.confirmed_state.archived.get(&submitted.opening) {
             return Some(Refusal::Archived { over_at: archived.over_at });
         }
         let schedules = matches!(submitted.request.command, Command::Schedule(_));
@@ -144,7 +144,7 @@ impl<T> Partition<T> {
     }
 
     pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
-        self.working.has_copy(opening) || self.confirmed.has_opening(opening)
+        self.working_set.has_copy(opening) || self.confirmed_state.has_opening(opening)
     }
 
     /// The record that a refusal must wait for: the last one in flight, or one more without a recent proof of
@@ -152,7 +152,11 @@ impl<T> Partition<T> {
     /// granted since. A retiring owner expects a takeover at any moment, so it always waits for one more.
     fn refusal_barrier(&self, now: Timestamp) -> u64 {
         let sent = self.tenure.sent();
-        if self.candidacy.is_retiring() || !self.pipeline.proves_ownership(now) { sent + 1 } else { sent }
+        if self.takeover_state.is_retiring() || !self.pipeline.proves_ownership(now) {
+            sent + 1
+        } else {
+            sent
+        }
     }
 
     fn success_outcome(&mut self, submitted: &SubmittedCommand<T>, created: bool) -> CommandOutcome {
@@ -162,7 +166,7 @@ impl<T> Partition<T> {
 
     /// The opening after all decisions so far, confirmed or not.
     pub(super) fn working_copy(&mut self, opening: &OpeningId) -> &mut OpeningWithChainHead {
-        self.working.copy(opening, &self.confirmed)
+        self.working_set.working_copy(opening, &self.confirmed_state)
     }
 
     /// Applies `event` to the working copy and queues its record.
@@ -174,7 +178,7 @@ impl<T> Partition<T> {
     ) -> Result<(), AppendFailure> {
         // Older instances cannot read this format and would stop.
         if event.format() > self.config.format.load(Ordering::Relaxed) {
-            return Err(AppendFailure::TooNew);
+            return Err(AppendFailure::FormatTooNew);
         }
         let event = Arc::new(event);
         let value = Value::from_event(Arc::clone(&event)).map_err(|fault| {
@@ -187,7 +191,7 @@ impl<T> Partition<T> {
             return Err(AppendFailure::TooLarge { max_bytes });
         }
         let stamp = self.tenure.next_token().ok_or(AppendFailure::Failed)?;
-        let chained = self.working.copy(opening, &self.confirmed);
+        let chained = self.working_set.working_copy(opening, &self.confirmed_state);
         let mut headers = Headers {
             tenure: stamp.tenure,
             n: stamp.n,
@@ -216,8 +220,8 @@ impl<T> Partition<T> {
             self.outputs.set_beacon(opening, chained.opening.awaited_beacon());
         }
         let due = chained.opening.next_due(self.now.max(chained.last_at));
-        self.working.set_timer(opening, due);
-        let effect = RecordEffect::Opening { opening: id, fact, seq, chain };
+        self.working_set.set_timer(opening, due);
+        let effect = RecordEffect::Opening { opening: id, envelope: fact, seq, chain };
         self.pipeline.push(Record { key, value, headers }, effect, self.now);
         Ok(())
     }

@@ -19,7 +19,7 @@ pub(crate) struct RefusalCounts {
 
 #[derive(Debug)]
 struct RefusalTally {
-    since: Timestamp,
+    started_at: Timestamp,
     by_reason: BTreeMap<String, u64>,
     by_seat: HashMap<(ShowingId, SeatId), u64>,
 }
@@ -32,7 +32,7 @@ impl RefusalCounts {
             return;
         }
         let tally = self.by_opening.entry(opening.clone()).or_insert_with(|| RefusalTally {
-            since: now,
+            started_at: now,
             by_reason: BTreeMap::new(),
             by_seat: HashMap::new(),
         });
@@ -43,14 +43,14 @@ impl RefusalCounts {
     }
 
     /// When the oldest tally will be `interval_ms` old.
-    pub(crate) fn next_due(&self, interval_ms: i64) -> Timestamp {
-        let since = self.by_opening.values().map(|tally| tally.since).min();
+    pub(crate) fn next_due_at(&self, interval_ms: i64) -> Timestamp {
+        let since = self.by_opening.values().map(|tally| tally.started_at).min();
         since.map_or(Timestamp::MAX, |since| Timestamp(since.0 + interval_ms))
     }
 
     /// Removes one tally that started at or before `cutoff`, and returns the command that records it.
     pub(crate) fn take(&mut self, cutoff: Timestamp) -> Option<(OpeningId, Command)> {
-        let (opening, tally) = self.by_opening.extract_if(|_, tally| tally.since <= cutoff).next()?;
+        let (opening, tally) = self.by_opening.extract_if(|_, tally| tally.started_at <= cutoff).next()?;
         let mut by_seat: Vec<SeatRefusals> = tally
             .by_seat
             .into_iter()
@@ -60,7 +60,7 @@ impl RefusalCounts {
             b.count.cmp(&a.count).then_with(|| (&a.showing, &a.seat).cmp(&(&b.showing, &b.seat)))
         });
         by_seat.truncate(MAX_COUNTED_SEATS);
-        let command = Command::CountRefusals { since: tally.since, by_reason: tally.by_reason, by_seat };
+        let command = Command::CountRefusals { since: tally.started_at, by_reason: tally.by_reason, by_seat };
         Some((opening, command))
     }
 }

@@ -13,7 +13,7 @@ use crate::writer::{OpeningWithChainHead, PartitionState};
 /// one tenure.
 #[derive(Debug, Default)]
 pub(crate) struct WorkingSet {
-    copies: HashMap<OpeningId, OpeningWithChainHead>,
+    working_copies: HashMap<OpeningId, OpeningWithChainHead>,
     timers: HashMap<OpeningId, Timestamp>,
     /// The entries of `timers`, earliest first.
     timer_order: BTreeSet<(Timestamp, OpeningId)>,
@@ -21,12 +21,12 @@ pub(crate) struct WorkingSet {
 
 impl WorkingSet {
     /// The working copy of `opening`, which is cloned from `confirmed` on first use.
-    pub(super) fn copy(
+    pub(super) fn working_copy(
         &mut self,
         opening: &OpeningId,
         confirmed: &PartitionState,
     ) -> &mut OpeningWithChainHead {
-        match self.copies.entry_ref(opening) {
+        match self.working_copies.entry_ref(opening) {
             EntryRef::Occupied(entry) => entry.into_mut(),
             EntryRef::Vacant(entry) => {
                 entry.insert(confirmed.openings.get(opening).cloned().unwrap_or_default())
@@ -35,15 +35,15 @@ impl WorkingSet {
     }
 
     pub(crate) fn has_copy(&self, opening: &OpeningId) -> bool {
-        self.copies.contains_key(opening)
+        self.working_copies.contains_key(opening)
     }
 
     pub(crate) fn copy_count(&self) -> usize {
-        self.copies.len()
+        self.working_copies.len()
     }
 
     pub(super) fn drop_copy(&mut self, opening: &OpeningId) {
-        self.copies.remove(opening);
+        self.working_copies.remove(opening);
     }
 
     /// Drops the idle copies that have no unconfirmed events.
@@ -52,18 +52,18 @@ impl WorkingSet {
         confirmed: &PartitionState,
         is_idle: impl Fn(&OpeningWithChainHead) -> bool,
     ) {
-        self.copies.retain(|opening, copy| {
+        self.working_copies.retain(|opening, copy| {
             !is_idle(copy) || confirmed.openings.get(opening).is_none_or(|durable| durable.seq != copy.seq)
         });
     }
 
     /// When the next timer of `opening` is due, if that is known.
-    pub(crate) fn timer(&self, opening: &OpeningId) -> Option<Timestamp> {
+    pub(crate) fn timer_due_at(&self, opening: &OpeningId) -> Option<Timestamp> {
         self.timers.get(opening).copied()
     }
 
     pub(crate) fn set_timer(&mut self, opening: &OpeningId, due: Option<Timestamp>) {
-        let before = self.timer(opening);
+        let before = self.timer_due_at(opening);
         if before == due {
             return;
         }
@@ -88,7 +88,7 @@ impl WorkingSet {
     }
 
     pub(crate) fn clear(&mut self) {
-        self.copies.clear();
+        self.working_copies.clear();
         self.timers.clear();
         self.timer_order.clear();
     }

@@ -16,30 +16,31 @@ use crate::writer::OpeningWithChainHead;
 /// How long after its last event a closed opening may be evicted. Most late payments have finished by then.
 const EVICT_AFTER_IDLE_MS: i64 = 60_000;
 /// How many tickets and seats are evicted between commands. The last opening of a pass may exceed it.
-const EVICTION_BUDGET: usize = 20_000;
+const MAX_EVICTED_ITEMS_PER_PASS: usize = 20_000;
 
 impl<T> Partition<T> {
     /// Evicts idle closed openings, a few at a time. Without a [spill
     /// file](crate::writer::WriterConfig::shelf), only drops their working copies.
     pub fn evict(&mut self, now: Timestamp) {
-        if self.eviction.is_scan_due(now) {
-            self.working.drop_idle_copies(&self.confirmed, |copy| is_evictable(copy, now));
-            let evictable = self.confirmed.openings.iter().filter(|(_, chained)| is_evictable(chained, now));
-            self.eviction.refill(evictable.map(|(opening, _)| opening), now);
+        if self.eviction_queue.is_scan_due(now) {
+            self.working_set.drop_idle_copies(&self.confirmed_state, |copy| is_evictable(copy, now));
+            let evictable =
+                self.confirmed_state.openings.iter().filter(|(_, chained)| is_evictable(chained, now));
+            self.eviction_queue.refill(evictable.map(|(opening, _)| opening), now);
         }
         let Some(spill_file) = &self.config.shelf else { return };
-        let (mut budget, mut changes) = (EVICTION_BUDGET, Vec::new());
+        let (mut budget, mut changes) = (MAX_EVICTED_ITEMS_PER_PASS, Vec::new());
         while budget > 0
-            && let Some(opening) = self.eviction.pop()
+            && let Some(opening) = self.eviction_queue.pop()
         {
             // The opening may have been used since the scan.
-            let Some(chained) = self.confirmed.openings.get(&opening) else { continue };
-            if self.working.has_copy(&opening) || !is_evictable(chained, now) {
+            let Some(chained) = self.confirmed_state.openings.get(&opening) else { continue };
+            if self.working_set.has_copy(&opening) || !is_evictable(chained, now) {
                 continue;
             }
             budget = budget.saturating_sub(1 + chained.opening.size());
-            if let Err(fault) = self.confirmed.evict(&opening, spill_file) {
-                if self.eviction.note_failure() {
+            if let Err(fault) = self.confirmed_state.evict(&opening, spill_file) {
+                if self.eviction_queue.note_failure() {
                     warn!(
                         target: EVICTION, partition = self.id, %fault,
                         "cannot evict closed openings to disk; keeping them in memory"
@@ -47,17 +48,17 @@ impl<T> Partition<T> {
                 }
                 break;
             }
-            self.eviction.note_success();
+            self.eviction_queue.note_success();
             changes.push(PresenceChange { opening, what: vec![PresenceChangeKind::Rests] });
         }
         if !changes.is_empty() && self.is_serving() {
-            self.outputs.push(Output::Changed(changes, self.confirmed.position));
+            self.outputs.push(Output::Changed(changes, self.confirmed_state.position));
         }
     }
 
     /// How many openings have a working copy in addition to their confirmed state.
     pub fn working_copies(&self) -> usize {
-        self.working.copy_count()
+        self.working_set.copy_count()
     }
 
     /// Reloads a command's opening if it is evicted. Returns `None` if that failed, and the command was requeued to
@@ -67,18 +68,18 @@ impl<T> Partition<T> {
         submitted: Box<SubmittedCommand<T>>,
         now: Timestamp,
     ) -> Option<Box<SubmittedCommand<T>>> {
-        if !self.confirmed.is_evicted(&submitted.opening) {
+        if !self.confirmed_state.is_evicted(&submitted.opening) {
             return Some(submitted);
         }
         let opening = submitted.opening.clone();
         self.backlog.push_front(submitted);
-        if self.reload(&opening, now) { self.backlog.pop_front() } else { None }
+        if self.reload_if_evicted(&opening, now) { self.backlog.pop_front() } else { None }
     }
 
     /// Reloads `opening` if it is evicted. On failure, ends the tenure, starts to replay the log and returns false.
-    pub(super) fn reload(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
-        match self.confirmed.restore_evicted(opening) {
-            Ok(true) => self.eviction.note_reload(opening, now),
+    pub(super) fn reload_if_evicted(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
+        match self.confirmed_state.restore_evicted(opening) {
+            Ok(true) => self.eviction_queue.note_reload(opening, now),
             Ok(false) => {}
             Err(fault) => {
                 error!(

@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 const SCAN_INTERVAL_MS: i64 = 60_000;
 /// How long a reloaded opening stays in memory. Reloading a million tickets is slow, so requests must not be able to
 /// cause it often.
-const KEEP_RELOADED_MS: i64 = 3_600_000;
+const MIN_RESIDENCY_AFTER_RELOAD_MS: i64 = 3_600_000;
 
 /// Eviction candidates from a periodic scan, which skips recently reloaded openings.
 #[derive(Debug, Default)]
@@ -33,7 +33,7 @@ impl EvictionQueue {
     /// Replaces the candidates with the result of a scan.
     pub(super) fn refill<'a>(&mut self, evictable: impl Iterator<Item = &'a OpeningId>, now: Timestamp) {
         self.scanned_at = now;
-        self.reloaded_at.retain(|_, at| now.ms_since(*at) < KEEP_RELOADED_MS);
+        self.reloaded_at.retain(|_, at| now.ms_since(*at) < MIN_RESIDENCY_AFTER_RELOAD_MS);
         self.candidates =
             evictable.filter(|opening| !self.reloaded_at.contains_key(*opening)).cloned().collect();
     }

@@ -20,16 +20,16 @@ impl<T> Partition<T> {
     /// Starts from `snapshot`, which is trusted once its last record is found in the log. Call this before any record
     /// is read.
     pub fn resume(&mut self, snapshot: PartitionState) {
-        let rules = self.confirmed.cursor.rules;
-        self.confirmed = snapshot;
-        self.confirmed.cursor.rules = rules;
-        self.replay.resume(&self.confirmed);
+        let rules = self.confirmed_state.cursor.rules;
+        self.confirmed_state = snapshot;
+        self.confirmed_state.cursor.rules = rules;
+        self.replay.resume(&self.confirmed_state);
         self.outputs.start_at(self.next_read_offset());
     }
 
     /// The next offset to read. The last record of an unverified snapshot is read again.
     pub fn next_read_offset(&self) -> Offset {
-        self.replay.next_read_offset(&self.confirmed)
+        self.replay.next_read_offset(&self.confirmed_state)
     }
 
     /// Whether the driver should be reading the log for this partition.
@@ -39,14 +39,14 @@ impl<T> Partition<T> {
 
     /// Sets the log's end offset at startup. No takeover starts before the partition is folded that far.
     pub fn catch_up_to(&mut self, end: Offset) {
-        if self.replay.set_target(end, &self.confirmed).is_err() {
+        if self.replay.set_target(end, &self.confirmed_state).is_err() {
             self.discard_snapshot();
         }
     }
 
     /// Whether every record that existed at startup has been folded.
     pub fn is_caught_up(&self) -> bool {
-        self.replay.is_caught_up(&self.confirmed)
+        self.replay.is_caught_up(&self.confirmed_state)
     }
 
     /// The offset of the draw whose hashes the follower is waiting for, if any. The driver limits reading meanwhile.
@@ -60,10 +60,10 @@ impl<T> Partition<T> {
         if self.is_serving() || self.replay.is_halted() {
             return;
         }
-        if self.replay.verify(&records, &self.confirmed).is_err() {
+        if self.replay.verify_snapshot(&records, &self.confirmed_state).is_err() {
             self.discard_snapshot();
         }
-        if self.replay.enqueue(records, &self.confirmed) {
+        if self.replay.enqueue(records, &self.confirmed_state) {
             self.fold_queued(now, random);
         }
     }
@@ -102,7 +102,7 @@ impl<T> Partition<T> {
         if pass_over {
             warn!(target: PARTITION, partition, offset, "skipped a record listed in `writer.pass_over`");
         }
-        match self.confirmed.fold_with(next, numbering, pass_over) {
+        match self.confirmed_state.fold_with(next, numbering, pass_over) {
             Ok(Verdict::Void) => {
                 metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);
                 warn!(target: PARTITION, partition, offset, "ignored a record from a fenced writer");
@@ -130,7 +130,7 @@ impl<T> Partition<T> {
     /// Returns the hash job for `stored`, if it is a draw that is too large to hash inline.
     fn large_draw_job(&self, stored: &StoredRecord) -> Option<HashRequest> {
         let opening = stored.record.key.as_ref()?;
-        let chained = self.confirmed.openings.get(opening)?;
+        let chained = self.confirmed_state.openings.get(opening)?;
         // Checking the prefix avoids decoding every record.
         if chained.opening.to_be_drawn() <= self.config.hash_inline
             || !stored.record.value.starts_with(br#"{"type":"DrawHeld""#)
@@ -158,8 +158,8 @@ impl<T> Partition<T> {
 
     /// Discards the confirmed state and rebuilds it from the log.
     pub(super) fn replay_from_start(&mut self) {
-        let cursor = Cursor::with_rules(self.confirmed.cursor.rules);
-        self.confirmed = PartitionState { cursor, ..PartitionState::default() };
+        let cursor = Cursor::with_rules(self.confirmed_state.cursor.rules);
+        self.confirmed_state = PartitionState { cursor, ..PartitionState::default() };
         self.replay.restart();
         self.outputs.push(Output::Follow(0));
     }
@@ -175,12 +175,12 @@ impl<T> Partition<T> {
         if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {
             return None;
         }
-        let chained = self.confirmed.openings.get(&submitted.opening)?;
+        let chained = self.confirmed_state.openings.get(&submitted.opening)?;
         let resource = chained.resource(command);
         matches!(resource, CommandResult::Receipt { number: Some(_), .. }).then(|| Reply::Done {
             created: false,
             resource: Box::new(resource),
-            position: self.confirmed.position,
+            position: self.confirmed_state.position,
         })
     }
 }

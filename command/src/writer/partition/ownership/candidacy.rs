@@ -19,40 +19,46 @@ const TAKE_BACK_AFTER_MS: i64 = 1_000;
 /// failed until [`Self::record_success`].
 #[derive(Debug)]
 pub(crate) struct TakeoverState {
-    wanted: bool,
+    is_wanted: bool,
     /// Keep deciding until another instance takes over, but start no new takeover.
-    retiring: bool,
+    is_retiring: bool,
     /// When the latest takeover record was sent.
     attempted_at: Timestamp,
-    not_before: Timestamp,
-    failures: u32,
+    next_attempt_at: Timestamp,
+    failure_count: u32,
 }
 
 impl TakeoverState {
     pub(crate) fn new() -> Self {
         let (attempted_at, not_before) = (Timestamp(0), Timestamp(i64::MIN));
-        Self { wanted: false, retiring: false, attempted_at, not_before, failures: 0 }
+        Self {
+            is_wanted: false,
+            is_retiring: false,
+            attempted_at,
+            next_attempt_at: not_before,
+            failure_count: 0,
+        }
     }
 
     pub(super) fn set_wanted(&mut self, wanted: bool) {
-        self.wanted = wanted;
+        self.is_wanted = wanted;
     }
 
     pub(super) fn set_retiring(&mut self, retiring: bool) {
-        self.retiring = retiring;
+        self.is_retiring = retiring;
     }
 
     pub(super) fn is_wanted(&self) -> bool {
-        self.wanted
+        self.is_wanted
     }
 
     pub(crate) fn is_retiring(&self) -> bool {
-        self.retiring
+        self.is_retiring
     }
 
     /// The earliest time of the next takeover, or `None` if this instance must not start one.
     pub(super) fn next_attempt(&self) -> Option<Timestamp> {
-        (self.wanted && !self.retiring).then_some(self.not_before)
+        (self.is_wanted && !self.is_retiring).then_some(self.next_attempt_at)
     }
 
     /// Starts a takeover and returns its random number, which is never 0.
@@ -65,16 +71,17 @@ impl TakeoverState {
 
     /// Delays the next attempt, in case this one fails.
     pub(super) fn back_off(&mut self, now: Timestamp, random: u64) {
-        self.not_before = now + TAKEOVER_BACKOFF.jittered(self.failures, (random % 1_000) as f64 / 1_000.0);
-        self.failures += 1;
+        self.next_attempt_at =
+            now + TAKEOVER_BACKOFF.jittered(self.failure_count, (random % 1_000) as f64 / 1_000.0);
+        self.failure_count += 1;
     }
 
     /// Delays the next attempt if another instance's takeover is recent, so that the consumer group's assignment can
     /// settle first.
-    pub(super) fn defer_to_other(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
+    pub(super) fn defer_to_recent_takeover(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if now.ms_since(appended_at) < RECENT_TAKEOVER_MS {
             let jitter = i64::try_from(random % 500).unwrap_or(0);
-            self.not_before = self.not_before.max(Timestamp(now.0 + TAKE_BACK_AFTER_MS + jitter));
+            self.next_attempt_at = self.next_attempt_at.max(Timestamp(now.0 + TAKE_BACK_AFTER_MS + jitter));
         }
     }
 
@@ -85,7 +92,7 @@ impl TakeoverState {
 
     /// Resets the backoff. Returns when the successful takeover was sent.
     pub(super) fn record_success(&mut self) -> Timestamp {
-        self.failures = 0;
+        self.failure_count = 0;
         self.attempted_at
     }
 }

@@ -25,7 +25,7 @@ impl<T> Partition<T> {
             self.now = now;
             self.record_refusals(now, now);
         }
-        self.candidacy.set_wanted(wanted);
+        self.takeover_state.set_wanted(wanted);
         self.announce_owner();
         self.advance_ownership(now, random);
         self.decide_backlog(now);
@@ -34,7 +34,7 @@ impl<T> Partition<T> {
     /// Keeps deciding until another instance takes the partition over, so that no command waits meanwhile, and
     /// starts no further takeover.
     pub fn retire(&mut self) {
-        self.candidacy.set_retiring(true);
+        self.takeover_state.set_retiring(true);
         self.announce_owner();
     }
 
@@ -42,7 +42,7 @@ impl<T> Partition<T> {
     /// otherwise [retires](Self::retire) from it.
     pub fn assign(&mut self, assigned: bool, now: Timestamp, random: u64) {
         if assigned {
-            self.candidacy.set_retiring(false);
+            self.takeover_state.set_retiring(false);
             self.set_wanted(true, now, random);
         } else {
             self.retire();
@@ -62,37 +62,37 @@ impl<T> Partition<T> {
     /// Whether new commands are decided. A writer that gives the partition up only finishes what is in flight, because
     /// it would otherwise never become idle.
     pub(super) fn is_deciding(&self) -> bool {
-        self.candidacy.is_wanted() && self.is_serving()
+        self.takeover_state.is_wanted() && self.is_serving()
     }
 
     /// When to send the next takeover, if one is needed and possible.
-    pub(super) fn next_takeover(&self) -> Option<Timestamp> {
-        self.candidacy.next_attempt().filter(|_| !self.tenure.is_active() && self.is_caught_up())
+    pub(super) fn next_takeover_at(&self) -> Option<Timestamp> {
+        self.takeover_state.next_attempt().filter(|_| !self.tenure.is_active() && self.is_caught_up())
     }
 
     /// Starts a takeover that is due, or ends an unwanted tenure once nothing is in flight.
     pub(super) fn advance_ownership(&mut self, now: Timestamp, random: u64) {
         self.now = now;
-        if self.next_takeover().is_some_and(|at| now >= at) {
+        if self.next_takeover_at().is_some_and(|at| now >= at) {
             self.take_over(now, random);
         }
-        if !self.candidacy.is_wanted() && self.is_serving() && self.pipeline.is_empty() {
+        if !self.takeover_state.is_wanted() && self.is_serving() && self.pipeline.is_empty() {
             debug!(target: OWNERSHIP, partition = self.id, "handing the partition over");
             self.end_tenure(now);
         }
     }
 
     fn take_over(&mut self, now: Timestamp, random: u64) {
-        if let Err(fault) = start::check_draw_keys(&self.confirmed, &self.config.draw_keys) {
+        if let Err(fault) = start::check_draw_keys(&self.confirmed_state, &self.config.draw_keys) {
             if self.outputs.set_error(Some(fault.to_string())) {
                 error!(
                     target: OWNERSHIP, partition = self.id, %fault,
                     "the partition accepts no commands: restore the original draw key, in draw.keys or as `draw.key`"
                 );
             }
-            return self.candidacy.back_off(now, random);
+            return self.takeover_state.back_off(now, random);
         }
-        let stamp = self.tenure.take_over(self.candidacy.start_attempt(now, random));
+        let stamp = self.tenure.take_over(self.takeover_state.start_attempt(now, random));
         let takeover = WriterClaimed {
             at: now,
             address: self.config.address.clone(),
@@ -117,22 +117,23 @@ impl<T> Partition<T> {
     /// Handles a takeover record that was read from the log.
     pub(super) fn on_takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if self.foreign_takeover().is_some() {
-            self.candidacy.defer_to_other(appended_at, now, random);
+            self.takeover_state.defer_to_recent_takeover(appended_at, now, random);
         }
     }
 
     /// The newest takeover in the log, unless it is this instance's latest attempt.
     fn foreign_takeover(&self) -> Option<&Takeover> {
-        self.confirmed.takeover.as_ref().filter(|takeover| takeover.drew != self.tenure.nonce())
+        self.confirmed_state.takeover.as_ref().filter(|takeover| takeover.drew != self.tenure.nonce())
     }
 
     /// Starts serving if this instance's takeover is the last folded record and the clocks agree.
     pub(super) fn serve_if_ready(&mut self, now: Timestamp) {
-        if !self.tenure.on_folded(self.confirmed.position, &self.confirmed.cursor) {
+        if !self.tenure.on_folded(self.confirmed_state.position, &self.confirmed_state.cursor) {
             return;
         }
-        let takeover = self.confirmed.takeover.as_ref();
-        let skew = takeover.map_or(0, |takeover| self.candidacy.clock_skew_ms(takeover.appended_at, now));
+        let takeover = self.confirmed_state.takeover.as_ref();
+        let skew =
+            takeover.map_or(0, |takeover| self.takeover_state.clock_skew_ms(takeover.appended_at, now));
         if skew > start::MAX_CLOCK_SKEW_MS {
             let fault = "clock skew between this instance and the log is too large";
             if self.outputs.set_error(Some(fault.to_owned())) {
@@ -141,17 +142,17 @@ impl<T> Partition<T> {
             return self.end_tenure(now);
         }
         self.outputs.set_error(None);
-        self.pipeline.start(self.candidacy.record_success());
+        self.pipeline.start(self.takeover_state.record_success());
         self.outputs.unfollow();
-        let openings = &self.confirmed.openings;
+        let openings = &self.confirmed_state.openings;
         for (opening, chained) in openings {
-            self.working.set_timer(opening, chained.opening.next_due(now.max(chained.last_at)));
+            self.working_set.set_timer(opening, chained.opening.next_due(now.max(chained.last_at)));
         }
         let beacons = openings.iter().filter_map(|(opening, chained)| {
             chained.opening.awaited_beacon().map(|beacon| (opening.clone(), beacon.clone()))
         });
         self.outputs.replace_beacons(beacons.collect());
-        self.eviction.request_scan();
+        self.eviction_queue.request_scan();
         debug!(target: OWNERSHIP, partition = self.id, openings = openings.len(), "serving the partition");
         self.announce_owner();
         self.decide_backlog(now);
@@ -164,11 +165,11 @@ impl<T> Partition<T> {
         if !self.config.rules.latch {
             return;
         }
-        self.working.clear();
+        self.working_set.clear();
         self.pipeline.clear();
         self.backlog.requeue(self.replies.abandon());
         self.outputs.clear_beacons();
-        self.outputs.follow(self.confirmed.position);
+        self.outputs.follow(self.confirmed_state.position);
         self.announce_owner();
         self.time_out_commands(now);
     }
@@ -177,7 +178,7 @@ impl<T> Partition<T> {
     pub(super) fn announce_owner(&mut self) {
         let owner = match self.foreign_takeover() {
             _ if self.is_serving() => Owner::Me,
-            Some(takeover) if self.candidacy.next_attempt().is_none() => {
+            Some(takeover) if self.takeover_state.next_attempt().is_none() => {
                 Owner::Other(takeover.event.address.as_str().into())
             }
             _ => Owner::Nobody,

@@ -11,7 +11,8 @@ use usher_log::{LogReader, Partition as PartitionId, ReadError};
 use usher_shelf::{SpillError, SpillFile};
 
 use super::{
-    Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, Snapshots, store, version, with_timeout,
+    Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, Snapshots, snapshot_version, store,
+    with_timeout,
 };
 use crate::writer::config::LogLocation;
 use crate::writer::state::PartitionState;
@@ -24,10 +25,10 @@ impl SharedSnapshots {
     /// Gives each partition a recent shared snapshot of this version. It only reads the log, and ignores the events
     /// in `pass_over`. Finished partitions are kept if it fails or is interrupted.
     pub async fn build(&self, pass_over: &BTreeSet<LogLocation>) -> Result<()> {
-        let listed = store::list(&self.database).await?;
+        let listed = store::list_snapshots(&self.database).await?;
         self.prune().await?;
-        let needed = version();
-        let each = stream::iter(0..self.partitions).map(|partition| {
+        let needed = snapshot_version();
+        let each = stream::iter(0..self.partition_count).map(|partition| {
             let stored = listed.iter().find(|it| it.partition == partition && it.version == needed);
             self.build_partition(partition, stored.map(|it| it.head), pass_over)
         });
@@ -52,11 +53,11 @@ impl SharedSnapshots {
             return Ok(());
         }
         // A directory for each partition, so that the disk need not hold all of them at once.
-        self.local.create_directory().map_err(SpillError::File)?;
-        let directory = tempfile::tempdir_in(&self.local.directory).map_err(SpillError::File)?;
-        let local =
-            Snapshots::in_directory(directory.path().to_owned()).min_new_records(self.local.min_new_records);
-        let scratch = Self { local: local.clone(), ..self.clone() };
+        self.local_snapshots.create_directory().map_err(SpillError::File)?;
+        let directory = tempfile::tempdir_in(&self.local_snapshots.directory).map_err(SpillError::File)?;
+        let local = Snapshots::in_directory(directory.path().to_owned())
+            .min_new_records(self.local_snapshots.min_new_records);
+        let scratch = Self { local_snapshots: local.clone(), ..self.clone() };
         if let Some(head) = base {
             scratch.download_or_skip(partition, head).await;
         }
@@ -73,14 +74,13 @@ impl SharedSnapshots {
         };
         info!(partition, from = state.position, to = end, "replaying the log");
         let mut reader = self.log.read(partition, state.position);
-        let mut replay =
-            SnapshotBuilder { partition, state, shelf: spill_file, pass_over: pass_over.clone() };
+        let mut replay = SnapshotBuilder { partition, state, spill_file, skipped_records: pass_over.clone() };
         while replay.state.position < end {
             let records = with_timeout("reading the log", READ_TIMEOUT, next_records(&mut *reader)).await?;
             replay = spawn_blocking(move || replay.fold(records).map(|()| replay)).await??;
         }
         drop(reader);
-        let local = scratch.local.clone();
+        let local = scratch.local_snapshots.clone();
         spawn_blocking(move || local.save(partition, replay.state)).await??;
         scratch.upload(partition).await
     }
@@ -102,16 +102,17 @@ async fn next_records(reader: &mut dyn LogReader) -> Result<Vec<StoredRecord>> {
 struct SnapshotBuilder {
     partition: PartitionId,
     state: PartitionState,
-    shelf: SpillFile,
-    pass_over: BTreeSet<LogLocation>,
+    spill_file: SpillFile,
+    skipped_records: BTreeSet<LogLocation>,
 }
 
 impl SnapshotBuilder {
     fn fold(&mut self, records: Vec<StoredRecord>) -> Result<()> {
         let day = self.state.day;
         for record in records {
-            let is_skipped =
-                self.pass_over.contains(&LogLocation { partition: self.partition, offset: record.offset });
+            let is_skipped = self
+                .skipped_records
+                .contains(&LogLocation { partition: self.partition, offset: record.offset });
             let folded = self.state.fold_with(record.into(), None, is_skipped);
             folded.map_err(|error| SharedSnapshotError::Record(self.partition, Box::new(error)))?;
         }
@@ -120,7 +121,7 @@ impl SnapshotBuilder {
         if self.state.day > day {
             let closed = self.state.openings.iter().filter(|(_, it)| it.opening.archived_from().is_some());
             for opening in closed.map(|(opening, _)| opening.clone()).collect::<Vec<_>>() {
-                self.state.evict(&opening, &self.shelf)?;
+                self.state.evict(&opening, &self.spill_file)?;
             }
         }
         Ok(())

@@ -9,31 +9,33 @@ use tracing::{info, warn};
 use usher_log::Partition as PartitionId;
 use usher_shelf::{Packed, SpillError, SpillFile, snapshot};
 
-use super::store::{self, Chunk, StoredSnapshot};
+use super::store::{self, SnapshotChunk, StoredSnapshot};
 use super::{
-    INDEX_PART, Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, SnapshotIndex, version,
-    with_timeout,
+    INDEX_PART_NAME, Result, SharedSnapshotError, SharedSnapshots, SnapshotHead, SnapshotIndex,
+    snapshot_version, with_timeout,
 };
 
 /// How long a slow database may delay startup. An unresponsive one times out much sooner.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of chunks per partition that wait to be written to disk.
-const BUFFERED_CHUNKS: usize = 8;
+const MAX_BUFFERED_CHUNKS: usize = 8;
 
 impl SharedSnapshots {
     /// Downloads the snapshots that are newer than the local ones. Logs and skips any that it cannot use.
     pub async fn download(&self) {
         let all = async {
-            let listed = store::list(&self.database).await?;
-            let each =
-                stream::iter(0..self.partitions).for_each_concurrent(self.max_transfers(), |partition| {
+            let listed = store::list_snapshots(&self.database).await?;
+            let each = stream::iter(0..self.partition_count).for_each_concurrent(
+                self.max_transfers(),
+                |partition| {
                     let head = find_current_version(&listed, partition);
                     async move {
                         if let Some(head) = head {
                             self.download_or_skip(partition, head).await;
                         }
                     }
-                });
+                },
+            );
             each.await;
             Ok(())
         };
@@ -65,13 +67,15 @@ impl SharedSnapshots {
             warn!(partition, "ignoring a shared snapshot from a different log");
             return Ok(());
         }
-        let (sender, chunks) = mpsc::channel(BUFFERED_CHUNKS);
-        let local = self.local.clone();
+        let (sender, chunks) = mpsc::channel(MAX_BUFFERED_CHUNKS);
+        let local = self.local_snapshots.clone();
         let writing = tokio::task::spawn_blocking(move || {
             local.create_directory()?;
-            snapshot::write(&local.file(partition), &version(), |spill_file| assemble(chunks, spill_file))
+            snapshot::write(&local.snapshot_path(partition), &snapshot_version(), |spill_file| {
+                assemble_snapshot(chunks, spill_file)
+            })
         });
-        let streamed = store::stream(&self.database, partition, sender).await;
+        let streamed = store::stream_chunks(&self.database, partition, sender).await;
         let written = writing.await?;
         // An interrupted download also looks damaged, so its own error comes first.
         streamed?;
@@ -83,7 +87,7 @@ impl SharedSnapshots {
 
 /// Returns the head of the partition's snapshot for this snapshot version.
 fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Option<SnapshotHead> {
-    let needed = version();
+    let needed = snapshot_version();
     let (ours, others): (Vec<_>, Vec<_>) =
         listed.iter().filter(|it| it.partition == partition).partition(|it| it.version == needed);
     if let ([], [other, ..]) = (&*ours, &*others) {
@@ -98,14 +102,17 @@ fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Op
 }
 
 /// Verifies each snapshot part and writes it to the spill file. Only one part is in memory at a time.
-fn assemble(mut chunks: mpsc::Receiver<Chunk>, spill_file: &SpillFile) -> Result<SnapshotIndex, SpillError> {
+fn assemble_snapshot(
+    mut chunks: mpsc::Receiver<SnapshotChunk>,
+    spill_file: &SpillFile,
+) -> Result<SnapshotIndex, SpillError> {
     let mut chunks = std::iter::from_fn(|| chunks.blocking_recv()).peekable();
     let (mut index, mut extents) = (None::<SnapshotIndex<String>>, HashMap::new());
-    while let Some(Chunk { part, digest, mut bytes }) = chunks.next() {
+    while let Some(SnapshotChunk { part, digest, mut bytes }) = chunks.next() {
         while let Some(next) = chunks.next_if(|next| next.part == part) {
             bytes.extend(next.bytes);
         }
-        if part == INDEX_PART {
+        if part == INDEX_PART_NAME {
             index = Some(Packed::verified(bytes, &digest)?.unpack()?);
         } else {
             extents.insert(part, Packed::spill_verified(&bytes, &digest, spill_file)?.extent());

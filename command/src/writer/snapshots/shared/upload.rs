@@ -10,7 +10,7 @@ use usher_log::Partition as PartitionId;
 use usher_shelf::{Extent, Packed, SpillError};
 
 use super::store::{self, SnapshotUpload};
-use super::{INDEX_PART, LocalSnapshot, Result, SharedSnapshots, SnapshotIndex, with_timeout};
+use super::{INDEX_PART_NAME, LocalSnapshot, Result, SharedSnapshots, SnapshotIndex, with_timeout};
 
 /// How often the directory is checked for new snapshots.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -34,8 +34,8 @@ impl SharedSnapshots {
                     warn!(%error, "cannot delete unused shared snapshots");
                 }
             }
-            for partition in 0..self.partitions {
-                let file = tokio::fs::metadata(self.local.file(partition)).await;
+            for partition in 0..self.partition_count {
+                let file = tokio::fs::metadata(self.local_snapshots.snapshot_path(partition)).await;
                 let modified = file.and_then(|file| file.modified()).ok();
                 if uploaded.get(&partition) == Some(&modified) {
                     continue;
@@ -55,7 +55,7 @@ impl SharedSnapshots {
     }
 
     pub(super) async fn prune(&self) -> Result<()> {
-        with_timeout("deleting snapshots", UPLOAD_TIMEOUT, store::prune(&self.database)).await
+        with_timeout("deleting snapshots", UPLOAD_TIMEOUT, store::prune_old_versions(&self.database)).await
     }
 
     /// Uploads the partition's local snapshot, unless it belongs to another log or the shared one is about as
@@ -63,21 +63,22 @@ impl SharedSnapshots {
     pub async fn upload(&self, partition: PartitionId) -> Result<()> {
         match self.read_local(partition).await? {
             Some(local) if self.is_in_log(partition, local.head).await? => {
-                with_timeout("the upload", UPLOAD_TIMEOUT, self.replace(partition, local)).await
+                with_timeout("the upload", UPLOAD_TIMEOUT, self.replace_shared_snapshot(partition, local))
+                    .await
             }
             _ => Ok(()),
         }
     }
 
-    async fn replace(&self, partition: PartitionId, local: LocalSnapshot) -> Result<()> {
-        let LocalSnapshot { head, index, shelf: spill_file } = local;
+    async fn replace_shared_snapshot(&self, partition: PartitionId, local: LocalSnapshot) -> Result<()> {
+        let LocalSnapshot { head, index, spill_file } = local;
         let (mut upload, previous) = SnapshotUpload::begin(&self.database, partition).await?;
         let stored = match previous {
             Some(previous) if self.is_in_log(partition, previous).await? => {
                 if self.is_recent(previous, head.position) {
                     return Ok(());
                 }
-                upload.parts().await?
+                upload.part_names().await?
             }
             _ => HashSet::new(),
         };
@@ -85,12 +86,12 @@ impl SharedSnapshots {
         let (unchanged, changed): (Vec<_>, Vec<_>) =
             parts.into_iter().partition(|(part, _)| stored.contains(part));
         let unchanged: Vec<String> = unchanged.into_iter().map(|(part, _)| part).collect();
-        upload.retain(&unchanged).await?;
+        upload.retain_parts(&unchanged).await?;
         for (part, extent) in &changed {
             let value = spill_file.at(*extent);
-            upload.add(part, &spawn_blocking(move || value.pack()).await??).await?;
+            upload.add_part(part, &spawn_blocking(move || value.pack()).await??).await?;
         }
-        upload.add(INDEX_PART, &index).await?;
+        upload.add_part(INDEX_PART_NAME, &index).await?;
         upload.commit(head).await?;
         let (changed, unchanged) = (changed.len(), unchanged.len());
         info!(partition, position = head.position, changed, unchanged, "uploaded a snapshot");

@@ -23,11 +23,17 @@ fn seats(names: &[&str]) -> Vec<SeatId> {
 
 /// The events that bring Ann and Ben into the seat window.
 fn two_visitors_inside() -> Vec<Event> {
-    vec![joined(ANN, 1), joined(BEN, 2), admitted(&[(ANN, 1), (BEN, 2)]), entered(ANN), entered(BEN)]
+    vec![
+        joined_event(ANN, 1),
+        joined_event(BEN, 2),
+        admitted_event(&[(ANN, 1), (BEN, 2)]),
+        entered_event(ANN),
+        entered_event(BEN),
+    ]
 }
 
 /// Returns the violations in `events`, which follow Ann and Ben entering. Offsets are relative to that point.
-fn violations_inside(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
+fn violations_after_entry(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
     let first = two_visitors_inside().len() as u64;
     violations_in(followed_by(two_visitors_inside(), events))
         .into_iter()
@@ -50,7 +56,7 @@ pub(super) fn held_by(ticket: Ticket, id: u128, names: &[&str]) -> Event {
     .into()
 }
 
-fn held(id: u128, names: &[&str]) -> Event {
+fn held_event(id: u128, names: &[&str]) -> Event {
     held_by(ANN, id, names)
 }
 
@@ -58,16 +64,16 @@ fn released_hold(id: u128, names: &[&str]) -> ReleasedHold {
     ReleasedHold { hold: hold_id(id), showing: evening_showing(), seats: seats(names) }
 }
 
-fn released(id: u128, names: &[&str]) -> Event {
+fn released_event(id: u128, names: &[&str]) -> Event {
     HoldReleased { at: NOW, ticket: ANN, released: released_hold(id, names) }.into()
 }
 
-fn expired(id: u128, names: &[&str]) -> Event {
+fn expired_event(id: u128, names: &[&str]) -> Event {
     HoldsExpired { at: NOW, holds: vec![ExpiredHold { ticket: ANN, released: released_hold(id, names) }] }
         .into()
 }
 
-fn payment(name: &str) -> PaymentReference {
+fn payment_reference_named(name: &str) -> PaymentReference {
     PaymentReference::new(name).unwrap()
 }
 
@@ -79,7 +85,7 @@ fn booked_by(ticket: Ticket, id: u128, names: &[&str]) -> BookingConfirmed {
         ticket,
         showing: evening_showing(),
         seats: seats(names),
-        payment_reference: payment("p"),
+        payment_reference: payment_reference_named("p"),
         late: false,
         visit_ended: false,
         reference: None,
@@ -87,16 +93,16 @@ fn booked_by(ticket: Ticket, id: u128, names: &[&str]) -> BookingConfirmed {
     }
 }
 
-fn booked(id: u128, names: &[&str]) -> Event {
+fn booked_event(id: u128, names: &[&str]) -> Event {
     booked_by(ANN, id, names).into()
 }
 
-fn cancelled(id: u128, names: &[&str]) -> Event {
+fn cancelled_event(id: u128, names: &[&str]) -> Event {
     BookingCancelled {
         at: NOW,
         booking: BookingId(Uuid::from_u128(id)),
         ticket: ANN,
-        payment_reference: payment("p"),
+        payment_reference: payment_reference_named("p"),
         showing: evening_showing(),
         freed: seats(names),
         remaining: vec![],
@@ -107,37 +113,49 @@ fn cancelled(id: u128, names: &[&str]) -> Event {
     .into()
 }
 
-fn seat_twice(hold: u128, other: u128) -> ViolationKind {
+fn seat_held_twice_violation(hold: u128, other: u128) -> ViolationKind {
     let seat = seats(&["G7"]).remove(0);
     ViolationKind::SeatTwice { showing: evening_showing(), seat, hold: hold_id(hold), other: hold_id(other) }
 }
 
 #[test]
 fn a_seat_in_two_live_holds_is_a_violation() {
-    assert_eq!(violations_inside([held(1, &["G7"]), held(2, &["G7", "G8"])]), [(2, seat_twice(2, 1))]);
-    assert_eq!(violations_inside([held(1, &["G7"]), released(1, &["G7"]), held(2, &["G7"])]), []);
+    assert_eq!(
+        violations_after_entry([held_event(1, &["G7"]), held_event(2, &["G7", "G8"])]),
+        [(2, seat_held_twice_violation(2, 1))]
+    );
+    assert_eq!(
+        violations_after_entry([held_event(1, &["G7"]), released_event(1, &["G7"]), held_event(2, &["G7"])]),
+        []
+    );
 }
 
 #[test]
 fn holding_a_booked_seat_is_a_violation_until_the_booking_is_cancelled() {
-    let bought = [held(1, &["G7"]), booked(1, &["G7"])];
-    assert_eq!(violations_inside(followed_by(bought.to_vec(), [held(2, &["G7"])])), [(3, seat_twice(2, 1))]);
-    let cancelled = followed_by(bought.to_vec(), [cancelled(1, &["G7"]), held(2, &["G7"])]);
-    assert_eq!(violations_inside(cancelled), []);
+    let bought = [held_event(1, &["G7"]), booked_event(1, &["G7"])];
+    assert_eq!(
+        violations_after_entry(followed_by(bought.to_vec(), [held_event(2, &["G7"])])),
+        [(3, seat_held_twice_violation(2, 1))]
+    );
+    let cancelled = followed_by(bought.to_vec(), [cancelled_event(1, &["G7"]), held_event(2, &["G7"])]);
+    assert_eq!(violations_after_entry(cancelled), []);
 }
 
 #[test]
 fn releasing_a_seat_that_the_hold_lacks_is_a_violation() {
     let seat = seats(&["G8"]).remove(0);
     let not_theirs = ViolationKind::NotTheirs { showing: evening_showing(), seat, hold: hold_id(1) };
-    assert_eq!(violations_inside([held(1, &["G7"]), released(1, &["G8"])]), [(2, not_theirs)]);
+    assert_eq!(
+        violations_after_entry([held_event(1, &["G7"]), released_event(1, &["G8"])]),
+        [(2, not_theirs)]
+    );
 }
 
 #[test]
 fn holding_a_blocked_seat_is_a_violation() {
     let seat = seats(&["G9"]).remove(0);
     let not_for_sale = ViolationKind::NotForSale { showing: evening_showing(), seat, hold: hold_id(1) };
-    assert_eq!(violations_inside([held(1, &["G9"])]), [(1, not_for_sale)]);
+    assert_eq!(violations_after_entry([held_event(1, &["G9"])]), [(1, not_for_sale)]);
 }
 
 #[test]
@@ -149,8 +167,9 @@ fn only_visitors_inside_and_the_box_office_may_hold_seats() {
 
 // Payments and refunds.
 
-fn refund(id: u128, name: &str, reason: RefundReason) -> Event {
-    let (booking, hold, payment_reference) = (BookingId(Uuid::from_u128(9)), hold_id(id), payment(name));
+fn refund_due_event(id: u128, name: &str, reason: RefundReason) -> Event {
+    let (booking, hold, payment_reference) =
+        (BookingId(Uuid::from_u128(9)), hold_id(id), payment_reference_named(name));
     RefundDue {
         at: NOW,
         booking,
@@ -166,32 +185,35 @@ fn refund(id: u128, name: &str, reason: RefundReason) -> Event {
 
 #[test]
 fn a_payment_must_not_book_a_seat_that_another_hold_has() {
-    let history = [held(1, &["G7"]), expired(1, &["G7"]), held(2, &["G7"]), booked(1, &["G7"])];
+    let history =
+        [held_event(1, &["G7"]), expired_event(1, &["G7"]), held_event(2, &["G7"]), booked_event(1, &["G7"])];
     let state = Some(HoldState::Expired);
-    let not_bookable = ViolationKind::NotBookable { hold: hold_id(1), payment: payment("p"), state };
-    assert_eq!(violations_inside(history), [(4, not_bookable), (4, seat_twice(1, 2))]);
+    let not_bookable =
+        ViolationKind::NotBookable { hold: hold_id(1), payment: payment_reference_named("p"), state };
+    assert_eq!(violations_after_entry(history), [(4, not_bookable), (4, seat_held_twice_violation(1, 2))]);
 }
 
 #[test]
 fn a_late_payment_books_if_the_seats_are_still_free() {
     let late = BookingConfirmed { late: true, ..booked_by(ANN, 1, &["G7"]) };
-    assert_eq!(violations_inside([held(1, &["G7"]), expired(1, &["G7"]), late.into()]), []);
+    assert_eq!(violations_after_entry([held_event(1, &["G7"]), expired_event(1, &["G7"]), late.into()]), []);
 }
 
 #[test]
 fn settling_a_payment_twice_or_refunding_for_a_false_reason_is_a_violation() {
-    let bought = [held(1, &["G7"]), booked(1, &["G7"])];
-    let again = followed_by(bought.to_vec(), [refund(1, "q", RefundReason::AlreadyBooked)]);
-    assert_eq!(violations_inside(again), []);
-    let twice = followed_by(bought.to_vec(), [refund(1, "p", RefundReason::AlreadyBooked)]);
+    let bought = [held_event(1, &["G7"]), booked_event(1, &["G7"])];
+    let again = followed_by(bought.to_vec(), [refund_due_event(1, "q", RefundReason::AlreadyBooked)]);
+    assert_eq!(violations_after_entry(again), []);
+    let twice = followed_by(bought.to_vec(), [refund_due_event(1, "p", RefundReason::AlreadyBooked)]);
     assert_eq!(
-        violations_inside(twice),
-        [(3, ViolationKind::SettledTwice { hold: hold_id(1), payment: payment("p") })]
+        violations_after_entry(twice),
+        [(3, ViolationKind::SettledTwice { hold: hold_id(1), payment: payment_reference_named("p") })]
     );
     let reason = RefundReason::SeatsTaken;
-    let untrue = [held(1, &["G7"]), expired(1, &["G7"]), refund(1, "p", reason)];
-    let refused = ViolationKind::RefusedPayment { hold: hold_id(1), payment: payment("p"), reason };
-    assert_eq!(violations_inside(untrue), [(3, refused)]);
+    let untrue = [held_event(1, &["G7"]), expired_event(1, &["G7"]), refund_due_event(1, "p", reason)];
+    let refused =
+        ViolationKind::RefusedPayment { hold: hold_id(1), payment: payment_reference_named("p"), reason };
+    assert_eq!(violations_after_entry(untrue), [(3, refused)]);
 }
 
 // Deadlines.
@@ -223,7 +245,7 @@ fn expiring_a_hold_before_its_deadline_is_a_violation() {
             leave_by: until,
             fares: Default::default(),
         };
-        violations_inside([held.into(), delayed_by(expired(1, &["G7"]), seconds)])
+        violations_after_entry([held.into(), delayed_by(expired_event(1, &["G7"]), seconds)])
     };
     assert_eq!(hold(60), []);
     assert_eq!(
@@ -252,7 +274,7 @@ fn a_writer_takeover_extends_deadlines_by_thirty_seconds() {
 
 // The seat limit per person.
 
-fn max_seats_changed(max_seats: u32) -> Event {
+fn max_seats_changed_event(max_seats: u32) -> Event {
     let policy = Policy { max_seats, ..Policy::default() };
     PolicyChanged { at: NOW, policy, changed: vec![] }.into()
 }
@@ -278,7 +300,7 @@ fn max_seats_counts_bookings_across_all_tickets_of_a_person() {
             booked_by(ANN, 1, &["G1", "G2"]).into(),
             booked_by(BEN, 2, &["G3"]).into(),
         ]);
-        violations_in([max_seats_changed(2)].into_iter().chain(joined).chain(history))
+        violations_in([max_seats_changed_event(2)].into_iter().chain(joined).chain(history))
     };
     let again = ViolationKind::JoinedAgain { ticket: BEN, earlier: ANN, state: Some(TicketState::Waiting) };
     assert_eq!(two_each([1, 1]), [(3, again), (10, more(BEN, 3))]);
@@ -289,9 +311,17 @@ fn max_seats_counts_bookings_across_all_tickets_of_a_person() {
 fn a_lowered_max_seats_does_not_apply_to_seats_already_held() {
     let seats = ["G1", "G2"];
     assert_eq!(
-        violations_inside([max_seats_changed(2), held(1, &seats), max_seats_changed(1), booked(1, &seats)]),
+        violations_after_entry([
+            max_seats_changed_event(2),
+            held_event(1, &seats),
+            max_seats_changed_event(1),
+            booked_event(1, &seats)
+        ]),
         []
     );
     let more = ViolationKind::MoreThanTheirShare { ticket: ANN, booked: 2, max_seats: 1 };
-    assert_eq!(violations_inside([max_seats_changed(1), held(1, &seats), booked(1, &seats)]), [(3, more)]);
+    assert_eq!(
+        violations_after_entry([max_seats_changed_event(1), held_event(1, &seats), booked_event(1, &seats)]),
+        [(3, more)]
+    );
 }

@@ -14,9 +14,9 @@ use crate::tenure::FencingToken;
 use crate::{AppendError, AppendReport, Partition, ReportSink};
 
 /// A batch fits into one request: librdkafka's `batch.size` is 1,000,000 bytes. A single record may exceed it.
-const BATCH_BYTES: usize = 900_000;
+const MAX_BATCH_BYTES: usize = 900_000;
 /// An upper bound for a record's key, framing and header fields other than the actor.
-const OVERHEAD_BYTES: usize = 256;
+const RECORD_OVERHEAD_BYTES: usize = 256;
 
 /// A record with its Kafka headers.
 pub(super) struct Message {
@@ -29,17 +29,17 @@ impl Message {
         Self { headers: headers::encode(&record.headers, 0), record }
     }
 
-    pub(super) fn bytes(&self) -> usize {
-        self.record.value.len() + self.record.headers.actor.len() + OVERHEAD_BYTES
+    pub(super) fn estimated_bytes(&self) -> usize {
+        self.record.value.len() + self.record.headers.actor.len() + RECORD_OVERHEAD_BYTES
     }
 }
 
 /// Reports, grouped by sink. They are collected under a lock and delivered after it is released.
 #[derive(Default)]
 #[must_use = "every record must be reported"]
-pub(in crate::kafka) struct Reports(Vec<(ReportSink, Vec<AppendReport>)>);
+pub(in crate::kafka) struct PendingReports(Vec<(ReportSink, Vec<AppendReport>)>);
 
-impl Reports {
+impl PendingReports {
     pub(super) fn add(
         &mut self,
         sink: &ReportSink,
@@ -64,15 +64,15 @@ impl Reports {
 }
 
 /// The unsent records of one `append` call.
-struct Burst {
+struct QueuedAppend {
     messages: VecDeque<Message>,
     sink: ReportSink,
     appended_at: Instant,
 }
 
 /// A record that was handed to librdkafka.
-struct Sent {
-    stamp: FencingToken,
+struct SentRecord {
+    fencing_token: FencingToken,
     sink: ReportSink,
     appended_at: Instant,
     outcome: Option<Result<Offset, AppendError>>,
@@ -80,14 +80,14 @@ struct Sent {
 
 pub(super) struct Backlog {
     partition: Partition,
-    queue: VecDeque<Burst>,
+    queue: VecDeque<QueuedAppend>,
     queued_records: usize,
     queued_bytes: usize,
-    batch: Vec<Sent>,
+    batch: Vec<SentRecord>,
     /// How many records at the start of the batch have been reported.
-    reported: usize,
+    reported_count: usize,
     /// How many records of the batch librdkafka still holds, reported or not.
-    held: usize,
+    in_flight_count: usize,
 }
 
 impl Backlog {
@@ -98,14 +98,14 @@ impl Backlog {
             queued_records: 0,
             queued_bytes: 0,
             batch: Vec::new(),
-            reported: 0,
-            held: 0,
+            reported_count: 0,
+            in_flight_count: 0,
         }
     }
 
     /// The number of records that are queued or held by librdkafka.
-    pub(super) fn records(&self) -> usize {
-        self.queued_records + self.held
+    pub(super) fn record_count(&self) -> usize {
+        self.queued_records + self.in_flight_count
     }
 
     pub(super) fn queued_bytes(&self) -> usize {
@@ -114,9 +114,9 @@ impl Backlog {
 
     pub(super) fn push(&mut self, messages: Vec<Message>, sink: &ReportSink, now: Instant) {
         self.queued_records += messages.len();
-        self.queued_bytes += messages.iter().map(Message::bytes).sum::<usize>();
+        self.queued_bytes += messages.iter().map(Message::estimated_bytes).sum::<usize>();
         if !messages.is_empty() {
-            self.queue.push_back(Burst {
+            self.queue.push_back(QueuedAppend {
                 messages: messages.into(),
                 sink: Arc::clone(sink),
                 appended_at: now,
@@ -128,36 +128,41 @@ impl Backlog {
     /// record's index for [`Self::settle`]. A record that it refuses takes the rest of its burst with it.
     pub(super) fn dispatch(
         &mut self,
-        reports: &mut Reports,
+        reports: &mut PendingReports,
         mut send: impl FnMut(usize, Message) -> Result<(), AppendError>,
     ) {
-        if self.held > 0 {
+        if self.in_flight_count > 0 {
             return;
         }
         self.batch.clear();
-        self.reported = 0;
+        self.reported_count = 0;
         let mut bytes = 0;
         while let Some(burst) = self.queue.front_mut() {
             let Some(message) = burst.messages.pop_front() else {
                 self.queue.pop_front();
                 continue;
             };
-            bytes += message.bytes();
-            if bytes > BATCH_BYTES && self.held > 0 {
+            bytes += message.estimated_bytes();
+            if bytes > MAX_BATCH_BYTES && self.in_flight_count > 0 {
                 burst.messages.push_front(message);
                 return;
             }
             self.queued_records -= 1;
-            self.queued_bytes -= message.bytes();
+            self.queued_bytes -= message.estimated_bytes();
             let (stamp, sink) = (message.record.stamp(), Arc::clone(&burst.sink));
-            match send(self.held, message) {
+            match send(self.in_flight_count, message) {
                 Ok(()) => {
-                    self.batch.push(Sent { stamp, sink, appended_at: burst.appended_at, outcome: None });
-                    self.held += 1;
+                    self.batch.push(SentRecord {
+                        fencing_token: stamp,
+                        sink,
+                        appended_at: burst.appended_at,
+                        outcome: None,
+                    });
+                    self.in_flight_count += 1;
                 }
                 Err(error) => {
                     reports.add(&sink, self.partition, stamp, Err(error.clone()));
-                    self.refuse_first_burst(&error, reports);
+                    self.fail_oldest_append(&error, reports);
                 }
             }
         }
@@ -165,35 +170,35 @@ impl Backlog {
 
     /// Records librdkafka's outcome for the record at `index`. Returns whether that completes the batch, which is
     /// then reported.
-    pub(super) fn settle(
+    pub(super) fn record_outcome(
         &mut self,
         index: usize,
         outcome: Result<Offset, AppendError>,
-        reports: &mut Reports,
+        reports: &mut PendingReports,
     ) -> bool {
         let Some(sent) = self.batch.get_mut(index) else { return false };
         sent.outcome = Some(outcome);
-        self.held -= 1;
-        if self.held == 0 {
+        self.in_flight_count -= 1;
+        if self.in_flight_count == 0 {
             self.report_batch(|_| false, reports);
         }
-        self.held == 0
+        self.in_flight_count == 0
     }
 
     /// Fails the records that were appended at least `timeout` ago. librdkafka's own timeout would not do, because
     /// it starts only when a record is handed over.
-    pub(super) fn expire(&mut self, now: Instant, timeout: Duration, reports: &mut Reports) {
+    pub(super) fn expire(&mut self, now: Instant, timeout: Duration, reports: &mut PendingReports) {
         let is_expired = |appended_at| now.saturating_duration_since(appended_at) >= timeout;
         self.report_batch(is_expired, reports);
         while self.queue.front().is_some_and(|burst| is_expired(burst.appended_at)) {
             let error = AppendError::Retryable("timed out behind an unacknowledged batch".to_owned());
-            self.refuse_first_burst(&error, reports);
+            self.fail_oldest_append(&error, reports);
         }
     }
 
     /// Reports the batch in order, up to the first record that may still wait for its outcome.
-    fn report_batch(&mut self, is_expired: impl Fn(Instant) -> bool, reports: &mut Reports) {
-        while let Some(sent) = self.batch.get_mut(self.reported) {
+    fn report_batch(&mut self, is_expired: impl Fn(Instant) -> bool, reports: &mut PendingReports) {
+        while let Some(sent) = self.batch.get_mut(self.reported_count) {
             let outcome = match sent.outcome.take() {
                 Some(outcome) => outcome,
                 None if is_expired(sent.appended_at) => {
@@ -201,16 +206,16 @@ impl Backlog {
                 }
                 None => return,
             };
-            reports.add(&sent.sink, self.partition, sent.stamp, outcome);
-            self.reported += 1;
+            reports.add(&sent.sink, self.partition, sent.fencing_token, outcome);
+            self.reported_count += 1;
         }
     }
 
-    fn refuse_first_burst(&mut self, error: &AppendError, reports: &mut Reports) {
+    fn fail_oldest_append(&mut self, error: &AppendError, reports: &mut PendingReports) {
         let Some(burst) = self.queue.pop_front() else { return };
         for message in burst.messages {
             self.queued_records -= 1;
-            self.queued_bytes -= message.bytes();
+            self.queued_bytes -= message.estimated_bytes();
             reports.add(&burst.sink, self.partition, message.record.stamp(), Err(error.clone()));
         }
     }
@@ -230,13 +235,13 @@ mod tests {
     /// A backlog whose records are identified by their rank. Times are seconds from the start.
     struct Fixture {
         backlog: Backlog,
-        reports: Reports,
+        reports: PendingReports,
         start: Instant,
     }
 
     impl Fixture {
         fn new() -> Self {
-            Self { backlog: Backlog::new(0), reports: Reports::default(), start: Instant::now() }
+            Self { backlog: Backlog::new(0), reports: PendingReports::default(), start: Instant::now() }
         }
 
         fn append_sized(&mut self, at_s: u64, ranks: Range<u64>, bytes: usize) {
@@ -253,7 +258,7 @@ mod tests {
             self.append_sized(at_s, ranks, 10);
         }
 
-        fn dispatch_refusing(&mut self, refused: Option<u64>) -> Vec<u64> {
+        fn dispatch_with_refusal(&mut self, refused: Option<u64>) -> Vec<u64> {
             let mut sent = Vec::new();
             self.backlog.dispatch(&mut self.reports, |_, message| {
                 if Some(message.record.headers.n) == refused {
@@ -266,12 +271,12 @@ mod tests {
         }
 
         fn dispatch(&mut self) -> Vec<u64> {
-            self.dispatch_refusing(None)
+            self.dispatch_with_refusal(None)
         }
 
         fn acknowledge(&mut self, indexes: Range<usize>) {
             for index in indexes {
-                self.backlog.settle(index, Ok(0), &mut self.reports);
+                self.backlog.record_outcome(index, Ok(0), &mut self.reports);
             }
         }
 
@@ -279,7 +284,7 @@ mod tests {
             self.backlog.expire(self.start + Duration::from_secs(at_s), TIMEOUT, &mut self.reports);
         }
 
-        fn reported(&mut self) -> Vec<(u64, &'static str)> {
+        fn take_reports(&mut self) -> Vec<(u64, &'static str)> {
             let name = |report: AppendReport| match report.outcome {
                 Ok(_) => (report.n, "durable"),
                 Err(AppendError::Retryable(_)) => (report.n, "not sent"),
@@ -300,20 +305,20 @@ mod tests {
         log.acknowledge(0..1);
         assert!(log.dispatch().is_empty());
         log.acknowledge(1..2);
-        assert_eq!(log.reported(), [(1, "durable"), (2, "durable")]);
+        assert_eq!(log.take_reports(), [(1, "durable"), (2, "durable")]);
         assert_eq!(log.dispatch(), [3, 4, 5]);
     }
 
     #[test]
     fn a_batch_is_one_request_or_one_record() {
         let mut log = Fixture::new();
-        log.append_sized(0, 1..4, BATCH_BYTES / 3);
-        log.append_sized(0, 4..5, 2 * BATCH_BYTES);
+        log.append_sized(0, 1..4, MAX_BATCH_BYTES / 3);
+        log.append_sized(0, 4..5, 2 * MAX_BATCH_BYTES);
         for expected in [&[1, 2][..], &[3], &[4]] {
             assert_eq!(log.dispatch(), expected);
             log.acknowledge(0..expected.len());
         }
-        assert_eq!((log.backlog.records(), log.backlog.queued_bytes()), (0, 0));
+        assert_eq!((log.backlog.record_count(), log.backlog.queued_bytes()), (0, 0));
     }
 
     #[test]
@@ -326,11 +331,11 @@ mod tests {
         log.acknowledge(0..1);
         assert_eq!(log.dispatch(), [2, 3]);
         log.expire(6);
-        assert_eq!(log.reported(), [(1, "durable")]);
+        assert_eq!(log.take_reports(), [(1, "durable")]);
         log.expire(7);
-        assert_eq!(log.reported(), [(2, "unknown")]);
+        assert_eq!(log.take_reports(), [(2, "unknown")]);
         log.acknowledge(0..2);
-        assert_eq!(log.reported(), [(3, "durable")]);
+        assert_eq!(log.take_reports(), [(3, "durable")]);
     }
 
     #[test]
@@ -341,11 +346,11 @@ mod tests {
         log.append(0, 2..3);
         log.append(5, 3..4);
         log.expire(6);
-        assert_eq!(log.reported(), [(1, "unknown"), (2, "not sent")]);
+        assert_eq!(log.take_reports(), [(1, "unknown"), (2, "not sent")]);
         assert!(log.dispatch().is_empty(), "librdkafka still holds the first record");
         log.acknowledge(0..1);
         assert_eq!(log.dispatch(), [3]);
-        assert_eq!((log.backlog.records(), log.backlog.queued_bytes()), (1, 0));
+        assert_eq!((log.backlog.record_count(), log.backlog.queued_bytes()), (1, 0));
     }
 
     #[test]
@@ -353,9 +358,9 @@ mod tests {
         let mut log = Fixture::new();
         log.append(0, 1..4);
         log.append(0, 4..5);
-        assert_eq!(log.dispatch_refusing(Some(2)), [1, 4]);
-        assert_eq!(log.reported(), [(2, "rejected"), (3, "rejected")]);
+        assert_eq!(log.dispatch_with_refusal(Some(2)), [1, 4]);
+        assert_eq!(log.take_reports(), [(2, "rejected"), (3, "rejected")]);
         log.acknowledge(0..2);
-        assert_eq!(log.reported(), [(1, "durable"), (4, "durable")]);
+        assert_eq!(log.take_reports(), [(1, "durable"), (4, "durable")]);
     }
 }

@@ -30,28 +30,28 @@ pub(super) struct Request {
     pub(super) offset: Offset,
     /// When the reader was created. It gets no records fetched earlier, because a projection creates a new
     /// reader to detect that the topic was replaced.
-    pub(super) since: Instant,
+    pub(super) reader_created_at: Instant,
     pub(super) reply: oneshot::Sender<Response>,
 }
 
 /// The running dispatcher. Dropping it waits for the thread to end.
-pub(super) struct Handle(Option<Running>);
+pub(super) struct DispatcherHandle(Option<DispatcherThread>);
 
-struct Running {
+struct DispatcherThread {
     requests: mpsc::Sender<(Partition, Request)>,
     thread: JoinHandle<()>,
 }
 
-impl Handle {
+impl DispatcherHandle {
     pub(super) fn start(config: Arc<KafkaConfig>, contact: BrokerHealth) -> std::io::Result<Self> {
         let (requests, inbox) = mpsc::channel();
         let builder = std::thread::Builder::new().name("usher-reader".to_owned());
         let thread = builder.spawn(move || Dispatcher::new(config, contact).run(&inbox))?;
-        Ok(Self(Some(Running { requests, thread })))
+        Ok(Self(Some(DispatcherThread { requests, thread })))
     }
 
     pub(super) fn send(&self, partition: Partition, request: Request) {
-        if let Some(Running { requests, thread }) = &self.0 {
+        if let Some(DispatcherThread { requests, thread }) = &self.0 {
             // If the thread has ended, the reader sees its reply dropped.
             drop(requests.send((partition, request)));
             thread.thread().unpark();
@@ -59,9 +59,9 @@ impl Handle {
     }
 }
 
-impl Drop for Handle {
+impl Drop for DispatcherHandle {
     fn drop(&mut self) {
-        let Some(Running { requests, thread }) = self.0.take() else { return };
+        let Some(DispatcherThread { requests, thread }) = self.0.take() else { return };
         drop(requests);
         thread.thread().unpark();
         if thread.join().is_err() {
@@ -75,11 +75,11 @@ impl Drop for Handle {
 struct PendingRequests {
     requests: Vec<Request>,
     /// The partition is known to reach this offset, so the tail stream will eventually get there.
-    known_end: Offset,
+    known_end_offset: Offset,
 }
 
 impl PendingRequests {
-    fn fail(&mut self, concerns: impl Fn(Offset) -> bool, error: &ReadError) {
+    fn fail_matching(&mut self, concerns: impl Fn(Offset) -> bool, error: &ReadError) {
         for request in self.requests.extract_if(.., |request| concerns(request.offset)) {
             drop(request.reply.send(Err(error.clone())));
         }
@@ -87,28 +87,32 @@ impl PendingRequests {
 
     /// Responds to requests from the fetcher's window, first pulling new records into it if `pull` is set.
     fn respond_from(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
-        let pulled = if pull { fetcher.pull(partition) } else { Ok(()) };
+        let pulled = if pull { fetcher.pull_records(partition) } else { Ok(()) };
         let Some(stream) = fetcher.stream(partition) else { return };
         let (end, window) = (stream.window.end(), &mut stream.window);
         if self.requests.iter().any(|request| (window.start()..=end).contains(&request.offset)) {
-            stream.used_at = Instant::now();
+            stream.last_used_at = Instant::now();
         }
-        for request in self.requests.extract_if(.., |request| window.contains(request.offset, request.since))
+        for request in
+            self.requests.extract_if(.., |request| window.contains(request.offset, request.reader_created_at))
         {
             drop(request.reply.send(Ok(window.read(request.offset))));
         }
-        window.trim();
+        window.evict_oldest();
         if let Err(failure) = pulled {
-            self.fail(|offset| offset == end, &fetcher.abandon(partition, end, &failure));
+            self.fail_matching(
+                |offset| offset == end,
+                &fetcher.close_failed_stream(partition, end, &failure),
+            );
         }
     }
 }
 
 struct Dispatcher {
     /// Long-polls the ends of partitions, and waits for no reader.
-    tail: Fetcher,
+    tail_fetcher: Fetcher,
     /// Fetches on demand from any offset. Readers of one partition take turns.
-    catch_up: Fetcher,
+    catch_up_fetcher: Fetcher,
 }
 
 impl Dispatcher {
@@ -120,7 +124,7 @@ impl Dispatcher {
             .set("fetch.wait.max.ms", "5")
             // Prefetch one response only: the next reader may want another offset.
             .set("queued.min.messages", "1");
-        Self { tail, catch_up: Fetcher::new(config, settings, contact) }
+        Self { tail_fetcher: tail, catch_up_fetcher: Fetcher::new(config, settings, contact) }
     }
 
     fn run(mut self, inbox: &mpsc::Receiver<(Partition, Request)>) {
@@ -140,8 +144,8 @@ impl Dispatcher {
                 self.serve(*partition, waiting);
             }
             if maintained_at.elapsed() >= MAINTENANCE_INTERVAL {
-                if let Err(error) = self.tail.maintain().and(self.catch_up.maintain()) {
-                    partitions.values_mut().for_each(|waiting| waiting.fail(|_| true, &error));
+                if let Err(error) = self.tail_fetcher.maintain().and(self.catch_up_fetcher.maintain()) {
+                    partitions.values_mut().for_each(|waiting| waiting.fail_matching(|_| true, &error));
                 }
                 maintained_at = Instant::now();
             }
@@ -151,50 +155,52 @@ impl Dispatcher {
 
     fn serve(&mut self, partition: Partition, waiting: &mut PendingRequests) {
         waiting.requests.retain(|request| !request.reply.is_closed());
-        waiting.respond_from(&mut self.tail, partition, true);
-        waiting.respond_from(&mut self.catch_up, partition, false);
-        while let Some(offset) = self.next_to_catch_up(partition, waiting) {
-            let stream = self.catch_up.stream(partition).filter(|stream| stream.window.end() == offset);
+        waiting.respond_from(&mut self.tail_fetcher, partition, true);
+        waiting.respond_from(&mut self.catch_up_fetcher, partition, false);
+        while let Some(offset) = self.next_catch_up_offset(partition, waiting) {
+            let stream =
+                self.catch_up_fetcher.stream(partition).filter(|stream| stream.window.end() == offset);
             let moved = match stream {
-                None => self.catch_up.open(partition, offset),
-                Some(stream) if stream.at_end => self.join_tail(partition, offset, waiting),
+                None => self.catch_up_fetcher.open_stream(partition, offset),
+                Some(stream) if stream.is_at_end => self.move_readers_to_tail(partition, offset, waiting),
                 Some(_) => {
-                    waiting.respond_from(&mut self.catch_up, partition, true);
-                    let stream = self.catch_up.stream(partition);
-                    if stream.is_some_and(|stream| stream.window.end() == offset && !stream.at_end) {
+                    waiting.respond_from(&mut self.catch_up_fetcher, partition, true);
+                    let stream = self.catch_up_fetcher.stream(partition);
+                    if stream.is_some_and(|stream| stream.window.end() == offset && !stream.is_at_end) {
                         return;
                     }
                     Ok(())
                 }
             };
             if let Err(error) = moved {
-                waiting.fail(|requested| requested == offset, &error);
+                waiting.fail_matching(|requested| requested == offset, &error);
             }
         }
     }
 
     /// The offset of the oldest request that the tail stream will not answer.
-    fn next_to_catch_up(&mut self, partition: Partition, waiting: &PendingRequests) -> Option<Offset> {
-        let tail = self.tail.stream(partition).map(|stream| stream.window.end());
+    fn next_catch_up_offset(&mut self, partition: Partition, waiting: &PendingRequests) -> Option<Offset> {
+        let tail = self.tail_fetcher.stream(partition).map(|stream| stream.window.end());
         let is_coming =
-            |offset: &Offset| tail.is_some_and(|at| (at..=at.max(waiting.known_end)).contains(offset));
+            |offset: &Offset| tail.is_some_and(|at| (at..=at.max(waiting.known_end_offset)).contains(offset));
         waiting.requests.iter().map(|request| request.offset).find(|offset| !is_coming(offset))
     }
 
     /// Hands the readers that have reached `end` over to the tail stream.
-    fn join_tail(
+    fn move_readers_to_tail(
         &mut self,
         partition: Partition,
         end: Offset,
         waiting: &mut PendingRequests,
     ) -> Result<(), ReadError> {
-        self.catch_up.close(partition);
-        if self.tail.stream(partition).is_some_and(|stream| stream.window.end() <= end) {
-            waiting.known_end = end;
+        self.catch_up_fetcher.close_stream(partition);
+        if self.tail_fetcher.stream(partition).is_some_and(|stream| stream.window.end() <= end) {
+            waiting.known_end_offset = end;
             return Ok(());
         }
         // Readers that were further ahead keep waiting for the restarted tail stream.
-        waiting.known_end = self.tail.stream(partition).map_or(end, |stream| stream.window.end());
-        self.tail.open(partition, end)
+        waiting.known_end_offset =
+            self.tail_fetcher.stream(partition).map_or(end, |stream| stream.window.end());
+        self.tail_fetcher.open_stream(partition, end)
     }
 }

@@ -9,10 +9,10 @@ use rdkafka::consumer::base_consumer::PartitionQueue;
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use rdkafka::message::BorrowedMessage;
-use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
+use rdkafka::topic_partition_list::{Offset as KafkaOffset, TopicPartitionList};
 use tracing::warn;
 
-use super::window::{self, WINDOW_BYTES, Window};
+use super::window::{self, MAX_WINDOW_BYTES, RecordWindow};
 use crate::kafka::health::{self, BrokerHealth};
 use crate::kafka::{KafkaConfig, headers, kafka_partition};
 use crate::record::{DecodeError, Offset, StoredRecord};
@@ -21,21 +21,21 @@ use crate::{Partition, ReadError};
 /// A stream that no reader has used for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 /// With a zero timeout, a poll would return after one log line.
-const EVENT_POLL: Duration = Duration::from_micros(50);
+const EVENT_POLL_TIMEOUT: Duration = Duration::from_micros(50);
 /// The most client errors that are handled at once.
-const MAX_EVENTS: usize = 256;
+const MAX_EVENTS_PER_MAINTENANCE: usize = 256;
 
 /// One assigned partition.
-pub(super) struct Stream {
+pub(super) struct PartitionStream {
     queue: PartitionQueue<BrokerHealth>,
-    pub(super) window: Window,
+    pub(super) window: RecordWindow,
     /// Whether the window reaches the end of the partition. Needs `enable.partition.eof`.
-    pub(super) at_end: bool,
-    pub(super) used_at: Instant,
+    pub(super) is_at_end: bool,
+    pub(super) last_used_at: Instant,
 }
 
 /// Why a stream cannot continue after the end of its window.
-pub(super) enum Failure {
+pub(super) enum StreamError {
     Kafka(KafkaError),
     /// The next record is valid, but this build cannot decode it.
     Record(DecodeError),
@@ -43,29 +43,33 @@ pub(super) enum Failure {
 
 /// What to do about an error.
 #[derive(Debug, PartialEq, Eq)]
-enum Remedy {
+enum RecoveryAction {
     /// Nothing: librdkafka continues by itself.
     Ignore,
     /// Report the error to readers while librdkafka reconnects.
-    Wait,
+    WaitForReconnect,
     /// Read the same offset with a new consumer. This one might skip it.
     Reconnect,
     /// Fail permanently, because the offset does not exist.
-    None,
+    FailPermanently,
 }
 
-fn remedy(error: &KafkaError) -> Remedy {
+fn remedy(error: &KafkaError) -> RecoveryAction {
     use RDKafkaErrorCode as Code;
     match error.rdkafka_error_code() {
         // Fetching needs no group.
-        Some(Code::BrokerTransportFailure | Code::Resolve | Code::GroupAuthorizationFailed) => Remedy::Ignore,
-        Some(Code::AllBrokersDown | Code::Authentication | Code::SSL) => Remedy::Wait,
-        Some(Code::AutoOffsetReset | Code::OffsetOutOfRange | Code::LogTruncation) => Remedy::None,
-        _ => Remedy::Reconnect,
+        Some(Code::BrokerTransportFailure | Code::Resolve | Code::GroupAuthorizationFailed) => {
+            RecoveryAction::Ignore
+        }
+        Some(Code::AllBrokersDown | Code::Authentication | Code::SSL) => RecoveryAction::WaitForReconnect,
+        Some(Code::AutoOffsetReset | Code::OffsetOutOfRange | Code::LogTruncation) => {
+            RecoveryAction::FailPermanently
+        }
+        _ => RecoveryAction::Reconnect,
     }
 }
 
-fn retryable(error: impl std::fmt::Display) -> ReadError {
+fn retryable_error(error: impl std::fmt::Display) -> ReadError {
     ReadError::Retryable(error.to_string())
 }
 
@@ -73,19 +77,26 @@ fn retryable(error: impl std::fmt::Display) -> ReadError {
 pub(super) struct Fetcher {
     config: Arc<KafkaConfig>,
     settings: ClientConfig,
-    contact: BrokerHealth,
-    streams: BTreeMap<Partition, Stream>,
+    broker_health: BrokerHealth,
+    streams: BTreeMap<Partition, PartitionStream>,
     consumer: Option<Arc<BaseConsumer<BrokerHealth>>>,
     /// The generation of certificates that the consumer was created with.
-    certificates: u64,
+    certificate_generation: u64,
 }
 
 impl Fetcher {
     pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, contact: BrokerHealth) -> Self {
-        Self { config, settings, contact, streams: BTreeMap::new(), consumer: None, certificates: 0 }
+        Self {
+            config,
+            settings,
+            broker_health: contact,
+            streams: BTreeMap::new(),
+            consumer: None,
+            certificate_generation: 0,
+        }
     }
 
-    pub(super) fn stream(&mut self, partition: Partition) -> Option<&mut Stream> {
+    pub(super) fn stream(&mut self, partition: Partition) -> Option<&mut PartitionStream> {
         self.streams.get_mut(&partition)
     }
 
@@ -93,8 +104,9 @@ impl Fetcher {
         if let Some(consumer) = &self.consumer {
             return Ok(Arc::clone(consumer));
         }
-        self.certificates = self.config.security.certificate_generation();
-        let consumer = self.config.create_client(&self.settings, self.contact.clone()).map_err(retryable)?;
+        self.certificate_generation = self.config.security.certificate_generation();
+        let consumer =
+            self.config.create_client(&self.settings, self.broker_health.clone()).map_err(retryable_error)?;
         // The consumer may need a token before it connects.
         health::drain_events(&consumer);
         Ok(Arc::clone(self.consumer.insert(consumer)))
@@ -102,27 +114,32 @@ impl Fetcher {
 
     /// Restarts the partition's stream at `offset`, over the existing connections.
     /// The calling thread is unparked whenever the stream has something new.
-    pub(super) fn open(&mut self, partition: Partition, offset: Offset) -> Result<(), ReadError> {
+    pub(super) fn open_stream(&mut self, partition: Partition, offset: Offset) -> Result<(), ReadError> {
         // Reassign instead of seeking, because a seek fails once an offset was out of range.
-        self.close(partition);
+        self.close_stream(partition);
         let (consumer, topic) = (self.consumer()?, &self.config.topic);
         // Split the queue before assigning, so that no record goes to the consumer's main queue.
         let queue = consumer.split_partition_queue(topic, kafka_partition(partition));
-        let mut queue = queue.ok_or_else(|| retryable(format!("partition {partition} is unknown")))?;
+        let mut queue = queue.ok_or_else(|| retryable_error(format!("partition {partition} is unknown")))?;
         let thread = std::thread::current();
         queue.set_nonempty_callback(move || thread.unpark());
         let mut list = TopicPartitionList::new();
-        let from = At::Offset(i64::try_from(offset).unwrap_or(i64::MAX));
-        list.add_partition_offset(topic, kafka_partition(partition), from).map_err(retryable)?;
-        consumer.incremental_assign(&list).map_err(retryable)?;
-        let stream = Stream { queue, window: Window::at(offset), at_end: false, used_at: Instant::now() };
+        let from = KafkaOffset::Offset(i64::try_from(offset).unwrap_or(i64::MAX));
+        list.add_partition_offset(topic, kafka_partition(partition), from).map_err(retryable_error)?;
+        consumer.incremental_assign(&list).map_err(retryable_error)?;
+        let stream = PartitionStream {
+            queue,
+            window: RecordWindow::starting_at(offset),
+            is_at_end: false,
+            last_used_at: Instant::now(),
+        };
         self.streams.insert(partition, stream);
         // There is no callback while leftovers of the previous stream are in the queue.
         std::thread::current().unpark();
         Ok(())
     }
 
-    pub(super) fn close(&mut self, partition: Partition) {
+    pub(super) fn close_stream(&mut self, partition: Partition) {
         let (Some(stream), Some(consumer)) = (self.streams.remove(&partition), &self.consumer) else {
             return;
         };
@@ -146,25 +163,26 @@ impl Fetcher {
     }
 
     /// Moves received records into the partition's window, without waiting.
-    pub(super) fn pull(&mut self, partition: Partition) -> Result<(), Failure> {
-        let Some(Stream { queue, window, at_end, .. }) = self.streams.get_mut(&partition) else {
+    pub(super) fn pull_records(&mut self, partition: Partition) -> Result<(), StreamError> {
+        let Some(PartitionStream { queue, window, is_at_end: at_end, .. }) = self.streams.get_mut(&partition)
+        else {
             return Ok(());
         };
         let (mut bytes, now) = (0, Instant::now());
-        while bytes < WINDOW_BYTES {
+        while bytes < MAX_WINDOW_BYTES {
             match queue.poll(Duration::ZERO) {
                 None => return Ok(()),
                 Some(Ok(message)) => {
-                    self.contact.mark_reachable();
-                    let Some(stored) = decode(&message, partition, window.end(), &self.contact)? else {
+                    self.broker_health.mark_reachable();
+                    let Some(stored) = decode(&message, partition, window.end(), &self.broker_health)? else {
                         continue;
                     };
-                    bytes += window::size(&stored);
+                    bytes += window::estimated_record_bytes(&stored);
                     window.push(stored, now);
                     *at_end = false;
                 }
                 Some(Err(KafkaError::PartitionEOF(_))) => *at_end = true,
-                Some(Err(error)) => return Err(Failure::Kafka(error)),
+                Some(Err(error)) => return Err(StreamError::Kafka(error)),
             }
         }
         // There may be more, after the other partitions have had their turn.
@@ -173,17 +191,24 @@ impl Fetcher {
     }
 
     /// Ends a stream that failed at `offset`; returns the error for its readers.
-    pub(super) fn abandon(&mut self, partition: Partition, offset: Offset, failure: &Failure) -> ReadError {
-        self.close(partition);
+    pub(super) fn close_failed_stream(
+        &mut self,
+        partition: Partition,
+        offset: Offset,
+        failure: &StreamError,
+    ) -> ReadError {
+        self.close_stream(partition);
         let error = match failure {
-            Failure::Kafka(error) => error,
-            Failure::Record(error) => return ReadError::Terminal(format!("offset {offset}: {error}")),
+            StreamError::Kafka(error) => error,
+            StreamError::Record(error) => return ReadError::Terminal(format!("offset {offset}: {error}")),
         };
-        let text = self.contact.explain(error);
+        let text = self.broker_health.explain_error(error);
         match remedy(error) {
-            Remedy::None => return ReadError::Terminal(format!("offset {offset}: {text}")),
-            Remedy::Reconnect => self.disconnect(),
-            Remedy::Ignore | Remedy::Wait => {}
+            RecoveryAction::FailPermanently => {
+                return ReadError::Terminal(format!("offset {offset}: {text}"));
+            }
+            RecoveryAction::Reconnect => self.disconnect(),
+            RecoveryAction::Ignore | RecoveryAction::WaitForReconnect => {}
         }
         ReadError::Retryable(text)
     }
@@ -191,24 +216,25 @@ impl Fetcher {
     /// Closes idle streams and handles the client's events. An error concerns every
     /// partition; a consumer that nobody is using reports none.
     pub(super) fn maintain(&mut self) -> Result<(), ReadError> {
-        let idle = self.streams.iter().filter(|(_, stream)| stream.used_at.elapsed() > IDLE_TIMEOUT);
+        let idle = self.streams.iter().filter(|(_, stream)| stream.last_used_at.elapsed() > IDLE_TIMEOUT);
         for partition in idle.map(|(partition, _)| *partition).collect::<Vec<_>>() {
-            self.close(partition);
+            self.close_stream(partition);
         }
-        if self.certificates != self.config.security.certificate_generation() {
+        if self.certificate_generation != self.config.security.certificate_generation() {
             self.disconnect();
         }
         let Some(consumer) = &self.consumer else { return Ok(()) };
         let (mut outcome, mut reconnect) = (Ok(()), false);
-        for event in std::iter::from_fn(|| consumer.poll(EVENT_POLL)).take(MAX_EVENTS) {
+        for event in std::iter::from_fn(|| consumer.poll(EVENT_POLL_TIMEOUT)).take(MAX_EVENTS_PER_MAINTENANCE)
+        {
             match event {
                 // A record on the main queue is missing from its partition's stream, so reconnect.
                 Ok(_) => reconnect = true,
-                Err(error) if remedy(&error) == Remedy::Ignore => {}
+                Err(error) if remedy(&error) == RecoveryAction::Ignore => {}
                 Err(error) => {
-                    reconnect |= remedy(&error) != Remedy::Wait;
+                    reconnect |= remedy(&error) != RecoveryAction::WaitForReconnect;
                     if !self.streams.is_empty() {
-                        outcome = Err(ReadError::Retryable(self.contact.explain(&error)));
+                        outcome = Err(ReadError::Retryable(self.broker_health.explain_error(&error)));
                     }
                 }
             }
@@ -232,7 +258,7 @@ fn decode(
     partition: Partition,
     expected: Offset,
     contact: &BrokerHealth,
-) -> Result<Option<StoredRecord>, Failure> {
+) -> Result<Option<StoredRecord>, StreamError> {
     let (stored, foreign) = headers::to_stored_record(message);
     let offset = stored.offset;
     if offset < expected {
@@ -250,7 +276,7 @@ fn decode(
         );
     }
     match foreign {
-        Some(newer @ DecodeError::Newer(_)) => return Err(Failure::Record(newer)),
+        Some(newer @ DecodeError::Newer(_)) => return Err(StreamError::Record(newer)),
         Some(fault) => {
             metrics::counter!("usher_log_foreign_records_total").increment(1);
             if let Some(held_back) = contact.throttle_log("foreign record") {
@@ -269,8 +295,8 @@ mod tests {
     #[test]
     fn errors_that_could_skip_records_cause_a_reconnect() {
         let remedy = |code| remedy(&KafkaError::MessageConsumption(code));
-        assert_eq!(remedy(RDKafkaErrorCode::BadMessage), Remedy::Reconnect);
-        assert_eq!(remedy(RDKafkaErrorCode::AllBrokersDown), Remedy::Wait);
-        assert_eq!(remedy(RDKafkaErrorCode::AutoOffsetReset), Remedy::None);
+        assert_eq!(remedy(RDKafkaErrorCode::BadMessage), RecoveryAction::Reconnect);
+        assert_eq!(remedy(RDKafkaErrorCode::AllBrokersDown), RecoveryAction::WaitForReconnect);
+        assert_eq!(remedy(RDKafkaErrorCode::AutoOffsetReset), RecoveryAction::FailPermanently);
     }
 }

@@ -7,25 +7,25 @@ use std::time::Instant;
 use crate::record::{Offset, StoredRecord};
 
 /// The size of a window, and of a response. One record may exceed it.
-pub(super) const WINDOW_BYTES: usize = 2 * 1024 * 1024;
+pub(super) const MAX_WINDOW_BYTES: usize = 2 * 1024 * 1024;
 
 /// A cache of all records with offsets in `start..end`.
-pub(super) struct Window {
+pub(super) struct RecordWindow {
     start: Offset,
     end: Offset,
     /// The records, each with the time when it was fetched.
     records: VecDeque<(StoredRecord, Instant)>,
-    bytes: usize,
+    total_bytes: usize,
 }
 
 /// Roughly the memory that a record occupies.
-pub(super) fn size(stored: &StoredRecord) -> usize {
+pub(super) fn estimated_record_bytes(stored: &StoredRecord) -> usize {
     size_of::<StoredRecord>() + stored.record.value.len()
 }
 
-impl Window {
-    pub(super) fn at(offset: Offset) -> Self {
-        Self { start: offset, end: offset, records: VecDeque::new(), bytes: 0 }
+impl RecordWindow {
+    pub(super) fn starting_at(offset: Offset) -> Self {
+        Self { start: offset, end: offset, records: VecDeque::new(), total_bytes: 0 }
     }
 
     pub(super) fn start(&self) -> Offset {
@@ -38,7 +38,7 @@ impl Window {
 
     pub(super) fn push(&mut self, stored: StoredRecord, fetched_at: Instant) {
         self.end = stored.offset + 1;
-        self.bytes += size(&stored);
+        self.total_bytes += estimated_record_bytes(&stored);
         self.records.push_back((stored, fetched_at));
     }
 
@@ -56,19 +56,19 @@ impl Window {
         let mut bytes = 0;
         let has_room = |stored: &&StoredRecord| {
             let before = bytes;
-            bytes += size(stored);
-            before < WINDOW_BYTES
+            bytes += estimated_record_bytes(stored);
+            before < MAX_WINDOW_BYTES
         };
         self.records_from(offset).map(|(stored, _)| stored).take_while(has_room).cloned().collect()
     }
 
     /// Evicts the oldest records until the rest fit.
-    pub(super) fn trim(&mut self) {
-        while self.bytes > WINDOW_BYTES
+    pub(super) fn evict_oldest(&mut self) {
+        while self.total_bytes > MAX_WINDOW_BYTES
             && let Some((oldest, _)) = self.records.pop_front()
         {
             self.start = oldest.offset + 1;
-            self.bytes -= size(&oldest);
+            self.total_bytes -= estimated_record_bytes(&oldest);
         }
     }
 }

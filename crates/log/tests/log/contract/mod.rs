@@ -16,7 +16,7 @@ use usher_log::tenure::{Progress, TenureState};
 use usher_log::{AppendError, AppendReport, Log, LogReader, ReportSink};
 
 /// The timeout for any single wait.
-const TIMEOUT: Duration = Duration::from_secs(30);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Opens another handle to the same log.
 pub(crate) type OpenLog<'a> = &'a dyn Fn() -> Arc<dyn Log>;
@@ -36,10 +36,10 @@ impl ReportCollector {
         Self { sink, reports }
     }
 
-    pub(crate) async fn take(&mut self, count: usize) -> Vec<AppendReport> {
+    pub(crate) async fn wait_for_reports(&mut self, count: usize) -> Vec<AppendReport> {
         let mut taken = Vec::new();
         while taken.len() < count {
-            let report = tokio::time::timeout(TIMEOUT, self.reports.recv()).await;
+            let report = tokio::time::timeout(WAIT_TIMEOUT, self.reports.recv()).await;
             taken.push(report.expect("every record is reported").expect("the log is there"));
         }
         taken
@@ -47,7 +47,7 @@ impl ReportCollector {
 }
 
 /// A takeover record whose nonce is `tenure`.
-pub(crate) fn takeover(tenure: u64) -> Record {
+pub(crate) fn takeover_record(tenure: u64) -> Record {
     let takeover = WriterClaimed {
         at: Timestamp(1),
         address: "http://127.0.0.1:1".to_owned(),
@@ -72,21 +72,22 @@ fn record(tenure: u64, n: u64) -> Record {
 }
 
 /// Records of one tenure with the sequence numbers in `n`.
-pub(crate) fn burst(tenure: u64, n: std::ops::Range<u64>) -> Vec<Record> {
+pub(crate) fn record_batch(tenure: u64, n: std::ops::Range<u64>) -> Vec<Record> {
     n.map(|n| record(tenure, n)).collect()
 }
 
 /// Reads until at least `count` records have arrived.
-pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
+pub(crate) async fn read_at_least(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
-        records.extend(tokio::time::timeout(TIMEOUT, reader.next()).await.expect("records come").unwrap());
+        records
+            .extend(tokio::time::timeout(WAIT_TIMEOUT, reader.next()).await.expect("records come").unwrap());
     }
     records
 }
 
 /// Runs a partition through a `Cursor` and returns the fencing tokens of the records that are not void.
-fn valid_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
+fn valid_fencing_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
     let mut cursor = Cursor::default();
     let judged = |stored: &StoredRecord| {
         let stamp = stored.record.stamp();
@@ -100,24 +101,24 @@ fn valid_tokens(records: &[StoredRecord]) -> Vec<(u64, u64)> {
 }
 
 /// Runs the whole suite, with a new log for each test.
-pub(crate) async fn suite(open_new: &dyn Fn() -> Box<dyn Fn() -> Arc<dyn Log>>) {
-    order_and_reports(&*open_new()).await;
-    durability(&*open_new()).await;
+pub(crate) async fn run_suite(open_new: &dyn Fn() -> Box<dyn Fn() -> Arc<dyn Log>>) {
+    records_are_stored_in_order_and_reported_once(&*open_new()).await;
+    acknowledged_records_survive_a_restart(&*open_new()).await;
     partitions_have_independent_offsets(&*open_new()).await;
-    reading_from_a_position_and_from_the_end(&*open_new()).await;
+    a_reader_starts_at_any_offset_and_waits_at_the_end(&*open_new()).await;
     a_zombie_writer_is_fenced(&*open_new()).await;
     an_unknown_partition_is_refused(&*open_new()).await;
 }
 
 /// Records are stored in append order, and each is reported once with the offset at which it is read.
-pub(crate) async fn order_and_reports(open: OpenLog<'_>) {
+pub(crate) async fn records_are_stored_in_order_and_reported_once(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
-    log.append(0, vec![takeover(1)], &sink.sink);
+    log.append(0, vec![takeover_record(1)], &sink.sink);
     for start in (1..1_000).step_by(111) {
-        log.append(0, burst(1, start..start + 111), &sink.sink);
+        log.append(0, record_batch(1, start..start + 111), &sink.sink);
     }
-    let reports = sink.take(1_000).await;
-    let records = read(&mut *log.read(0, 0), 1_000).await;
+    let reports = sink.wait_for_reports(1_000).await;
+    let records = read_at_least(&mut *log.read(0, 0), 1_000).await;
     assert_eq!(
         records.iter().map(|stored| stored.record.stamp().n).collect::<Vec<_>>(),
         (0..1_000).collect::<Vec<_>>()
@@ -138,27 +139,27 @@ pub(crate) async fn order_and_reports(open: OpenLog<'_>) {
 }
 
 /// Acknowledged records survive a restart, and offsets continue after them.
-pub(crate) async fn durability(open: OpenLog<'_>) {
+pub(crate) async fn acknowledged_records_survive_a_restart(open: OpenLog<'_>) {
     let mut sink = ReportCollector::new();
     {
         let log = open();
-        log.append(0, vec![takeover(1)], &sink.sink);
-        log.append(0, burst(1, 1..50), &sink.sink);
-        sink.take(50).await;
+        log.append(0, vec![takeover_record(1)], &sink.sink);
+        log.append(0, record_batch(1, 1..50), &sink.sink);
+        sink.wait_for_reports(50).await;
     }
     let log = open();
     assert_eq!(log.end(0).await.unwrap(), 50);
-    log.append(0, vec![takeover(2)], &sink.sink);
-    assert_eq!(sink.take(1).await[0].outcome, Ok(50));
-    assert_eq!(valid_tokens(&read(&mut *log.read(0, 0), 51).await).len(), 51);
+    log.append(0, vec![takeover_record(2)], &sink.sink);
+    assert_eq!(sink.wait_for_reports(1).await[0].outcome, Ok(50));
+    assert_eq!(valid_fencing_tokens(&read_at_least(&mut *log.read(0, 0), 51).await).len(), 51);
 }
 
 pub(crate) async fn partitions_have_independent_offsets(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
-    log.append(0, vec![takeover(1)], &sink.sink);
-    log.append(1, vec![takeover(2)], &sink.sink);
-    log.append(1, burst(2, 1..4), &sink.sink);
-    let mut reports = sink.take(5).await;
+    log.append(0, vec![takeover_record(1)], &sink.sink);
+    log.append(1, vec![takeover_record(2)], &sink.sink);
+    log.append(1, record_batch(2, 1..4), &sink.sink);
+    let mut reports = sink.wait_for_reports(5).await;
     reports.sort_by_key(|report| (report.partition, report.n));
     let offsets: Vec<Result<Offset, AppendError>> =
         reports.into_iter().map(|report| report.outcome).collect();
@@ -167,18 +168,18 @@ pub(crate) async fn partitions_have_independent_offsets(open: OpenLog<'_>) {
 }
 
 /// A reader can start in the middle of an append, and waits at the end of the log.
-pub(crate) async fn reading_from_a_position_and_from_the_end(open: OpenLog<'_>) {
+pub(crate) async fn a_reader_starts_at_any_offset_and_waits_at_the_end(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
-    log.append(0, vec![takeover(1)], &sink.sink);
-    log.append(0, burst(1, 1..20), &sink.sink);
-    sink.take(20).await;
-    let middle = read(&mut *log.read(0, 7), 13).await;
+    log.append(0, vec![takeover_record(1)], &sink.sink);
+    log.append(0, record_batch(1, 1..20), &sink.sink);
+    sink.wait_for_reports(20).await;
+    let middle = read_at_least(&mut *log.read(0, 7), 13).await;
     assert_eq!(middle.iter().map(|stored| stored.offset).collect::<Vec<_>>(), (7..20).collect::<Vec<_>>());
     let mut reader = log.read(0, 20);
     let early = tokio::time::timeout(Duration::from_millis(50), reader.next()).await;
     assert!(early.is_err(), "there is nothing to read yet");
-    log.append(0, burst(1, 20..22), &sink.sink);
-    let next = read(&mut *reader, 2).await;
+    log.append(0, record_batch(1, 20..22), &sink.sink);
+    let next = read_at_least(&mut *reader, 2).await;
     assert_eq!(next.iter().map(|stored| stored.offset).collect::<Vec<_>>(), [20, 21]);
 }
 
@@ -190,13 +191,15 @@ pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     let (mut old, mut new) = (TenureState::new(), TenureState::new());
     let begin = async |state: &mut TenureState, tenure: u64, sink: &mut ReportCollector| {
         state.take_over(tenure);
-        log.append(0, vec![takeover(tenure)], &sink.sink);
-        let Progress::TakenOver { offset } = apply_reports(state, sink.take(1).await).pop().unwrap() else {
+        log.append(0, vec![takeover_record(tenure)], &sink.sink);
+        let Progress::TakenOver { offset } =
+            apply_reports(state, sink.wait_for_reports(1).await).pop().unwrap()
+        else {
             panic!("claimed")
         };
         let mut cursor = Cursor::default();
         let before = usize::try_from(offset + 1).unwrap();
-        read(&mut *log.read(0, 0), before).await.iter().take(before).for_each(|stored| {
+        read_at_least(&mut *log.read(0, 0), before).await.iter().take(before).for_each(|stored| {
             cursor.advance(stored.offset, stored.record.stamp());
         });
         assert!(state.on_folded(offset + 1, &cursor));
@@ -207,22 +210,32 @@ pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     };
     begin(&mut old, 1, &mut old_sink).await;
     log.append(0, vec![next(&mut old)], &old_sink.sink);
-    assert_eq!(apply_reports(&mut old, old_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
+    assert_eq!(
+        apply_reports(&mut old, old_sink.wait_for_reports(1).await),
+        [Progress::Confirmed { through: 1 }]
+    );
     begin(&mut new, 2, &mut new_sink).await;
     log.append(0, vec![next(&mut old)], &old_sink.sink);
-    assert_eq!(apply_reports(&mut old, old_sink.take(1).await), [Progress::Over], "the zombie is told");
+    assert_eq!(
+        apply_reports(&mut old, old_sink.wait_for_reports(1).await),
+        [Progress::Over],
+        "the zombie is told"
+    );
     log.append(0, vec![next(&mut new)], &new_sink.sink);
     assert_eq!(
-        apply_reports(&mut new, new_sink.take(1).await),
+        apply_reports(&mut new, new_sink.wait_for_reports(1).await),
         [Progress::Over],
         "the zombie's record took the place"
     );
     begin(&mut new, 3, &mut new_sink).await;
     log.append(0, vec![next(&mut new)], &new_sink.sink);
-    assert_eq!(apply_reports(&mut new, new_sink.take(1).await), [Progress::Confirmed { through: 1 }]);
-    let all = read(&mut *log.read(0, 0), 7).await;
     assert_eq!(
-        valid_tokens(&all),
+        apply_reports(&mut new, new_sink.wait_for_reports(1).await),
+        [Progress::Confirmed { through: 1 }]
+    );
+    let all = read_at_least(&mut *log.read(0, 0), 7).await;
+    assert_eq!(
+        valid_fencing_tokens(&all),
         [(1, 0), (1, 1), (2, 0), (3, 0), (tenure_id(3, 5), 1)],
         "what was not acknowledged is void"
     );
@@ -238,8 +251,8 @@ fn apply_reports(state: &mut TenureState, reports: Vec<AppendReport>) -> Vec<Pro
 /// Using a nonexistent partition fails instead of hanging.
 pub(crate) async fn an_unknown_partition_is_refused(open: OpenLog<'_>) {
     let (log, mut sink) = (open(), ReportCollector::new());
-    log.append(99, vec![takeover(1)], &sink.sink);
-    assert!(sink.take(1).await[0].outcome.is_err());
+    log.append(99, vec![takeover_record(1)], &sink.sink);
+    assert!(sink.wait_for_reports(1).await[0].outcome.is_err());
     assert!(log.end(99).await.is_err());
 }
 

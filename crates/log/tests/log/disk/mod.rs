@@ -8,25 +8,25 @@ use usher_log::embedded::{BLOCK_BYTES, Storage};
 
 /// An in-memory disk. Clones are handles to the same one.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FaultyDisk(Arc<Mutex<State>>);
+pub(crate) struct FaultyDisk(Arc<Mutex<DiskState>>);
 
 #[derive(Default)]
-struct State {
-    written: Vec<u8>,
+struct DiskState {
+    written_bytes: Vec<u8>,
     /// The bytes that survive a power cut.
-    synced: Vec<u8>,
+    synced_bytes: Vec<u8>,
     /// The number of operations that succeed before the injected failure.
     successes_until_failure: Option<usize>,
 }
 
-impl std::fmt::Debug for State {
+impl std::fmt::Debug for DiskState {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} bytes", self.written.len())
+        write!(f, "{} bytes", self.written_bytes.len())
     }
 }
 
-impl State {
-    fn may_fail(&mut self) -> io::Result<()> {
+impl DiskState {
+    fn fail_if_due(&mut self) -> io::Result<()> {
         match self.successes_until_failure.take() {
             Some(0) => Err(io::Error::other("the disk is told to fail")),
             left => {
@@ -37,11 +37,11 @@ impl State {
     }
 
     /// Applies a change and then syncs it. Either step may fail.
-    fn change(&mut self, change: impl FnOnce(&mut Vec<u8>)) -> io::Result<()> {
-        self.may_fail()?;
-        change(&mut self.written);
-        self.may_fail()?;
-        self.synced = self.written.clone();
+    fn apply_and_sync(&mut self, change: impl FnOnce(&mut Vec<u8>)) -> io::Result<()> {
+        self.fail_if_due()?;
+        change(&mut self.written_bytes);
+        self.fail_if_due()?;
+        self.synced_bytes = self.written_bytes.clone();
         Ok(())
     }
 }
@@ -55,41 +55,41 @@ impl FaultyDisk {
     /// The possible contents after a crash: everything written, only what was synced, or that plus
     /// alternating unsynced sectors.
     pub(crate) fn crash_states(&self) -> [Self; 4] {
-        const SECTOR: usize = 512;
+        const SECTOR_BYTES: usize = 512;
         let state = self.0.lock().unwrap();
         let torn = |first_sector: usize| {
-            let mut left = state.synced.clone();
-            left.resize(state.written.len(), 0);
-            let sectors = left.chunks_mut(SECTOR).zip(state.written.chunks(SECTOR));
+            let mut left = state.synced_bytes.clone();
+            left.resize(state.written_bytes.len(), 0);
+            let sectors = left.chunks_mut(SECTOR_BYTES).zip(state.written_bytes.chunks(SECTOR_BYTES));
             sectors.skip(first_sector).step_by(2).for_each(|(left, written)| left.copy_from_slice(written));
             left
         };
-        [state.written.clone(), state.synced.clone(), torn(0), torn(1)].map(Self::from_bytes)
+        [state.written_bytes.clone(), state.synced_bytes.clone(), torn(0), torn(1)].map(Self::from_bytes)
     }
 
     /// A disk that holds `bytes`.
     pub(crate) fn from_bytes(bytes: Vec<u8>) -> Self {
-        Self(Arc::new(Mutex::new(State {
-            written: bytes.clone(),
-            synced: bytes,
+        Self(Arc::new(Mutex::new(DiskState {
+            written_bytes: bytes.clone(),
+            synced_bytes: bytes,
             successes_until_failure: None,
         })))
     }
 
     /// All written bytes, synced or not.
     pub(crate) fn bytes(&self) -> Vec<u8> {
-        self.0.lock().unwrap().written.clone()
+        self.0.lock().unwrap().written_bytes.clone()
     }
 }
 
 impl Storage for FaultyDisk {
     fn size(&self) -> io::Result<u64> {
-        Ok(self.0.lock().unwrap().written.len() as u64)
+        Ok(self.0.lock().unwrap().written_bytes.len() as u64)
     }
 
     fn read(&self, position: u64, size: usize) -> io::Result<Bytes> {
         let from = usize::try_from(position).unwrap();
-        Ok(Bytes::copy_from_slice(&self.0.lock().unwrap().written[from..from + size]))
+        Ok(Bytes::copy_from_slice(&self.0.lock().unwrap().written_bytes[from..from + size]))
     }
 
     fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
@@ -98,7 +98,7 @@ impl Storage for FaultyDisk {
             from.is_multiple_of(BLOCK_BYTES) && blocks.len().is_multiple_of(BLOCK_BYTES),
             "disks take whole blocks"
         );
-        self.0.lock().unwrap().change(|written| {
+        self.0.lock().unwrap().apply_and_sync(|written| {
             let end = written.len().max(from + blocks.len());
             written.resize(end, 0);
             written[from..from + blocks.len()].copy_from_slice(blocks);
@@ -106,6 +106,6 @@ impl Storage for FaultyDisk {
     }
 
     fn cut(&self, size: u64) -> io::Result<()> {
-        self.0.lock().unwrap().change(|written| written.truncate(usize::try_from(size).unwrap()))
+        self.0.lock().unwrap().apply_and_sync(|written| written.truncate(usize::try_from(size).unwrap()))
     }
 }

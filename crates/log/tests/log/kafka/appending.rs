@@ -8,7 +8,7 @@ use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_log::{AppendError, Log, ReadError};
 
-use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, read_at_least, record};
 
 #[tokio::test]
 async fn a_record_is_read_as_it_was_appended() {
@@ -16,8 +16,8 @@ async fn a_record_is_read_as_it_was_appended() {
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let appended = vec![record(u64::MAX, 0), record(5, 1), record(5, 2)];
     log.append(0, appended.clone(), &reports.sink);
-    assert_eq!(reports.offsets(3).await, [0, 1, 2]);
-    let stored = read(&mut *log.read(0, 0), 3).await;
+    assert_eq!(reports.wait_for_offsets(3).await, [0, 1, 2]);
+    let stored = read_at_least(&mut *log.read(0, 0), 3).await;
     assert_eq!(stored.iter().map(|stored| stored.offset).collect::<Vec<_>>(), [0, 1, 2]);
     assert_eq!(stored.into_iter().map(|stored| stored.record).collect::<Vec<_>>(), appended);
 }
@@ -32,7 +32,7 @@ async fn each_record_is_reported_once_with_its_token_and_offset() {
             log.append(partition, records, &reports.sink);
         }
     }
-    let mut all = reports.take(3_000).await;
+    let mut all = reports.wait_for_reports(3_000).await;
     assert!(reports.is_drained());
     all.sort_by_key(|report| (report.partition, report.n));
     for (i, report) in (0..).zip(&all) {
@@ -57,7 +57,7 @@ async fn each_report_callback_covers_a_single_partition() {
     for i in 0..200 {
         log.append(i % 2, (0..5).map(|n| record(1, n)).collect(), &sink);
     }
-    reports.take(1_000).await;
+    reports.wait_for_reports(1_000).await;
     while let Ok(partitions) = calls.try_recv() {
         assert!(partitions.iter().all(|partition| *partition == partitions[0]), "{partitions:?}");
     }
@@ -70,12 +70,12 @@ async fn a_maximum_size_record_is_stored_and_a_larger_one_fails_permanently() {
     let mut largest = record(1, 1);
     largest.value = vec![b'x'; MAX_RECORD_BYTES].into();
     log.append(0, vec![largest.clone()], &reports.sink);
-    assert_eq!(reports.offsets(1).await, [0]);
-    assert_eq!(read(&mut *log.read(0, 0), 1).await[0].record, largest);
+    assert_eq!(reports.wait_for_offsets(1).await, [0]);
+    assert_eq!(read_at_least(&mut *log.read(0, 0), 1).await[0].record, largest);
     let mut larger = record(1, 2);
     larger.value = vec![b'x'; 2 * MAX_RECORD_BYTES].into();
     log.append(0, vec![larger, record(1, 3)], &reports.sink);
-    let refused = reports.take(2).await;
+    let refused = reports.wait_for_reports(2).await;
     assert_eq!((refused[0].n, refused[1].n), (2, 3), "what follows a refused record is not sent");
     assert!(matches!(refused[0].outcome, Err(AppendError::Terminal(_))), "{refused:?}");
     assert_eq!(log.end(0).await, Ok(1));
@@ -86,18 +86,18 @@ async fn an_unknown_partition_is_a_terminal_error() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(1, vec![record(1, 0)], &reports.sink);
-    assert!(matches!(reports.take(1).await[0].outcome, Err(AppendError::Terminal(_))));
+    assert!(matches!(reports.wait_for_reports(1).await[0].outcome, Err(AppendError::Terminal(_))));
     assert!(matches!(log.end(1).await, Err(ReadError::Terminal(_))));
 }
 
 /// A log whose broker is unreachable. The socket stays bound, so that no other test gets its port.
 fn unreachable_log(message_timeout: Duration) -> KafkaLog {
-    static RESERVED: LazyLock<TcpSocket> = LazyLock::new(|| {
+    static RESERVED_SOCKET: LazyLock<TcpSocket> = LazyLock::new(|| {
         let socket = TcpSocket::new_v4().unwrap();
         socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
         socket
     });
-    let port = RESERVED.local_addr().unwrap().port();
+    let port = RESERVED_SOCKET.local_addr().unwrap().port();
     let config = KafkaConfig { message_timeout, ..KafkaConfig::new(&format!("127.0.0.1:{port}")) };
     KafkaLog::new(config).unwrap()
 }
@@ -106,7 +106,7 @@ fn unreachable_log(message_timeout: Duration) -> KafkaLog {
 async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_timeout() {
     let (log, mut reports) = (unreachable_log(Duration::from_secs(1)), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
-    for report in reports.take(10).await {
+    for report in reports.wait_for_reports(10).await {
         assert!(matches!(report.outcome, Err(AppendError::Unknown(_))), "{report:?}");
     }
 }
@@ -116,7 +116,7 @@ async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
     // An append that blocked on a full queue would get space after this timeout, and so would refuse nothing.
     let (log, mut reports) = (unreachable_log(5 * TIMEOUT), ReportCollector::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
-    let refused = reports.take(50_000).await;
+    let refused = reports.wait_for_reports(50_000).await;
     assert_eq!(refused[0].n, 100_000, "what was taken is the beginning");
     assert!(refused.iter().all(|report| matches!(report.outcome, Err(AppendError::Retryable(_)))));
 }
@@ -126,7 +126,7 @@ async fn a_log_that_is_dropped_still_reports_what_was_in_flight() {
     let (log, mut reports) = (unreachable_log(TIMEOUT), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     tokio::task::spawn_blocking(move || drop(log)).await.unwrap();
-    let given_up = reports.take(10).await;
+    let given_up = reports.wait_for_reports(10).await;
     assert!(given_up.iter().all(|report| report.outcome.is_err()));
     assert!(reports.is_drained());
 }

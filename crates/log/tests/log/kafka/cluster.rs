@@ -20,12 +20,12 @@ static SINGLE_BROKER_STACK: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::ne
 pub(crate) struct Cluster {
     stack: Arc<Stack>,
     brokers: String,
-    _turn: MutexGuard<'static, ()>,
+    _cluster_lock_guard: MutexGuard<'static, ()>,
 }
 
 impl Cluster {
     /// One broker that tests use in turn. It is restarted if the previous test killed it.
-    pub(crate) async fn single() -> Self {
+    pub(crate) async fn with_single_broker() -> Self {
         let stack = {
             let mut single = SINGLE_BROKER_STACK.lock().unwrap();
             let stack = single.upgrade().unwrap_or_else(|| Arc::new(Stack::empty()));
@@ -44,30 +44,30 @@ impl Cluster {
         let turn = CLUSTER_LOCK.lock().await;
         stack.call(&["up", "--only", "kafka", "--brokers", count]);
         let [brokers, ..] = stack.addresses();
-        Self { stack, brokers, _turn: turn }
+        Self { stack, brokers, _cluster_lock_guard: turn }
     }
 
     pub(crate) fn config(&self, partitions: u32) -> KafkaConfig {
         KafkaConfig { brokers: self.brokers.clone(), ..config(partitions) }
     }
 
-    pub(crate) fn leader(&self, topic: &str) -> i32 {
+    pub(crate) fn leader_id(&self, topic: &str) -> i32 {
         let client: BaseConsumer =
             ClientConfig::new().set("bootstrap.servers", &self.brokers).create().unwrap();
         client.fetch_metadata(Some(topic), TIMEOUT).unwrap().topics()[0].partitions()[0].leader()
     }
 
-    pub(crate) fn kill(&self, broker: i32) {
+    pub(crate) fn kill_broker(&self, broker: i32) {
         self.stack.call(&["kill-broker", &broker.to_string()]);
     }
 
     /// Restarts a killed broker and waits until it serves.
-    pub(crate) fn restart(&self, broker: i32) {
+    pub(crate) fn restart_broker(&self, broker: i32) {
         self.stack.call(&["start-broker", &broker.to_string()]);
     }
 
     /// Sends a signal to one of the brokers that this cluster started.
-    pub(crate) fn signal(&self, broker: i32, signal: &str) {
+    pub(crate) fn signal_broker(&self, broker: i32, signal: &str) {
         let pid = read_pid(&self.stack.path().join(format!("kafka-{broker}/pid")));
         send_signal(&pid, signal);
     }

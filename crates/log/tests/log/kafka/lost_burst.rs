@@ -13,7 +13,7 @@ use usher_log::tenure::{Progress, TenureState};
 use usher_log::{AppendReport, Log};
 
 use super::cluster::Cluster;
-use super::test_topics::{ReportCollector, TIMEOUT, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, read_at_least, record};
 
 /// The number of records sent every [`BURST_INTERVAL`].
 const RECORDS_PER_BURST: usize = 10;
@@ -31,17 +31,17 @@ async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     writer.take_over_and_serve().await;
     writer.send_until(|writer| writer.tenure_state.confirmed() > 1_000).await;
 
-    let leader = cluster.leader(&config.topic);
+    let leader = cluster.leader_id(&config.topic);
     let followers: Vec<_> = (1..=3).filter(|broker| *broker != leader).collect();
-    followers.iter().for_each(|follower| cluster.signal(*follower, "STOP"));
-    cluster.kill(leader);
+    followers.iter().for_each(|follower| cluster.signal_broker(*follower, "STOP"));
+    cluster.kill_broker(leader);
     writer.send_until(|writer| !writer.tenure_state.is_serving()).await;
     let confirmed = writer.tenure_state.confirmed();
-    followers.iter().for_each(|follower| cluster.signal(*follower, "CONT"));
+    followers.iter().for_each(|follower| cluster.signal_broker(*follower, "CONT"));
     writer.await_all_reports().await;
 
-    let lost = writer.first_lost.expect("a record was given up while there was no leader");
-    let behind: Vec<_> = writer.acknowledged.iter().filter(|(n, _)| *n > lost).collect();
+    let lost = writer.first_lost_sequence.expect("a record was given up while there was no leader");
+    let behind: Vec<_> = writer.acknowledged_records.iter().filter(|(n, _)| *n > lost).collect();
     assert!(!behind.is_empty(), "not reproduced: nothing landed behind the lost record {lost}");
     assert_eq!(writer.tenure_state.confirmed(), confirmed, "nothing is confirmed after the end");
 
@@ -76,10 +76,10 @@ async fn a_tenure_survives_leader_failover_within_the_message_timeout() {
     writer.take_over_and_serve().await;
     writer.send_until(|writer| writer.tenure_state.confirmed() > 1_000).await;
     let mut follower = writer.log.read(0, 0);
-    read(&mut *follower, 1_000).await;
+    read_at_least(&mut *follower, 1_000).await;
 
     let before = writer.tenure_state.confirmed();
-    cluster.kill(cluster.leader(&config.topic));
+    cluster.kill_broker(cluster.leader_id(&config.topic));
     writer
         .send_until(|writer| {
             writer.tenure_state.confirmed() > before + 5_000 || !writer.tenure_state.is_serving()
@@ -90,7 +90,7 @@ async fn a_tenure_survives_leader_failover_within_the_message_timeout() {
     let stored = writer.read_all().await;
     assert_eq!(writer.last_valid_sequence(&stored), writer.tenure_state.confirmed());
     assert_eq!(writer.tenure_state.confirmed(), writer.tenure_state.sent());
-    read(&mut *follower, 5_000).await;
+    read_at_least(&mut *follower, 5_000).await;
 }
 
 fn offsets(stored: &[StoredRecord]) -> Vec<Offset> {
@@ -104,11 +104,11 @@ struct Writer {
     tenure_state: TenureState,
     /// The takeover's nonce. `epoch` is its offset.
     nonce: u64,
-    epoch: Offset,
-    reported: u64,
+    takeover_offset: Offset,
+    reported_count: u64,
     /// The sequence number and offset of each record acknowledged in this tenure.
-    acknowledged: BTreeSet<(u64, Offset)>,
-    first_lost: Option<u64>,
+    acknowledged_records: BTreeSet<(u64, Offset)>,
+    first_lost_sequence: Option<u64>,
 }
 
 impl Writer {
@@ -118,24 +118,24 @@ impl Writer {
             reports: ReportCollector::new(),
             tenure_state: TenureState::new(),
             nonce,
-            epoch: 0,
-            reported: 0,
-            acknowledged: BTreeSet::new(),
-            first_lost: None,
+            takeover_offset: 0,
+            reported_count: 0,
+            acknowledged_records: BTreeSet::new(),
+            first_lost_sequence: None,
         }
     }
 
     /// Takes the partition over, replays up to the takeover, and starts serving.
     async fn take_over_and_serve(&mut self) {
         let stamp = self.tenure_state.take_over(self.nonce);
-        (self.reported, self.first_lost) = (0, None);
-        self.acknowledged.clear();
+        (self.reported_count, self.first_lost_sequence) = (0, None);
+        self.acknowledged_records.clear();
         self.log.append(0, vec![record(stamp.tenure, stamp.n)], &self.reports.sink);
-        let offset = self.reports.offsets(1).await[0];
+        let offset = self.reports.wait_for_offsets(1).await[0];
         assert_eq!(self.tenure_state.on_report(self.nonce, 0, Ok(offset)), Progress::TakenOver { offset });
-        self.epoch = offset;
+        self.takeover_offset = offset;
         let mut cursor = Cursor::default();
-        for stored in read(&mut *self.log.read(0, 0), usize::try_from(offset).unwrap() + 1).await {
+        for stored in read_at_least(&mut *self.log.read(0, 0), usize::try_from(offset).unwrap() + 1).await {
             cursor.advance(stored.offset, stored.record.stamp());
         }
         assert!(self.tenure_state.on_folded(offset + 1, &cursor));
@@ -158,18 +158,18 @@ impl Writer {
 
     /// Waits until every record that was sent is reported.
     async fn await_all_reports(&mut self) {
-        let left = usize::try_from(self.tenure_state.sent() - self.reported).unwrap();
-        let reports = self.reports.take(left).await;
+        let left = usize::try_from(self.tenure_state.sent() - self.reported_count).unwrap();
+        let reports = self.reports.wait_for_reports(left).await;
         self.handle_reports(reports);
-        assert_eq!(self.reported, self.tenure_state.sent(), "each record is reported once");
+        assert_eq!(self.reported_count, self.tenure_state.sent(), "each record is reported once");
     }
 
     fn handle_reports(&mut self, reports: Vec<AppendReport>) {
         for report in reports {
-            self.reported += 1;
+            self.reported_count += 1;
             match &report.outcome {
-                Ok(offset) => drop(self.acknowledged.insert((report.n, *offset))),
-                Err(_) if self.first_lost.is_none() => self.first_lost = Some(report.n),
+                Ok(offset) => drop(self.acknowledged_records.insert((report.n, *offset))),
+                Err(_) if self.first_lost_sequence.is_none() => self.first_lost_sequence = Some(report.n),
                 Err(_) => {}
             }
             let over = !self.tenure_state.is_serving();
@@ -180,13 +180,13 @@ impl Writer {
 
     async fn read_all(&self) -> Vec<StoredRecord> {
         let end = self.log.end(0).await.unwrap();
-        read(&mut *self.log.read(0, 0), usize::try_from(end).unwrap()).await
+        read_at_least(&mut *self.log.read(0, 0), usize::try_from(end).unwrap()).await
     }
 
     /// The highest valid sequence number of this tenure.
     fn last_valid_sequence(&self, stored: &[StoredRecord]) -> u64 {
         let mut cursor = Cursor::default();
-        let (tenure, mut last) = (tenure_id(self.nonce, self.epoch), 0);
+        let (tenure, mut last) = (tenure_id(self.nonce, self.takeover_offset), 0);
         for stored in stored {
             let stamp = stored.record.stamp();
             if cursor.advance(stored.offset, stamp) == Verdict::Valid && stamp.tenure == tenure {

@@ -12,35 +12,35 @@ use usher_log::kafka::{
 use usher_log::{AppendError, Log};
 
 use super::cluster::Cluster;
-use super::test_topics::{ReportCollector, TIMEOUT, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, read_at_least, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_recover_after_an_outage_of_all_brokers() {
-    let cluster = Cluster::single().await;
+    let cluster = Cluster::with_single_broker().await;
     let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     let mut reader = log.read(0, 0);
     log.append(0, vec![record(1, 0), record(1, 1)], &reports.sink);
-    reports.offsets(2).await;
-    read(&mut *reader, 2).await;
+    reports.wait_for_offsets(2).await;
+    read_at_least(&mut *reader, 2).await;
 
-    cluster.kill(1);
+    cluster.kill_broker(1);
     log.append(0, vec![record(1, 2)], &reports.sink);
-    let lost = reports.take(1).await.remove(0);
+    let lost = reports.wait_for_reports(1).await.remove(0);
     assert!(matches!(lost.outcome, Err(AppendError::Unknown(_))), "{lost:?}");
 
-    cluster.restart(1);
+    cluster.restart_broker(1);
     let mut tenure = 2;
     loop {
         log.append(0, vec![record(tenure, 0)], &reports.sink);
-        if reports.take(1).await[0].outcome.is_ok() {
+        if reports.wait_for_reports(1).await[0].outcome.is_ok() {
             break;
         }
         assert!(tenure < 30, "the broker is back, but nothing lands");
         tenure += 1;
     }
-    let next = read(&mut *reader, 1).await.remove(0);
+    let next = read_at_least(&mut *reader, 1).await.remove(0);
     assert_eq!(next.offset, 2);
     assert!(next.record.headers.tenure > 1, "what was given up before it was sent does not land");
 }
@@ -48,21 +48,21 @@ async fn writer_and_reader_recover_after_an_outage_of_all_brokers() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: a long outage"]
 async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
-    let cluster = Cluster::single().await;
+    let cluster = Cluster::with_single_broker().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     let mut reader = log.read(0, 0);
-    cluster.kill(1);
+    cluster.kill_broker(1);
     let killed = Instant::now();
     while killed.elapsed() < Duration::from_secs(15) {
         let result = tokio::time::timeout(Duration::from_secs(5), reader.next()).await;
         assert!(!matches!(result, Ok(Ok(_))), "{result:?}");
         tokio::time::sleep(Duration::from_secs(5)).await;
     }
-    cluster.restart(1);
+    cluster.restart_broker(1);
     let mut errors_seen = 0;
     while tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap().is_err() {
         errors_seen += 1;
@@ -73,7 +73,7 @@ async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: a long outage"]
 async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
-    let cluster = Cluster::single().await;
+    let cluster = Cluster::with_single_broker().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
     let member = OwnerGroup::join(&config).unwrap();
@@ -81,11 +81,11 @@ async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
     let settled = suggested.wait_for(|now| now.len() == 4);
     drop(tokio::time::timeout(TIMEOUT, settled).await.unwrap().unwrap());
 
-    cluster.kill(1);
+    cluster.kill_broker(1);
     let changed = tokio::time::timeout(3 * config.owners_session, suggested.changed()).await;
     assert!(changed.is_err(), "{:?}", suggested.borrow());
 
-    cluster.restart(1);
+    cluster.restart_broker(1);
     let other = OwnerGroup::join(&config).unwrap();
     let mut of_other = other.watch();
     let shared = of_other.wait_for(|now| now.len() == 2);
@@ -93,7 +93,7 @@ async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
     let halved = suggested.wait_for(|now| now.len() == 2);
     drop(tokio::time::timeout(TIMEOUT, halved).await.expect("contact is found again").unwrap());
 
-    cluster.kill(1);
+    cluster.kill_broker(1);
     // The broker stays down, so a member that waited for it would never finish.
     let left = tokio::task::spawn_blocking(|| drop((member, other)));
     tokio::time::timeout(TIMEOUT, left).await.expect("leaving does not wait for the broker").unwrap();
@@ -136,10 +136,10 @@ async fn the_end_of_a_partition_is_found_at_its_new_leader() {
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config.clone()).unwrap(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     assert_eq!(log.end(0).await.unwrap(), 1);
 
-    cluster.kill(cluster.leader(&config.topic));
+    cluster.kill_broker(cluster.leader_id(&config.topic));
     let start = Instant::now();
     while log.end(0).await.ok() != Some(1) {
         assert!(start.elapsed() < TIMEOUT, "the end is asked of a broker that is dead");

@@ -78,7 +78,7 @@ async fn a_member_keeps_its_share_of_partitions_when_another_joins() {
 async fn a_killed_members_partitions_are_reassigned() {
     let topics = TestTopics::new(6).await;
     let (member, other) =
-        (OwnerGroup::join(&config(&topics)).unwrap(), OtherProcess::start(&config(&topics)));
+        (OwnerGroup::join(&config(&topics)).unwrap(), MemberProcess::start(&config(&topics)));
     let mut suggested = member.watch();
     wait_for_assignment(&mut suggested, |now| now.len() == 3).await;
     drop(other);
@@ -98,7 +98,7 @@ async fn the_group_commits_nothing_however_much_is_appended() {
     let member = OwnerGroup::join(&config(&topics)).unwrap();
     wait_for_assignment(&mut member.watch(), |now| *now == all_partitions(1)).await;
     log.append(0, (0..100).map(|n| record(1, n)).collect(), &reports.sink);
-    reports.offsets(100).await;
+    reports.wait_for_offsets(100).await;
     tokio::task::spawn_blocking(|| drop(member)).await.unwrap();
     let committed = committed_offset(&config(&topics)).await;
     assert_eq!(committed, rdkafka::Offset::Invalid);
@@ -173,11 +173,11 @@ async fn members_see_the_log_format_of_the_oldest_member() {
 const MEMBER_ENV_VAR: &str = "USHER_TEST_MEMBER";
 
 /// A group member in a child process, which is killed on drop.
-struct OtherProcess {
+struct MemberProcess {
     _child: ChildGuard,
 }
 
-impl OtherProcess {
+impl MemberProcess {
     /// Starts the process and waits until it has an assignment.
     fn start(config: &KafkaConfig) -> Self {
         let mut child = Command::new(std::env::current_exe().unwrap())

@@ -10,15 +10,15 @@ use usher_events::time::Timestamp;
 use usher_log::ReadError;
 use usher_log::tenure::{Cursor, Verdict, tenure_id};
 
-use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, brokers, read, record};
+use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, brokers, read_at_least, record};
 
 #[tokio::test]
 async fn a_reader_starts_in_the_middle() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
-    reports.offsets(10).await;
-    let stored = read(&mut *log.read(0, 7), 3).await;
+    reports.wait_for_offsets(10).await;
+    let stored = read_at_least(&mut *log.read(0, 7), 3).await;
     assert_eq!(stored.iter().map(|stored| stored.offset).collect::<Vec<_>>(), [7, 8, 9]);
 }
 
@@ -27,7 +27,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     let mut reader = log.read(0, log.end(0).await.unwrap());
     // The first call connects. Each call is cancelled, as `select!` would do.
     for _ in 0..3 {
@@ -35,7 +35,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
         assert!(waited.is_err(), "{waited:?}");
     }
     log.append(0, vec![record(1, 1)], &reports.sink);
-    assert_eq!(read(&mut *reader, 1).await[0].offset, 1);
+    assert_eq!(read_at_least(&mut *reader, 1).await[0].offset, 1);
 }
 
 #[tokio::test]
@@ -51,8 +51,9 @@ async fn a_dropped_future_loses_no_record() {
         }
         tokio::task::yield_now().await;
     }
-    reports.offsets(2_000).await;
-    offsets.extend(read(&mut *reader, 2_000 - offsets.len()).await.iter().map(|stored| stored.offset));
+    reports.wait_for_offsets(2_000).await;
+    offsets
+        .extend(read_at_least(&mut *reader, 2_000 - offsets.len()).await.iter().map(|stored| stored.offset));
     assert_eq!(offsets, (0..2_000).collect::<Vec<_>>());
 }
 
@@ -61,7 +62,7 @@ async fn a_position_beyond_the_end_cannot_be_read() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     let mut reader = log.read(0, 5);
     let beyond = tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap();
     assert!(matches!(beyond, Err(ReadError::Terminal(_))), "{beyond:?}");
@@ -73,9 +74,9 @@ async fn a_records_append_time_comes_from_the_broker() {
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let before = Timestamp::now();
     log.append(0, vec![record(1, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     let after = Timestamp::now();
-    let appended_at = read(&mut *log.read(0, 0), 1).await[0].appended_at;
+    let appended_at = read_at_least(&mut *log.read(0, 0), 1).await[0].appended_at;
     assert!(before <= appended_at && appended_at <= after, "{before} {appended_at} {after}");
 }
 
@@ -84,7 +85,7 @@ async fn a_foreign_record_is_void_and_readers_continue() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0), record(8, 1)], &reports.sink);
-    reports.offsets(2).await;
+    reports.wait_for_offsets(2).await;
     let stranger: BaseProducer = ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap();
     let torn = Header { key: "tenure", value: Some(&8u64.to_be_bytes()[..]) };
     let text = Header { key: "usher", value: Some(&b"of the house"[..]) };
@@ -96,9 +97,9 @@ async fn a_foreign_record_is_void_and_readers_continue() {
     }
     stranger.flush(TIMEOUT).unwrap();
     log.append(0, vec![record(8, 2), record(9, 0), record(tenure_id(9, 5), 1)], &reports.sink);
-    assert_eq!(reports.offsets(3).await, [4, 5, 6]);
+    assert_eq!(reports.wait_for_offsets(3).await, [4, 5, 6]);
 
-    let stored = read(&mut *log.read(0, 0), 7).await;
+    let stored = read_at_least(&mut *log.read(0, 0), 7).await;
     let mut cursor = Cursor::default();
     let verdicts: Vec<_> =
         stored.iter().map(|stored| cursor.advance(stored.offset, stored.record.stamp())).collect();
@@ -112,17 +113,17 @@ async fn a_record_in_a_newer_format_stops_the_reader() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
     let newer: BaseProducer = ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap();
     let head = OwnedHeaders::new().insert(Header { key: "usher", value: Some(&[2, 0, 0, 0]) });
     let message = BaseRecord::<(), _>::to(&topics.config.topic).partition(0).payload("{}").headers(head);
     newer.send(message).map_err(|(fault, _)| fault).unwrap();
     newer.flush(TIMEOUT).unwrap();
     log.append(0, vec![record(8, 1)], &reports.sink);
-    reports.offsets(1).await;
+    reports.wait_for_offsets(1).await;
 
     let mut reader = log.read(0, 0);
-    assert_eq!(read(&mut *reader, 1).await[0].offset, 0);
+    assert_eq!(read_at_least(&mut *reader, 1).await[0].offset, 0);
     for _ in 0..2 {
         let stopped = tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap();
         assert!(matches!(&stopped, Err(ReadError::Terminal(why)) if why.contains("newer")), "{stopped:?}");
@@ -137,10 +138,10 @@ async fn dropping_a_reader_does_not_block_the_runtime() {
     for partition in 0..4 {
         log.append(partition, vec![record(1, 0)], &reports.sink);
         let mut reader = log.read(partition, 0);
-        read(&mut *reader, 1).await;
+        read_at_least(&mut *reader, 1).await;
         readers.push(reader);
     }
-    reports.offsets(4).await;
+    reports.wait_for_offsets(4).await;
     let before = voluntary_context_switches();
     drop(readers);
     let waited = voluntary_context_switches() - before;
@@ -160,7 +161,7 @@ async fn the_end_is_the_offset_after_the_last_record() {
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     assert_eq!(log.end(1).await, Ok(0));
     log.append(1, (0..3).map(|n| record(1, n)).collect(), &reports.sink);
-    reports.offsets(3).await;
+    reports.wait_for_offsets(3).await;
     assert_eq!(log.end(1).await, Ok(3));
     assert_eq!(log.end(0).await, Ok(0), "partitions are told apart");
 }

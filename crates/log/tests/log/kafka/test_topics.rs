@@ -56,51 +56,51 @@ impl Drop for TestTopics {
         let deleted = std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
             let topics = [topic.as_str(), dead_letter_topic.as_str()];
-            runtime.block_on(async { admin().delete_topics(&topics, &AdminOptions::new()).await })
+            runtime.block_on(async { admin_client().delete_topics(&topics, &AdminOptions::new()).await })
         });
         drop(deleted.join());
     }
 }
 
-pub(crate) fn admin() -> AdminClient<DefaultClientContext> {
+pub(crate) fn admin_client() -> AdminClient<DefaultClientContext> {
     ClientConfig::new().set("bootstrap.servers", brokers()).create().unwrap()
 }
 
 /// Collects append reports in arrival order.
 pub(crate) struct ReportCollector {
     pub(crate) sink: ReportSink,
-    received: mpsc::UnboundedReceiver<Vec<AppendReport>>,
+    report_receiver: mpsc::UnboundedReceiver<Vec<AppendReport>>,
 }
 
 impl ReportCollector {
     pub(crate) fn new() -> Self {
         let (send, came) = mpsc::unbounded_channel();
-        Self { sink: Arc::new(move |reports| drop(send.send(reports))), received: came }
+        Self { sink: Arc::new(move |reports| drop(send.send(reports))), report_receiver: came }
     }
 
     /// Waits for at least `count` reports and returns them in arrival order.
-    pub(crate) async fn take(&mut self, count: usize) -> Vec<AppendReport> {
+    pub(crate) async fn wait_for_reports(&mut self, count: usize) -> Vec<AppendReport> {
         let mut reports = Vec::new();
         while reports.len() < count {
-            let more = tokio::time::timeout(TIMEOUT, self.received.recv()).await;
+            let more = tokio::time::timeout(TIMEOUT, self.report_receiver.recv()).await;
             reports.extend(more.expect("every record is reported").unwrap());
         }
         reports
     }
 
     /// Waits for the offsets of the next `count` records, all of which must succeed.
-    pub(crate) async fn offsets(&mut self, count: usize) -> Vec<Offset> {
-        self.take(count).await.into_iter().map(|report| report.outcome.unwrap()).collect()
+    pub(crate) async fn wait_for_offsets(&mut self, count: usize) -> Vec<Offset> {
+        self.wait_for_reports(count).await.into_iter().map(|report| report.outcome.unwrap()).collect()
     }
 
     /// The reports received so far, without waiting.
     pub(crate) fn drain_received(&mut self) -> Vec<AppendReport> {
-        std::iter::from_fn(|| self.received.try_recv().ok()).flatten().collect()
+        std::iter::from_fn(|| self.report_receiver.try_recv().ok()).flatten().collect()
     }
 
     /// Whether no report is waiting.
     pub(crate) fn is_drained(&mut self) -> bool {
-        self.received.try_recv().is_err()
+        self.report_receiver.try_recv().is_err()
     }
 }
 
@@ -123,7 +123,7 @@ pub(crate) fn record(tenure: u64, n: u64) -> Record {
 }
 
 /// Reads at least `count` records, retrying after transient errors.
-pub(crate) async fn read(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
+pub(crate) async fn read_at_least(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
         let more = tokio::time::timeout(TIMEOUT, reader.next()).await;

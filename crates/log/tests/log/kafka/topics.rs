@@ -6,7 +6,7 @@ use usher_log::kafka::{
     ensure_topics, repair_topic,
 };
 
-use super::test_topics::{ReportCollector, TestTopics, admin, config, read, record};
+use super::test_topics::{ReportCollector, TestTopics, admin_client, config, read_at_least, record};
 
 #[tokio::test]
 async fn topics_created_by_migrate_pass_the_startup_check() {
@@ -76,8 +76,8 @@ async fn records_are_readable_with_every_broker_compression_type() {
         let topics = topic_with_settings(&[("compression.type", compression)]).await;
         let (log, mut reports) = (topics.log(), ReportCollector::new());
         log.append(0, (0..100).map(|n| record(1, n)).collect(), &reports.sink);
-        reports.offsets(100).await;
-        let stored = read(&mut *log.read(0, 0), 100).await;
+        reports.wait_for_offsets(100).await;
+        let stored = read_at_least(&mut *log.read(0, 0), 100).await;
         let sent = (0..100).map(|n| record(1, n).value);
         assert!(stored.iter().map(|stored| stored.record.value.clone()).eq(sent), "{compression}");
     }
@@ -93,8 +93,8 @@ async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
     records[1_000].value = vec![b'x'; limit].into();
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, records, &reports.sink);
-    reports.offsets(2_000).await;
-    assert_eq!(read(&mut *log.read(0, 0), 2_000).await[1_000].record.value.len(), limit);
+    reports.wait_for_offsets(2_000).await;
+    assert_eq!(read_at_least(&mut *log.read(0, 0), 2_000).await[1_000].record.value.len(), limit);
 }
 
 #[tokio::test]
@@ -146,7 +146,7 @@ pub(crate) async fn topic_with_settings(settings: &[(&str, &str)]) -> TestTopics
         topic = topic.set(name, value);
     }
     let options = AdminOptions::new().operation_timeout(Some(super::test_topics::TIMEOUT));
-    let made = admin().create_topics([&topic], &options).await.unwrap();
+    let made = admin_client().create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
     // A new topic takes a moment to appear in metadata.
     while let Err(TopicAdminError::Missing(_)) = check_topic(&topics.config).await {}

@@ -17,9 +17,9 @@ use self::world::{Bounds, Protocol};
 
 /// Explores every state within `bounds`, and asserts that all invariants hold and all hard cases are reached.
 /// The minimum state count guards against the model shrinking unnoticed.
-fn explore(bounds: Bounds, min_states: usize) {
+fn check_all_states(bounds: Bounds, min_states: usize) {
     let start = Instant::now();
-    let checker = Protocol::within(bounds).checker().spawn_dfs().join();
+    let checker = Protocol::with_bounds(bounds).checker().spawn_dfs().join();
     let (states, depth) = (checker.unique_state_count(), checker.max_depth());
     println!("{bounds:?}: {states} states, {depth} deep, {:.1?}", start.elapsed());
     for property in checker.model().properties() {
@@ -34,15 +34,24 @@ fn explore(bounds: Bounds, min_states: usize) {
 
 #[test]
 fn confirmed_records_stay_valid_under_any_two_faults() {
-    explore(Bounds { takeovers: 2, records: 2, faults: 2, questions: 0 }, 350_000);
+    check_all_states(
+        Bounds { max_takeovers: 2, max_records: 2, max_faults: 2, max_read_commands: 0 },
+        350_000,
+    );
 }
 
 #[test]
 fn confirmed_records_stay_valid_under_any_order_of_three_takeovers() {
-    explore(Bounds { takeovers: 3, records: 2, faults: 1, questions: 0 }, 1_000_000);
+    check_all_states(
+        Bounds { max_takeovers: 3, max_records: 2, max_faults: 1, max_read_commands: 0 },
+        1_000_000,
+    );
 }
 
 #[test]
 fn responses_without_an_event_reflect_a_real_log_state() {
-    explore(Bounds { takeovers: 2, records: 2, faults: 1, questions: 1 }, 250_000);
+    check_all_states(
+        Bounds { max_takeovers: 2, max_records: 2, max_faults: 1, max_read_commands: 1 },
+        250_000,
+    );
 }

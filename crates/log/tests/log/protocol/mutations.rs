@@ -6,22 +6,27 @@ use stateright::{Checker, Model};
 use usher_log::tenure::CursorRules;
 
 use super::properties::{
-    CONFIRMED_RECORDS_ARE_VALID, FAILOVER_IS_POSSIBLE, NEVER_STUCK, NO_STALE_RECORD_IS_VALID,
-    REFUSALS_WERE_TRUE, REFUSED_COMMANDS_NEVER_APPLY, SERVES_AFTER_FULL_REPLAY, SUCCESSES_WERE_TRUE,
-    VALID_RECORDS_AT_EXPECTED_OFFSETS,
+    CONFIRMED_RECORDS_ARE_VALID, FAILOVER_IS_POSSIBLE, NO_STALE_RECORD_IS_VALID, REFUSALS_MATCH_A_LOG_STATE,
+    REFUSED_COMMANDS_NEVER_APPLY, SERVES_AFTER_FULL_REPLAY, SUCCESSES_MATCH_A_CURRENT_LOG_STATE,
+    VALID_RECORDS_AT_EXPECTED_OFFSETS, WRITER_IS_NEVER_STUCK,
 };
 use super::world::{Bounds, NonceStrategy, Protocol};
 
 /// The model's bounds, in order: takeovers, records per tenure, faults and read-only commands.
-const fn with_bounds(takeovers: u64, records: u64, faults: u8, questions: u8) -> Bounds {
-    Bounds { takeovers, records, faults, questions }
+const fn model_bounds(takeovers: u64, records: u64, faults: u8, questions: u8) -> Bounds {
+    Bounds {
+        max_takeovers: takeovers,
+        max_records: records,
+        max_faults: faults,
+        max_read_commands: questions,
+    }
 }
 
 /// Disables a rule, asserts that the invariant `broken` is then violated, and prints the shortest
 /// counterexample.
 fn assert_rule_is_needed(rule: &str, bounds: Bounds, broken: &'static str, disable_rule: fn(&mut Protocol)) {
     let start = Instant::now();
-    let mut protocol = Protocol::within(bounds);
+    let mut protocol = Protocol::with_bounds(bounds);
     disable_rule(&mut protocol);
     // Iterative deepening finds the shortest counterexample first.
     for depth in 1..MAX_SEARCH_DEPTH {
@@ -46,11 +51,11 @@ const MAX_SEARCH_DEPTH: usize = 50;
 fn using_the_node_name_as_tenure_id_admits_stale_records() {
     assert_rule_is_needed(
         "a node's name is no tenure",
-        with_bounds(2, 2, 1, 0),
+        model_bounds(2, 2, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
-            protocol.driver.mint = NonceStrategy::NodeName;
-            protocol.driver.tenure_includes_offset = false;
+            protocol.driver_rules.nonce_strategy = NonceStrategy::NodeName;
+            protocol.driver_rules.tenure_includes_offset = false;
         },
     );
 }
@@ -59,10 +64,10 @@ fn using_the_node_name_as_tenure_id_admits_stale_records() {
 fn a_tenure_id_without_the_takeover_offset_admits_stale_records() {
     assert_rule_is_needed(
         "a record names its takeover's place",
-        with_bounds(2, 1, 1, 0),
+        model_bounds(2, 1, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
-            protocol.driver.tenure_includes_offset = false;
+            protocol.driver_rules.tenure_includes_offset = false;
         },
     );
 }
@@ -71,10 +76,10 @@ fn a_tenure_id_without_the_takeover_offset_admits_stale_records() {
 fn disabling_reader_fencing_admits_stale_records() {
     assert_rule_is_needed(
         "some records are void",
-        with_bounds(2, 1, 0, 0),
+        model_bounds(2, 1, 0, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
-            protocol.cursor = CursorRules::NOTHING_IS_VOID;
+            protocol.cursor_rules = CursorRules::NOTHING_IS_VOID;
         },
     );
 }
@@ -83,10 +88,10 @@ fn disabling_reader_fencing_admits_stale_records() {
 fn readers_must_void_records_of_another_tenure() {
     assert_rule_is_needed(
         "records of another tenure are void",
-        with_bounds(2, 2, 1, 0),
+        model_bounds(2, 2, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
-            protocol.cursor.tenure = false;
+            protocol.cursor_rules.tenure = false;
         },
     );
 }
@@ -95,10 +100,10 @@ fn readers_must_void_records_of_another_tenure() {
 fn readers_must_void_records_after_a_gap() {
     assert_rule_is_needed(
         "records out of their rank are void",
-        with_bounds(1, 2, 1, 0),
+        model_bounds(1, 2, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
-            protocol.cursor.rank = false;
+            protocol.cursor_rules.rank = false;
         },
     );
 }
@@ -107,28 +112,28 @@ fn readers_must_void_records_after_a_gap() {
 fn a_void_record_must_close_the_tenure() {
     assert_rule_is_needed(
         "a void record closes the tenure",
-        with_bounds(2, 1, 0, 0),
+        model_bounds(2, 1, 0, 0),
         VALID_RECORDS_AT_EXPECTED_OFFSETS,
         |protocol| {
-            protocol.cursor.closes = false;
+            protocol.cursor_rules.closes = false;
         },
     );
 }
 
 #[test]
 fn failover_is_impossible_unless_a_takeover_ends_an_intact_tenure() {
-    let mut protocol = Protocol::within(with_bounds(2, 1, 0, 0));
+    let mut protocol = Protocol::with_bounds(model_bounds(2, 1, 0, 0));
     let possible =
         |protocol: Protocol| protocol.checker().spawn_dfs().join().discovery(FAILOVER_IS_POSSIBLE).is_some();
     assert!(possible(protocol));
-    protocol.cursor.takeover_wins = false;
+    protocol.cursor_rules.takeover_wins = false;
     assert!(!possible(protocol), "a takeover does not win over a node that is gone");
 }
 
 #[test]
 fn a_writer_must_fold_up_to_its_takeover_before_it_serves() {
-    assert_rule_is_needed("fold first", with_bounds(2, 1, 0, 0), SERVES_AFTER_FULL_REPLAY, |protocol| {
-        protocol.rules.fold_first = false
+    assert_rule_is_needed("fold first", model_bounds(2, 1, 0, 0), SERVES_AFTER_FULL_REPLAY, |protocol| {
+        protocol.writer_rules.fold_first = false
     });
 }
 
@@ -136,10 +141,10 @@ fn a_writer_must_fold_up_to_its_takeover_before_it_serves() {
 fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
     assert_rule_is_needed(
         "a success counts in its place",
-        with_bounds(2, 1, 0, 0),
+        model_bounds(2, 1, 0, 0),
         CONFIRMED_RECORDS_ARE_VALID,
         |protocol| {
-            protocol.rules.in_place = false;
+            protocol.writer_rules.in_place = false;
         },
     );
 }
@@ -148,37 +153,40 @@ fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
 fn a_writer_must_not_confirm_over_a_gap() {
     assert_rule_is_needed(
         "every earlier one is confirmed",
-        with_bounds(2, 2, 1, 0),
+        model_bounds(2, 2, 1, 0),
         CONFIRMED_RECORDS_ARE_VALID,
         |protocol| {
-            protocol.rules.no_gap = false;
+            protocol.writer_rules.no_gap = false;
         },
     );
 }
 
 #[test]
 fn a_writer_must_end_its_tenure_at_the_first_failure() {
-    assert_rule_is_needed("the first failure latches", with_bounds(1, 1, 1, 0), NEVER_STUCK, |protocol| {
-        protocol.rules.latch = false
-    });
+    assert_rule_is_needed(
+        "the first failure latches",
+        model_bounds(1, 1, 1, 0),
+        WRITER_IS_NEVER_STUCK,
+        |protocol| protocol.writer_rules.latch = false,
+    );
 }
 
 #[test]
 fn unconfirmed_state_must_be_discarded_when_a_tenure_ends() {
     assert_rule_is_needed(
         "dirty state dies",
-        with_bounds(2, 1, 1, 0),
+        model_bounds(2, 1, 1, 0),
         SERVES_AFTER_FULL_REPLAY,
         |protocol| {
-            protocol.driver.drops_dirty_state = false;
+            protocol.driver_rules.discards_unconfirmed_state = false;
         },
     );
 }
 
 #[test]
 fn responses_must_wait_until_the_state_they_reflect_is_confirmed() {
-    assert_rule_is_needed("answers wait", with_bounds(1, 1, 1, 1), REFUSALS_WERE_TRUE, |protocol| {
-        protocol.driver.responses_wait = false
+    assert_rule_is_needed("answers wait", model_bounds(1, 1, 1, 1), REFUSALS_MATCH_A_LOG_STATE, |protocol| {
+        protocol.driver_rules.responses_wait_for_confirmation = false
     });
 }
 
@@ -186,10 +194,10 @@ fn responses_must_wait_until_the_state_they_reflect_is_confirmed() {
 fn a_success_without_an_event_must_wait_for_proof_of_ownership() {
     assert_rule_is_needed(
         "a positive answer shows ownership",
-        with_bounds(2, 1, 0, 1),
-        SUCCESSES_WERE_TRUE,
+        model_bounds(2, 1, 0, 1),
+        SUCCESSES_MATCH_A_CURRENT_LOG_STATE,
         |protocol| {
-            protocol.driver.proves_ownership = false;
+            protocol.driver_rules.proves_ownership = false;
         },
     );
 }
@@ -199,10 +207,10 @@ fn a_success_without_an_event_must_wait_for_proof_of_ownership() {
 fn a_forwarder_must_not_resend_a_refused_command() {
     assert_rule_is_needed(
         "a forwarder sends once",
-        with_bounds(1, 1, 0, 1),
+        model_bounds(1, 1, 0, 1),
         REFUSED_COMMANDS_NEVER_APPLY,
         |protocol| {
-            protocol.driver.forwards_once = false;
+            protocol.driver_rules.forwards_once = false;
         },
     );
 }
@@ -211,8 +219,8 @@ fn a_forwarder_must_not_resend_a_refused_command() {
 /// an unknown outcome.
 #[test]
 fn resending_a_takeover_violates_no_invariant() {
-    let mut protocol = Protocol::within(with_bounds(2, 1, 1, 0));
-    protocol.driver.mint = NonceStrategy::ReuseIfUnknown;
+    let mut protocol = Protocol::with_bounds(model_bounds(2, 1, 1, 0));
+    protocol.driver_rules.nonce_strategy = NonceStrategy::ReuseIfUnknown;
     let checker = protocol.checker().spawn_dfs().join();
     let properties = checker.model().properties();
     let broken = properties.iter().filter(|property| property.expectation.discovery_is_failure());

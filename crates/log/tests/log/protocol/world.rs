@@ -14,33 +14,33 @@ use super::properties;
 /// A modelled record: its fencing token, and the last record that its writer had seen. That record identifies
 /// the whole history, like a hash chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub(crate) struct Entry {
+pub(crate) struct ModelRecord {
     pub(crate) tenure: u64,
-    pub(crate) n: u64,
+    pub(crate) sequence: u64,
     /// The offset of the writer's takeover, or 0 for a takeover itself.
-    pub(crate) epoch: Offset,
-    pub(crate) based_on: LastRecordId,
+    pub(crate) takeover_offset: Offset,
+    pub(crate) last_record_seen: LastRecordId,
 }
 
 /// The tenure and sequence number of a history's last record.
 pub(crate) type LastRecordId = Option<(u64, u64)>;
 
-impl Entry {
+impl ModelRecord {
     pub(crate) fn id(self) -> (u64, u64) {
-        (self.tenure, self.n)
+        (self.tenure, self.sequence)
     }
 }
 
 /// A stored record, with its verdict and the reader state after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredEntry {
-    pub(crate) entry: Entry,
+pub(crate) struct StoredModelRecord {
+    pub(crate) entry: ModelRecord,
     pub(crate) verdict: Verdict,
     /// A reader's state after reading this record.
     pub(crate) reader: Reader,
 }
 
-impl Hash for StoredEntry {
+impl Hash for StoredModelRecord {
     fn hash<H: Hasher>(&self, state: &mut H) {
         // The other fields are derived from the entries.
         self.entry.hash(state);
@@ -51,27 +51,31 @@ impl Hash for StoredEntry {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct Reader {
     pub(crate) cursor: Cursor,
-    pub(crate) last: LastRecordId,
+    pub(crate) last_valid_record: LastRecordId,
     /// The offset of the newest takeover.
-    epoch: Offset,
+    takeover_offset: Offset,
 }
 
 impl Reader {
     pub(crate) fn new(protocol: &Protocol) -> Self {
-        Self { cursor: Cursor::with_rules(protocol.cursor), last: None, epoch: 0 }
+        Self {
+            cursor: Cursor::with_rules(protocol.cursor_rules),
+            last_valid_record: None,
+            takeover_offset: 0,
+        }
     }
 
     /// Reads the record at `offset`.
-    pub(crate) fn read(&mut self, protocol: &Protocol, offset: Offset, entry: Entry) -> Verdict {
-        let Entry { mut tenure, n, epoch, .. } = entry;
-        if !protocol.driver.tenure_includes_offset && n > 0 {
+    pub(crate) fn read(&mut self, protocol: &Protocol, offset: Offset, entry: ModelRecord) -> Verdict {
+        let ModelRecord { mut tenure, sequence: n, takeover_offset: epoch, .. } = entry;
+        if !protocol.driver_rules.tenure_includes_offset && n > 0 {
             // Under this mutation, a record carries only its takeover's nonce, without the offset.
-            tenure = tenure_id(tenure - epoch, self.epoch);
+            tenure = tenure_id(tenure - epoch, self.takeover_offset);
         }
         let verdict = self.cursor.advance(offset, FencingToken { tenure, n });
         match verdict {
-            Verdict::Takeover => self.epoch = offset,
-            Verdict::Valid => self.last = Some(entry.id()),
+            Verdict::Takeover => self.takeover_offset = offset,
+            Verdict::Valid => self.last_valid_record = Some(entry.id()),
             Verdict::Void => {}
         }
         verdict
@@ -82,20 +86,20 @@ impl Reader {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Bounds {
     /// The maximum takeovers across all nodes.
-    pub(crate) takeovers: u64,
+    pub(crate) max_takeovers: u64,
     /// The maximum records per tenure, excluding its takeover.
-    pub(crate) records: u64,
+    pub(crate) max_records: u64,
     /// The maximum number of injected faults.
-    pub(crate) faults: u8,
+    pub(crate) max_faults: u8,
     /// The maximum number of commands that get a response without an event.
-    pub(crate) questions: u8,
+    pub(crate) max_read_commands: u8,
 }
 
 /// How a takeover attempt chooses its nonce.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NonceStrategy {
     /// A nonce that was never used.
-    New,
+    AlwaysFresh,
     /// The node's id.
     NodeName,
     /// The previous nonce, if that takeover's outcome is unknown.
@@ -105,13 +109,13 @@ pub(crate) enum NonceStrategy {
 /// The rules that a writer follows outside the pure state machine, each of which can be disabled.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DriverRules {
-    pub(crate) mint: NonceStrategy,
+    pub(crate) nonce_strategy: NonceStrategy,
     /// A record's tenure id includes its takeover's offset.
     pub(crate) tenure_includes_offset: bool,
     /// Unconfirmed decisions are discarded when a tenure ends.
-    pub(crate) drops_dirty_state: bool,
+    pub(crate) discards_unconfirmed_state: bool,
     /// Responses wait until the state that they reflect is confirmed.
-    pub(crate) responses_wait: bool,
+    pub(crate) responses_wait_for_confirmation: bool,
     /// A success response waits for the confirmation of a record sent after the request.
     pub(crate) proves_ownership: bool,
     /// A forwarder sends each command only once, whatever the response.
@@ -122,23 +126,28 @@ pub(crate) struct DriverRules {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Protocol {
     pub(crate) bounds: Bounds,
-    pub(crate) rules: WriterRules,
-    pub(crate) cursor: CursorRules,
-    pub(crate) driver: DriverRules,
+    pub(crate) writer_rules: WriterRules,
+    pub(crate) cursor_rules: CursorRules,
+    pub(crate) driver_rules: DriverRules,
 }
 
 impl Protocol {
     /// Creates the model with every rule enabled.
-    pub(crate) fn within(bounds: Bounds) -> Self {
+    pub(crate) fn with_bounds(bounds: Bounds) -> Self {
         let driver = DriverRules {
-            mint: NonceStrategy::New,
+            nonce_strategy: NonceStrategy::AlwaysFresh,
             tenure_includes_offset: true,
-            drops_dirty_state: true,
-            responses_wait: true,
+            discards_unconfirmed_state: true,
+            responses_wait_for_confirmation: true,
             proves_ownership: true,
             forwards_once: true,
         };
-        Self { bounds, rules: WriterRules::default(), cursor: CursorRules::default(), driver }
+        Self {
+            bounds,
+            writer_rules: WriterRules::default(),
+            cursor_rules: CursorRules::default(),
+            driver_rules: driver,
+        }
     }
 }
 
@@ -147,7 +156,7 @@ impl Protocol {
 pub(crate) struct Confirmation {
     pub(crate) node: usize,
     pub(crate) tenure: u64,
-    pub(crate) n: u64,
+    pub(crate) sequence: u64,
     /// The offset at which the node believes the record is stored.
     pub(crate) offset: Offset,
 }
@@ -155,17 +164,17 @@ pub(crate) struct Confirmation {
 /// The complete state of the model.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct World {
-    pub(crate) log: Vec<StoredEntry>,
+    pub(crate) log: Vec<StoredModelRecord>,
     pub(crate) nodes: Vec<Node>,
     /// Records that were reported or abandoned, but may still be stored.
-    pub(crate) delayed: Vec<Entry>,
+    pub(crate) delayed_records: Vec<ModelRecord>,
     pub(crate) confirmations: BTreeSet<Confirmation>,
-    pub(crate) answers: Vec<ReadResponse>,
+    pub(crate) read_responses: Vec<ReadResponse>,
     /// The record of a command that was refused and then resent.
-    pub(crate) refused_before: LastRecordId,
-    pub(crate) takeovers: u64,
-    pub(crate) faults: u8,
-    pub(crate) questions: u8,
+    pub(crate) resent_command_record: LastRecordId,
+    pub(crate) takeover_count: u64,
+    pub(crate) fault_count: u8,
+    pub(crate) read_command_count: u8,
 }
 
 /// A state transition. The first field is the node's index, except in `StoresDelayed`.
@@ -174,13 +183,13 @@ pub(crate) enum Step {
     /// The node sends a takeover.
     TakesOver(usize),
     /// The node decides a command and sends its record.
-    Decides(usize),
+    DecidesCommand(usize),
     /// The node gets a command that produces no event. The flag selects success or refusal.
     ReceivesRead(usize, bool),
     /// A forwarder resends a refused command, which the node now accepts.
     ReceivesResentCommand(usize),
     /// The node reads the log to its end.
-    Reads(usize),
+    ReplaysLog(usize),
     /// The node receives its queued report at the given index.
     ReceivesReport(usize, usize),
     /// The node restarts and loses its state. Its in-flight records may still be stored.
@@ -190,15 +199,15 @@ pub(crate) enum Step {
     /// The node's oldest in-flight record is stored, but reported as unknown.
     StoresUnacknowledged(usize),
     /// The node's oldest in-flight record is lost. Later ones may still be stored.
-    IsDropped(usize),
+    DropsRecord(usize),
     /// The node's oldest in-flight record is reported as unknown, and may be stored at any later time.
-    IsDelayed(usize),
+    DelaysRecord(usize),
     /// The node's oldest in-flight record is stored, and may be stored again later.
     StoresWithDuplicate(usize),
     /// The node's oldest in-flight record is stored, but reported with its batch index as its offset.
     StoresMisreported(usize, Offset),
     /// The node's second in-flight record overtakes the first.
-    Overtakes(usize),
+    ReordersRecords(usize),
     /// The delayed record at the given index is stored.
     StoresDelayed(usize),
 }
@@ -211,13 +220,13 @@ impl Model for Protocol {
         vec![World {
             log: Vec::new(),
             nodes: vec![Node::new(self), Node::new(self)],
-            delayed: Vec::new(),
+            delayed_records: Vec::new(),
             confirmations: BTreeSet::new(),
-            answers: Vec::new(),
-            refused_before: None,
-            takeovers: 0,
-            faults: 0,
-            questions: 0,
+            read_responses: Vec::new(),
+            resent_command_record: None,
+            takeover_count: 0,
+            fault_count: 0,
+            read_command_count: 0,
         }]
     }
 
@@ -226,7 +235,7 @@ impl Model for Protocol {
             self.add_node_steps(world, i, node, steps);
             self.add_delivery_steps(world, i, node, steps);
         }
-        steps.extend((0..world.delayed.len()).map(Step::StoresDelayed));
+        steps.extend((0..world.delayed_records.len()).map(Step::StoresDelayed));
     }
 
     fn next_state(&self, world: &World, step: Step) -> Option<World> {
@@ -236,37 +245,48 @@ impl Model for Protocol {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        properties::all(self)
+        properties::applicable_properties(self)
     }
 }
 
 impl Protocol {
     fn add_node_steps(&self, world: &World, i: usize, node: &Node, steps: &mut Vec<Step>) {
-        let Bounds { takeovers, records, faults, questions } = self.bounds;
+        let Bounds {
+            max_takeovers: takeovers,
+            max_records: records,
+            max_faults: faults,
+            max_read_commands: questions,
+        } = self.bounds;
         // The nodes are symmetric, so node 0 always makes the first takeover.
-        if !node.tenure_state.is_active() && world.takeovers < takeovers && (i == 0 || world.takeovers > 0) {
+        if !node.tenure_state.is_active()
+            && world.takeover_count < takeovers
+            && (i == 0 || world.takeover_count > 0)
+        {
             steps.push(Step::TakesOver(i));
         }
         if node.tenure_state.is_serving() && node.tenure_state.sent() < records {
-            steps.push(Step::Decides(i));
+            steps.push(Step::DecidesCommand(i));
         }
-        if node.tenure_state.is_serving() && world.questions < questions && node.pending_read.is_none() {
+        if node.tenure_state.is_serving()
+            && world.read_command_count < questions
+            && node.pending_read.is_none()
+        {
             steps.extend([Step::ReceivesRead(i, true), Step::ReceivesRead(i, false)]);
         }
-        let refused = || world.answers.iter().any(|answer| !answer.positive);
-        if !self.driver.forwards_once
+        let refused = || world.read_responses.iter().any(|answer| !answer.is_success);
+        if !self.driver_rules.forwards_once
             && node.tenure_state.is_serving()
-            && world.refused_before.is_none()
+            && world.resent_command_record.is_none()
             && refused()
         {
             steps.push(Step::ReceivesResentCommand(i));
         }
-        let behind = node.position < world.log.len() as Offset;
+        let behind = node.next_offset < world.log.len() as Offset;
         if node.tenure_state.is_active() && !node.tenure_state.is_serving() && behind {
-            steps.push(Step::Reads(i));
+            steps.push(Step::ReplaysLog(i));
         }
-        steps.extend((0..node.reports.len()).map(|report| Step::ReceivesReport(i, report)));
-        if world.faults < faults && (node.tenure_state.is_active() || !node.in_flight.is_empty()) {
+        steps.extend((0..node.queued_reports.len()).map(|report| Step::ReceivesReport(i, report)));
+        if world.fault_count < faults && (node.tenure_state.is_active() || !node.in_flight.is_empty()) {
             steps.push(Step::Restarts(i));
         }
     }
@@ -274,12 +294,12 @@ impl Protocol {
     fn add_delivery_steps(&self, world: &World, i: usize, node: &Node, steps: &mut Vec<Step>) {
         let Some(first) = node.in_flight.front() else { return };
         steps.push(Step::StoresRecord(i));
-        if world.faults >= self.bounds.faults {
+        if world.fault_count >= self.bounds.max_faults {
             return;
         }
-        steps.extend([Step::IsDropped(i), Step::IsDelayed(i), Step::StoresWithDuplicate(i)]);
+        steps.extend([Step::DropsRecord(i), Step::DelaysRecord(i), Step::StoresWithDuplicate(i)]);
         if node.in_flight.len() > 1 {
-            steps.push(Step::Overtakes(i));
+            steps.push(Step::ReordersRecords(i));
         }
         // Reports for an ended tenure have no effect, so their variations are skipped.
         if node.awaits_report_for(first) {
@@ -287,7 +307,7 @@ impl Protocol {
             // librdkafka reports a duplicate batch at offsets -1, 0, 1 and so on, and the adapter turns -1
             // into an unknown outcome. A takeover may share a batch with records of earlier tenures; other
             // records only with their predecessors.
-            let in_batch = first.n.checked_sub(1).unwrap_or(2);
+            let in_batch = first.sequence.checked_sub(1).unwrap_or(2);
             let elsewhere = in_batch.min(world.log.len() as Offset);
             steps.extend((0..elsewhere).map(|offset| Step::StoresMisreported(i, offset)));
         }
@@ -298,58 +318,58 @@ impl World {
     fn apply_step(&mut self, protocol: &Protocol, step: Step) {
         match step {
             Step::TakesOver(i) => {
-                self.takeovers += 1;
-                self.nodes[i].take_over(protocol, i, self.takeovers);
+                self.takeover_count += 1;
+                self.nodes[i].take_over(protocol, i, self.takeover_count);
             }
-            Step::Decides(i) => self.nodes[i].decide(),
+            Step::DecidesCommand(i) => self.nodes[i].decide(),
             Step::ReceivesRead(i, positive) => {
-                self.questions += 1;
-                let last = self.reader(protocol).last;
+                self.read_command_count += 1;
+                let last = self.reader(protocol).last_valid_record;
                 self.nodes[i].start_read(protocol, positive, last);
                 self.collect_response(i);
             }
             Step::ReceivesResentCommand(i) => {
                 self.nodes[i].decide();
-                self.refused_before = self.nodes[i].working;
+                self.resent_command_record = self.nodes[i].last_decided_record;
             }
-            Step::Reads(i) => self.nodes[i].read(protocol, &self.log),
+            Step::ReplaysLog(i) => self.nodes[i].replay_log(protocol, &self.log),
             Step::ReceivesReport(i, report) => {
                 let promised = self.nodes[i].deliver_report(protocol, i, report);
                 self.confirmations.extend(promised);
                 self.collect_response(i);
             }
             Step::Restarts(i) => {
-                self.faults += 1;
+                self.fault_count += 1;
                 let gone = std::mem::replace(&mut self.nodes[i], Node::new(protocol));
-                self.delayed.extend(gone.in_flight);
-                self.delayed.sort_unstable();
+                self.delayed_records.extend(gone.in_flight);
+                self.delayed_records.sort_unstable();
             }
             Step::StoresDelayed(ghost) => {
-                let entry = self.delayed.remove(ghost);
+                let entry = self.delayed_records.remove(ghost);
                 self.store(protocol, entry);
             }
-            Step::Overtakes(i) => {
-                self.faults += 1;
+            Step::ReordersRecords(i) => {
+                self.fault_count += 1;
                 self.nodes[i].in_flight.swap(0, 1);
             }
             Step::StoresRecord(i) => {
                 let entry = self.nodes[i].pop_in_flight();
                 let offset = self.store(protocol, entry);
-                self.nodes[i].report(entry, Ok(offset));
+                self.nodes[i].queue_report(entry, Ok(offset));
             }
             faulty => self.apply_fault(protocol, faulty),
         }
-        if protocol.driver.mint == NonceStrategy::New {
+        if protocol.driver_rules.nonce_strategy == NonceStrategy::AlwaysFresh {
             self.nodes.iter_mut().for_each(Node::discard_stale_reports);
         }
     }
 
     fn apply_fault(&mut self, protocol: &Protocol, step: Step) {
-        self.faults += 1;
+        self.fault_count += 1;
         let (i, lands, ghost, outcome) = match step {
             Step::StoresUnacknowledged(i) => (i, true, false, Some(Err(()))),
-            Step::IsDropped(i) => (i, false, false, Some(Err(()))),
-            Step::IsDelayed(i) => (i, false, true, Some(Err(()))),
+            Step::DropsRecord(i) => (i, false, false, Some(Err(()))),
+            Step::DelaysRecord(i) => (i, false, true, Some(Err(()))),
             Step::StoresWithDuplicate(i) => (i, true, true, None),
             Step::StoresMisreported(i, offset) => (i, true, false, Some(Ok(offset))),
             other => unreachable!("{other:?} is no fault"),
@@ -357,24 +377,24 @@ impl World {
         let entry = self.nodes[i].pop_in_flight();
         let offset = lands.then(|| self.store(protocol, entry));
         if ghost {
-            self.delayed.push(entry);
-            self.delayed.sort_unstable();
+            self.delayed_records.push(entry);
+            self.delayed_records.sort_unstable();
         }
-        self.nodes[i].report(entry, outcome.unwrap_or_else(|| offset.ok_or(())));
+        self.nodes[i].queue_report(entry, outcome.unwrap_or_else(|| offset.ok_or(())));
     }
 
-    fn store(&mut self, protocol: &Protocol, entry: Entry) -> Offset {
+    fn store(&mut self, protocol: &Protocol, entry: ModelRecord) -> Offset {
         let (offset, mut reader) = (self.log.len() as Offset, self.reader(protocol));
         let verdict = reader.read(protocol, offset, entry);
-        self.log.push(StoredEntry { entry, verdict, reader });
-        self.nodes.iter_mut().for_each(|node| node.observe_log_head(reader.last));
+        self.log.push(StoredModelRecord { entry, verdict, reader });
+        self.nodes.iter_mut().for_each(|node| node.observe_log_head(reader.last_valid_record));
         offset
     }
 
     fn collect_response(&mut self, i: usize) {
         if let Some(answer) = self.nodes[i].take_ready_response() {
-            self.answers.push(answer);
-            self.answers.sort_unstable();
+            self.read_responses.push(answer);
+            self.read_responses.sort_unstable();
         }
     }
 

@@ -16,7 +16,7 @@ use crate::validation::validate_records;
 
 /// One opening's queue, replayed into partition 0 of a private in-memory view.
 pub(super) struct ReplayedQueue {
-    pub(super) closed: ClosedOpening,
+    pub(super) closed_opening: ClosedOpening,
     pub(super) queues: MemoryQueues,
     pub(super) tickets: Vec<Ticket>,
 }
@@ -74,7 +74,7 @@ impl RedisQueues {
         let Some((first, hint)) = openings.iter().min_by_key(|(_, hint)| *hint) else { return Ok(()) };
         let checkpoints = openings.iter().map(|(closed, _)| closed.checkpoint);
         let last = checkpoints.max_by_key(|checkpoint| checkpoint.position).unwrap_or_default();
-        let _one_partition_at_a_time = archive.replaying.lock().await;
+        let _one_partition_at_a_time = archive.replay_lock.lock().await;
         if !checkpoint_matches_log(log, partition, last).await? {
             // The projection is about to rebuild this view.
             return Ok(());
@@ -84,7 +84,7 @@ impl RedisQueues {
         for (closed, _) in openings {
             pending.insert(
                 closed.opening.clone(),
-                ReplayedQueue { closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
+                ReplayedQueue { closed_opening: closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
             );
         }
         let mut reader = log.read(partition, at.position);
@@ -96,11 +96,11 @@ impl RedisQueues {
                 let Some(opening) = &stored.record.key else { continue };
                 let Some(replayed) = pending.get_mut(opening) else { continue };
                 replayed.apply(before, &stored).await?;
-                if at.cursor == replayed.closed.checkpoint.cursor {
+                if at.cursor == replayed.closed_opening.checkpoint.cursor {
                     replayed.tickets.sort_unstable();
                     replayed.tickets.dedup();
                     archive.write(replayed).await?;
-                    self.evict(&replayed.closed).await?;
+                    self.evict(&replayed.closed_opening).await?;
                     pending.remove(opening);
                 }
             }

@@ -28,7 +28,7 @@ const TICKETS_PER_INSERT: usize = 4_096;
 #[derive(Clone)]
 pub(crate) struct Archive {
     pool: Database,
-    pub(super) replaying: Arc<tokio::sync::Mutex<()>>,
+    pub(super) replay_lock: Arc<tokio::sync::Mutex<()>>,
 }
 
 /// One of a draw's two ticket lists: the sorted cohort or the drawn order.
@@ -42,7 +42,7 @@ pub(crate) enum DrawList {
 pub(super) struct ArchiveStatus {
     pub(super) is_archived: bool,
     /// The later of the opening's close and its last showing; `None` while the booking or history view lags.
-    pub(super) over_at: Option<Timestamp>,
+    pub(super) finished_at: Option<Timestamp>,
     pub(super) scheduled_offset: Option<Offset>,
 }
 
@@ -93,11 +93,11 @@ async fn insert_tickets(
 
 impl Archive {
     pub(super) fn new(pool: Database) -> Self {
-        Self { pool, replaying: Arc::default() }
+        Self { pool, replay_lock: Arc::default() }
     }
 
     /// Returns the archive status of each of `openings`, in order.
-    pub(super) async fn look_up(
+    pub(super) async fn archive_statuses(
         &self,
         partition: Partition,
         openings: &[ClosedOpening],
@@ -124,14 +124,14 @@ impl Archive {
             .bind(partition.cast_signed())
             .bind(Ticket::HOUSE.0)
             .bind(openings.iter().map(|closed| closed.opening.as_str()).collect::<Vec<_>>())
-            .bind(openings.iter().map(|closed| closed.source.as_str()).collect::<Vec<_>>())
+            .bind(openings.iter().map(|closed| closed.raw_checkpoint.as_str()).collect::<Vec<_>>())
             .bind(openings.iter().map(|closed| to_bigint(closed.checkpoint.position)).collect::<Vec<_>>())
             .bind(openings.iter().map(|closed| closed.closes_at.0).collect::<Vec<_>>());
         let rows: Vec<(bool, Option<i64>, Option<i64>)> =
             with_statement_timeout(query.fetch_all(&self.pool), identity).await?;
         let statuses = rows.into_iter().map(|(is_archived, over_at, offset)| ArchiveStatus {
             is_archived,
-            over_at: over_at.map(Timestamp),
+            finished_at: over_at.map(Timestamp),
             scheduled_offset: offset.map(from_bigint),
         });
         Ok(statuses.collect())
@@ -139,7 +139,11 @@ impl Archive {
 
     /// Replaces the opening's archive in one transaction.
     pub(super) async fn write(&self, replayed: &ReplayedQueue) -> Result<(), ArchiveError> {
-        let ReplayedQueue { closed: ClosedOpening { opening, source, .. }, queues, tickets } = replayed;
+        let ReplayedQueue {
+            closed_opening: ClosedOpening { opening, raw_checkpoint: source, .. },
+            queues,
+            tickets,
+        } = replayed;
         if queues.status(opening, 0).await?.value.is_none() {
             return Err(view_error(format!("the replay missed the first event of `{opening}`")).into());
         }

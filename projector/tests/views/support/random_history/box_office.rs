@@ -15,7 +15,7 @@ pub(crate) fn generate_box_office_history(choices: &[Choice]) -> Vec<LogEntry> {
     for (name, amount) in [("cheap", 100), ("dear", 250)] {
         let mut plan = hall();
         plan.details.seat_prices =
-            plan.seating.seats().skip(1).map(|seat| (seat.seat_guid.clone(), krw(amount))).collect();
+            plan.seating.seats().skip(1).map(|seat| (seat.seat_guid.clone(), money_in_krw(amount))).collect();
         generator
             .staff_command(Command::AddPlan { name: PlanName::new(name).unwrap(), plan: Box::new(plan) });
     }
@@ -27,22 +27,22 @@ pub(crate) fn generate_box_office_history(choices: &[Choice]) -> Vec<LogEntry> {
     generator.staff_command(Command::ChangePolicy { patch });
     for &(action, pick, variant, seconds) in choices {
         match action % 4 {
-            0 => generator.step((action / 4, pick, variant % 200, seconds)),
+            0 => generator.apply_choice((action / 4, pick, variant % 200, seconds)),
             1 => generator.simulate_purchase(action / 4, pick, variant % 200),
             _ => drop(generator.box_office_command(action / 4, pick, variant)),
         }
         generator.run_due_timers();
     }
-    generator.facts
+    generator.history
 }
 
-fn krw(amount: u64) -> Money {
+fn money_in_krw(amount: u64) -> Money {
     Money { amount, currency: "KRW".to_owned() }
 }
 
 impl HistoryGenerator {
     fn staff_command(&mut self, command: Command) {
-        self.command(0, Actor::Operator("op".into()), command);
+        self.submit_command(0, Actor::Operator("op".into()), command);
     }
 
     fn change_showing(&mut self, showing: &str, patch: ShowingPatch) {
@@ -55,13 +55,13 @@ impl HistoryGenerator {
         let booking = (22, 0, variant);
         let steps = [(0, pick, variant), (10, pick, variant), (16, pick, variant), paying, booking];
         for (action, pick, variant) in steps.into_iter().take([3, 4, 5, 5][usize::from(action % 4)]) {
-            self.step((action, pick, variant, 1));
+            self.apply_choice((action, pick, variant, 1));
         }
     }
 
     /// Picks one of the three latest values that `find` extracts from ledger entries.
     fn pick_recent<T>(&self, pick: u8, find: impl Fn(&ledger::Entry<'_>) -> Option<T>) -> Option<T> {
-        let events = self.facts.iter().rev().filter_map(|fact| match fact {
+        let events = self.history.iter().rev().filter_map(|fact| match fact {
             LogEntry::Event(_, event) => Some(event),
             _ => None,
         });
@@ -100,7 +100,7 @@ impl HistoryGenerator {
             5..=7 => {
                 let (booking, seats) = booked?;
                 let other =
-                    |nth: usize| self.seats(variant.wrapping_add(nth as u8).wrapping_mul(5)).remove(0);
+                    |nth: usize| self.pick_seats(variant.wrapping_add(nth as u8).wrapping_mul(5)).remove(0);
                 let seats = (0..seats.len()).map(other).collect();
                 Command::Move { booking, seats, block: (pick < 40).then_some(reason) }
             }
@@ -114,21 +114,22 @@ impl HistoryGenerator {
                 booking: BookingId(self.next_id()),
                 hold: self.pick_recent(pick, |entry| entry.hold)?,
                 payment_reference: PaymentReference::new(&format!("pay-late-{variant}")).unwrap(),
-                seats: (variant < 80).then(|| self.seats(variant)),
+                seats: (variant < 80).then(|| self.pick_seats(variant)),
                 paid: Default::default(),
             },
             11 => Command::Hold {
                 hold: HoldId(self.next_id()),
                 ticket: Ticket::HOUSE,
                 showing,
-                seats: self.seats(pick),
+                seats: self.pick_seats(pick),
                 wheelchair: false,
                 ticket_types: Default::default(),
             },
-            12 if pick < 128 => Command::BlockSeats { showing, seats: self.seats(pick % 4 * 3), reason },
-            12 => Command::UnblockSeats { showing, seats: self.seats(pick % 4 * 3) },
+            12 if pick < 128 => Command::BlockSeats { showing, seats: self.pick_seats(pick % 4 * 3), reason },
+            12 => Command::UnblockSeats { showing, seats: self.pick_seats(pick % 4 * 3) },
             13 => {
-                let prices = json!({"seat_prices": {"A2": krw(u64::from(pick)), "C1": krw(7)}});
+                let prices =
+                    json!({"seat_prices": {"A2": money_in_krw(u64::from(pick)), "C1": money_in_krw(7)}});
                 let prices = serde_json::from_value(prices).ok();
                 Command::ChangeShowing { showing, patch: ShowingPatch { prices, ..ShowingPatch::default() } }
             }

@@ -6,10 +6,10 @@ use super::*;
 use crate::files::ImportResult;
 use crate::prices::{PriceHints, TableMapping};
 
-const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-const HALL: &str = "Row|Seat|Category\nA|1|Prime\nA|2|Prime\n\nB|1|R석";
+const RELATIONSHIPS_NAMESPACE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+const SAMPLE_HALL_TABLE: &str = "Row|Seat|Category\nA|1|Prime\nA|2|Prime\n\nB|1|R석";
 
-fn archive(parts: &[(String, String)]) -> Vec<u8> {
+fn zip_archive(parts: &[(String, String)]) -> Vec<u8> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, text) in parts {
         zip.start_file(name, SimpleFileOptions::default().compression_level(Some(1))).unwrap();
@@ -21,7 +21,7 @@ fn archive(parts: &[(String, String)]) -> Vec<u8> {
 /// Builds a workbook from sheets, each given as its name and its rows in XML, and from other archive parts.
 fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
     let link = |id, kind, target: &str| {
-        format!(r#"<Relationship Id="r{id}" Type="{RELATIONSHIPS}/{kind}" Target="{target}"/>"#)
+        format!(r#"<Relationship Id="r{id}" Type="{RELATIONSHIPS_NAMESPACE}/{kind}" Target="{target}"/>"#)
     };
     let (mut parts, mut listed, mut links) = (Vec::new(), String::new(), String::new());
     for (id, (name, rows)) in sheets.iter().enumerate() {
@@ -36,12 +36,12 @@ fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
         ("xl/_rels/workbook.xml.rels", format!("<Relationships>{links}</Relationships>")),
         (
             "xl/workbook.xml",
-            format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{listed}</sheets></workbook>"#),
+            format!(r#"<workbook xmlns:r="{RELATIONSHIPS_NAMESPACE}"><sheets>{listed}</sheets></workbook>"#),
         ),
     ];
     parts.extend(fixed.map(|(name, text)| (name.to_owned(), text)));
     parts.extend(others.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())));
-    archive(&parts)
+    zip_archive(&parts)
 }
 
 /// Converts a table with `|` between its cells to sheet XML. Numbers become number cells, and XML is passed
@@ -62,7 +62,7 @@ fn first_hall_error(bytes: Vec<u8>) -> String {
 #[test]
 fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
     let prices = rows_xml("2027; \"draft\"\n\nCategory|Price (KWD)\nPrime|1.234\nR석|19.499999999999996");
-    let both = workbook(&[("Hall", &rows_xml(HALL)), ("Empty", ""), ("Prices", &prices)], &[]);
+    let both = workbook(&[("Hall", &rows_xml(SAMPLE_HALL_TABLE)), ("Empty", ""), ("Prices", &prices)], &[]);
     let mut mapping = TableMapping::default();
     let read = |mapping: &TableMapping| {
         ImportResult::with_mapping(both.clone(), Some(&both), &PriceHints::default(), mapping)
@@ -72,7 +72,7 @@ fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
     assert_eq!(read(&mapping).faults[0].candidates[1].field, MappingField::PricesSheet);
     mapping.prices_sheet = Some("Prices".to_owned());
     let csv = ImportResult::from_files(
-        HALL.into(),
+        SAMPLE_HALL_TABLE.into(),
         Some("Prime;1,2340 KWD\nR석;19,5 KWD".as_bytes()),
         &PriceHints::default(),
     );
@@ -94,7 +94,9 @@ fn errors_name_unusable_cells_and_unsupported_archive_formats() {
         let error = first_hall_error(workbook(&[("Hall", &sheet)], &[("xl/styles.xml", styles)]));
         assert!(error.starts_with(start), "{error}");
     }
-    assert!(first_hall_error(archive(&[("content.xml".to_owned(), String::new())])).contains("OpenDocument"));
+    assert!(
+        first_hall_error(zip_archive(&[("content.xml".to_owned(), String::new())])).contains("OpenDocument")
+    );
     assert!(first_hall_error(workbook(&[], &[])[..100].to_vec()).contains("not a readable xlsx"));
 }
 
@@ -104,15 +106,18 @@ fn workbooks_that_would_fill_the_memory_are_refused() {
     let with_strings = |sheet: &str, size| {
         workbook(&[("Hall", sheet)], &[("xl/sharedStrings.xml", &strings(&"x".repeat(size)))])
     };
-    let styles =
-        format!("<styleSheet>{}<cellXfs>{}</cellXfs></styleSheet>", " ".repeat(MB), "<xf/>".repeat(999));
+    let styles = format!(
+        "<styleSheet>{}<cellXfs>{}</cellXfs></styleSheet>",
+        " ".repeat(BYTES_PER_MB),
+        "<xf/>".repeat(999)
+    );
     let far_right = String::from_iter((1..999).map(|row| format!(r#"<c r="XFD{row}"><v>1</v></c>"#)));
     let entries = format!("<sheets>{}</sheets>", r#"<x:sheet r:id="r0"/>"#.repeat(2_000));
-    let link = format!(r#"<Relationship Id="r0" Target="{}"/>"#, "x".repeat(MB / 8));
+    let link = format!(r#"<Relationship Id="r0" Target="{}"/>"#, "x".repeat(BYTES_PER_MB / 8));
     for bytes in [
         workbook(&[("Hall", "")], &[("xl/book.xml", &entries), ("xl/_rels/book.xml.rels", &link)]),
-        with_strings("", 9 * MB),
-        with_strings(&r#"<c t="s"><v>0</v></c>"#.repeat(10_000), MB),
+        with_strings("", 9 * BYTES_PER_MB),
+        with_strings(&r#"<c t="s"><v>0</v></c>"#.repeat(10_000), BYTES_PER_MB),
         workbook(&[("Hall", "")], &[("xl/styles.xml", &styles)]),
         workbook(&[("Hall", &far_right)], &[]),
     ] {
@@ -123,7 +128,7 @@ fn workbooks_that_would_fill_the_memory_are_refused() {
 
     // The first entry of the central directory is the sheet. Its unpacked size is at offset 24.
     let declaring = |size: u32| {
-        let mut bytes = workbook(&[("Hall", &rows_xml(HALL))], &[]);
+        let mut bytes = workbook(&[("Hall", &rows_xml(SAMPLE_HALL_TABLE))], &[]);
         let at = bytes.windows(4).position(|mark| mark == b"PK\x01\x02").unwrap() + 24;
         bytes[at..at + 4].copy_from_slice(&size.to_le_bytes());
         ImportResult::from_files(bytes, None, &PriceHints::default()).faults[0].cause
