@@ -2,7 +2,7 @@
 
 import createFetchClient from "openapi-fetch";
 
-/** Most attempts per request, when it fails with a network error, 429 or 503. */
+/** The maximum number of attempts for a request that fails with a network error, 429 or 503. */
 const MAX_ATTEMPTS = 5;
 const MAX_RETRY_DELAY_MS = 30_000;
 

@@ -18,7 +18,7 @@ export class Database {
    */
   constructor(file, schema) {
     mkdirSync(dirname(file), { recursive: true });
-    // SQLite uses the operating system's file locks, so a killed process leaves none behind.
+    // SQLite uses the operating system's file locks, so a killed process leaves no stale lock behind.
     this.#sqlite = new Sqlite(file, { timeout: 10_000 });
     this.#sqlite.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; ${schema}`);
   }

@@ -158,7 +158,7 @@ export class Settlement {
     if (state === "due") {
       // The webhook may be days old, so check in usher's refund list whether staff have paid the refund since.
       const listedRefund = await this.#fetchRefund(order, refund);
-      // usher knows the refund amount for every booking that was created with the `paid` field.
+      // usher's refund list includes the amount whenever the booking was created with the `paid` field.
       if (!listedRefund.amount) throw new Error(`refund ${refund} has no amount`);
       amount = listedRefund.amount.amount;
       if (listedRefund.state === "due")

@@ -31,7 +31,8 @@ if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryIntervalMs > 0)) {
   process.exit(2);
 }
 /**
- * The time allowed for a bank transfer. Plus `REPORTING_MARGIN_MS`, it must not exceed the policy's `max_payment_s`.
+ * The time allowed for a bank transfer. This time plus `REPORTING_MARGIN_MS` must not exceed the policy's
+ * `max_payment_s`.
  */
 const BANK_TRANSFER_MS = 3_600_000;
 const UUID_PATTERN = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
@@ -99,7 +100,7 @@ async function pay(request) {
   });
   const order = requireOrder(reference);
   if (order.state === "open") {
-    // A bank transfer needs a new payment id, because `order.payment` was already started without a deadline.
+    // A bank transfer needs a new payment id, because the order's first payment was started without a deadline.
     const payBy = new Date(Date.now() + BANK_TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
     const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
     orders.update(order, {

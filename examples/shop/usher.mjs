@@ -17,7 +17,7 @@ export class UsherError extends Error {
   constructor(status, body) {
     super(`usher: ${status} ${body?.detail ?? body?.title ?? ""}`.trim());
     this.status = status;
-    /** The last part of the problem's type, such as `refund-due`. @type {string | undefined} */
+    /** The last segment of the error response's `type` URI, such as `refund-due`. @type {string | undefined} */
     this.kind = body?.type?.split(/[/:#]/).at(-1);
     /** @type {{title?: string, refund?: string}} */
     this.problem = this.kind ? body : {};

@@ -6,7 +6,10 @@ import { Database } from "./database.mjs";
 const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
   opening TEXT NOT NULL, ticket TEXT NOT NULL, email TEXT NOT NULL, added TEXT NOT NULL DEFAULT (datetime()),
   PRIMARY KEY (opening, ticket, email))`;
-/** Email addresses per queue ticket. Queue tickets are public, so a new address must never replace an earlier one. */
+/**
+ * The most email addresses stored per queue ticket. Queue tickets are public, so a new address must never replace an
+ * earlier one.
+ */
 const MAX_EMAILS_PER_TICKET = 3;
 /** Email addresses of visitors who are never admitted are deleted after this many days. */
 const RETENTION_DAYS = 180;

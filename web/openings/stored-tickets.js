@@ -19,7 +19,7 @@ function ticketStorageKeys() {
   try {
     return Object.keys(localStorage).filter((key) => /^usher:.+:tickets$/.test(key));
   } catch {
-    // The browser blocks site data.
+    // The browser blocks access to storage, so there are no saved tickets.
     return [];
   }
 }

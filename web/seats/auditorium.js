@@ -206,7 +206,7 @@ export class Auditorium {
     return this.left.reduce((sum, left) => sum + left, 0);
   }
 
-  /** Applies the seat states from a refused hold. They are never older than the displayed ones. */
+  /** Applies the seat states that the server sent with a refused hold. They are never older than the displayed ones. */
   correct(seats) {
     seats.forEach(({ seat, why }) => this.#seatFeed?.states.set(seat, why));
     this.#freeByCategory = null;

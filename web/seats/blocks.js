@@ -41,7 +41,7 @@ export function separateBlocks(blocks, gap) {
     .map((seats) => ({ seats, from: boundingBox(seats) }))
     .sort((a, b) => a.from.left - b.from.left || a.from.top - b.from.top);
   for (const { seats, from } of inOrder) {
-    // Each move clears one placed block permanently, which bounds the number of moves.
+    // Each move permanently resolves the overlap with one block, so one move per placed block is enough.
     for (let moves = 0; moves < placed.length; moves += 1) {
       const hit = seats.map(overlappingSeat).find(Boolean);
       const other = hit && placed.find(({ seats: blockSeats }) => blockSeats.includes(hit));

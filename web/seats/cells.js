@@ -3,7 +3,7 @@
 
 /** @typedef {{x: number, y: number}} Point */
 
-/** The row stride of cell indexes; larger than any hall's width in cells. */
+/** The multiplier that combines a cell's row and column into one index. It exceeds any hall's width in cells. */
 const CELLS_PER_ROW = 1e7;
 
 /** @template {Point} T */

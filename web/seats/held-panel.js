@@ -134,7 +134,7 @@ function priceRows(context, holdRecord, { seats, fares, prices: lines }) {
 function paymentControls({ words, tag, checkout }, holdRecord, isBeingPaid) {
   const waiting = element("p", { class: "waiting", textContent: words.payWaiting });
   if (holdRecord.payBy) return [waiting];
-  // A function, because the URL is built again after the payment has started, when the prices can no longer change.
+  // The payment URL is a function, because it is built again once the payment has started and the prices are final.
   const paymentUrl = () => {
     const [sum, ...others] = total(holdRecord.places);
     const price = sum && others.length === 0 ? { total: sum.amount, currency: sum.currency } : {};

@@ -25,7 +25,8 @@ async function storePage() {
     await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
     (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
   } catch {
-    // Service workers are unavailable over plain HTTP or with site data blocked. "Save the ticket" still works.
+    // Service workers are unavailable over plain HTTP or with site data blocked. The ticket can still be saved as a
+    // file.
   }
 }
 

@@ -10,7 +10,10 @@ import { number } from "../shared/words.js";
 
 /** CSS classes for a section's share of free seats, from lowest to highest. */
 const AVAILABILITY_CLASSES = ["few", "some", "many"];
-/** Sizes in screen pixels. The font's matches `.section-label` in seats.css. */
+/**
+ * The font size and line height of section labels, in screen pixels. The font size matches `.section-label` in
+ * seats.css.
+ */
 const [FONT_PX, LINE_PX] = [11, 13];
 /** The minimum width of a typical section, in screen pixels; the overview scrolls instead of shrinking further.
  * `SEAT_PX` per seat lowers it for sections with few seats. */
@@ -117,7 +120,7 @@ export class SectionMap {
       this.#pixelsPerPlanUnit = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), minScale);
       const { style } = /** @type {SVGElement} */ (this.svg);
       Object.assign(style, { minWidth: `${width * minScale}px`, minHeight: `${height * minScale}px` });
-      // `--pixel` keeps the text at the same screen size at every scale.
+      // The CSS variable `--pixel` keeps the labels at the same size on screen at every scale.
       style.setProperty("--pixel", `${1 / this.#pixelsPerPlanUnit}px`);
       if (isFirst) box.scrollTo((box.scrollWidth - box.clientWidth) / 2, 0);
       this.#renderLabels();

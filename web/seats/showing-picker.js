@@ -9,7 +9,7 @@ import { called as titleInLanguage, number } from "../shared/words.js";
 /** @typedef {import("./showings.js").Showing} Showing */
 /** @typedef {{showing: Showing, at: number, venue: string, day: string, text: string}} Entry */
 
-/** Up to this many showings are listed without filters. */
+/** The most showings that the picker lists without offering filters. */
 const MAX_UNFILTERED_SHOWINGS = 8;
 const SEAT_COUNT_POLL_MS = 5_000;
 const DEBOUNCE_MS = 300;

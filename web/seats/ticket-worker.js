@@ -4,7 +4,7 @@
 // cached.
 
 const TICKET_CACHE = "usher-tickets";
-/** After this timeout the cached page is used, since a visitor at a crowded door cannot wait longer. */
+/** After this network timeout the cached page is used, since a visitor at a crowded door cannot wait longer. */
 const NETWORK_TIMEOUT_MS = 4_000;
 const MAX_CACHED_PAGES = 50;
 const VERSIONED_FILE_PATTERN = /^\/web\/v-\w+\//;

@@ -5,7 +5,7 @@
 /** The scenes (states of the page, see scene.js) in which a visitor without a queue ticket can join. */
 const JOINABLE_SCENES = ["before", "open", "sold-out"];
 const FINISHED_TICKET_SCENES = ["done", "left", "spent"];
-/** Scenes of an opening that may have been replaced by a successor. */
+/** The scenes (states of the page) of an opening that is ending or closed, and may have been replaced by a new one. */
 const ENDED_OPENING_SCENES = ["draining", "closed"];
 
 export class Gate {

@@ -21,7 +21,7 @@ export class Heartbeat {
 
   async start() {
     for (;;) {
-      // Reset before the request, so that `beat()` during the request still triggers another heartbeat.
+      // Reset the wake-up signal before sending, so that `beat()` during the request still triggers another heartbeat.
       [this.#wakeController, this.#nextHeartbeatAt] = [new AbortController(), Infinity];
       const wait = withJitter(await this.#send()) * 0.95;
       this.#nextHeartbeatAt = Date.now() + wait;

@@ -6,9 +6,12 @@ import { digest } from "../shared/digest.js";
 
 /** Visitors within this many numbers of the serving number make their requests without delay. */
 const UNDELAYED_VISITOR_COUNT = 2_000;
-/** The delay per number further back, which spreads the requests at 2,000 visitors per second. */
+/** The request delay added for each queue number further back. It spreads the requests at 2,000 visitors per second. */
 const DELAY_MS_PER_NUMBER = 0.5;
-/** The safety margin in standard deviations. Only one visitor in a billion has a number further below the estimate. */
+/**
+ * The safety margin of the queue number estimate, in standard deviations. Only one visitor in a billion has a real
+ * number that is lower than the estimate by more than this.
+ */
 const MARGIN_STANDARD_DEVIATIONS = 6;
 
 /** @typedef {{seed: string, cohort_root: string, beacon: {randomness: string} | null, count: number}} Draw */
@@ -29,8 +32,8 @@ export async function estimateRank({ seed, cohort_root: root, beacon, count }, t
 }
 
 /**
- * How long a visitor postpones a request that the whole crowd needs to make. It compares numbers, not positions, so
- * absent visitors cannot make it too long.
+ * How long a visitor postpones a request that the whole crowd needs to make. The delay grows with the distance between
+ * their queue number and the serving number. It ignores positions, so absent visitors cannot make it too long.
  * @param {number} number
  * @param {number} servingNumber
  */

@@ -3,7 +3,7 @@
 
 import { Problem, pause } from "../shared/session.js";
 
-/** The request is delayed randomly by up to this long, so that it does not add load while everyone is joining. */
+/** The maximum random delay of the receipt request, so that it does not add load while everyone is joining. */
 const MAX_JITTER_MS = 60_000;
 
 /**

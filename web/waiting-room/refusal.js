@@ -13,11 +13,11 @@ export const PHASE_REFUSALS = ["claim-needed", "not-in-group"];
 /** @typedef {{state: string, server_time: string, rules: {next_phase_at?: string}}} Status */
 
 export class Refusal {
-  /** The kind of problem with which the last join was refused, or null. @type {string | null} */
+  /** The error kind of the last refused join, such as `claim-needed`, or null. @type {string | null} */
   kind = null;
   /** Whether the server offered to accept the join after the draw. */
   mayDefer = false;
-  /** When the next phase starts, according to the last status. @type {string | undefined} */
+  /** When the next sales phase starts, according to the opening's last status. @type {string | undefined} */
   #nextPhaseAt;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #deferredJoinTimer;
@@ -61,8 +61,8 @@ export class Refusal {
   }
 
   /**
-   * Lifts the refusal or starts the deferred join when its time has come. Uses the status instead of `retry_at`,
-   * because staff can reschedule both the draw and a phase.
+   * Clears the refusal when the next phase starts, and sends a deferred join after the draw. Uses the opening's status
+   * instead of `retry_at`, because staff can reschedule both the draw and a phase.
    * @param {Status} status
    */
   follow({ state, server_time: now, rules: { next_phase_at: next } }) {

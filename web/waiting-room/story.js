@@ -62,7 +62,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
       : { hour: "numeric", minute: "2-digit", second: "2-digit", timeZoneName: "short" },
   );
   const day = new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone });
-  // A slow payment's deadline can be days away.
+  // Include the date if the deadline is on another day: a bank transfer's deadline can be days away.
   const deadline = (/** @type {number} */ until, /** @type {number} */ at) =>
     `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);

@@ -64,8 +64,10 @@ function refundSentence({ status }, { ticket }, places) {
 const withholdsReturnedSeats = ({ watch: monitor, status }) =>
   Boolean(monitor.policy?.return_within_s) && status.state !== "closed";
 
-/** Lists the consequences of cancelling `places`.
- * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock */
+/**
+ * Lists the consequences of cancelling the given seats (`places`) of a booking.
+ * @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock
+ */
 function cancellationConsequences(shell, booking, places, willBlock) {
   const [seats, checkedInNames] = [
     placeNames(places),

@@ -21,7 +21,7 @@ import { draw as svgElement } from "../../seats/element.js";
  * @typedef {import("./booking-actions.js").Booking} Booking
  */
 
-/** The blank modules that a scanner needs around a QR code. */
+/** The width of the blank margin that a scanner needs around a QR code, in modules (the code's squares). */
 const QUIET_ZONE_MODULES = 4;
 
 /** @param {Shell} shell @param {Booking} booking */

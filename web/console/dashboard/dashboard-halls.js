@@ -12,7 +12,7 @@ import { listed as listedShowings } from "../showings/showing-search.js";
 
 /** With at least this many halls, the tiles are drawn smaller. */
 const COMPACT_FROM_HALLS = 7;
-/** Each seat map costs a request per change, so showings beyond this many get only their numbers. */
+/** The most showings that get a seat map, since each map costs a request per change. The rest show only seat counts. */
 const MAX_DRAWN_HALLS = 42;
 /** A seat map is reloaded this often even if its counts are unchanged, because moving a booking changes only the
  * seats. */

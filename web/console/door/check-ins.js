@@ -30,7 +30,7 @@ import { kindOf as problemKind } from "../localization/problems.js";
  * @typedef {{outcome: Outcome, guest?: DoorBooking, entry?: CheckIn, showing?: string}} Verdict
  */
 
-/** A short timeout, because guests are queueing at the door. */
+/** The timeout of the door's requests. It is short, because guests are waiting at the door. */
 const REQUEST_TIMEOUT_MS = 5_000;
 const LIST_RETENTION_MS = 14 * 86_400_000;
 /** The format version of stored booking lists. A list with another version is downloaded again. */
@@ -298,7 +298,7 @@ export class CheckInRegister {
       if (isDue || this.aloneSince) await this.#downloadList();
       this.aloneSince = 0;
     } catch (error) {
-      // A lagging view affects only the list. The server can still decide check-ins, so stay online.
+      // A `view-behind` error delays only the booking list. The server can still decide check-ins, so stay online.
       if (error instanceof ApiError && problemKind(error.document) === "view-behind") this.aloneSince = 0;
       else this.#goOffline(error);
     }

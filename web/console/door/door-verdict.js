@@ -21,7 +21,7 @@ import {
  * @typedef {import("../prices/fares.js").TicketType} TicketType
  */
 
-/** Listing more seats than this would push the rest of the result off a phone's screen. */
+/** The most seats named in a check-in result. More would push the rest of the result off a phone's screen. */
 const MAX_NAMED_SEATS = 8;
 
 /** A showing's label. The time comes first, because phones truncate the end.
@@ -37,7 +37,7 @@ export const checkInPlaces = ({ guest, entry }) =>
 export const shortPlaceNames = (places) =>
   placeNames(places.slice(0, MAX_NAMED_SEATS)) + (places.length > MAX_NAMED_SEATS ? " …" : "");
 
-/** The text "1 of 4 in", for a party that arrives separately. @param {DoorBooking} guest */
+/** The text "1 of 4 in", for a group whose members arrive separately. @param {DoorBooking} guest */
 function partyArrivalText(guest) {
   const [arrived, total] = [checkedInSeats(guest.entries, seatsOf(guest)).length, guest.places.length];
   return arrived < total || guest.entries.length > 1

@@ -45,7 +45,7 @@ const toSearchResult = (
 async function searchByBooking(shell, text) {
   const found = await shell.fresh(`/bookings/${encodeURIComponent(text)}`).catch(nullIfNotFound);
   if (!found?.booking) return [];
-  // Only the bookings list includes the booking's queue ticket.
+  // Look the booking up in the bookings list too, because only that list includes its queue ticket.
   const rows = await fetchListRows(
     shell,
     "bookings",

@@ -171,9 +171,12 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
       ];
   if (booking?.state !== "booked") return pending;
   const href = shell.link("hall", { showing: booking.showing, seat: booking.seats[0] });
-  /** `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the booking.
+  /**
+   * `redraw` keeps an element and its old listener if its markup is unchanged. Putting the booking into `data-for`
+   * forces a new button when the booking changes.
    * @param {string} name @param {string} text
-   * @param {(shell: Shell, of: NonNullable<VisitorRecord["booking"]>) => unknown} action */
+   * @param {(shell: Shell, of: NonNullable<VisitorRecord["booking"]>) => unknown} action
+   */
   const actionButton = (name, text, action) =>
     maySell && button(text, () => action(shell, booking), { name, "data-for": JSON.stringify(booking) });
   return [

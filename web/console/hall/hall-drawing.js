@@ -25,7 +25,7 @@ import { Hall, extentOf } from "../../seats/hall.js";
 
 /** The side of a seat's square in SVG units, regardless of the plan's units. */
 const SEAT_SIZE = 25;
-/** With more seats than this, seat numbers are illegible and one element per seat is too slow. */
+/** The most seats in a detailed map. With more, seat numbers are illegible and one element per seat is too slow. */
 export const MAX_DETAILED_SEATS = 1_500;
 /** Seats share SVG paths in batches of this size, so that a change redraws one batch instead of a whole stadium. */
 const SEATS_PER_BATCH = 1_000;
@@ -39,8 +39,10 @@ export function hallOf({ details, front, ...plan }) {
   });
 }
 
-/** The SVG path of a seat: a square, a circle for a wheelchair space, or a small mark if it is not on sale.
- * @param {number} x @param {number} y @param {string} seatClass @param {string | null} [kind] */
+/**
+ * The SVG path of a seat: a square, a circle for a wheelchair space, or a small symbol if it is not on sale.
+ * @param {number} x @param {number} y @param {string} seatClass @param {string | null} [kind]
+ */
 export function seatPath(x, y, seatClass, kind) {
   if (seatClass === "blocked") return `M${x + 8} ${y + 8}l9 9m0-9l-9 9`;
   if (seatClass === "house") return `M${x + 8} ${y + 8}h9v9h-9z`;
@@ -100,9 +102,11 @@ export function drawOverview(hall, classify) {
   return { svg, show, width, pointedAt };
 }
 
-/** Row labels for both sides of the map. Only horizontal rows get one, and only if no differently named row has the
- * same y.
- * @param {Seat[]} seats @param {ReturnType<typeof coordinateFrame>} frame */
+/**
+ * Draws row labels on both sides of the map. Skips rows that are not horizontal, or that share their y coordinate with
+ * a differently named row.
+ * @param {Seat[]} seats @param {ReturnType<typeof coordinateFrame>} frame
+ */
 function drawRowLabels(seats, { corner, width }) {
   /** @type {Map<number, string>} */
   const names = new Map();

@@ -47,7 +47,7 @@ export class LiveSeats {
     const fetchSeats = (/** @type {number | null} */ since) =>
       this.#shell.fresh(`/showings/${this.#showing}/seats`, { since });
     const { seats, version } = await fetchSeats(this.#seatStatesVersion).catch((error) => {
-      // A rebuilt view does not know the old version, so reload all seats.
+      // A rebuilt view rejects the version of the seat states that this page holds, so reload all seats.
       if (error instanceof ApiError && error.status === 404) return fetchSeats(null);
       throw error;
     });

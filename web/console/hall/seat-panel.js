@@ -41,9 +41,11 @@ import { showTicket } from "../bookings/ticket-actions.js";
  *   told: SeatDetails | null, move: (booking: Booking) => void}} PanelContext
  */
 
-/** Whether a history entry withholds a returned seat. Only the `return_within_s` timer blocks seats without a staff
- * key.
- * @param {SeatHistoryEntry} [step] */
+/**
+ * Whether a seat history entry withholds a returned seat. An entry that blocks a seat without naming a staff key must
+ * be one, because only the `return_within_s` timer does that.
+ * @param {SeatHistoryEntry} [step]
+ */
 const isWithheld = (step) => step?.event === "SeatsBlocked" && !step.by;
 const withheldLabel = () => localize("Returned, on sale again soon", "취소표, 판매 대기");
 
@@ -123,7 +125,8 @@ function actionButtons(panel) {
   const allInState = (/** @type {string[]} */ ...states) => seats.every((seat) => states.includes(stateOf(seat)));
   const coversSelection = (/** @type {{seats: string[]}} */ holdOrBooking) =>
     seats.every(({ id }) => holdOrBooking.seats.includes(id));
-  // `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the selection.
+  // `redraw` keeps an element and its old listener if its markup is unchanged. The `data-for` attribute forces a new
+  // button when the selection changes.
   const renderKey = JSON.stringify([seats.map(({ id }) => [id, faresOf(prices, id)]), booking, held]);
   /** @param {string} name @param {string} text @param {() => unknown} action */
   const actionButton = (name, text, action) => button(text, action, { name, "data-for": renderKey });

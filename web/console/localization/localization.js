@@ -53,7 +53,10 @@ export function showingName(showing) {
  * @returns {(at: number | string, zone?: string | null) => string}
  */
 function timeFormatter(options) {
-  /** Cached, because creating a formatter is much slower than using one. @type {Map<string, Intl.DateTimeFormat>} */
+  /**
+   * Date formatters are cached, because creating one is much slower than using one.
+   * @type {Map<string, Intl.DateTimeFormat>}
+   */
   const formats = new Map();
   return (at, zone) => {
     const cacheKey = `${language()} ${zone}`;

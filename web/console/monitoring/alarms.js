@@ -17,7 +17,9 @@ import { concentration as dominantSource, liveTickets } from "../sources/source-
  */
 
 const NO_ADMISSIONS_ALARM_S = 120;
-/** Visitors may wait this long despite free capacity. A short wait after joining a quiet queue is normal. */
+/**
+ * How long visitors may wait despite free capacity before an alarm. A short wait after joining a quiet queue is normal.
+ */
 const FREE_CAPACITY_GRACE_MS = 10_000;
 const MAX_CLOCK_SKEW_MS = 2_000;
 const WEBHOOK_FAILURE_ALARM_MS = 5 * 60_000;
@@ -26,8 +28,10 @@ const LONG_PAUSE_MS = 10 * 60_000;
 
 const formatSeconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(ms) / 1_000));
 
-/** How stale the queue and booking views are, which supply the numbers that visitors and staff see.
- * @param {SaleContext["watch"]} monitor */
+/**
+ * The age of the data in the queue and booking views, which supply the numbers that visitors and staff see.
+ * @param {SaleContext["watch"]} monitor
+ */
 export const viewAgeMs = ({ views }) => Math.max(views.queue?.ageMs ?? 0, views.booking?.ageMs ?? 0);
 
 /** @param {import("./sale-monitor.js").Receiver} receiver @param {number} now */

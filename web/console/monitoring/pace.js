@@ -6,7 +6,7 @@
 
 const MINUTE_MS = 60_000;
 const PACE_WINDOW_MS = 10 * MINUTE_MS;
-/** A second, shorter window, which detects early that cancellations have started to offset bookings. */
+/** A shorter window than `PACE_WINDOW_MS`, to detect early that cancellations have started to offset bookings. */
 const RECENT_WINDOW_MS = 2 * MINUTE_MS;
 
 /** The cumulative sales series: `[time, seats booked]` at the start and end of each minute with a change.

@@ -22,9 +22,9 @@ import { SourceReport } from "../sources/source-report.js";
  */
 
 const SLOW_POLL_MS = 6_000;
-/** The report is expensive, and changes only once a minute. */
+/** The sales report is polled rarely, because it is expensive and changes only once a minute. */
 const REPORT_POLL_MS = 30_000;
-/** An instance that has not responded for this long is dropped from the list. */
+/** A server instance that has not responded for this long is dropped from the list of instances. */
 const INSTANCE_EXPIRY_MS = 30_000;
 const MAX_QUEUE_LENGTH_SAMPLES = 2_000;
 
@@ -48,12 +48,18 @@ export class SaleMonitor {
   /** The queue length series: `[time, visitors waiting]`, sampled since this page opened. @type {number[][]} */
   line = [];
   serverAheadMs = 0;
-  /** Since when polling has been failing, or null if the last poll succeeded. @type {number | null} */
+  /** The time at which polling started to fail, or null if the last poll succeeded. @type {number | null} */
   unheardSince = null;
-  /** Since when visitors have been waiting although the seat window has free capacity. @type {number | null} */
+  /**
+   * The time since which visitors have been waiting although the seat window has free capacity.
+   * @type {number | null}
+   */
   roomSince = null;
-  /** The operator's message from before the sell-out. If it is still shown, the sell-out has not been announced.
-   * @type {string | null} */
+  /**
+   * The operator's message to visitors from before the seats sold out. While the current message equals it, the
+   * sell-out counts as unannounced.
+   * @type {string | null}
+   */
   earlierMessage = null;
   /** @type {Map<string, InstanceVitals>} */
   #vitalsByInstance = new Map();
@@ -93,7 +99,7 @@ export class SaleMonitor {
           this.receivers = response?.receivers ?? null;
         }),
     ]);
-    // Not awaited, so that a busy writer does not delay the other figures.
+    // This request is not awaited, so that a busy writer does not delay the other figures.
     if (shell.watch === this) void this.sources.look(shell);
     const now = shell.now();
     [this.flowing, this.sales] = [flowDocument, sales];
@@ -113,8 +119,8 @@ export class SaleMonitor {
     const now = Date.parse(time);
     // Count only the clock difference that the request's round-trip time cannot explain.
     this.serverAheadMs = now - Math.min(Math.max(now, requestedAt), Date.now());
-    // A busy view always lags a little. Its age is measured from when we first saw a log end that it has still not
-    // reached.
+    // A busy view always lags a little, so remember the log's end position and when it was seen. The view's age is the
+    // time since then, until the view reaches that position.
     this.views = Object.fromEntries(
       Object.entries(views).map(([name, view]) => {
         const previous = this.views[name];

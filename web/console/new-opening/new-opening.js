@@ -483,7 +483,7 @@ export async function mount(section, shell) {
     controls()[focused]?.focus({ preventScroll: true });
   }
 
-  // Otherwise the browser would navigate away from the console to display a dropped file.
+  // Cancel drag events, or the browser would navigate away from the console to display a dropped file.
   for (const name of ["dragover", "drop"])
     addEventListener(name, (event) => event.preventDefault(), { signal: leaveController.signal });
   section.append(list, page);

@@ -7,7 +7,7 @@ import { number, say as localize } from "../localization/localization.js";
 
 /** @typedef {{plans?: Record<string, unknown>, details?: Record<string, unknown>, showings?: {showing: string, plan: string}[]}} OpeningBody */
 
-/** The server's request size limit. Kafka's may be lower, which shows only as a 413 response. */
+/** The server's request size limit. Kafka's record size limit may be lower; the console learns that only from a 413. */
 const MAX_REQUEST_BYTES = 15 * 2 ** 20;
 const MAX_CONCURRENT_REQUESTS = 6;
 
@@ -75,7 +75,8 @@ export async function publishOpening(shell, opening, body) {
   const url = `/v1/openings/${encodeURIComponent(opening)}`;
   if (new Blob([JSON.stringify(body)]).size > MAX_REQUEST_BYTES) return publishInParts(shell, url, body);
   return shell.desk.command("PUT", url, body).catch((error) => {
-    // After a partial publication, the server rejects the full body with `id-reused`, so resume in parts.
+    // If the opening was partly published, the server rejects the full request with `id-reused`. Continue with separate
+    // requests for the plans and showings.
     const needsParts =
       error instanceof ApiError && (error.status === 413 || problemKind(error.document) === "id-reused");
     if (!needsParts) throw error;

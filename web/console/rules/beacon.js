@@ -5,10 +5,13 @@ const CHAIN_HASH = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84
 /** When the beacon published its first round. */
 const FIRST_ROUND_AT_MS = 1_692_803_367_000;
 const ROUND_PERIOD_MS = 3_000;
-/** The delay gives pages and observers time to save the lobby's ticket list before the round is published. */
+/**
+ * The minimum time from the opening to its beacon round. It lets pages and observers save the lobby's ticket list
+ * before the round's randomness is published.
+ */
 const MIN_DELAY_AFTER_OPENING_MS = 60_000;
 
-/** The first round that is published at least a minute after tickets open. @param {number} opensMs */
+/** The first beacon round that is published at least a minute after tickets open. @param {number} opensMs */
 export function beaconAfter(opensMs) {
   const periods = Math.ceil((opensMs + MIN_DELAY_AFTER_OPENING_MS - FIRST_ROUND_AT_MS) / ROUND_PERIOD_MS);
   return {

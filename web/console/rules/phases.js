@@ -67,8 +67,10 @@ export function phaseErrors(phases, zone, now, closesAt) {
   });
 }
 
-/** The heading of an entry in `phases`. It says "later", because the base policy is the first phase.
- * @param {number} index */
+/**
+ * The heading of one phase in the editor. It says "later", because the base policy is the first phase.
+ * @param {number} index
+ */
 export const phaseName = (index) => localize(`Later phase ${index + 1}`, `다음 단계 ${index + 1}`);
 
 /** @param {Phase} phase */

@@ -44,9 +44,11 @@ function sendPatch(shell, path, patch) {
   return shell.send(localize("It is changed.", "변경했습니다."), "PATCH", path, patch);
 }
 
-/** The input for one rule. It has no bounds and allows fractions, because the server validates the value, and one set
- * in seconds may be a fraction of a minute.
- * @param {import("./rule-meanings.js").Rule} rule */
+/**
+ * The input for one policy rule. It has no bounds, because the server validates the value. It allows fractions, because
+ * a duration stored in seconds may not be a whole number of minutes.
+ * @param {import("./rule-meanings.js").Rule} rule
+ */
 function ruleField({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
   const kind = range
     ? { type: "number", step: unit ? "any" : 1, required: defaultValue !== null }

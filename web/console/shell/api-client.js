@@ -8,9 +8,9 @@ import { uuid } from "../../shared/digest.js";
 import { within as timeoutSignal } from "../../shared/session.js";
 
 const TIMEOUT_MS = 15_000;
-/** Downloads get longer, because a stadium's lists are large. */
+/** The timeout for file downloads. It is longer than for other requests, because a stadium's lists are large. */
 const FILE_TIMEOUT_MS = 120_000;
-/** Matches the longest time that the server spends on producing an extract. */
+/** The timeout for downloading an audit extract. It equals the longest time that the server spends on producing one. */
 const LARGE_FILE_TIMEOUT_MS = 3_600_000;
 const MAX_ATTEMPTS = 3;
 

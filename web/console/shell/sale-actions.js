@@ -15,7 +15,7 @@ import { uuid } from "../../shared/digest.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
-// All visitors see the same message, so these presets contain both languages.
+// Preset messages to waiting visitors. Everyone sees the same message, so each contains Korean and English.
 const SOLD_OUT_MESSAGE =
   "모든 좌석이 판매되었습니다. 취소된 좌석이 나오면 순서대로 입장합니다.\nAll seats are sold. If seats come back, people are let in by their number.";
 const PAUSE_MESSAGE =

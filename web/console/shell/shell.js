@@ -23,10 +23,15 @@ import { Watch as SaleMonitor } from "../monitoring/sale-monitor.js";
  */
 
 const REFRESH_EVERY_MS = 2_000;
-/** For this long after a command, reads wait until the view includes it. The limit makes a stuck view show stale data
- * instead of none. */
+/**
+ * For this long after a command, reads wait until the view includes the command. Afterwards they stop waiting, so that
+ * a stuck view shows stale data instead of none.
+ */
 const READ_YOUR_WRITES_MS = 15_000;
-/** Paths served by the history and analytics views. While those are deferred, waiting for a command is pointless. */
+/**
+ * API paths served by the history and analytics views. The server may pause those views under heavy load, and reads
+ * must not wait for them to include a command then.
+ */
 const DEFERRABLE_VIEW_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
 
 /** @param {QueryParams} params */
@@ -292,8 +297,10 @@ export class Shell {
     });
   }
 
-  /** Records the log position of an accepted command, for `fresh` to wait for.
-   * @param {string} opening @param {string} asOf */
+  /**
+   * Records the log position of an accepted command, so that reads through `fresh()` wait for it.
+   * @param {string} opening @param {string} asOf
+   */
   saw(opening, asOf) {
     this.#lastCommand = { opening, asOf, until: Date.now() + READ_YOUR_WRITES_MS };
     this.watch.hurry();

@@ -8,7 +8,10 @@ import { without as ignoreApiError } from "../shell/api-client.js";
  * @typedef {{tickets: number, sources: Source[]}} Report
  */
 
-/** Polling is slow because the report comes from the opening's writer, which also decides every join and hold. */
+/**
+ * The source report is polled rarely, because it comes from the opening's writer, which also decides every join and
+ * hold.
+ */
 const POLL_INTERVAL_MS = 10_000;
 /** Bounds on the ticket count that makes a source suspicious. Without a minimum, one household would be a large share
  * of an almost empty queue. */
@@ -38,7 +41,7 @@ export class SourceReport {
   report = null;
   hasFailed = false;
   #nextReadAt = 0;
-  /** Incremented on each change, so that a response requested before the change is discarded. */
+  /** Incremented on each request and each local change to the report, so that an outdated response is discarded. */
   #latestUpdateNumber = 0;
 
   /** Fetches a new report if one is due. @param {import("../shell/shell.js").Shell} shell */

@@ -41,9 +41,11 @@ async function setSourceRule(shell, source, rule, name) {
 function sourceActionButtons(shell, sourceStats) {
   const { source, rule } = sourceStats;
   const { sources } = shell.watch;
-  /** `redraw` keeps the old listeners of unchanged markup, so `data-for` makes the markup change with the source's
-   * counts.
-   * @param {string} name @param {string} text @param {() => Promise<any>} run */
+  /**
+   * `redraw` keeps an element and its old listener if its markup is unchanged. The `data-for` attribute forces a new
+   * button when the source's counts change.
+   * @param {string} name @param {string} text @param {() => Promise<any>} run
+   */
   const action = (name, text, run) =>
     button(
       `${text}…`,

@@ -115,7 +115,7 @@ async function sellOut(service, opening) {
   const booking = randomUUID();
   await member.send("PUT", `bookings/${booking}`, { hold, payment_reference: "none" });
 
-  // A phase's start must still be in the future when the request arrives, so retry with more lead on a slow machine.
+  // The server rejects a phase whose start has already passed, so on a slow machine retry with a later start.
   const assertStartHasPassed = (/** @type {Error} */ error) => assert.match(error.message, /must be in the future/);
   for (let leadS = 0.25; ; leadS *= 2) {
     const phases = [{ starts_at: inSeconds(leadS), join: "anyone" }];

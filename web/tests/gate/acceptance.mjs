@@ -181,7 +181,7 @@ async function assertRollover(service, browser, site) {
   queue.push(await join(successor), await join(successor));
   assert.equal(await isRefused(site, cookie), false, "a session continues in the old opening");
 
-  // The first session keeps one of the two slots, so the queued visitors are admitted one at a time.
+  // The first session keeps one of the site's two places, so the queued visitors are admitted one at a time.
   for (; queue.length > 0; await queue.shift()?.("DELETE")) {
     await waitUntil("the next in line is admitted", async () => (await queue[0]("PUT")).state === "admitted");
     for (const laterVisitor of queue.slice(1)) assert.equal((await laterVisitor("PUT")).state, "waiting");

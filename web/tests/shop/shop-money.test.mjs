@@ -411,7 +411,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
     assert.deepEqual([...pendingFaults], [], "every fault has struck");
 
     const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
-    // After a kill, retries of an earlier round's webhooks can still arrive.
+    // Filter by opening, because webhooks for an earlier test round's opening may be retried after a process is killed.
     const announcedRefunds = () =>
       webhooks
         .map(dataOf)

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 /** Serves `handler` on a free loopback port. @param {import("node:http").RequestListener} handler */
 export async function listen(handler) {
   const server = createServer(handler).listen(0, "127.0.0.1");
-  // Without this, the server could close an idle connection just as a client reuses it.
+  // Disable the idle timeout, or the server could close a connection just as a client reuses it.
   server.keepAliveTimeout = 0;
   await once(server, "listening");
   const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());

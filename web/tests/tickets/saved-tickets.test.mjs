@@ -157,7 +157,7 @@ test("the start page lists unclosed openings with state, time and poster, or say
     ),
   );
   await waitForState(service, onSaleOpening, "", "open");
-  // The server caches the list for a second.
+  // The server caches the list of openings for a second, so wait until it is current.
   const listUrl = `${service.base}/v1/openings?closed=false&compact=true&limit=100`;
   await service.operate("POST", `${closedOpening}/close`);
   let states = new Map();

@@ -32,7 +32,7 @@ async function assertAllLearnOfTheirTurn(crowd, admittedAt) {
 
 const admitAll = (crowd) => crowd.updateOpening({ state: "open", servingNumber: crowd.size });
 
-// These are the server's maximum polling intervals when `enter_within_s` is 20 and 120.
+// The server's maximum polling intervals when the policy's `enter_within_s` is 20 and 120 seconds.
 for (const pollWithinMs of [3_333, 50_000]) {
   test(`when the whole queue is admitted at once, every page knows within ${pollWithinMs} ms`, async (t) => {
     const crowd = await crowdInQueue(t, { pollWithinMs, streamingShare: 0.2 });

@@ -171,7 +171,7 @@ class SimulatedPage {
 export class SimulatedCrowd {
   state = "scheduled";
   servingNumber = 0;
-  /** While set, every request gets 503. */
+  /** While this flag is set, the simulated server responds to every request with 503. */
   isDown = false;
   /** @type {{kind: string, at: number}[]} */
   requests = [];

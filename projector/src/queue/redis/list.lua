@@ -1,5 +1,5 @@
--- Writes one chunk of a packed list. Readers ignore the list until step.lua applies the event that refers to it.
--- Idempotent.
+-- Writes one chunk of a list stored as a byte string. Readers ignore the list until step.lua applies the event that
+-- refers to it. Idempotent.
 -- KEYS: the opening's status, the list.
 -- ARGV: the expected log position, the chunk's byte offset, the chunk.
 -- Returns OK, or the stored position if it is not the expected one.

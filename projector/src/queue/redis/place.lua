@@ -8,7 +8,7 @@ local checkpoint, positions, current = unpack(KEYS)
 local stored_position = redis.call('HGET', checkpoint, 'position') or '0'
 if stored_position ~= ARGV[1] then return stored_position end
 redis.call('HSET', checkpoint, 'position', ARGV[2], 'place', ARGV[3])
--- The empty member marks the set as complete, which it is if it was maintained from the start of the log.
+-- An empty string in the set of current openings means that the set is complete: maintained since the log's start.
 if stored_position == '0' then redis.call('SADD', current, '') end
 for i = 4, #ARGV, 3 do
   local opening, change = ARGV[i], ARGV[i + 2]

@@ -1,7 +1,9 @@
--- The steps of a rebuild; ARGV[1] names one. Returns 1, or 0 if its condition does not hold.
+-- Runs one step of a view rebuild, named by ARGV[1]: 'tag', 'delete', 'mark' or 'reset'.
+-- Returns 1, or 0 if the step's precondition fails and nothing was written.
 local step, hash = ARGV[1], KEYS[1]
 
--- KEYS: all keys of an opening, its status first. ARGV[2]: this attempt's tag.
+-- 'tag' labels an existing opening with this rebuild attempt's id; 'delete' removes the opening if it has that label.
+-- KEYS: all keys of an opening, its status first. ARGV[2]: the attempt's id.
 if step == 'tag' then
   if redis.call('EXISTS', hash) == 0 then return 0 end
   redis.call('HSET', hash, ARGV[2], 1)
@@ -12,8 +14,9 @@ elseif step == 'delete' then
   return 1
 end
 
--- KEYS: a partition's checkpoint, positions and current openings.
--- ARGV[2]: the expected checkpoint ('': none). ARGV[3]: the mark, or the new generation.
+-- 'mark' records whether a partition is being rebuilt; 'reset' clears its progress and gives it a new generation id.
+-- KEYS: the partition's checkpoint, its openings' log positions, its set of current openings.
+-- ARGV[2]: the expected checkpoint ('': none). ARGV[3]: the `rebuilding` flag ('mark') or the generation id ('reset').
 if (redis.call('HGET', hash, 'place') or '') ~= ARGV[2] then return 0 end
 if step == 'mark' then
   redis.call('HSET', hash, 'rebuilding', ARGV[3])

@@ -178,7 +178,8 @@ while i <= #ARGV do
     i = i + 1
   end
 end
--- Starts change tracking in views that predate it. Readers must assume that anything changed before this position.
+-- Start tracking changes to showings if the view has not done so yet. Earlier changes are unknown, so readers must
+-- assume that every showing changed before this position.
 redis.call('ZADD', halls, 'NX', ARGV[2], '')
 redis.call('HSET', status, 'position', ARGV[2], 'place', ARGV[3])
 return 'OK'
