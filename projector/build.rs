@@ -1,4 +1,4 @@
-//! Cargo tracks the embedded migration files, but would not notice a new one.
+//! Rebuilds the crate when a migration is added; by itself, Cargo tracks only the existing files.
 
 fn main() {
     println!("cargo::rerun-if-changed=../migrations");

@@ -17,16 +17,16 @@ use usher_events::time::Timestamp;
 use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 
-/// How often to check whether a draw is waiting for a round that has been published.
+/// How often to check whether a draw is waiting for a beacon round that has been published.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// The timeout for a request to the relay.
 const RELAY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The maximum size of a relay's response, in bytes; a round has about 300.
 const MAX_RESPONSE_BYTES: usize = 16 * 1024;
-/// The minimum and maximum delay between two attempts for one opening.
+/// The backoff between attempts to fetch one opening's beacon round.
 const RETRY_BACKOFF: Backoff =
     Backoff::new(Duration::from_secs(1), Duration::from_secs(60)).with_jitter(0.75, 1.25);
-/// The delay after which a missing round is reported as overdue.
+/// How long after its publication time a missing beacon round is reported as overdue.
 const OVERDUE_AFTER: Duration = Duration::from_secs(600);
 
 /// The fields that usher needs from a relay's response.
@@ -53,7 +53,7 @@ impl Relay {
     }
 }
 
-/// The retry state of a draw that is waiting for its round.
+/// The retry state of a draw that is waiting for its beacon round.
 #[derive(Default)]
 struct PendingDraw {
     failed_attempts: u32,
@@ -61,7 +61,7 @@ struct PendingDraw {
     has_warned_overdue: bool,
 }
 
-/// Fetches rounds for this instance's draws that are waiting for them.
+/// Fetches the randomness beacon rounds that this instance's draws are waiting for.
 pub(crate) struct BeaconFetcher {
     state: CommandState,
     relay: Option<Relay>,
@@ -122,7 +122,7 @@ impl BeaconFetcher {
         }
     }
 
-    /// Fetches and submits the round, unless it is backing off after a failure.
+    /// Fetches and submits the opening's beacon round, unless a recent failure delays the next attempt.
     async fn fetch_and_submit(&mut self, opening: OpeningId, beacon: &Beacon, now: Timestamp) {
         let Some(relay) = &self.relay else { return };
         let waiting = self.pending_draws.entry(opening.clone()).or_default();

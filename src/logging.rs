@@ -12,7 +12,7 @@ pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Sen
     let colours = std::io::stderr().is_terminal();
     let subscriber =
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(colours);
-    // A failure to write to standard error would be reported there too, which panics in the thread that logs.
+    // Ignore logging errors: reporting a failed write to stderr on stderr would panic the thread.
     let subscriber = subscriber.log_internal_errors(false);
     match trace.format {
         TraceFormat::Text => subscriber.with_target(false).try_init(),

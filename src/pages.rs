@@ -63,7 +63,7 @@ static WEB_FOLDERS: [(&str, Dir<'_>); 7] = [
     ("waiting-room", include_dir!("$CARGO_MANIFEST_DIR/web/waiting-room")),
 ];
 
-/// The embedded files as they are served. Names here and in the rest of this module are URLs, not source paths.
+/// The embedded files of `web/`, each named by its URL below `/web/` rather than by its source path.
 static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let sources: Vec<_> = WEB_FOLDERS.iter().flat_map(|(folder, dir)| source_files(folder, dir)).collect();
     let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
@@ -94,8 +94,8 @@ fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'stat
 const ENTRY_SCRIPTS: [&str; 3] =
     ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
 
-/// Each entry with its imports. Under `/web/v-{hash}/` a bundle replaces its entry, so a release without bundles
-/// answers the same URL with a script that works too.
+/// Each entry script bundled with its imports. Under `/web/v-{hash}/` the bundle is served at the entry
+/// script's URL, so that a release without bundles can still answer that URL with a working script.
 static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let bundled = |entry| match bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text))
     {
@@ -108,7 +108,8 @@ static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     ENTRY_SCRIPTS.into_iter().filter_map(bundled).collect()
 });
 
-/// A hash of all files. Visitors' pages load them from `/web/v-{hash}/`, which relative imports inherit.
+/// The URL segment `v-{hash}`, with a hash of all static files. Visitors' pages load their files from
+/// `/web/v-{hash}/`, which relative imports inherit.
 static ASSET_VERSION: LazyLock<String> = LazyLock::new(|| {
     let files = STATIC_FILES.iter().chain(SCRIPT_BUNDLES.iter());
     let all: Vec<u8> = files.flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
@@ -171,7 +172,7 @@ fn required_modules(page: &str) -> Vec<&'static str> {
 fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
     let mut text = StaticFile::find(name).map(|file| file.text.to_string()).unwrap_or_default();
     let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
-    // The door's service worker stores the console's files under their plain names.
+    // The console uses unversioned URLs, because its offline service worker caches files under those.
     if name == CONSOLE_PAGE {
         let links: String = required_modules(&text).into_iter().map(link).collect();
         text = text.replace("</head>", &format!("{links}</head>"));
@@ -343,7 +344,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn visitors_pages_load_immutable_files() {
+    async fn visitor_pages_reference_only_files_that_are_cached_as_immutable() {
         for name in ["openings/openings.html", "waiting-room/waiting-room.html"] {
             let page = render_page(name, &Pages::default()).text;
             let paths: Vec<_> =

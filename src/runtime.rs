@@ -19,9 +19,11 @@ use tokio::runtime::{Builder, Runtime};
 const MAX_IO_EVENTS_PER_TICK: usize = 64;
 /// The number of tasks that a busy worker polls between I/O polls.
 const EVENT_INTERVAL: u32 = 200;
-/// Workers check the global queue, which holds tasks woken from outside the runtime, before every task.
-/// Writers' replies arrive there, and never outnumber the requests in progress. Workers' overflow goes there
-/// too: with 9,000 subscribers, it delays new requests by about 0.2 s.
+/// Makes workers check tokio's global task queue before every task, because writers' replies arrive there
+/// (never more than the requests in progress).
+///
+/// The cost is that tasks overflowing from workers get priority too: with 9,000 subscribers, they delay new
+/// requests by about 0.2 s.
 const GLOBAL_QUEUE_INTERVAL: u32 = 1;
 
 /// Returns a runtime builder with usher's scheduling settings.
@@ -47,7 +49,7 @@ pub(crate) fn pinned_runtime() -> io::Result<Runtime> {
     let workers = cores.len();
     let (next, (started_tx, started)) = (AtomicUsize::new(0), mpsc::channel());
     builder.worker_threads(workers).on_thread_start(move || {
-        // The workers start first. Later threads may run on any core.
+        // The first threads to start are the workers. Later threads may run on any core.
         let worker_index = next.fetch_add(1, Ordering::Relaxed);
         let allowed_cores = cores.get(worker_index).map_or(&cores[..], std::slice::from_ref);
         let mut set = CpuSet::new();

@@ -8,16 +8,16 @@ use usher_command::http::CommandState;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-/// How long after it is created the sample opens, in seconds.
+/// Seconds from creating the sample opening until it opens.
 const OPENS_IN_S: u32 = 30;
-/// How long the sample stays open, in seconds.
+/// How long the sample opening stays open, in seconds.
 const SALE_DURATION_S: u32 = 4 * 3600;
 
 /// The layout from which a sample hall is generated.
 struct HallPlan {
     name: &'static str,
     title: &'static str,
-    /// The number of rows. `blocks` gives the number of seats between the aisles of each row.
+    /// The number of seat rows in the hall.
     row_count: u32,
     seats_per_block: &'static [u32],
     /// The number of wheelchair spaces, which are in the last row.
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn every_hall_has_g7_and_g8_and_wheelchair_places_with_companions() {
+    fn every_hall_has_seats_g7_and_g8_and_a_companion_seat_per_wheelchair_space() {
         for plan in sample_plans() {
             for seat in ["G7", "G8"] {
                 assert!(plan.seating.seats().any(|known| known.seat_guid.as_str() == seat));

@@ -13,7 +13,7 @@ use super::namespace::{Instance, Namespace, spawn_role};
 use super::{MeasuredBinary, size_from_env};
 use crate::shared::servers::wait_until_ready;
 
-/// How long any wait may take. It allows for a million visitors.
+/// The timeout for every wait and request. It is long enough for a run with a million visitors.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
 pub(super) const DEFAULT_WAIT: Wait = Wait::up_to(WAIT_TIMEOUT).every_ms(20);
 

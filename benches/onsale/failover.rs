@@ -17,7 +17,7 @@ use super::{MeasuredBinary, size_from_env};
 use crate::shared::round_count;
 
 /// Maximum number of visitors who keep the queue page open. A million pages would need more than the two
-/// cores of a trial machine.
+/// cores of the CI machine.
 const MAX_OPEN_PAGES: u32 = 10_000;
 /// Time for the last admitted visitors to buy.
 const FINAL_PURCHASE_TIME: Duration = Duration::from_secs(3);

@@ -12,7 +12,7 @@ use crate::shared::{BenchmarkResult, Limit, median, percentile};
 pub(super) enum PerformanceTarget {
     None,
     AtMost(f64),
-    /// The minimum ratio to the baseline.
+    /// The measurement must be at least this multiple of the baseline.
     TimesBaseline(f64),
 }
 

@@ -24,7 +24,7 @@ use crate::shared::{number_from_env, servers};
 /// others.
 const COMPARED_SCENARIOS: &str = "stampede,forwarding,start";
 
-/// A binary to measure.
+/// A usher binary to benchmark: the current build, or a release that serves as the baseline.
 #[derive(Debug, Clone)]
 struct MeasuredBinary {
     path: String,
@@ -32,7 +32,8 @@ struct MeasuredBinary {
 }
 
 impl MeasuredBinary {
-    /// The binary under test, followed by `USHER_BENCH_RELEASED` if `scenario` compares them.
+    /// Returns the binary under test, followed by the baseline in `USHER_BENCH_RELEASED` if `scenario` uses
+    /// one.
     fn for_scenario(scenario: &str) -> Vec<Self> {
         let compared =
             std::env::var("USHER_BENCH_COMPARED").unwrap_or_else(|_| COMPARED_SCENARIOS.to_owned());

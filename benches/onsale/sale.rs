@@ -1,4 +1,5 @@
-//! Schedules an opening for a benchmark, builds its loads, and checks that nothing was lost.
+//! Schedules an opening for a benchmark, generates visitor traffic for it, and checks that no command was
+//! lost.
 
 use std::time::{Duration, Instant};
 
@@ -36,7 +37,7 @@ pub(super) fn stampede_size() -> u32 {
     size_from_env("USHER_BENCH_JOINS", 80_000)
 }
 
-/// Sends a load from the current thread. Fails unless every visitor gets a queue ticket.
+/// Runs the simulated visitors of `load` on the current thread. Fails unless each gets a queue ticket.
 pub(super) fn send_load(load: &Load) -> LoadResult {
     let observed = block_on(load.run()).unwrap();
     let joined = timings_of_kind(&observed, RequestKind::Join)

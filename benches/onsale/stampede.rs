@@ -45,7 +45,7 @@ fn measure_capacity(deployment: &Deployment, figures: &mut Measurements) {
     sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
-/// Returns a load of joins at `factor` times the binary's measured capacity.
+/// Returns a load whose joins arrive at `factor` times the binary's measured maximum join rate.
 fn paced_load(
     deployment: &Deployment,
     sale: &Sale,

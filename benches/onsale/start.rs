@@ -26,14 +26,15 @@ pub(crate) fn run() {
     let [small, large] =
         sizes.map(|openings| measure_startup(&subjects, openings, buyers_each, &mut figures));
     let in_a_year = |small: f64, large: f64| {
-        // Clamp the slope at zero: noise can make it negative, but a longer log is never faster.
+        // Clamp the extrapolation's slope at zero: noise can make it negative, but a longer log is never
+        // faster.
         let slope = (large - small).max(0.0) / f64::from(buyers[1] - buyers[0]);
         large + slope * (BUYERS_PER_YEAR - f64::from(buyers[1]))
     };
     let build_s = in_a_year(small.build_time_s, large.build_time_s);
     for subject in &subjects {
         let [small, large] = buyers.map(|buyers| figures.median(subject, &startup_label(buyers)));
-        // Snapshots are taken daily, so up to a day is replayed after the download.
+        // Snapshots are taken daily, so up to a day of the log is replayed after the snapshot download.
         let last_day_s = if subject.is_baseline { 0.0 } else { build_s / DAYS_PER_YEAR };
         let label = "Start with an empty disk on a year's log, extrapolated";
         figures.add(

@@ -41,7 +41,7 @@ pub(crate) struct BenchmarkResult<'a> {
     pub(crate) unit: &'a str,
     #[serde(flatten)]
     pub(crate) limit: Option<Limit>,
-    /// Whether the limit applies to `usher` itself, instead of its ratio to the baseline.
+    /// Whether the limit applies to the measured value itself, instead of its ratio to the baseline.
     pub(crate) absolute: bool,
 }
 

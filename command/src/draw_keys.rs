@@ -30,7 +30,7 @@ pub enum DrawKeyError {
     Unknown(String),
 }
 
-/// Draw keys by id; the first one is for new openings.
+/// The secret keys from which draw seeds are derived, by id. New openings use the first key.
 #[derive(Debug)]
 pub struct DrawKeys {
     keys: RwLock<Vec<(String, SecretString)>>,

@@ -14,7 +14,7 @@ pub const CHAIN_HASH: &str = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792
 /// The length of a round's signature, in bytes.
 pub const SIGNATURE_BYTES: usize = 48;
 
-/// The chain's public key, a compressed point of G2.
+/// The quicknet beacon's BLS public key, as a compressed point of the curve group G2.
 const PUBLIC_KEY: [u8; 96] = *b"\x83\xcf\x0f\x28\x96\xad\xee\x7e\xb8\xb5\xf0\x1f\xca\xd3\x91\x22\
 \x12\xc4\x37\xe0\x07\x3e\x91\x1f\xb9\x00\x22\xd3\xe7\x60\x18\x3c\
 \x8c\x4b\x45\x0b\x6a\x0a\x6c\x3a\xc6\xa5\x77\x6a\x2d\x10\x64\x51\
@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn real_rounds_verify_and_yield_their_randomness() {
+    fn real_beacon_rounds_verify_and_yield_the_expected_randomness() {
         for (round, text) in REAL_ROUNDS {
             assert!(verify(round, &decode_signature(text)).is_ok(), "round {round}");
         }

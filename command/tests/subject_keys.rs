@@ -7,7 +7,7 @@ use usher_command::claims::{KeyFiles, PostgresKeys, StoredKey, SubjectKey, Subje
 use usher_events::ids::OpeningId;
 use uuid::Uuid;
 
-/// Opens the same store again, as another instance or a restart would.
+/// A function that opens the same key store again, as another instance or a restart would.
 type StoreFactory = Arc<dyn Fn() -> Arc<dyn SubjectKeyStore> + Send + Sync>;
 
 /// Returns an opening id that no other test uses.
@@ -123,7 +123,7 @@ async fn key_files_are_private_and_destruction_leaves_only_an_empty_marker() {
 }
 
 #[tokio::test]
-async fn a_key_whose_destruction_was_interrupted_is_not_used_and_can_be_destroyed_again() {
+async fn a_partly_destroyed_key_is_not_used_and_its_destruction_can_be_retried() {
     let dir = tempfile::tempdir().unwrap();
     let store = KeyFiles::new(dir.path().to_owned());
     let concert = OpeningId::new("concert").unwrap();

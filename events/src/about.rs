@@ -46,7 +46,7 @@ impl Event {
         ledger::entries(self, None).iter().find_map(ledger::Entry::refund_due)
     }
 
-    /// Whether the event affects every waiting visitor.
+    /// Whether the event affects every waiting visitor, as the draw or a pause does.
     pub fn concerns_all(&self) -> bool {
         matches!(
             self,

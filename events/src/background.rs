@@ -8,7 +8,7 @@ use std::thread;
 pub use crate::deprecated::background::*;
 use parking_lot::Mutex;
 
-/// Steps between thread yields. One step costs about one hash.
+/// Loop iterations between two thread yields. One iteration costs about one hash.
 const STEPS_PER_YIELD: usize = 512;
 /// Slices up to this length are sorted without yielding.
 const MAX_UNYIELDING_SORT_LEN: usize = 4_096;
@@ -48,7 +48,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     });
     let mut next = std::array::from_fn::<_, 256, _>(|bucket| ends[bucket] - counts[bucket]);
     let mut bucket = 0;
-    // Each step moves one item into its bucket.
+    // Each iteration moves one item into its bucket.
     for _ in yield_periodically(0..items.len()) {
         while next[bucket] == ends[bucket] {
             bucket += 1;

@@ -37,7 +37,7 @@ pub struct SeatsHeld {
     pub expires_at: Timestamp,
     /// The visit's new deadline, which is never earlier than the hold's.
     pub leave_by: Timestamp,
-    /// Ticket types, and prices that differ from the plan's.
+    /// The held seats' ticket types, and any prices that differ from the plan's.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
 }
@@ -73,7 +73,7 @@ pub struct HoldExtended {
     pub hold: HoldId,
     /// The queue ticket that owns the hold.
     pub ticket: Ticket,
-    /// The extension's id.
+    /// The client-generated id of this hold extension.
     pub extension: ExtensionId,
     /// The hold's new deadline.
     pub expires_at: Timestamp,
@@ -92,7 +92,7 @@ pub struct PaymentStarted {
     pub ticket: Ticket,
     /// The payment attempt's id.
     pub payment: PaymentId,
-    /// The hold's new deadline, if the payment is slow. The hold no longer ends with the visit.
+    /// The hold's new deadline, set if a slow payment method lets the hold outlast the visit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_by: Option<Timestamp>,
 }
@@ -108,12 +108,12 @@ pub struct PaymentEnded {
     pub ticket: Ticket,
     /// The payment attempt's id.
     pub payment: PaymentId,
-    /// The hold's new deadline, if this was its last slow payment. The hold ends with the visit again.
+    /// The hold's new deadline, set if no slow payment is left to keep the hold beyond the visit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expires_at: Option<Timestamp>,
 }
 
-/// The visitor released a hold, or the shop released one with a slow payment.
+/// A hold was released by its visitor, or by the shop while a slow payment was pending.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldReleased {
     /// When the writer decided this event.
@@ -163,7 +163,7 @@ pub struct BookingConfirmed {
     pub payment_reference: PaymentReference,
     /// Whether the hold had expired before the payment came.
     pub late: bool,
-    /// Whether this ended the visit: the ticket is done.
+    /// Whether this booking ended the visit, which puts the ticket in the final state `done`.
     pub visit_ended: bool,
     /// The short booking reference for customers to quote, if one was assigned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -193,7 +193,7 @@ pub struct BookingCancelled {
     /// The fares of the seats in `freed` and `remaining`.
     #[serde(default, skip_serializing_if = "Fares::is_empty")]
     pub fares: Fares,
-    /// Whether nothing was paid for `freed`, so that no refund is due.
+    /// Whether the cancelled seats were never paid for, so that no refund is due.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unpaid: bool,
     /// If set, the cancelled seats are blocked with this reason instead of going on sale.
@@ -242,7 +242,7 @@ pub struct CheckedIn {
     pub ticket: Ticket,
     /// The booking's showing.
     pub showing: ShowingId,
-    /// The door's name.
+    /// The name of the venue door where the guests checked in.
     pub door: String,
     /// When the guests entered. Earlier than `at` if the scanner uploaded the check-in later.
     pub entered_at: Timestamp,
@@ -264,13 +264,13 @@ pub struct CheckInUndone {
     pub ticket: Ticket,
     /// The booking's showing.
     pub showing: ShowingId,
-    /// The check-in's door.
+    /// The venue door of the check-in that was undone.
     pub door: String,
-    /// The check-in's time.
+    /// The time of the check-in that was undone.
     pub entered_at: Timestamp,
 }
 
-/// A booking has a new reference, and thus a new door code. The former ones no longer admit anyone.
+/// A booking got a new reference and door code. Its earlier door codes are invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeReplaced {
     /// When the writer decided this event.
@@ -310,7 +310,7 @@ pub enum RefundReason {
 pub struct RefundDue {
     /// When the writer decided this event.
     pub at: Timestamp,
-    /// The booking id in the failed request.
+    /// The booking id that the failed booking request asked for.
     pub booking: BookingId,
     /// The hold that was paid for.
     pub hold: HoldId,

@@ -8,13 +8,13 @@ use sha2::{Digest as _, Sha256};
 use crate::background::{sort_in_buckets, yield_periodically};
 use crate::ids::{Hash, Ticket};
 
-/// The unit of work per hashing thread. It is also the leaf count of a Merkle subtree, so it must be a power
-/// of two.
+/// The tickets in one unit of parallel hashing work. Each unit forms a complete Merkle subtree, so this must
+/// be a power of two.
 const TICKETS_PER_SLICE: usize = 1 << 14;
 
-/// The cohort's tickets in drawn order: sorted by
-/// `SHA-256(seed || cohort_root || beacon || ticket)` over raw bytes; the
-/// first one gets number 1. `beacon` is the round's randomness, or empty.
+/// Returns the lobby's tickets (`cohort`) in drawn order: sorted by `SHA-256(seed || cohort_root || beacon ||
+/// ticket)` over raw bytes. The first gets number 1. `beacon` is the public randomness beacon's value, or
+/// empty.
 pub fn drawn_order(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, cohort: &[Ticket]) -> Vec<Ticket> {
     let order = drawn_indices(seed, cohort_root, beacon, cohort);
     yield_periodically(order).map(|at| cohort[at as usize]).collect()
@@ -143,8 +143,8 @@ fn leaf_hash(ticket: &Ticket) -> Hash {
     Hash(Sha256::new().chain_update([0]).chain_update(ticket.0).finalize().into())
 }
 
-// A lone last node moves up unchanged, which is the same tree as RFC 6962's
-// split at the largest power of two.
+// An unpaired last node moves up a level unchanged. This yields the same tree as RFC 6962, which splits at
+// the largest power of two.
 fn parent_level(level: &[Hash]) -> Vec<Hash> {
     level
         .chunks(2)
@@ -159,7 +159,7 @@ fn parent_hash(left: &Hash, right: &Hash) -> Hash {
     Hash(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
 }
 
-/// The SHA-256 of the seed, which is published before the draw.
+/// The SHA-256 of the draw's seed. This hash is published before the draw.
 pub fn commitment(seed: &Hash) -> Hash {
     Hash(Sha256::digest(seed.0).into())
 }
@@ -198,7 +198,7 @@ mod tests {
     }
 
     fn root_from_proof(ticket: &Ticket, index: usize, size: usize, path: &[Hash]) -> Hash {
-        // RFC 9162, section 2.1.3.2.
+        // Follows the inclusion proof verification algorithm of RFC 9162, section 2.1.3.2.
         let (mut node, mut at, mut last) = (leaf_hash(ticket), index, size - 1);
         for sibling in path {
             let pair = |l: &Hash, r: &Hash| {

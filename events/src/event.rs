@@ -49,7 +49,7 @@ macro_rules! events {
             /// Every event's type with its newest version.
             pub const TYPES: &'static [(&'static str, u32)] = &[$((stringify!($name), $version)),+];
 
-            /// The event's type, as JSON names it.
+            /// The event's type name, as in the JSON field `type`.
             pub fn kind(&self) -> &'static str {
                 match self { $(Self::$name(_) => stringify!($name)),+ }
             }
@@ -181,7 +181,7 @@ events! {
 mod tests {
     use super::*;
 
-    /// Example event types that have gained new versions.
+    /// Made-up event types with several versions, for testing upcasts.
     #[allow(dead_code, unreachable_pub, reason = "made by the macro, as in production")]
     mod future_events {
         use super::super::*;
@@ -250,13 +250,13 @@ mod tests {
     }
 
     #[test]
-    fn an_event_body_of_another_version_is_rejected() {
+    fn an_event_body_that_does_not_match_its_version_is_rejected() {
         assert!(parse_event(r#"{"type":"DoorOpened","v":1,"at":5,"door":["left"]}"#).is_err());
         assert!(parse_event(r#"{"type":"DoorOpened","v":2,"at":5,"door":"left"}"#).is_err());
     }
 
     #[test]
-    fn a_version_that_is_not_known_is_an_error_that_names_it() {
+    fn an_unknown_event_version_is_named_in_the_error() {
         for (text, named) in [
             (r#"{"type":"DoorOpened","v":3,"at":5,"door":["left"]}"#, "DoorOpened of version 3"),
             (r#"{"type":"DoorOpened","v":0,"at":5,"door":"left"}"#, "DoorOpened of version 0"),

@@ -17,8 +17,8 @@ pub const NEWEST: u32 = 3;
 struct FormatRequirements {
     /// The format that introduced the event's type.
     introduced_in: u32,
-    /// Whether the event uses the additions of format 2 and of format 3. `None` if that format added no
-    /// version of this type.
+    /// For log formats 2 and 3, whether the event uses a field that the format added. `None` if the format
+    /// added no version of this event type.
     uses_additions: [Option<bool>; 2],
 }
 
@@ -33,14 +33,14 @@ impl FormatRequirements {
 }
 
 impl Event {
-    /// The version to write: the oldest that can represent this event.
+    /// The event version to write: the oldest one that can represent this event.
     pub fn version(&self) -> u32 {
         let unused =
             self.format_requirements().uses_additions.into_iter().rev().flatten().take_while(|used| !used);
         unused.fold(self.newest_version(), |version, _| version - 1)
     }
 
-    /// The oldest format whose builds read this event as it is written.
+    /// The oldest log format that a build must support to read this event.
     pub fn format(&self) -> u32 {
         self.format_requirements().min_format()
     }
@@ -158,7 +158,7 @@ const FORMAT_2_POLICY_FIELDS: [&str; 5] =
 /// unknown fields, and would stop at the event.
 fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
     let Policy {
-        // Format 1.
+        // Policy fields of log format 1.
         capacity: _,
         admissions_per_minute: _,
         enter_within_s: _,
@@ -175,13 +175,13 @@ fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
         wheelchair_until_s: _,
         companion_with_wheelchair: _,
         join: _,
-        // Format 2.
+        // Policy fields added in log format 2.
         booking_names_seats,
         sold_until_s,
         only_while_seats_last,
         books_again,
         cancel_until_s,
-        // Format 3.
+        // Policy fields added in log format 3.
         max_payment_s,
         max_per_source,
         max_per_source_after_draw,
@@ -203,7 +203,7 @@ fn policy_format_requirements(policy: &Policy) -> [bool; 2] {
         || waitlist_enter_within_s.is_some()
         || *rejoin
         || !groups.is_empty()
-        // Any phase needs format 3. The pattern catches a new field of `Phase`.
+        // Any phase needs log format 3. The exhaustive pattern fails to compile if `Phase` gains a field.
         || phases.iter().any(|Phase { starts_at: _, join: _, groups: _, max_seats: _ }| true);
     [needs_2, needs_3]
 }

@@ -179,8 +179,8 @@ uuid_id!(
     AdmissionId
 );
 uuid_id!(
-    /// A command's id: the client's id of the resource, the `Idempotency-Key`,
-    /// or, for timers, derived from the state.
+    /// A command's id: the client's id for the created resource, the `Idempotency-Key` header, or, for a
+    /// timer, a value derived from the opening's state.
     CommandId
 );
 
@@ -191,7 +191,7 @@ uuid_id!(
 pub struct RefundId {
     /// The booking's id, or the id in the failed booking request.
     pub booking: BookingId,
-    /// The number of seats that stayed booked.
+    /// The number of seats that stayed booked after the refunded cancellation.
     pub seats_left: u32,
 }
 
@@ -282,7 +282,8 @@ hex_id!(
     Hash, 32, "expected a hash: 64 lower-case hexadecimal digits"
 );
 hex_id!(
-    /// Where a join came from: a hash of its IPv4 address or IPv6 /64, keyed with the opening's subject key.
+    /// Where a join came from: a hash of its IPv4 address or IPv6 /64, keyed with a per-opening secret (the
+    /// subject key).
     Source, 8, "expected a source: 16 lower-case hexadecimal digits"
 );
 
@@ -291,7 +292,7 @@ impl Ticket {
     /// no visitor can join with it.
     pub const HOUSE: Self = Self([0; 32]);
 
-    /// The ticket of the visitor who holds `secret` (the 32 bytes themselves).
+    /// Derives a visitor's ticket from the 32 raw bytes of their secret.
     pub fn from_secret(secret: &[u8; 32]) -> Self {
         Self(Sha256::digest(secret).into())
     }
@@ -300,7 +301,7 @@ impl Ticket {
 /// Who sent a command: `kind:name`, as the log's `actor` header holds it.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Actor {
-    /// A visitor; named by the first 8 bytes of their ticket in hexadecimal.
+    /// A visitor, identified by the first 8 bytes of their ticket in hexadecimal.
     Visitor(Ticket),
     /// An operator's API key, by its configured name.
     Operator(Arc<str>),
@@ -316,7 +317,7 @@ pub const MAX_REASON_CHARS: usize = 300;
 /// The parsed `actor` header of a log record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActorHeader<'a> {
-    /// `visitor`, `operator`, `merchant` or `timer`.
+    /// The kind of actor: `visitor`, `operator`, `merchant` or `timer`.
     pub kind: &'a str,
     /// The API key's name, the timer's name or the visitor's ticket prefix.
     pub name: &'a str,

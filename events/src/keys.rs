@@ -10,7 +10,7 @@ use crate::time::Timestamp;
 pub struct KeysChanged {
     /// When the changes were recorded.
     pub at: Timestamp,
-    /// The changes, in no significant order: a revocation or removal always wins.
+    /// The key changes. Order does not matter: a revocation or removal overrides other changes.
     pub changes: Vec<KeyChange>,
 }
 
@@ -26,7 +26,7 @@ pub struct KeyChange {
     pub at: Timestamp,
     /// The name of the API key or subcommand that made the change.
     pub by: String,
-    /// What changed. Changes with equal actions are duplicates.
+    /// What happened to the key. Two changes with the same action count as duplicates.
     pub action: KeyAction,
 }
 
@@ -37,9 +37,9 @@ pub struct KeyChange {
 pub enum KeyAction {
     /// An API key was revoked. `name` is empty if an earlier release revoked it.
     Revoked { name: String, sha256: Hash },
-    /// A signing key no longer verifies anything.
+    /// A signing key was removed, so its signatures are no longer accepted.
     Removed { id: String, public_key: String },
-    /// An operator destroyed an opening's subject key.
+    /// An operator destroyed the key that hashes an opening's claim subjects and addresses.
     Destroyed { opening: OpeningId },
     /// An API key was created.
     Created { name: String, role: String, sha256: Hash, prefixes: Vec<String> },

@@ -19,7 +19,7 @@ use crate::writer_events;
 pub struct Scan<'a> {
     /// The check-in's id.
     pub check_in: CheckInId,
-    /// The door's name.
+    /// The name of the venue door where the guests checked in.
     pub door: &'a str,
     /// When the guests came in.
     pub at: Timestamp,
@@ -34,15 +34,15 @@ pub enum Cause<'a> {
     Unblocked,
     /// A hold began.
     Held,
-    /// A hold gave these seats up. `Swapped` follows.
+    /// A swap removed these seats from a hold. The next ledger entry is `Swapped`.
     SwappedOut,
-    /// All seats of a hold after a swap.
+    /// A hold's seats were swapped. The entry lists all seats of the hold after the swap.
     Swapped,
     /// A hold has a later deadline.
     Extended,
-    /// A payment started. The entry has a deadline if the payment is slow.
+    /// A payment started. The entry has a new hold deadline if the payment method is slow.
     PaymentStarted,
-    /// A payment failed. The entry has a deadline if this was the hold's last slow payment.
+    /// A payment failed. The entry has a new hold deadline if no slow payment is still pending.
     PaymentEnded,
     /// A hold was released, or ended with its visit.
     Released,
@@ -50,10 +50,10 @@ pub enum Cause<'a> {
     Expired,
     /// A hold became a booking.
     Booked {
-        /// Whether the hold had expired.
+        /// Whether the hold had already expired when it was booked.
         late: bool,
     },
-    /// A booking left these seats. `MovedTo` follows.
+    /// A booking moved away from these seats. The next ledger entry is `MovedTo`.
     MovedFrom {
         /// The reason for blocking the vacated seats, or `None` if they go on sale.
         blocked: Option<&'a str>,
@@ -79,7 +79,7 @@ pub enum Cause<'a> {
 pub struct Entry<'a> {
     /// The kind of change.
     pub cause: Cause<'a>,
-    /// The actor, if the caller supplied one.
+    /// Who caused the event, if the caller of [`entries`] supplied that.
     pub actor: Option<ActorHeader<'a>>,
     /// The showing, or `None` if the event identifies only a hold or a refund.
     pub showing: Option<&'a ShowingId>,
@@ -87,19 +87,19 @@ pub struct Entry<'a> {
     pub seats: &'a [SeatId],
     /// All seats of the hold or booking after the change, if the entry changes its seats.
     pub remaining: &'a [SeatId],
-    /// The prices at that time. Seats that are not listed cost what their plan says.
+    /// The seats' fares at the time of the event. Unlisted seats have their plan's price.
     pub fares: &'a Fares,
     /// The queue ticket that owns the hold or booking.
     pub ticket: Option<Ticket>,
-    /// The hold, unless the entry is about an existing booking.
+    /// The id of the affected hold. `None` if the entry is about an existing booking.
     pub hold: Option<HoldId>,
     /// The hold's new deadline.
     pub deadline: Option<Timestamp>,
-    /// The booking, or the id under which one was requested.
+    /// The booking's id, or the id that a failed booking request asked for.
     pub booking: Option<BookingId>,
     /// The booking's new reference.
     pub reference: Option<&'a str>,
-    /// The shop's payment.
+    /// The shop's reference for the payment.
     pub payment: Option<&'a PaymentReference>,
     /// The refund that is due, or was paid.
     pub refund: Option<RefundId>,
@@ -197,12 +197,12 @@ impl<'a> Entry<'a> {
         self.ticket == Some(Ticket::HOUSE)
     }
 
-    /// The refund that becomes due.
+    /// The id of the refund that this entry makes due, if any.
     pub fn refund_due(&self) -> Option<RefundId> {
         self.refund.filter(|_| self.cause != Cause::Refunded)
     }
 
-    /// Whether the next entry completes this one, as in a swap or a move.
+    /// Whether this is the first of the two entries that record a seat swap or a booking move.
     pub fn is_first_half(&self) -> bool {
         matches!(self.cause, Cause::SwappedOut | Cause::MovedFrom { .. })
     }
@@ -217,7 +217,7 @@ pub fn refunded(
     held: &[SeatId],
 ) -> (Vec<SeatId>, Fares) {
     match (listed, reason) {
-        // Events before format 3 do not say which other seats were paid for.
+        // Before log format 3, the event does not list the seats that the mismatched payment was for.
         ([], Some(RefundReason::OtherSeats)) => {
             (held.to_vec(), Fares(held.iter().map(|seat| (seat.clone(), Fare::default())).collect()))
         }
@@ -226,7 +226,7 @@ pub fn refunded(
     }
 }
 
-/// The entries of an event that `actor` caused, in order.
+/// Returns the ledger entries of `event` in order, each attributed to `actor`.
 pub fn entries<'a>(event: &'a Event, actor: Option<ActorHeader<'a>>) -> Vec<Entry<'a>> {
     let mut entries = Vec::new();
     for_each_entry(event, |entry| entries.push(Entry { actor, ..entry }));

@@ -41,20 +41,20 @@ pub struct OpeningScheduled {
     pub policy: Policy,
     /// SHA-256 of the draw's seed.
     pub seed_commitment: Hash,
-    /// Which draw key the seed derives from.
+    /// The id of the secret key from which the draw's seed is derived.
     pub draw_key_id: String,
-    /// The beacon that the draw takes, if any.
+    /// The public randomness beacon that the draw uses, if any.
     pub beacon: Option<Beacon>,
     /// The seating plans, by name.
     pub plans: BTreeMap<PlanName, Plan>,
-    /// The showings, in the order given.
+    /// The opening's showings, in the order that the operator listed them.
     pub showings: Vec<Showing>,
     /// The URL of the opening's poster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub poster: Option<String>,
 }
 
-/// The title or times changed. The event carries all current values.
+/// An opening's title or times changed. The event carries all current values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningRescheduled {
     /// When the writer decided this event.
@@ -125,11 +125,11 @@ pub struct HouseSeatsReleased {
     pub at: Timestamp,
     /// The updated showing, which lists every house seat released so far.
     pub showing: Showing,
-    /// Blocked seats that the same command unblocked.
+    /// The house seats that were also blocked, and that this release unblocked.
     pub unblocked: Vec<SeatId>,
 }
 
-/// Seats of a showing are taken off sale, with the reason.
+/// Seats of a showing were taken off sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatsBlocked {
     /// When the writer decided this event.
@@ -144,7 +144,7 @@ pub struct SeatsBlocked {
     /// this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Timestamp>,
-    /// Other seats, whose temporary block becomes permanent.
+    /// Seats that were already withheld temporarily, and that this event blocks permanently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kept: Vec<SeatId>,
 }
@@ -180,7 +180,7 @@ pub struct PolicyChanged {
 pub struct MessageChanged {
     /// When the writer decided this event.
     pub at: Timestamp,
-    /// The new message, or `None` to remove it.
+    /// The new announcement, or `None` if it was removed.
     pub message: Option<String>,
 }
 
@@ -239,6 +239,6 @@ pub struct RefusalsCounted {
     pub since: Timestamp,
     /// Refusal counts by problem type.
     pub by_reason: BTreeMap<String, u64>,
-    /// The most refused seats, at most 1,000.
+    /// Refusal counts for the seats with the most refused requests, at most 1,000 seats.
     pub by_seat: Vec<SeatRefusals>,
 }

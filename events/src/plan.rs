@@ -50,7 +50,7 @@ pub struct Seating {
 pub struct Category {
     /// The name by which seats refer to this category.
     pub name: String,
-    /// A CSS colour.
+    /// The CSS colour in which the category's seats are drawn.
     #[serde(default)]
     pub color: String,
 }
@@ -159,7 +159,7 @@ pub struct Money {
     /// Minor units as defined by ISO 4217: won for KRW, cents for EUR.
     #[cfg_attr(feature = "schema", schema(example = 19_000))]
     pub amount: u64,
-    /// ISO 4217 code.
+    /// The ISO 4217 currency code.
     #[cfg_attr(feature = "schema", schema(example = "KRW"))]
     pub currency: String,
 }
@@ -211,7 +211,7 @@ pub struct SeatDetails {
     /// Seats that go on sale later, with their start times.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub opens_at: BTreeMap<SeatId, OpensAt>,
-    /// The side of the seats that the audience faces, for plans that draw no stage.
+    /// The side of the drawing that the audience faces, for plans that draw no stage.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub front: Option<Front>,
 }
@@ -278,7 +278,7 @@ pub struct Showing {
     /// When the showing ends.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_at: Option<Timestamp>,
-    /// The cinema or theatre.
+    /// The name of the cinema or theatre.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub venue: Option<String>,
     /// The venue's city or region.

@@ -83,7 +83,7 @@ pub struct Policy {
     #[garde(range(min = 10, max = 86_400))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
     pub away_after_s: u32,
-    /// Admissions that a visitor can miss. After one more, the ticket is spent.
+    /// How many admissions a visitor may let expire. After one more, the ticket is spent.
     #[garde(range(max = 100))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 1))]
     pub misses: u32,
@@ -154,15 +154,15 @@ pub struct Policy {
     #[garde(inner(range(min = 1, max = 2_000_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 10))]
     pub max_per_source: Option<u32>,
-    /// A higher limit per source once the lobby has closed, so that visitors who share an address can join behind
-    /// the draw. If null, `max_per_source` still applies.
+    /// A higher limit per source that applies once the lobby has closed, so that visitors who share an
+    /// address can still join after the draw. If null, `max_per_source` still applies.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 1, max = 2_000_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 100))]
     pub max_per_source_after_draw: Option<u32>,
-    /// Cancelled seats, and holds that end in a sold-out showing, stay off sale until the visits under way have
-    /// ended, and then for a random time of up to this many seconds. Requires `only_while_seats_last`. If null,
-    /// they go on sale at once.
+    /// Maximum random delay, in seconds, before returned seats go on sale again. It applies to cancelled
+    /// seats and to holds that end in a sold-out showing, and starts once the visits under way have ended.
+    /// Requires `only_while_seats_last`. If null, the seats go on sale at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 1, max = 86_400)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
@@ -178,7 +178,8 @@ pub struct Policy {
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub rejoin: bool,
-    /// If not empty, a claim's `groups` must include one of these. Requires `join` to be `claim`.
+    /// The groups that may join. If not empty, a claim's `groups` must include one of them. Requires `join`
+    /// to be `claim`.
     #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "Vec::is_empty")]
     #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = json!([])))]
@@ -195,7 +196,7 @@ pub struct Policy {
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub struct Phase {
-    /// When it starts.
+    /// When the phase starts.
     #[serde(with = "rfc3339")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(value_type = String, format = DateTime, example = "2026-03-02T11:00:00Z"))]
@@ -209,7 +210,8 @@ pub struct Phase {
     #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
     #[cfg_attr(feature = "schema", schema(required = false, example = json!([])))]
     pub groups: Vec<String>,
-    /// Replaces the policy's `max_seats`, which counts the seats of all phases. If null, the limit stays.
+    /// The new value of the policy's `max_seats`, which counts seats across all phases. If null, the limit is
+    /// unchanged.
     #[serde(default)]
     #[garde(inner(range(min = 1, max = 100)))]
     #[cfg_attr(feature = "schema", schema(example = 4))]
@@ -242,7 +244,7 @@ fn seconds_before(at: Timestamp, seconds: u32) -> Timestamp {
     Timestamp(at.0 - i64::from(seconds) * 1_000)
 }
 
-/// One day, which was the fixed limit before `sold_until_s` became configurable.
+/// By default, sales stop one day after a showing starts, as in releases without `sold_until_s`.
 const DEFAULT_SOLD_UNTIL_S: i32 = 86_400;
 
 fn is_default_sold_until(seconds: &i32) -> bool {

@@ -20,14 +20,15 @@ const MAX_NAME_CHARS: usize = 60;
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub struct TicketType {
-    /// Identifies the type in requests, and is shown if there is no translation.
+    /// The ticket type's name, which is used in requests and shown if there is no translation.
     #[cfg_attr(feature = "schema", schema(example = "Youth"))]
     pub name: String,
     /// Translations of the name, by BCP 47 language tag.
     #[serde(default, skip_serializing_if = "Titles::is_empty")]
     #[cfg_attr(feature = "schema", schema(value_type = BTreeMap<String, String>))]
     pub titles: Titles,
-    /// The type is sold only in these categories. Empty for the first type, which has the standard prices.
+    /// The ticket type's price in each category where it is sold. Empty for the first type, which has the
+    /// standard prices.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub category_prices: BTreeMap<String, Money>,
 }
@@ -44,7 +45,7 @@ pub struct Prices {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     #[cfg_attr(feature = "schema", schema(value_type = BTreeMap<String, Money>))]
     pub seat_prices: BTreeMap<SeatId, Money>,
-    /// Replaces the plan's ticket types, unless empty. The first is the default.
+    /// Ticket types that replace the plan's, unless the list is empty. The first is the default.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ticket_types: Vec<TicketType>,
 }
@@ -72,8 +73,8 @@ impl Prices {
         self
     }
 
-    /// The current fare of a seat under a showing's prices and its `plan`'s. Without a `ticket_type`, the default
-    /// applies. None if that type is not sold for this seat.
+    /// Returns a seat's current fare; these prices override those of `plan`. Uses the default ticket type if
+    /// none is given. Returns `None` if the ticket type is not sold for this seat.
     pub fn fare(
         &self,
         plan: &Self,
@@ -101,7 +102,7 @@ impl Prices {
         SeatLabel { price, ..place }
     }
 
-    /// Every price with its path.
+    /// Iterates over every price with its JSON field path, for error messages.
     fn prices_with_paths(&self) -> impl Iterator<Item = (String, &Money)> {
         let category_prices =
             self.category_prices_with_paths().map(|(path, name, price)| (format!("{path}.{name}"), price));
@@ -124,7 +125,7 @@ impl Prices {
         self.prices_with_paths().next().map(|(_, price)| price.currency.as_str())
     }
 
-    /// Validates these prices as overrides of `plan`'s. Error paths are relative to the prices.
+    /// Validates these prices as overrides of the `plan` prices. Error paths are relative to this object.
     pub fn errors(
         &self,
         plan: &Self,
@@ -232,7 +233,7 @@ impl Fares {
         Self(seats.iter().filter_map(|seat| Some((seat.clone(), self.0.get(seat)?.clone()))).collect())
     }
 
-    /// Sets the fare of the seat that `place` labels. A fare equal to the plan's is not stored.
+    /// Sets the fare of the seat `place`. A fare equal to the plan's price is not stored.
     pub fn set(&mut self, place: &SeatLabel, fare: Fare) {
         if fare.ticket_type.is_none() && fare.price == place.price {
             self.0.remove(&place.seat);
@@ -241,7 +242,7 @@ impl Fares {
         }
     }
 
-    /// The fare of the seat that `place` labels, falling back to the label's price from the plan.
+    /// Returns the fare of the seat `place`, or its price from the plan if no fare is stored.
     pub fn fare_for(&self, place: &SeatLabel) -> Fare {
         self.0
             .get(&place.seat)
@@ -259,8 +260,8 @@ impl Fares {
         places
     }
 
-    /// The amount of a hold, booking or refund with these `seats`; `in_plan` gives a seat's price in its plan. None
-    /// if no seat has a price, or if a plan from before 0.3.0 mixes currencies.
+    /// Sums the prices of `seats`; `in_plan` supplies the plan's price for seats without a fare. Returns
+    /// `None` if no seat has a price, or if a plan from before 0.3.0 mixes currencies.
     pub fn total(&self, seats: &[SeatId], in_plan: impl Fn(&SeatId) -> Option<Money>) -> Option<Money> {
         let price = |seat| self.0.get(seat).map_or_else(|| in_plan(seat), |fare| fare.price.clone());
         let mut prices = seats.iter().filter_map(price);

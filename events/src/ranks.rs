@@ -9,7 +9,7 @@ const WORD_BITS: usize = 64;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ranks {
     present: Vec<u64>,
-    /// `tree[i - 1]` counts the set bits in words `i - lowbit(i)..i`.
+    /// The Fenwick tree: `tree[i - 1]` counts the set bits in words `i - lowest_set_bit(i)..i`.
     tree: Vec<u32>,
     len: u32,
 }
@@ -143,7 +143,8 @@ impl Ranks {
         }
     }
 
-    /// Appends an empty word. Its tree node starts with the count of the earlier words that it covers.
+    /// Appends an empty word to the bitset, with a Fenwick tree node that counts the earlier words in its
+    /// range.
     fn push_empty_word(&mut self) {
         let word = self.present.len();
         let covered =

@@ -15,7 +15,7 @@ pub enum OpeningState {
     Scheduled,
     /// The lobby is closed; its order is being drawn.
     Drawing,
-    /// Visitors are admitted.
+    /// The opening is admitting visitors.
     Open,
     /// Admissions are paused.
     Paused,
@@ -43,18 +43,18 @@ impl OpeningState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SeatState {
-    /// Anyone inside the seat window may hold it.
+    /// The seat is available: any visitor inside the seat window may hold it.
     Free,
-    /// Held for a visitor.
+    /// The seat is held for a visitor.
     Held,
-    /// Sold.
+    /// The seat is part of a booking.
     Booked,
-    /// Off sale, permanently or until a later time.
+    /// The seat is off sale, permanently or until a later time.
     Blocked,
 }
 
 impl SeatState {
-    /// All states, in order.
+    /// All seat states, in declaration order.
     pub const ALL: [Self; 4] = [Self::Free, Self::Held, Self::Booked, Self::Blocked];
 }
 
@@ -62,7 +62,7 @@ impl SeatState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum HoldState {
-    /// The hold reserves its seats.
+    /// The hold is active, and its seats are reserved.
     Live,
     /// The hold was released.
     Released,

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::time::Timestamp;
 
-/// After a takeover, earlier deadlines are postponed to this many seconds after it, so that an outage does
-/// not cost visitors their turn or seats.
+/// The grace period after a new writer takes over, in seconds. Earlier deadlines are postponed to its end, so
+/// that an outage does not cost visitors their turn or seats.
 pub const TAKEOVER_GRACE_S: u32 = 30;
 
 /// A writer's tenure over the partition begins here.

@@ -10,7 +10,8 @@ pub fn validation_error(text: &str) -> Option<String> {
     text.chars().find(needless).map(|c| format!("has the control character U+{:04X}", u32::from(c)))
 }
 
-/// Normalizes `text` to Unicode NFC. Some systems store `석` as three code points.
+/// Normalizes `text` to Unicode NFC, because some systems decompose a character such as `석` into several code
+/// points.
 pub fn normalize(text: &mut String) {
     if !is_nfc(text) {
         *text = text.nfc().collect();

@@ -10,17 +10,17 @@ use crate::time::Timestamp;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TicketState {
-    /// Joined before the opening opened; no number yet.
+    /// The visitor joined before the opening opened, and has no number yet.
     Lobby,
-    /// In the queue and sending heartbeats.
+    /// The visitor is in the queue and sending heartbeats.
     Waiting,
-    /// In the queue without a recent heartbeat. Skipped for admission, but keeps its place.
+    /// The visitor has no recent heartbeat, and is skipped for admission but keeps their place.
     Away,
-    /// May enter the seat window, until a deadline.
+    /// The visitor may enter the seat window until a deadline.
     Admitted,
-    /// In the seat window.
+    /// The visitor is in the seat window.
     Inside,
-    /// Final: booked, and the visit is over.
+    /// Final state: the visitor booked, and the visit is over.
     Done,
     /// Final: the visitor left, or their place moved to another ticket.
     Left,
@@ -58,7 +58,7 @@ pub struct VisitorJoined {
 pub struct TicketMoved {
     /// When the writer decided this event.
     pub at: Timestamp,
-    /// The old ticket, whose state becomes left.
+    /// The old ticket, whose state becomes `left`.
     pub from: Ticket,
     /// The ticket that takes over the place.
     pub to: Ticket,
@@ -90,9 +90,9 @@ pub struct VisitorLeft {
 pub struct LobbyClosed {
     /// When the writer decided this event.
     pub at: Timestamp,
-    /// RFC 6962 tree hash of the cohort's tickets in ascending order.
+    /// The RFC 6962 Merkle root of the lobby's tickets in ascending order.
     pub cohort_root: Hash,
-    /// How many tickets are in the cohort.
+    /// The number of tickets in the lobby when it closed.
     pub count: u32,
 }
 
@@ -103,7 +103,7 @@ pub struct BeaconValue {
     pub source: String,
     /// The beacon's round number.
     pub round: u64,
-    /// The round's randomness.
+    /// The random value that the beacon published in this round.
     pub randomness: Hash,
     /// The round's signature, in hexadecimal.
     pub signature: String,
@@ -114,7 +114,7 @@ pub struct BeaconValue {
 pub struct DrawHeld {
     /// When the writer decided this event.
     pub at: Timestamp,
-    /// The revealed seed, whose hash is the published commitment.
+    /// The draw's revealed seed, whose hash was published in advance as a commitment.
     pub seed: Hash,
     /// The beacon's value, if the opening uses a beacon.
     pub beacon: Option<BeaconValue>,
@@ -204,7 +204,7 @@ pub struct EndedVisit {
     pub released: Vec<ReleasedHold>,
 }
 
-/// Visits ended: by leaving the seat window, or at `leave_by`.
+/// Visits ended, because the visitors left the seat window or reached their deadline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VisitsEnded {
     /// When the writer decided this event.
@@ -242,12 +242,12 @@ pub struct TicketsRemoved {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum SourceRule {
-    /// The policy's limit applies.
+    /// The policy's limit on tickets per source applies.
     #[default]
     Limited,
-    /// No limit applies.
+    /// The source is exempt from the limit on tickets per source.
     Exempt,
-    /// All such joins are refused.
+    /// All joins from the source without an entry claim are refused.
     Blocked,
 }
 

@@ -7,7 +7,7 @@ use sha2::{Digest as _, Sha256};
 use usher_events::draw::{drawn_order, merkle_root};
 use usher_events::ids::{Hash, Ticket};
 
-/// Chi-squared at 0.999, by degrees of freedom.
+/// Critical chi-squared values at the 0.999 quantile, for 23 and 49 degrees of freedom.
 const CHI_SQUARED_LIMIT_23_DF: f64 = 49.73;
 const CHI_SQUARED_LIMIT_49_DF: f64 = 85.35;
 const DRAW_COUNT: u32 = 24_000;
@@ -74,7 +74,7 @@ fn every_ticket_is_equally_likely_to_draw_each_number() {
 }
 
 #[test]
-fn every_order_is_equally_likely() {
+fn every_drawn_order_is_equally_likely() {
     for with_beacon in [false, true] {
         let uneven = chi_squared_of_orders(drawn_orders(&lobby_tickets(4), with_beacon));
         assert!(uneven < CHI_SQUARED_LIMIT_23_DF, "chi-squared {uneven:.1}, beacon: {with_beacon}");

@@ -34,7 +34,7 @@ const RECORDS_PER_APPEND: usize = 8_192;
 
 fn log_record(n: u64, key: Option<OpeningId>, event: &Event) -> Record {
     let headers = Headers {
-        // A takeover at offset 0 names its tenure by this value.
+        // The tenure that the takeover record at offset 0 starts.
         tenure: 1,
         n,
         seq: n,

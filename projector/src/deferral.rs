@@ -7,19 +7,19 @@ use std::time::{Duration, Instant};
 
 use usher_log::record::Offset;
 
-/// A partition whose log grows at least this fast is considered to be in a stampede.
+/// A partition whose log grows at least this fast is in a stampede (a burst of writes).
 const STAMPEDE_RECORDS_PER_S: f64 = 2_000.0;
 /// A stampede ends when no sample has reached `STAMPEDE_RECORDS_PER_S` for this long.
 const STAMPEDE_COOLDOWN: Duration = Duration::from_secs(3);
 /// A view is deferred for at most this long after it was last caught up.
 const MAX_DEFERRAL: Duration = Duration::from_mins(3);
-/// Over a shorter time, a single batch would look like a high rate.
+/// The shortest period over which log growth is measured; in less, one batch looks like a high rate.
 const MIN_SAMPLE_DURATION: Duration = Duration::from_millis(500);
 
-/// Decides whether one projection of one partition should wait.
+/// Decides whether one partition's projection should pause during a burst of writes.
 #[derive(Debug, Default)]
 pub(crate) struct Deferral {
-    /// The log's end at the start of the current sample.
+    /// The log's end offset, and the time, at which the current growth measurement began.
     sample_start: Option<(Offset, Instant)>,
     last_write_burst_at: Option<Instant>,
     caught_up_at: Option<Instant>,
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn a_deferral_ends_after_three_minutes_and_the_view_catches_up_before_the_next() {
+    fn a_view_deferred_for_three_minutes_must_catch_up_before_it_is_deferred_again() {
         let mut log = Timeline::new();
         assert_eq!(log.grow_log_and_count_deferred_seconds(20_000, 600), 179);
         assert_eq!(

@@ -7,7 +7,7 @@ use crate::store::{Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction
 /// One projection's current halt, and operators' actions on earlier halts.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct HaltState {
-    /// Not persisted: the next process retries the record, and may be able to decode it.
+    /// The current halt. It is not persisted, so that the next process retries the failed record.
     #[serde(skip)]
     pub(crate) stop: Option<Halt>,
     acts: Vec<OperatorAction>,

@@ -50,7 +50,7 @@ struct TrackerState {
     /// Why the projection has halted until an operator intervenes.
     halt_reason: Option<String>,
     deferral: Deferral,
-    /// Whether the projection's loop is waiting for a stampede to pass.
+    /// Whether the projection is paused until a burst of writes has passed.
     is_waiting_out_burst: bool,
 }
 
@@ -85,7 +85,7 @@ impl TrackerState {
         }
     }
 
-    /// A deferral that is not renewed in time counts as a stall instead.
+    /// Whether the projection is deferred. A deferral that is not renewed in time counts as a stall.
     fn is_deferred(&self) -> bool {
         self.is_waiting_out_burst && self.last_progress_at.elapsed() < STALL_THRESHOLD
     }
@@ -131,7 +131,7 @@ impl LagTracker {
                 progress.revocation_token = shutdown.child_token();
                 return Some(progress.revocation_token.clone());
             }
-            // Alerts take the maximum over instances, so a stale value would keep them firing.
+            // Reset the gauges, because alerts take the maximum over instances and would keep firing.
             for gauge in [
                 "usher_projection_deferred",
                 "usher_projection_lag",
@@ -186,7 +186,7 @@ impl LagTracker {
         progress.deferral.require_catch_up();
     }
 
-    /// Whether a deferrable projection should wait for a stampede to pass.
+    /// Whether a non-essential projection should pause until a burst of writes has passed.
     pub(crate) fn should_defer(&self) -> bool {
         let progress = self.state.lock();
         progress.last_error.is_none()
@@ -223,9 +223,10 @@ impl LagTracker {
         self.state_if_assigned()?.lag()
     }
 
-    /// Whether the projection has reached the end of the log at least once. Each tracker remembers this
-    /// separately, because during a sale all projections are never caught up at the same moment, especially
-    /// when another projector advances the same views.
+    /// Whether the projection has reached the end of the log at least once.
+    ///
+    /// Each tracker remembers this separately, because during a sale there is no moment at which all
+    /// projections are caught up, especially when another projector advances the same views.
     pub(crate) fn has_caught_up(&self) -> bool {
         self.state_if_assigned().is_none_or(|progress| progress.has_caught_up)
     }
@@ -333,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn a_view_catches_up_first_after_an_outage_a_rebuild_or_a_rollback() {
+    fn after_an_outage_rebuild_or_rollback_a_view_is_not_deferred_until_it_catches_up() {
         let setbacks: [fn(&LagTracker); 3] = [
             |view| view.record_error("Postgres is down"),
             |view| view.record_halt("rebuilding".to_owned()),
@@ -350,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn a_projection_added_later_leaves_other_instances_partitions_alone() {
+    fn a_projection_added_later_is_paused_on_partitions_assigned_to_other_instances() {
         let mut trackers = Vec::new();
         register_tracker(&mut trackers, "booking", 3).assign(&BTreeSet::from([2]));
         assert!(register_tracker(&mut trackers, "webhooks", 3).state_if_assigned().is_none());

@@ -52,8 +52,8 @@ fn is_record_at_cursor(cursor: Cursor, stored: &StoredRecord) -> bool {
     (tenure, stamp.n) == (cursor.tenure, cursor.n)
 }
 
-/// Whether the record that stopped a projection at `offset` is gone: a log that
-/// was restored up to there ends at `offset` or continues with a takeover.
+/// Whether the record that halted a projection at `offset` was removed by restoring an older log. Such a log
+/// ends at `offset`, or has a new writer's takeover record there.
 pub(crate) async fn is_truncated_at(
     log: &dyn Log,
     partition: Partition,
@@ -67,10 +67,9 @@ pub(crate) async fn is_truncated_at(
     Ok(matches!(event.as_deref(), Some(Event::WriterClaimed(_))))
 }
 
-/// Returns the checkpoint in `log` just after the events that it shares with another log, which had been read
-/// up to `stale`.
+/// Returns the checkpoint at which `log` diverges from the previous log, which had been read up to `stale`.
 ///
-/// Waits while `log` is only a prefix of the other one, because a restore may still be running and the
+/// Waits while `log` is only a prefix of the previous one, because a restore may still be running and the
 /// records that it appends are not new. `progress` receives the position read so far.
 pub(crate) async fn find_divergence(
     log: &dyn Log,
@@ -108,7 +107,8 @@ pub(crate) async fn find_divergence(
                 // Both logs share everything up to this record, regardless of timestamps.
                 first_new = None;
             } else if time > stale.takeover.map(|takeover| takeover.at) {
-                // The other log's earlier tenures had ended by the time of its last takeover.
+                // A record later than the previous log's last takeover is new, because all of that log's
+                // earlier tenures had ended by then.
                 first_new.get_or_insert(tenure_start);
             }
         }

@@ -39,7 +39,7 @@ pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Databas
         .after_connect(|connection, _| {
             Box::pin(async move { sqlx::raw_sql(SET_TIMEOUTS_SQL).execute(connection).await.map(drop) })
         })
-        // The pool's built-in connection test has no timeout.
+        // Ping with our own timeout below, because the pool's built-in connection test has none.
         .test_before_acquire(false)
         .before_acquire(|connection, _| Box::pin(responds_to_ping(connection, ACQUIRE_PING_TIMEOUT)))
         .after_release(|connection, _| Box::pin(responds_to_ping(connection, RELEASE_PING_TIMEOUT)));

@@ -17,7 +17,7 @@ const MAX_BATCH_RECORDS: usize = 4_096;
 /// Number of batches that may wait while another is being applied.
 const MAX_PREFETCHED_BATCHES: usize = 1;
 
-/// A read of fewer records is followed by a pause, because every batch has a fixed cost in the store.
+/// A read of fewer records than this is followed by a pause, because each batch has a fixed cost.
 const SMALL_READ_RECORDS: usize = 512;
 /// Pause after a small read of events that the view ignores. Without it, a flood of joins would cost the
 /// booking view hundreds of transactions a second that only move its checkpoint.

@@ -29,7 +29,7 @@ use crate::store::{Store, ViewError};
 
 /// How often a projector reads the log's end offsets.
 const END_POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// A store that hangs delays the next write to the others by no more than this.
+/// The timeout for saving the log's end offsets, so that one hanging store does not block the others.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The end offsets of all log partitions at one time.
@@ -72,7 +72,7 @@ pub trait ProgressReader: Send + Sync + 'static {
         self.progress(partition).await
     }
 
-    /// The projections of `partition` that are deliberately waiting for a stampede to pass.
+    /// Returns the names of the projections of `partition` that are paused during a burst of writes.
     async fn deferred(&self, _: Partition) -> Result<Vec<String>, ViewError> {
         Ok(Vec::new())
     }

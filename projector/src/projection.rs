@@ -35,7 +35,7 @@ const RETRY_BACKOFF: Backoff =
 /// has changed.
 const STORE_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The halt reason that build a9d1706 stores when it reads an event written by a newer build.
+/// Text in the halt reason that an old build (a9d1706) stores for an event type it does not know.
 const LEGACY_UNKNOWN_EVENT_REASON: &str = "unknown event";
 
 /// All projections of this process.
@@ -120,7 +120,7 @@ impl Projections {
         self.trackers.lock().iter().filter_map(|tracker| tracker.stall_message()).collect()
     }
 
-    /// Describes each projection that is deliberately waiting for a stampede to pass.
+    /// Describes each projection that is paused until a burst of writes has passed.
     pub fn deferred(&self) -> Vec<String> {
         self.trackers.lock().iter().filter_map(|tracker| tracker.deferral_message()).collect()
     }

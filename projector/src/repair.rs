@@ -22,14 +22,14 @@ pub enum Repair<'a> {
     NotNeeded,
     /// A view is cleared and built again.
     Rebuild(&'a dyn Rebuild),
-    /// An outbox keeps its messages and continues where the two logs diverge.
+    /// The webhook outbox keeps its messages, and resumes where the restored log diverges from the old one.
     Rewind(&'a dyn Rewind),
 }
 
 /// Identifies one build of a view's partition; each rebuild starts a new generation.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Generation {
-    /// Changes with every [`Rebuild::clear`], which invalidates cached responses.
+    /// The generation's id. It changes with every [`Rebuild::clear`], which invalidates cached responses.
     pub id: Option<Uuid>,
     /// Whether the view is being rebuilt and must not be served.
     pub rebuilding: bool,
@@ -54,7 +54,7 @@ pub trait Rebuild: Send + Sync {
     -> Result<(), StoreError>;
 }
 
-/// A store with state that the log cannot rebuild.
+/// A store that cannot be rebuilt from the log, so its checkpoint is moved back after a restore.
 #[async_trait]
 pub trait Rewind: Send + Sync {
     /// Returns the stored checkpoint, first restoring it if it was deleted together with the views.

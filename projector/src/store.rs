@@ -19,7 +19,7 @@ use crate::repair::Repair;
 
 /// The maximum number of operator actions that [`Store::acts`] returns.
 pub const MAX_LISTED_OPERATOR_ACTIONS: usize = 100;
-/// The default of [`Store::step_interval`].
+/// The default minimum time between a view's batches; see [`Store::step_interval`].
 pub(crate) const DEFAULT_BATCH_INTERVAL: Duration = Duration::from_millis(2);
 
 /// The latest time a new writer took over a partition. A takeover extends deadlines that were set before it.
@@ -27,7 +27,7 @@ pub(crate) const DEFAULT_BATCH_INTERVAL: Duration = Duration::from_millis(2);
 pub struct Takeover {
     /// The offset of the takeover record.
     pub offset: Offset,
-    /// The writer's time, or that of an earlier takeover if that was later.
+    /// When the takeover happened, by the new writer's clock; never earlier than a previous takeover.
     pub at: Timestamp,
 }
 
@@ -60,7 +60,8 @@ pub struct Checkpoint {
     pub position: Offset,
     /// Fencing state that determines which of the following records are valid.
     pub cursor: Cursor,
-    /// The latest takeover. Serialised as `claim`, for compatibility with stored checkpoints.
+    /// The latest takeover of the partition by a new writer. Serialised as `claim`, for compatibility with
+    /// stored checkpoints.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
 }
@@ -118,7 +119,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Splits the batch into one batch per event, to isolate a poison event.
+    /// Splits the batch into one batch per event, to find the event that cannot be applied.
     pub fn split_per_event(&self) -> Vec<Self> {
         let nexts = self.events.iter().skip(1).map(|next| next.before).chain([self.to]);
         let mut follows = self.follows;
@@ -218,13 +219,13 @@ pub trait Store: Send + Sync + 'static {
         &[]
     }
 
-    /// Whether the view may fall behind during a stampede.
+    /// Whether the view may fall behind the log during a burst of writes.
     fn is_deferrable(&self) -> bool {
         false
     }
 
-    /// Notifies the view's readers that `partition` is deferred. The mark expires unless it is renewed every
-    /// second.
+    /// Notifies the view's readers that updates of `partition` are paused during a burst of writes. The
+    /// notice expires unless it is renewed every second.
     async fn note_deferred(&self, _: Partition) -> Result<(), StoreError> {
         Ok(())
     }
@@ -307,7 +308,7 @@ pub struct ViewError {
 pub struct AsOf<T> {
     /// The next offset to apply. The value reflects all earlier records.
     pub position: Offset,
-    /// The partition's newest takeover.
+    /// The latest takeover of the partition by a new writer, which may extend deadlines.
     pub takeover: Option<Takeover>,
     /// The value that was read.
     pub value: T,

@@ -37,13 +37,13 @@ impl From<serde_json::Error> for TableWriteError {
 /// The tables of one view.
 #[async_trait]
 pub(crate) trait Tables: Send + Sync + 'static {
-    /// See [`Store::step_interval`].
+    /// The minimum time between the view's batches; see [`Store::step_interval`].
     const STEP_INTERVAL: Duration = DEFAULT_BATCH_INTERVAL;
 
-    /// See [`Store::ignored_events`].
+    /// The event types that the view skips; see [`Store::ignored_events`].
     const IGNORED_EVENTS: &'static [&'static str] = &[];
 
-    /// See [`Store::is_deferrable`].
+    /// Whether the view may fall behind during a burst of writes; see [`Store::is_deferrable`].
     const IS_DEFERRABLE: bool = false;
 
     /// Returns the view's checkpoint storage.
@@ -67,7 +67,7 @@ pub(crate) trait Tables: Send + Sync + 'static {
         self.write_in_transaction(connection, batch).await
     }
 
-    /// See [`Store::repair`].
+    /// How the view recovers after the log was restored from a backup; see [`Store::repair`].
     fn repair_strategy(&self) -> Repair<'_> {
         Repair::Rebuild(self.checkpoints())
     }
@@ -82,7 +82,7 @@ pub(crate) trait Tables: Send + Sync + 'static {
 /// more CPU for the sale.
 pub(crate) const REPORTING_BATCH_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The queue's frequent events that have no ledger entries, and concern neither seats nor the waitlist.
+/// Frequent queue event types that affect no seat, hold or booking, so seat views can skip them.
 pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
     "VisitorJoined",
     "TicketMoved",
@@ -178,7 +178,7 @@ impl<T: Tables> Store for T {
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         match apply_with_timeout(self, batch).await {
-            // Some event in the batch is poison, so apply the events one at a time until it is reached.
+            // One of the batch's events cannot be applied, so apply them one at a time up to that event.
             Err(StoreError::Poison { .. }) if batch.events.len() > 1 => {
                 for single in batch.split_per_event() {
                     apply_with_timeout(self, &single).await?;

@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
 use usher_trace::{Stage, Step};
 
-/// Older records are being replayed for a rebuild, and are not traced.
+/// Records older than this are not traced, because they are being replayed for a rebuild.
 const MAX_TRACED_AGE: Duration = Duration::from_secs(60);
 
 /// Records a span from append to application in `view` for each traced command. Timer commands are skipped,

@@ -102,7 +102,7 @@ pub(crate) fn decode_page<T, Id: Ord>(
     decode_rows(rows, |found| {
         let total: Option<i64> = found.first().map_or(Ok(None), |row| row.try_get("total"))?;
         let mut rows = found.iter().map(decode).collect::<Result<Vec<_>, _>>()?;
-        // The join with the checkpoint does not preserve row order.
+        // Sort the rows again, because the SQL join with the checkpoint does not preserve their order.
         rows.sort_unstable_by_key(id);
         Ok(Page { rows, total: paging.behind.is_none().then(|| total.map_or(0, from_bigint)) })
     })

@@ -59,7 +59,8 @@ struct ShowingsQuery {
 pub(crate) struct ShowingsDocument<'a> {
     #[schema(value_type = Vec<ShowingDocument>)]
     showings: &'a RawValue,
-    /// Version of the list, as in the compact status. It changes when the list does.
+    /// A hash of the list of showings, which changes whenever the list does. The compact status has the same
+    /// value in `showings_version`.
     #[schema(example = "3f1b6c0d9a27e854")]
     showings_version: &'a str,
     /// Only with `seats_left=true`: the free seats of each showing, without unreleased `house` seats. 0 for a
@@ -189,8 +190,8 @@ async fn list_showings(
     let cached = state.status(&opening, partition, Freshness::at_least(at_least)).await?;
     let not_found = || state.not_found_as_of("opening", partition, cached.position);
     let showings = cached.value.as_ref().ok_or_else(not_found)?.showings();
-    // This document has no flag for stale data, so it must have reached the position that the caller
-    // requested.
+    // The list of showings cannot be flagged as stale, so fail unless it has reached the log position that
+    // the caller requested.
     let showings = showings
         .filter(|showings| showings.position >= at_least)
         .ok_or_else(breaker::booking_view_unavailable)?;

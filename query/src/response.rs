@@ -19,7 +19,7 @@ pub(crate) const SHORT_CACHE_CONTROL: HeaderValue =
 /// A serialised document that is sent to all callers unchanged.
 #[derive(Debug)]
 pub(crate) struct PreparedResponse {
-    /// `None` if the resource does not exist.
+    /// The serialised JSON; `None` if the resource does not exist.
     pub(crate) body: Option<Bytes>,
     pub(crate) etag: HeaderValue,
     gzip_cache: GzipCache,
@@ -31,8 +31,8 @@ impl PreparedResponse {
         Self { body: None, etag: HeaderValue::from_static("\"\""), gzip_cache: GzipCache::default() }
     }
 
-    /// Serialises `document` with a weak ETag computed from `content`, so that changes to its other fields
-    /// still give 304.
+    /// Serialises `document` with a weak ETag that depends only on `content`, so that a change elsewhere in
+    /// the document still gives 304.
     pub(crate) fn with_weak_etag(
         document: &impl Serialize,
         content: &impl Serialize,

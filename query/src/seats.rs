@@ -45,10 +45,10 @@ struct SeatsQuery {
 /// A seat.
 #[derive(Serialize, ToSchema)]
 struct SeatDocument<'a> {
-    /// The `seat_guid`.
+    /// The seat's id: its `seat_guid` in the plan.
     #[schema(value_type = String, example = "G7")]
     seat: &'a SeatId,
-    /// free, held, booked or blocked.
+    /// The seat's state: free, held, booked or blocked.
     #[schema(value_type = String, example = "held")]
     state: SeatState,
 }
@@ -58,16 +58,16 @@ struct SeatDocument<'a> {
 pub(crate) struct SeatsDocument<'a> {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: &'a ShowingId,
-    /// Change counter. Pass it as `?since=` to get later changes.
+    /// The seat map's version, which increases with each change. Pass it as `?since=` to get later changes.
     #[schema(example = 417)]
     version: u64,
-    /// Base version of the changes. Omitted from a full map.
+    /// The seat map version after which changes are listed. Omitted from a full map.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 411)]
     since: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
-    /// Omitted from a compact map.
+    /// The seats with their states. Omitted from a compact map.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Vec<SeatDocument<'static>>>)]
     seats: Option<&'a RawValue>,
@@ -90,7 +90,7 @@ struct SerialisedSeats {
 pub(crate) struct CachedSeatMap {
     pub(crate) map: Arc<SeatMap>,
     as_of: AsOf,
-    /// Reused for as long as the map's version is unchanged.
+    /// The serialised seats, reused for as long as the seat map's version is unchanged.
     serialised: Arc<SerialisedSeats>,
     full_response: OnceLock<PreparedResponse>,
     compact_response: OnceLock<PreparedResponse>,
@@ -287,7 +287,7 @@ async fn seats(
 struct PlanDocument<'a> {
     #[schema(value_type = String, example = "gangnam-1")]
     plan: &'a PlanName,
-    /// In pretix's seating-plan format.
+    /// The hall's layout, in the seating-plan format of the pretix ticket shop.
     #[schema(value_type = Map<String, Value>, example = json!({"name": "Lumen Gangnam, hall 1", "zones": []}))]
     seating: &'a Seating,
     /// Seat kinds, blocked seats, later releases and prices.
@@ -297,7 +297,7 @@ struct PlanDocument<'a> {
     /// `middle`. If null, the first row is the front.
     #[schema(value_type = Option<String>, required = true, example = "top")]
     front: Option<Front>,
-    /// Whether the stage, the screen or the court is among the drawn areas.
+    /// Whether the plan includes a shape for the stage, screen or court.
     stage_drawn: bool,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,

@@ -42,9 +42,9 @@ use crate::views::rebuilds::RebuildTracker;
 pub struct QueryConfig {
     /// How many partitions the log has.
     pub partitions: u32,
-    /// The maximum time that a request waits for `?after=`.
+    /// The maximum time that a request waits for a view to reach the log position in `?after=`.
     pub after_timeout: Duration,
-    /// The maximum number of requests that may wait for `?after=` at once.
+    /// The maximum number of requests that may wait at once for a view to reach their `?after=` position.
     pub after_waiters: usize,
     /// The maximum number of concurrent server-sent event connections.
     pub updates_connections: usize,
@@ -64,7 +64,7 @@ pub struct Readers {
     pub queues: Arc<dyn QueueReader>,
     /// The booking view: seats, holds, bookings and refunds.
     pub bookings: Arc<dyn BookingReader>,
-    /// Visitors' histories and opening funnels.
+    /// The history view: each visitor's events, and how many visitors reached each stage of an opening.
     pub histories: Arc<dyn HistoryReader>,
     /// The projections' positions and lag.
     pub progress: Arc<dyn ProgressReader>,

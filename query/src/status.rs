@@ -31,13 +31,13 @@ use crate::state::{QueryState, view_unavailable};
 use crate::status::halls::{HallSummary, ShowingList, Versioned};
 use crate::views::cache::{Cached, Freshness};
 
-/// A status with more showings is always compact.
+/// The maximum number of showings that a status lists. With more, the compact status is always sent.
 const MAX_LISTED_SHOWINGS: usize = 500;
 
 /// An opening's status from the queue view, with its admission rate.
 #[derive(Debug)]
 pub(crate) struct QueueStatus {
-    /// `None` if there is no such opening.
+    /// The opening's status; `None` if there is no such opening.
     pub(crate) status: Option<Arc<OpeningStatus>>,
     /// The estimated admission rate, if visitors are being admitted.
     pub(crate) admission_rate: Option<AdmissionRate>,
@@ -50,7 +50,7 @@ pub(crate) struct CachedStatus {
     queue_status: Arc<OpeningStatus>,
     admission_rate: Option<AdmissionRate>,
     inventory: Inventory,
-    /// Totals over all showings, computed once rather than for each ticket request.
+    /// Seat counts summed over all showings, computed once rather than for each ticket request.
     seat_totals: SeatCountsDocument,
     as_of: AsOf,
     created_at: Timestamp,

@@ -44,7 +44,7 @@ pub(super) fn bundle<'a>(
     let mut bundle =
         Bundle { load_source: source, text, import_chain: Vec::new(), added_modules: Vec::new() };
     let exports = bundle.add(entry)?;
-    // Aliases keep these names out of the scope of the other modules.
+    // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
     let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
     let (locals, aliases) =
         (each(|name| format!("{name}: ${name}, ")), each(|name| format!("${name} as {name}, ")));
@@ -122,7 +122,7 @@ fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
     let pattern = match bindings.strip_prefix("* as ") {
         Some(name) => name.to_owned(),
-        // A comment would swallow the rest of the joined line.
+        // Refuse comments in an import list: once its lines are joined, `//` would hide the rest.
         None if bindings.starts_with('{') && !bindings.contains('/') => bindings.replace(" as ", ": "),
         None => return None,
     };
@@ -187,7 +187,7 @@ export { $Z as Z, };
     }
 
     #[test]
-    fn lists_of_names_may_span_lines() {
+    fn import_and_export_lists_may_span_several_lines() {
         let wrapped = "import {\n  x as y,\n  z,\n} from \"./one.js\";\nexport {\n  y,\n  z,\n};";
         let unwrapped = "import { x as y, z } from \"./one.js\";\nexport { y, z };";
         assert_eq!(bundle_with_entry(wrapped).unwrap(), bundle_with_entry(unwrapped).unwrap());

@@ -21,8 +21,8 @@ impl<'a> UrlMap<'a> {
         Self(sources.into_iter().map(|(path, text)| (path, served_name(path, text))).collect())
     }
 
-    /// The text of the file at `path`, with a URL for each double-quoted path of a source file. Such a path starts
-    /// with `./`, `../` or `/web/`.
+    /// Returns `text`, the content of the file at `path`, with references to source files replaced by their
+    /// URLs. A reference is a double-quoted path that starts with `./`, `../` or `/web/`.
     pub(super) fn rewrite(&self, path: &str, text: &str) -> String {
         let parts =
             text.split('"').map(|part| self.url_for_reference(path, part).unwrap_or_else(|| part.to_owned()));

@@ -31,7 +31,7 @@ use crate::{logging, sample};
 
 /// How often to check whether the sample opening can be scheduled.
 const SAMPLE_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// How long to wait for in-flight records after the handover.
+/// How long shutdown waits for in-flight log records after the partitions were handed over.
 const WRITER_STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Runs the command role until shutdown.
@@ -88,7 +88,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
     let routes = shared::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
 
-    // During the download, commands are refused instead of waiting for Postgres.
+    // While snapshots are downloading, commands are refused instead of waiting for Postgres.
     let gate = ApiGate::new(download.is_none());
     let ownership_task = OwnershipTask {
         kafka,
@@ -144,8 +144,8 @@ async fn own_after_download(
     ownership_task.spawn(stop, handed_over).await.map_err(other_error)?
 }
 
-/// Schedules the sample opening once this instance owns all partitions and no older instance would have to
-/// read it.
+/// Schedules the sample opening once this instance owns all partitions and no instance of an older release is
+/// running.
 async fn add_sample(state: CommandState, partitions: u32, format: Arc<AtomicU32>) {
     while state.writers.owned_count() < partitions as usize
         || format.load(Ordering::Relaxed) < formats::NEWEST

@@ -15,7 +15,7 @@ const MAX_STALLED_LISTED: usize = 8;
 /// The partitions without an owner.
 #[derive(Debug, Default)]
 pub(super) struct OwnerlessPartitions {
-    /// The partitions without an error, which will have an owner soon.
+    /// The ownerless partitions that have no error, and so will have an owner soon.
     awaiting_owner: Vec<u32>,
     /// One message for each partition that an error keeps from being owned.
     errors: Vec<String>,
@@ -42,9 +42,11 @@ impl OwnerlessPartitions {
         !self.awaiting_owner.is_empty()
     }
 
-    /// Reports the ownerless partitions to `readiness`. Errors in some partitions leave the instance ready.
-    /// So do handovers once `all_had_owner`, or a load balancer would find no ready instance while partitions
-    /// move.
+    /// Reports the ownerless partitions to `readiness`.
+    ///
+    /// The instance stays ready if only some partitions have errors. Once every partition has had an owner
+    /// (`all_had_owner`), it also stays ready while some change owner, or the load balancer would find no
+    /// ready instance during a handover.
     pub(super) fn report(&self, readiness: &Readiness, all_had_owner: bool) {
         let names: Vec<String> = self.awaiting_owner.iter().map(ToString::to_string).collect();
         let waiting = self.has_waiting().then(|| format!("no owner yet: partition {}", names.join(", ")));
@@ -74,7 +76,7 @@ pub(super) fn stalled_projections(projections: &Projections) -> Option<String> {
     (!messages.is_empty()).then(|| messages.join("; "))
 }
 
-/// The readiness component that lists deferred views. It is informational, not an error.
+/// The readiness component that lists views paused during a burst of writes. It is not an error.
 pub(super) const DEFERRED_VIEWS_COMPONENT: &str = "deferred";
 
 #[cfg(test)]
@@ -90,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn readiness_needs_every_partition_owned_once_and_survives_partial_handovers() {
+    fn instance_is_unready_until_all_partitions_have_owners_and_stays_ready_if_one_moves() {
         assert!(!is_ready(&[1], false, false), "it has just started");
         assert!(is_ready(&[], false, true));
         assert!(is_ready(&[1], false, true), "others go on");

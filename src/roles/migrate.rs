@@ -71,8 +71,8 @@ async fn repair_topic_settings(kafka: &KafkaConfig) -> Result<(), RoleError> {
     Ok(())
 }
 
-/// Seeds a new database with the key register from the log. Without one, roles that do not read key events
-/// refuse all API keys.
+/// Copies the key register from the log into a new database. Without a stored register, the roles that do not
+/// read key events refuse all API keys.
 async fn seed_database(config: &Config, database: &Database) -> Result<(), RoleError> {
     let store = KeyStore::Database(database.clone());
     if store.read().await.map_err(other_error)?.is_none() {

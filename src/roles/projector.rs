@@ -60,9 +60,9 @@ impl DeadLetters for DeadLetterTopic {
 struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
-    /// The other views in Postgres.
+    /// The history, analytics, seat event and outcome views in Postgres.
     other_views: [Arc<dyn Store>; 4],
-    /// The database that holds the bookings and the other views.
+    /// The Postgres database that holds every view except the queue view.
     database: Database,
 }
 
@@ -163,8 +163,8 @@ async fn run_projections(
         return Ok(());
     }
     servers::watch_log(Arc::clone(&log), kafka.partitions, readiness.clone(), stop.clone());
-    // Ignore the warning that the log is at risk: only writers must stop for it, and views are built from
-    // whatever it contains.
+    // Discard the monitor's data-loss signal: only writers must stop when the topic could lose records, and
+    // views are built from whatever the log contains.
     drop(topic::spawn_monitor(kafka_log, &facts, Arc::default(), readiness.clone(), stop.clone()));
     let dead_letters: Arc<dyn DeadLetters> =
         Arc::new(DeadLetterTopic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));

@@ -51,8 +51,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
     let (routes, mut openapi) = usher_query::router(state);
-    // Include the command routes, because a proxy that routes by method sends requests for the API
-    // documentation here.
+    // Document the command routes too, because a proxy that routes by HTTP method sends requests for the API
+    // documentation to `query`.
     openapi.merge(usher_command::http::openapi_document());
     let layers = ServerLayers { readiness, gate: ApiGate::new(true), metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;
@@ -74,8 +74,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     Ok(())
 }
 
-/// Checks that the views were built from a log with the `configured` number of partitions, once they record
-/// it. Otherwise `?after=` would wait on the wrong partition.
+/// Waits until Redis has the partition count of the log that the views were built from, and fails if it is
+/// not the `configured` one. With a wrong count, `?after=` queries would wait on the wrong partition.
 async fn check_partitions(queues: RedisQueues, configured: u32) -> Result<(), RoleError> {
     loop {
         match queues.partitions().await {

@@ -215,7 +215,7 @@ fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> 
     Ok(Arc::new(log))
 }
 
-/// The readiness and API gate that stay closed until the log has been replayed.
+/// The readiness status and the switch that keeps the API closed until the log has been replayed.
 #[derive(Clone)]
 struct Startup {
     readiness: Readiness,
@@ -274,8 +274,10 @@ fn load_or_generate_secret(dir: &Path, name: &str) -> Result<SecretString, RoleE
     Ok(SecretString::from(fs::read_to_string(file)?.trim().to_owned()))
 }
 
-/// The generated signing key in the file `name`, if it `is_needed`. Its public half is registered
-/// either way, so that it keeps verifying after a configured key has replaced it.
+/// Loads or generates the signing key in the file `name`, and returns it if it `is_needed`.
+///
+/// An existing key's public half is registered either way, so that its signatures still verify after a
+/// configured key has replaced it.
 async fn generated_signing_key(
     dir: &Path,
     name: &str,

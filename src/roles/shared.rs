@@ -18,7 +18,7 @@ use usher_runtime::{RoleError, open_files};
 
 use crate::beacons::BeaconFetcher;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::parts";
 
 /// Returns the URL that this instance advertises to others: `http.advertise`, or else its listen address.
@@ -64,7 +64,8 @@ pub(crate) fn join_rate_limits(config: &Config) -> Result<Arc<JoinRateLimits>, R
     Ok(Arc::new(JoinRateLimits::new(address, opening, proxies).with_exempt_networks(exempt)))
 }
 
-/// Reports to `readiness` the first unlisted proxy whose clients all share one rate limit.
+/// Reports to `readiness` the first suspected proxy that is not in `limits.trusted_proxies`, because all its
+/// clients share one rate limit.
 pub(crate) fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
     let rates = Arc::clone(rates);
     tokio::spawn(async move {

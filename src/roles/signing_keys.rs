@@ -12,7 +12,7 @@ use usher_keys::KeyStore;
 use usher_runtime::{RoleError, connect, key_rings, other_error};
 use usher_text::terminal;
 
-/// Works on the database if `postgres.url` is set, otherwise on the data directory.
+/// Manage signing keys, in the database if `postgres.url` is set, otherwise in the data directory.
 #[derive(Debug, Clone, Subcommand)]
 pub(crate) enum SigningKeysAction {
     /// List the signing keys that are kept for verification.

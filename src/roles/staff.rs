@@ -48,7 +48,7 @@ pub(super) struct StaffRoutes {
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
-    /// The log, in a role that can make extracts.
+    /// The log from which extracts for auditors are made; `None` in a role that does not offer them.
     pub(super) extract_log: Option<ExtractLog>,
 }
 
@@ -72,7 +72,7 @@ impl StaffRoutes {
         })
     }
 
-    /// Builds the routes, and keeps their key register synchronised until `stop` is cancelled.
+    /// Builds the staff routes, and keeps the key register synchronised until `stop` is cancelled.
     pub(super) async fn router(
         self,
         config: &Config,
@@ -80,8 +80,8 @@ impl StaffRoutes {
         stop: &CancellationToken,
     ) -> Result<(Router, OpenApi), RoleError> {
         let (registrar, keys) = (Arc::clone(&self.registrar), self.registrar.keys.clone());
-        // A sale can continue without the database, but a damaged key file will not recover, so that is
-        // fatal.
+        // Fail only for a file store: a damaged key file will not recover, whereas a sale can continue
+        // without the database.
         if let (Err(error), KeyStore::Directory(_)) =
             (registrar.poll(&layers.readiness).await, &registrar.store)
         {

@@ -1,4 +1,4 @@
-//! Sets up, expires and manages subject keys.
+//! Sets up, expires and manages subject keys, which pseudonymise the people named in claims.
 
 use std::path::Path;
 use std::sync::Arc;

@@ -13,7 +13,7 @@ use usher_http::server::Readiness;
 use usher_log::kafka::{KafkaLog, TopicAdminError, TopicClient, TopicInfo};
 use usher_log::{Log, ReadError};
 
-/// The interval between topic checks. By default, brokers look for records to delete every five minutes.
+/// The interval between topic checks; well below the five minutes between brokers' deletion runs.
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The delay before a topic that seems to be missing is checked once more.
@@ -80,7 +80,8 @@ pub(crate) fn spawn_monitor(
                     });
                     previous = current;
                 }
-                // Broker reachability is monitored elsewhere.
+                // Do not report this error, because a separate task monitors whether the brokers are
+                // reachable.
                 Err(fault) => debug!(%fault, "cannot inspect the topic now"),
             }
             tokio::time::sleep(CHECK_INTERVAL).await;

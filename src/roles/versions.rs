@@ -9,12 +9,12 @@ use usher_events::formats;
 use usher_http::server::Readiness;
 use usher_log::kafka::Members;
 
-/// How long to wait for the brokers to report the group's members before assuming that they never will.
+/// How long to wait for the brokers to list the `command` instances before assuming they never will.
 const MEMBERS_TIMEOUT: Duration = Duration::from_secs(30);
 /// The component name under which mixed versions are reported in the readiness check.
 const READINESS_COMPONENT: &str = "versions";
 
-/// Keeps `format`, the newest event format that the writers may use, at one that every group member can read.
+/// Keeps `format`, the newest event format that the writers may use, readable by every `command` instance.
 /// Reports to `readiness` while an older instance is running.
 pub(super) async fn limit_format_to_members(
     mut members: watch::Receiver<Option<Members>>,
@@ -32,7 +32,8 @@ pub(super) async fn limit_format_to_members(
         let found = members.borrow_and_update().clone();
         if let Some(found) = found {
             format.store(found.format, Ordering::Relaxed);
-            // An empty group has the oldest format too, but only because this instance has not joined it.
+            // Do not warn about an empty consumer group: it reports the oldest format only because this
+            // instance has not joined yet.
             let why =
                 (found.count > 0 && found.format < formats::NEWEST).then(|| older_instance_message(&found));
             match &why {
@@ -82,7 +83,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn the_written_format_follows_the_oldest_group_member() {
+    async fn writers_use_the_event_format_of_the_oldest_running_instance() {
         let (members_sender, members_channel) = watch::channel(None);
         let format = Arc::new(AtomicU32::new(1));
         let (shared_format, readiness) = (Arc::clone(&format), Readiness::default());

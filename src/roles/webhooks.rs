@@ -167,7 +167,7 @@ struct WebhookDocument {
     id: String,
     #[schema(value_type = String, example = "booking.confirmed")]
     r#type: WebhookKind,
-    /// When it was queued: the time of the event, or of the redrive.
+    /// When the webhook was queued: the time of the event, or of the redrive.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
     since: Timestamp,
@@ -196,7 +196,7 @@ struct ReceiverDocument {
     waiting: u64,
     /// The next webhook to be sent.
     next: Option<WebhookDocument>,
-    /// Number of dead letters.
+    /// Number of webhooks whose delivery was given up (dead letters).
     dead_count: u64,
     /// The first 100 dead letters, in order.
     dead: Vec<WebhookDocument>,

@@ -1,4 +1,4 @@
-//! Kafka, Redis and Postgres are down, slow, silent or misconfigured.
+//! Tests in which Kafka, Redis or Postgres is down, slow, unresponsive or misconfigured.
 
 pub(crate) mod database_logins;
 pub(crate) mod degraded;

@@ -25,7 +25,7 @@ use crate::support::servers::Deployment;
 const BACKUP_DOC: &str = "docs/backup.md";
 const OPERATIONS_DOC: &str = "docs/operations.md";
 
-/// Tables that `migrate`, the projector and `command` rebuild.
+/// Tables that need no backup, because `migrate`, the projector or `command_process` rebuilds them.
 const CACHE_TABLES: &str = "
     _sqlx_migrations places stops acts log_ends rebuilds plans showings changed_seats holds bookings
     settlements seat_steps refunds ticket_history operated archived_queues archived_tickets
@@ -36,7 +36,7 @@ const CACHE_TABLES: &str = "
     usher_snapshots.heads usher_snapshots.chunks";
 
 #[tokio::test]
-async fn every_table_is_backed_up_or_a_known_cache() {
+async fn every_database_table_is_backed_up_or_listed_as_rebuildable() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::for_deployment(&Deployment::new().await);
     site.run("usher migrate");
@@ -52,7 +52,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_file_is_backed_up_or_a_known_cache() {
+async fn every_data_file_is_backed_up_or_listed_as_rebuildable() {
     let _permit = machine::light_permit().await;
     let (mut site, release) = (OperatorShell::new(), released_dir().join("128acf0"));
     // This data directory has used every feature that stores something, except a generated operator key.
@@ -179,7 +179,7 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
 
-    // Corrupt the log within the takeover records that one more start appends.
+    // Start the server once more, and corrupt the takeover records that it appends, so that no sale is lost.
     let intact = fs::read(site.path("data/log.usher")).unwrap().iter().rposition(|byte| *byte != 0).unwrap();
     site.start_serve().await.stop().await;
     site.run("mv data copied-by-hand");
@@ -259,7 +259,7 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     crate::failures::outages::wait_for_component_error(roles.command_process(), "topic").await;
     let [repair] = shell_blocks(OPERATIONS_DOC, "503 `log-endangered`");
     site.run(&repair);
-    // This sale's key changes are in the log, but not in the backup.
+    // The API key changes made during this sale are in the log, but not in the backup.
     site.verify_earlier_sales_and_sell(&roles).await;
     roles.stop().await;
 

@@ -1,4 +1,4 @@
-//! Data and binaries of earlier releases, and the checks before a new one.
+//! Tests of compatibility with earlier releases, and slow tests that run before a release.
 
 pub(crate) mod released;
 pub(crate) mod trials;

@@ -1,4 +1,4 @@
-//! Instances start, stop and share the work during a sale.
+//! Tests in which instances start, stop and share the work during a sale.
 
 pub(crate) mod connections;
 pub(crate) mod handover;

@@ -1,4 +1,4 @@
-//! The documented ways to run usher, and what an operator sees.
+//! Tests of the documented ways to run usher, and of its output for operators.
 
 pub(crate) mod compose;
 pub(crate) mod demo;

@@ -25,15 +25,15 @@ const FILE_REFRESH_INTERVAL: Duration = Duration::from_secs(30);
 const URL_REFRESH_INTERVAL: Duration = Duration::from_secs(300);
 /// Keys that could not be refreshed for this long are not trusted.
 const MAX_KEY_AGE: Duration = Duration::from_secs(24 * 3600);
-/// The minimum delay between reloads, however many unknown key ids are requested. It doubles with each
-/// failure, up to `MAX_RELOAD_DELAY`.
+/// The minimum delay between key set reloads, however many unknown key ids are requested. It doubles with
+/// each failure, up to five minutes.
 const MIN_RELOAD_DELAY: Backoff =
     Backoff::new(Duration::from_secs(5), Duration::from_secs(300)).with_jitter(0.8, 1.0);
 
 /// The reason that no issuer key is available to verify a claim.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub(super) enum KeyLookupError {
-    /// The issuer has no such key.
+    /// The issuer has no key with the id that the claim names.
     #[error("the issuer has no such key")]
     Unknown,
     /// The issuer's keys were never loaded, or are older than `MAX_KEY_AGE`.

@@ -36,7 +36,7 @@ use verify::Issuers;
 pub struct IssuerError {
     /// The issuer's name.
     pub issuer: String,
-    /// The reason that its keys could not be loaded.
+    /// Why the issuer's keys could not be loaded.
     pub error: KeySetError,
 }
 
@@ -44,7 +44,7 @@ pub struct IssuerError {
 #[derive(Debug)]
 pub struct Claims {
     issuers: Issuers,
-    /// `None` if no subject key store is configured.
+    /// The per-opening keys that hash identities, or `None` if no key store is configured.
     subject_keys: Option<SubjectKeys>,
 }
 
@@ -109,8 +109,8 @@ impl Claims {
         }
     }
 
-    /// Returns the opening's subject key for hashing the source of a join without a claim, or `None` if it is
-    /// unavailable.
+    /// Returns the opening's subject key, or `None` if it is unavailable. Joins without a claim use it to
+    /// hash their address.
     pub(crate) async fn key_for_source(
         &self,
         opening: &OpeningId,

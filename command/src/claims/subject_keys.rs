@@ -22,7 +22,8 @@ use super::verify::Person;
 const CACHE_TTL: Duration = Duration::from_secs(60);
 /// How long a cached key may be used while the store is unavailable.
 const MAX_STALE_AGE: Duration = Duration::from_secs(600);
-/// How long a join waits for the store before it goes on without a source, and how long joins then skip the store.
+/// How long a join waits for the key store before proceeding without hashing its address, and how long later
+/// joins then skip the store.
 const SOURCE_KEY_LOAD_TIMEOUT: Duration = Duration::from_secs(2);
 const SOURCE_KEY_RETRY_DELAY: Duration = Duration::from_secs(10);
 /// The cache size at which expired keys are removed.
@@ -81,7 +82,7 @@ impl SubjectKey {
 /// The stored state of an opening's subject key.
 #[derive(Debug, Clone)]
 pub enum StoredKey {
-    /// The key exists.
+    /// The opening's subject key exists, and has this value.
     Key(SubjectKey),
     /// The key was permanently destroyed.
     Destroyed,
@@ -125,7 +126,7 @@ pub enum SubjectKeyError {
     /// The opening's key was destroyed.
     #[error("the opening's subject key was destroyed")]
     Destroyed,
-    /// The store has no key, and a new one could give people who joined a second place.
+    /// The store has no key for the opening, and creating one would let people who already joined join again.
     #[error("the opening's subject key is missing")]
     Missing,
     /// The key store is unavailable.
@@ -142,7 +143,7 @@ pub(super) struct SubjectKeys {
     missing_logged_at: Mutex<Option<Instant>>,
     /// Held while loading from the store, so that concurrent joins share one request.
     load_lock: tokio::sync::Mutex<()>,
-    /// When each opening's key last failed to load for a source.
+    /// When each opening's key last failed to load for hashing a join's address.
     load_failed_at: Mutex<HashMap<OpeningId, Instant>>,
 }
 

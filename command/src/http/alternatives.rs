@@ -10,14 +10,14 @@ use crate::writer::Reply;
 
 /// Searches for alternative seats may use at most one tenth of a core.
 const CPU_BUDGET_DIVISOR: u32 = 10;
-/// How far searches may run ahead of their time budget, so that only sustained load is limited.
+/// How far seat searches may exceed their CPU time budget in a burst, so that only sustained load is limited.
 const MAX_BUDGET_BURST: Duration = Duration::from_secs(5);
 
 /// Searches for alternative seats, one search at a time, on a blocking thread so that writers and request
 /// handlers are not delayed.
 #[derive(Debug)]
 pub(super) struct AlternativeSeatFinder {
-    /// The time until which the search budget is already spent.
+    /// The time until which past seat searches have used up the CPU budget.
     budget_used_until: Arc<Mutex<Instant>>,
 }
 

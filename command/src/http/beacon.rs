@@ -31,7 +31,7 @@ pub(super) struct BeaconSpec {
     /// The beacon's name; only `drand-quicknet` is supported.
     #[schema(example = "drand-quicknet")]
     source: String,
-    /// The only round that the draw accepts.
+    /// The number of the beacon round that the draw uses. No other round is accepted.
     #[schema(example = 26_500_000)]
     round: u64,
     /// When the round is published, which is after the opening opens.
@@ -46,7 +46,7 @@ impl From<BeaconSpec> for Beacon {
     }
 }
 
-/// A round as returned by drand's relays.
+/// One round of the randomness beacon, as returned by drand's relays.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Round {

@@ -30,7 +30,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct BookingBody {
-    /// Hold id.
+    /// Id of the hold to book.
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
     /// The merchant's opaque payment reference: up to 255 printable characters.
@@ -42,8 +42,8 @@ struct BookingBody {
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
-    /// The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use these
-    /// amounts, or else the hold's prices. It also serves as `seats`.
+    /// The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use
+    /// these amounts, or else the hold's prices. If it is given, `seats` can be omitted.
     #[serde(default)]
     #[schema(value_type = Option<BTreeMap<String, Money>>, example = json!({}))]
     paid: Option<BTreeMap<SeatId, Money>>,
@@ -180,7 +180,8 @@ async fn cancel_seat(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MoveBody {
-    /// All seats after the move: the same number, currently at the same prices. They inherit ticket types and amounts.
+    /// The booking's complete list of seats after the move. There must be as many as before, currently at the
+    /// same prices. They inherit the old seats' ticket types and amounts.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
     /// Reason for blocking the vacated seats. If omitted, they go on sale.

@@ -170,7 +170,7 @@ impl FromRequestParts<SharedState> for BookingManager {
 }
 
 /// Authenticates the caller who holds seats: a visitor, by secret or by pass, or the [`BoxOffice`], which
-/// uses the house ticket.
+/// holds for the house.
 pub(super) struct Holder {
     pub(super) ticket: Ticket,
     pub(super) actor: Actor,

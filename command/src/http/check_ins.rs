@@ -20,11 +20,11 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new().routes(routes!(check_in, undo_check_in))
 }
 
-/// The booking to check in, and the door.
+/// A check-in request: the booking whose guests are arriving, and the door that they use.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CheckInBody {
-    /// The ticket's signed code.
+    /// The admission ticket's signed door code.
     code: Option<String>,
     /// Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference.
     reference: Option<String>,
@@ -33,7 +33,7 @@ struct CheckInBody {
     showing: Option<ShowingId>,
     /// Door name. Defaults to the API key's name. It is stored permanently in the log: omit personal data.
     door: Option<String>,
-    /// The seats whose guests are arriving, by `seat_guid`. If omitted, all that are not checked in yet.
+    /// The seats whose guests are arriving, by `seat_guid`. Defaults to all seats not yet checked in.
     #[schema(value_type = Option<Vec<String>>)]
     seats: Option<Vec<SeatId>>,
     /// When an offline door checked the guests in.

@@ -154,7 +154,7 @@ async fn replace_door_code(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CodeBody {
-    /// The code, exactly as issued.
+    /// The door code, exactly as issued.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     code: String,
 }

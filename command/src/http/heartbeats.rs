@@ -26,7 +26,7 @@ use crate::writer::{Owner, Reply, Writers};
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 pub(super) struct HeartbeatParams {
-    /// Has no effect: quiet intervals were removed in 0.4.0.
+    /// Deprecated and ignored since 0.4.0.
     #[deprecated]
     #[serde(default, rename = "quiet")]
     _quiet: Option<bool>,
@@ -42,7 +42,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 pub(super) enum HeartbeatOutcome {
     /// The heartbeat was recorded.
     Here { state: TicketState, next_in_s: u32, as_of: AsOf },
-    /// The ticket is done, left or spent.
+    /// The ticket is in a final state: done, left or spent.
     Gone { state: TicketState, as_of: AsOf },
     /// The opening has no such ticket.
     UnknownTicket { as_of: AsOf },
@@ -124,7 +124,7 @@ async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticke
     let (position, outcome) = match writers.heartbeat(opening, ticket) {
         Some((position, Ok(Some(visitor)))) => (position, Ok(visitor)),
         Some((position, Err(refusal))) => (position, Err(refusal)),
-        // The opening is evicted, or its partition is being handed over.
+        // Ask the writer, because the opening is evicted from memory or its partition is being handed over.
         Some((_, Ok(None))) => match writers.query(opening, Command::AskTicket { ticket: *ticket }).await {
             Reply::Done { resource, position, .. } => match *resource {
                 CommandResult::There { state, next_in_s } => {

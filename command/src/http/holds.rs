@@ -42,23 +42,23 @@ async fn submit_seat_choice(
 #[derive(Debug, Clone, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct HoldBody {
-    /// Showing id.
+    /// Id of the showing in which to hold seats.
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
     /// Up to 2,048 seats, by `seat_guid`. Alternatively, use `best`.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
-    /// Select the best free seats instead: near the middle and two thirds back. With `wheelchair`, the selection is
-    /// one wheelchair space and seats with it. Otherwise wheelchair spaces are chosen last, and only while the
-    /// policy does not reserve them.
+    /// Selects the best free seats, as an alternative to `seats`: near the middle and two thirds back. With
+    /// `wheelchair`, the selection is one wheelchair space and seats with it. Otherwise wheelchair spaces are
+    /// chosen last, and only while the policy does not reserve them.
     #[serde(default)]
     best: Option<BestSeatsBody>,
     /// Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them.
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,
-    /// Ticket types by `seat_guid`, if the showing has any. Other seats get the first type.
+    /// Ticket types by `seat_guid`, if the showing has any. Unlisted seats get the showing's first type.
     #[serde(default)]
     #[schema(value_type = Option<BTreeMap<String, String>>, example = json!({}))]
     ticket_types: Option<BTreeMap<SeatId, String>>,
@@ -82,7 +82,7 @@ struct BestSeatsBody {
     #[serde(default)]
     #[schema(value_type = String, required = false, pattern = "^(nothing|single|split)$", example = "nothing")]
     relax: Relaxation,
-    /// One ticket type for each seat. If omitted, all get the first type.
+    /// One ticket type for each seat. If omitted, all seats get the showing's first type.
     #[serde(default)]
     #[schema(example = json!([]))]
     ticket_types: Option<Vec<String>>,
@@ -163,11 +163,12 @@ struct SwapBody {
     /// All seats after the swap, by `seat_guid`. Can include seats that the hold already has.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
-    /// Whether a guest uses a wheelchair, as for a new hold.
+    /// Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them.
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,
-    /// Ticket types by `seat_guid`. Other seats keep their type and price; new ones get the first type.
+    /// Ticket types by `seat_guid`. Unlisted seats keep their type and price or, if newly held, get the
+    /// showing's first type.
     #[serde(default)]
     #[schema(value_type = Option<BTreeMap<String, String>>, example = json!({}))]
     ticket_types: Option<BTreeMap<SeatId, String>>,

@@ -52,7 +52,7 @@ async fn submit_join(
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
     }
-    // Boxed, because few joins take this path and it would otherwise enlarge every join's future.
+    // Box this future: few joins take this path, and it would otherwise enlarge every join's future.
     Box::pin(async {
         let is_unused = has_no_subjects(state, opening);
         if person.is_none() {

@@ -79,18 +79,18 @@ pub struct CommandState {
 /// The route state behind one `Arc`, so that a request clones a single handle.
 type SharedState = Arc<RouteState>;
 
-/// `CommandState` plus the routes' own state. As middleware layers, these would cost allocations on every
-/// request.
+/// The state of the command routes: `CommandState`, the seat finder and the heartbeat relay. Passing the last
+/// two through middleware layers would allocate on every request.
 #[derive(Debug)]
 struct RouteState {
     command: CommandState,
     alternative_seat_finder: AlternativeSeatFinder,
-    /// `None` if there are no other instances to forward to.
+    /// The relay that forwards heartbeats to other instances, or `None` if there are none.
     heartbeat_relay: Option<HeartbeatRelay>,
 }
 
 impl RouteState {
-    /// Whether the forwarding layer is in front of the routes.
+    /// Whether requests may be forwarded to other instances.
     fn has_forwarding(&self) -> bool {
         self.heartbeat_relay.is_some()
     }

@@ -21,7 +21,7 @@ use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
 pub(super) struct OpeningResponse {
     #[schema(example = "concert-2026")]
     opening: String,
-    /// scheduled, drawing, open, paused, draining or closed.
+    /// The opening's state: scheduled, drawing, open, paused, draining or closed.
     #[schema(example = "scheduled")]
     state: String,
     #[schema(example = "Northern Lights: the concert film")]
@@ -60,7 +60,7 @@ pub(super) struct OpeningResponse {
 pub(super) struct PlanResponse {
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// Number of seats.
+    /// Number of seats in the plan.
     #[schema(example = 320)]
     seats: u32,
     #[schema(example = "3.1042")]
@@ -97,7 +97,7 @@ pub(super) struct ShowingResponse {
     prices: Option<Prices>,
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// Number of seats.
+    /// Number of seats in the showing.
     #[schema(example = 320)]
     seats: u32,
     #[schema(example = "3.1042")]
@@ -124,7 +124,7 @@ pub(super) struct AdmissionResponse {
 pub(super) struct TicketResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
-    /// lobby, waiting, away, admitted, inside, done, left or spent.
+    /// The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
     #[schema(example = "waiting")]
     state: String,
     /// Rank in the queue; null in the lobby.
@@ -149,7 +149,8 @@ pub(super) struct HeartbeatBatchResponse {
 #[derive(ToSchema)]
 #[schema(as = HeardAnswer)]
 pub(super) struct HeartbeatResultResponse {
-    /// here, gone, unknown-ticket, unknown-opening, elsewhere or no-secret.
+    /// The heartbeat's outcome: here (recorded), gone, unknown-ticket, unknown-opening, elsewhere or
+    /// no-secret.
     #[schema(example = "here")]
     heard: String,
     #[schema(example = "waiting")]
@@ -157,14 +158,14 @@ pub(super) struct HeartbeatResultResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
-    /// Deprecated; never sent.
+    /// A deprecated field that is never sent.
     #[schema(deprecated)]
     quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
     as_of: Option<String>,
 }
 
-/// When to send the next heartbeat.
+/// The response to a heartbeat, which says when to send the next one.
 #[derive(ToSchema)]
 #[schema(as = PresenceAnswer)]
 pub(super) struct PresenceResponse {
@@ -175,7 +176,7 @@ pub(super) struct PresenceResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
-    /// Deprecated; never sent.
+    /// A deprecated field that is never sent.
     #[schema(deprecated)]
     quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
@@ -220,7 +221,7 @@ pub(super) struct KeySetResponse {
 #[schema(as = HoldAnswer)]
 pub(super) struct HoldResponse {
     hold: uuid::Uuid,
-    /// live, released, expired or booked.
+    /// The hold's state: live, released, expired or booked.
     #[schema(example = "live")]
     state: String,
     #[schema(example = "gangnam-1-1900")]
@@ -240,10 +241,10 @@ pub(super) struct HoldResponse {
     extensions_left: Option<u32>,
     /// Whether a payment is in progress. Seats cannot be swapped until it ends.
     paying: bool,
-    /// Present while a slow payment keeps the hold beyond the visit.
+    /// The deadline of a slow payment, such as a bank transfer, that keeps the hold beyond the visit.
     #[schema(format = DateTime, example = "2026-03-02T11:00:00Z")]
     pay_by: Option<String>,
-    /// Id of the requested extension, if any.
+    /// Id of the hold extension that this request asked for, if any.
     extension: Option<uuid::Uuid>,
     #[schema(example = "3.1042")]
     as_of: String,
@@ -254,7 +255,7 @@ pub(super) struct HoldResponse {
 #[schema(as = BookingAnswer)]
 pub(super) struct BookingResponse {
     booking: uuid::Uuid,
-    /// booked or cancelled.
+    /// The booking's state: booked or cancelled.
     #[schema(example = "booked")]
     state: String,
     hold: uuid::Uuid,
@@ -289,7 +290,7 @@ pub(super) struct BookingCheckInsResponse {
     reference: Option<String>,
     #[schema(example = "gangnam-1-1900")]
     showing: String,
-    /// The current seats. After a move, they differ from those on the admission ticket.
+    /// The booking's current seats. After a move, they differ from those on the admission ticket.
     #[schema(example = json!(["G7", "G8"]))]
     seats: Vec<String>,
     /// Seat labels.
@@ -325,7 +326,7 @@ struct CheckInResponse {
 pub(super) struct RefundPaidResponse {
     #[schema(example = "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0")]
     refund: String,
-    /// When it was first marked as paid.
+    /// When the refund was first marked as paid.
     #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
     paid_at: String,
     #[schema(example = "3.1042")]

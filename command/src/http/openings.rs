@@ -37,14 +37,14 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ScheduleBody {
-    /// Display title.
+    /// The opening's title, as shown to visitors.
     #[schema(example = "Northern Lights: the concert film")]
     title: String,
     /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
-    /// HTTPS URL of the image that the pages show.
+    /// HTTPS URL of the poster image that visitors see.
     poster: Option<String>,
     /// When the lobby closes and the opening opens.
     #[serde(with = "rfc3339")]
@@ -80,34 +80,35 @@ struct ScheduleBody {
         "size": {"width": 100, "height": 100}
     }}))]
     plans: BTreeMap<PlanName, SeatingBody>,
-    /// Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
-    /// hold), `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
+    /// Seat details for each plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`,
+    /// which only an operator can hold), `blocked` seats with a reason, `opens_at` for later releases, prices
+    /// and `ticket_types`.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"gangnam-1": {
         "kinds": {"G8": "companion"}, "blocked": {},
         "category_prices": {"Prime": {"amount": 27000, "currency": "KRW"}}, "seat_prices": {}
     }}))]
     details: BTreeMap<PlanName, SeatDetails>,
-    /// The showings.
+    /// The showings that the opening sells seats for.
     #[serde(default)]
     showings: Vec<ShowingBody>,
 }
 
-/// A showing.
+/// A showing to include in a new opening.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingBody {
     /// Showing id.
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// Display title.
+    /// The showing's title, as shown to visitors.
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
     /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
-    /// Start time.
+    /// When the showing starts.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
@@ -118,11 +119,11 @@ struct ShowingBody {
     /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
-    /// End time.
+    /// When the showing ends.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
     ends_at: Option<Timestamp>,
-    /// The cinema or theatre, by which visitors choose among many showings.
+    /// The name of the cinema or theatre. Visitors use it to choose among many showings.
     #[schema(example = "Lumen Gangnam")]
     venue: Option<String>,
     /// The venue's city or region.
@@ -264,14 +265,14 @@ async fn schedule_from_body(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct RescheduleBody {
-    /// Display title.
+    /// The opening's new title, as shown to visitors.
     #[schema(value_type = String, required = false)]
     title: Option<String>,
     /// Replaces all translations of the title: `{}` removes them, and null leaves them unchanged.
-    // Nullable, or generated clients would send `{}` when it is not set.
+    // The schema is nullable, because generated clients would otherwise send `{}` for an unset field.
     #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
-    /// HTTPS URL of the image that the pages show; null removes it.
+    /// HTTPS URL of the poster image that visitors see; null removes it.
     #[serde(default, deserialize_with = "deserialize_present")]
     #[schema(value_type = Option<String>)]
     poster: Option<Option<String>>,
@@ -355,7 +356,7 @@ async fn change_policy(
     response::created_as_ok(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
 }
 
-/// Refuses rules that this deployment cannot enforce.
+/// Rejects policy rules that this deployment cannot enforce.
 fn check_policy_is_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem> {
     if policy.uses_claims() && !state.claims.has_issuers() {
         let field = if policy.join == Join::Claim { "policy.join" } else { "policy.phases" };
@@ -376,8 +377,8 @@ fn check_policy_patch(state: &CommandState, patch: &Value) -> Result<(), Problem
     let Value::Object(changes) = patch else {
         return Err(Problem::invalid("policy", "expected an object with the rules to change"));
     };
-    // Null resets a rule to its default, so any valid value can stand in for it here. Some defaults are not
-    // serialised, so those rules are set explicitly.
+    // Null resets a rule to its default, so check it with a sample valid value instead. The sample policy
+    // sets the rules whose defaults are not serialised.
     let any = Policy { join: Join::Claim, sold_until_s: 0, ..Policy::default() };
     let defaults = serde_json::to_value(any).map_err(Problem::internal)?;
     for (field, requested) in changes {

@@ -65,7 +65,8 @@ async fn start_payment(
 
 /// Report that a payment has failed permanently.
 ///
-/// After its last slow payment, a hold has its former deadline again. It expires at once if the visit has ended.
+/// When a hold's last payment with `pay_by` fails, the hold returns to its former deadline. It expires at
+/// once if the visit has ended.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", operation_id = "end", tag = "seats",
     security(("merchant" = []), ("operator" = [])),

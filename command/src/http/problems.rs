@@ -1,4 +1,4 @@
-//! Maps every refusal to a problem document.
+//! Maps every refusal to an HTTP error response (a "problem details" document).
 
 use std::time::Duration;
 
@@ -197,7 +197,7 @@ pub(super) fn owner_changed() -> Problem {
     Problem::unavailable("owner-changed", "another instance now owns this opening: retry with the same id")
 }
 
-/// The problem for a command that does not fit in the writer's mailbox.
+/// The error response for a command that is rejected because the writer's queue is full.
 pub(super) fn overloaded() -> Problem {
     Problem::unavailable("overloaded", "too many commands are queued for this opening")
 }

@@ -100,8 +100,8 @@ impl JoinRateLimits {
         self.unlisted_proxies.first_proxy().await
     }
 
-    /// Returns the last suspected untrusted proxy at whose address a join was refused, and the number of such
-    /// refusals since startup.
+    /// Returns the suspected untrusted proxy whose join was most recently refused, and the total number of
+    /// joins refused at such proxies since startup.
     pub fn refused_behind_proxy(&self) -> Option<(IpAddr, u64)> {
         self.unlisted_proxies.refusals()
     }
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn ipv6_addresses_in_the_same_64_prefix_share_a_key() {
+    fn ipv6_addresses_in_the_same_64_bit_prefix_share_a_rate_limit() {
         let of = |text: &str| address_key(text.parse().unwrap());
         assert_eq!(of("2001:db8:1:2::1"), of("2001:db8:1:2:ffff::9"));
         assert_ne!(of("2001:db8:1:2::1"), of("2001:db8:1:3::1"));

@@ -71,7 +71,7 @@ async fn receipt(
     issue_receipt(&state, &opening, ticket).await
 }
 
-/// Signs a receipt, unless this instance is a follower that does not know the ticket's number.
+/// Issues a receipt, or forwards the request to the owner if this instance lacks the ticket's number.
 pub(super) async fn issue_receipt(
     state: &SharedState,
     opening: &OpeningId,

@@ -26,14 +26,14 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingFields {
-    /// Display title.
+    /// The showing's title, as shown to visitors.
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
     /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
-    /// Start time.
+    /// When the showing starts.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
@@ -44,11 +44,11 @@ struct ShowingFields {
     /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
-    /// End time.
+    /// When the showing ends.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
     ends_at: Option<Timestamp>,
-    /// The cinema or theatre, by which visitors choose among many showings.
+    /// The name of the cinema or theatre. Visitors use it to choose among many showings.
     #[schema(example = "Lumen Gangnam")]
     venue: Option<String>,
     /// The venue's city or region.
@@ -117,14 +117,14 @@ async fn add_showing(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingChanges {
-    /// Display title.
+    /// The showing's new title, as shown to visitors.
     #[schema(value_type = String, required = false)]
     title: Option<String>,
     /// Replaces all translations of the title: `{}` removes them, and null leaves them unchanged.
-    // Nullable, or generated clients would send `{}` when it is not set.
+    // The schema is nullable, because generated clients would otherwise send `{}` for an unset field.
     #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
-    /// Start time.
+    /// The showing's new start time.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = String, format = DateTime, required = false, example = "2026-03-09T10:00:00Z")]
     starts_at: Option<Timestamp>,
@@ -136,11 +136,12 @@ struct ShowingChanges {
     /// False resumes sales.
     #[schema(value_type = bool, required = false)]
     cancelled: Option<bool>,
-    /// Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
-    /// Otherwise it must keep every seat's label and price, and can add seats.
+    /// The name of another of the opening's seating plans to switch to. If nothing is held and nothing was
+    /// ever booked, any plan is allowed. Otherwise it must keep every seat's label and price, and can add
+    /// seats.
     #[schema(value_type = String, required = false)]
     plan: Option<PlanName>,
-    /// End time; null removes it. If omitted, it moves with `starts_at`.
+    /// The showing's end time; null removes it. If omitted, it moves with `starts_at`.
     #[serde(default, deserialize_with = "deserialize_present_time")]
     #[schema(value_type = Option<String>, format = DateTime)]
     ends_at: Option<Option<Timestamp>>,
@@ -219,11 +220,11 @@ async fn change_showing(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SeatChanges {
-    /// Blocked, house or later-release seats to put on sale immediately.
+    /// Seats to put on sale immediately: blocked seats, house seats or seats due for a later release.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["A1", "A2"]))]
     free: Option<Vec<SeatId>>,
-    /// Alternatively, seats to take off sale. They must be free.
+    /// Free seats to take off sale. Cannot be combined with `free`.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
     block: Option<Vec<SeatId>>,

@@ -31,19 +31,19 @@ struct SourceFigures {
     /// A keyed hash of the address, different in each opening.
     #[schema(example = "9f31c2aa0b8e4c9f")]
     source: String,
-    /// Live tickets without a claim. The limit counts these.
+    /// The source's active tickets that joined without a claim. `max_per_source` limits this count.
     #[schema(example = 10)]
     tickets: u32,
-    /// Live tickets with a claim.
+    /// The source's active tickets that joined with a claim.
     #[schema(example = 2)]
     signed_in: u32,
-    /// Tickets that operators have removed.
+    /// The number of the source's tickets that operators have removed.
     #[schema(example = 0)]
     removed: u32,
-    /// limited, exempt or blocked.
+    /// The rule for joins from this source: limited, exempt or blocked.
     #[schema(value_type = String, example = "limited")]
     rule: SourceRule,
-    /// Seats that the source's tickets hold. Present only in reports.
+    /// The number of seats that the source's tickets hold. Present only in source reports.
     #[schema(nullable = false, example = 8)]
     held_seats: Option<u32>,
     /// The log position that these figures reflect. Omitted in reports.
@@ -51,14 +51,14 @@ struct SourceFigures {
     as_of: Option<String>,
 }
 
-/// An opening's largest sources.
+/// A report of the sources that have the most tickets in an opening.
 #[derive(ToSchema)]
 #[allow(dead_code, reason = "describes `usher_opening::Resource::Sources`")]
 struct SourceReport {
-    /// Live tickets of all sources.
+    /// The number of active tickets from all sources.
     #[schema(example = 6_000)]
     tickets: u32,
-    /// The 20 with the most live tickets, then up to 20 others that are exempt or blocked.
+    /// The 20 sources with the most active tickets, then up to 20 others that are exempt or blocked.
     #[schema(example = json!([{
         "source": "9f31c2aa0b8e4c9f", "tickets": 10, "signed_in": 2, "removed": 0, "rule": "limited", "held_seats": 8
     }]))]
@@ -67,10 +67,10 @@ struct SourceReport {
     as_of: String,
 }
 
-/// Report the largest sources.
+/// Report the sources with the most tickets.
 ///
-/// Sources are recorded while the policy has `max_per_source`. This changes nothing. It is a POST because the
-/// opening's writer answers it.
+/// Sources are recorded while the policy has `max_per_source`. The request changes nothing. It is a POST
+/// because the opening's writer answers it.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/source-reports", tag = "console",
     security(("operator" = [])),
@@ -90,7 +90,7 @@ async fn report_sources(
     state.decide(opening, None, actor, Command::AskSources).await
 }
 
-/// A source's new rule.
+/// A request to limit, exempt or block a source.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"rule": "exempt"}))]
@@ -126,7 +126,7 @@ async fn set_source_rule(
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct RemovalParams {
-    /// Read by the `Operator` extractor; declared here so that it is not rejected as unknown.
+    /// The `reason` parameter. The `Operator` extractor reads it; it is declared here only to be accepted.
     #[serde(rename = "reason")]
     _reason: Option<String>,
     #[serde(default)]
@@ -167,8 +167,8 @@ async fn remove_source_tickets(
             return response::respond(&opening, partition, reply);
         }
     }
-    // One event removes a few thousand tickets at most, so repeat until none remain. No join is decided
-    // between an event and the counts returned for it.
+    // One event removes at most a few thousand tickets, so repeat until none remain. The returned counts are
+    // exact, because no join is processed between the event and its reply.
     loop {
         let command = Command::RemoveSource { source, signed_in, reason: reason.clone() };
         let reply = state.submit(&opening, None, actor.clone(), command)?.await;

@@ -42,8 +42,9 @@ pub(super) struct EmptyBody {}
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({}))]
 struct JoinBody {
-    /// An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
-    /// RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. It exempts from the limit per source.
+    /// An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend
+    /// (EdDSA, ES256 or RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. A join with a
+    /// claim is exempt from the limit per source.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     claim: Option<SecretString>,
@@ -88,7 +89,7 @@ async fn join(
         let (Path((opening, ticket)), Json(body)) = (path?, body?);
         let person = match body.claim {
             Some(claim) => {
-                // Boxed, because most joins have no claim and this would otherwise enlarge every join's
+                // Box this future: most joins have no claim, and it would otherwise enlarge every join's
                 // future.
                 let person =
                     Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
@@ -275,7 +276,8 @@ async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket:
 
 /// Leave the seat window and release active holds.
 ///
-/// A site can end the visit with the visitor's pass or its merchant key, which frees the slot at once.
+/// A site can end the visit with the visitor's pass or its merchant key, which makes room for another visitor
+/// at once.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", operation_id = "leave_window", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),

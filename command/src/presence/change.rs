@@ -43,10 +43,10 @@ pub enum PresenceChangeKind {
     Rules(PresenceRules),
     /// The opening's new state and visitor counts.
     Load(OpeningLoad),
-    /// Deprecated; never emitted.
+    /// A deprecated variant that is never emitted.
     #[deprecated(note = "quiet intervals were removed")]
     News(Timestamp),
-    /// Deprecated; never emitted.
+    /// A deprecated variant that is never emitted.
     #[deprecated(note = "quiet intervals were removed")]
     Drawn(Box<usher_opening::presence::Outlook>, Timestamp),
     /// The opening sells seats.
@@ -59,7 +59,7 @@ pub enum PresenceChangeKind {
 
 /// Appends the presence changes made by an event to `changes`. `after` is the opening with the event applied.
 pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &mut Vec<PresenceChangeKind>) {
-    // Only the last load of a batch matters.
+    // Drop the previous update of the opening's visitor counts, because only the latest one matters.
     changes.pop_if(|last| matches!(last, PresenceChangeKind::Load(_)));
     // Share the drawn numbers instead of copying them, because this runs on the writer's thread.
     if let Some(numbering) = &envelope.numbering {

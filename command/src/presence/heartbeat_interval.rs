@@ -12,7 +12,7 @@ use usher_opening::presence::{MAX_MISSED_HEARTBEATS, max_heartbeat_interval_s};
 
 /// The heartbeat interval at the front of the queue, in seconds.
 pub(super) const FRONT_INTERVAL_S: u32 = 10;
-/// The number of visitors ahead that lengthens the heartbeat interval by one second.
+/// How many visitors ahead in the queue add one second to the heartbeat interval.
 const VISITORS_PER_EXTRA_SECOND: u32 = 500;
 /// Returns the heartbeat interval for a visitor with `ahead` visitors in front.
 pub(super) fn interval_s(ahead: u32, away_after_s: u32) -> u32 {
@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_interval_grows_with_position_up_to_a_third_of_away_after() {
+    fn the_heartbeat_interval_grows_with_position_up_to_a_third_of_the_away_timeout() {
         assert_eq!(interval_s(0, 600), 10);
         assert_eq!(interval_s(10_000, 600), 30);
         assert_eq!(interval_s(1_000_000, 600), 200);

@@ -9,7 +9,7 @@ use usher_opening::Opening;
 pub struct OpeningLoad {
     /// The opening's state.
     pub state: OpeningState,
-    /// Tickets ever issued.
+    /// The number of tickets ever issued.
     pub tickets: u32,
     /// Visitors who have a number and are present.
     pub waiting: u32,

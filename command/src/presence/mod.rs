@@ -55,7 +55,7 @@ pub struct PresentVisitor {
     pub state: TicketState,
     /// Seconds until the next heartbeat is due.
     pub next_in_s: u32,
-    /// Always `None`.
+    /// A deprecated field that is always `None`.
     #[deprecated(note = "quiet intervals were removed")]
     pub quiet: Option<Quiet>,
 }
@@ -67,7 +67,7 @@ impl PresentVisitor {
     }
 }
 
-/// The load of an owned opening, as the gate needs it.
+/// An owned opening's state and visitor counts, as the gate needs them.
 #[derive(Debug, Clone)]
 pub(crate) struct OpeningSummary {
     pub(crate) opening: OpeningId,
@@ -152,7 +152,7 @@ impl Presence {
         self.current_tick.load(Ordering::Relaxed)
     }
 
-    // --- updates from the log ---
+    // Methods that apply updates from the log.
 
     /// Starts tracking a partition that this instance has taken over. Every visitor who is present in `state`
     /// gets the full grace period.
@@ -209,7 +209,7 @@ impl Presence {
         slot.position.store(position, Ordering::Relaxed);
     }
 
-    // --- visitor activity ---
+    // Methods that record visitor activity.
 
     /// Records a heartbeat. Returns `None` if this instance does not own the partition, and otherwise the log
     /// position and the result at that position. `Ok(None)` means that the opening is evicted, so the caller
@@ -240,7 +240,7 @@ impl Presence {
         }
     }
 
-    // --- queries from the gate ---
+    // Methods that answer the gate's queries.
 
     /// Records a request to a protected site, and returns whether the visitor is inside the seat window.
     /// Returns `None` if this instance does not own the partition.
@@ -288,7 +288,7 @@ impl Presence {
         tables.iter().flatten().filter(|(opening, _)| filter(opening)).map(summary).collect()
     }
 
-    // --- notices for the writer ---
+    // Methods that collect presence changes for the writer.
 
     /// Advances the presence clock by one second and publishes the heartbeat count.
     pub(crate) fn advance_tick(&self) {

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use hashbrown::HashTable;
 use usher_events::event::TicketState;
 
-/// The number of ticks in which the sweep checks every ticket once.
+/// The number of one-second ticks over which every ticket's heartbeat deadline is checked once.
 const SWEEP_PERIOD_TICKS: u32 = 4;
 /// Ticks after which a missed deadline is reported to the writer again, if the ticket is still not away.
 const TIMEOUT_REPORT_RETRY_TICKS: u32 = 5;
-/// Ticks after which a return is reported to the writer again, if the ticket is still away.
+/// Ticks after which an away visitor's return is reported to the writer again, if it is not yet logged.
 const RETURN_REPORT_RETRY_TICKS: u32 = 2;
 
 const TICKET_STATES_BY_CODE: [TicketState; 8] = [
@@ -39,7 +39,7 @@ pub(super) struct TicketPresence {
 pub(super) struct PackedTicket {
     index: u32,
     /// For a waiting ticket, the tick by which its next heartbeat must arrive. For an away ticket, the
-    /// deadline that applies once its reported return is logged.
+    /// deadline that will apply once the log records the visitor's return.
     deadline_tick: u32,
     /// The ticket's number in the low 24 bits, then its state, then three flags.
     packed_bits: u32,
@@ -114,8 +114,8 @@ impl PackedTicket {
         !already_notified
     }
 
-    /// Applies the ticket's state from the log. Returns true if the ticket became away but was active after
-    /// its timeout was reported, so that it must return at once.
+    /// Applies the ticket's state from the log. Returns true if the log marked the visitor away although they
+    /// have been active since timing out, so that they must be returned to the queue at once.
     fn apply_logged_state(&mut self, logged: TicketPresence, grace: u32) -> bool {
         let (before, writer_notified) = (self.state(), self.has_flag(WRITER_NOTIFIED_FLAG));
         self.set_state(logged.state);
@@ -142,7 +142,7 @@ pub(super) struct Shard {
     index_by_fingerprint: HashTable<u32>,
     fingerprints: Vec<u64>,
     tickets: Vec<PackedTicket>,
-    /// The numbers assigned by the draw, by ticket index. Each slot copies its number lazily on lookup.
+    /// The numbers assigned by the draw, by ticket index. Each ticket copies its number when looked up.
     drawn_numbers: Arc<[u32]>,
 }
 

@@ -13,7 +13,7 @@ use super::shard::{Shard, TicketPresence};
 use super::visits::Visits;
 use super::{OpeningLoad, PresenceChangeKind, PresentVisitor, heartbeat_interval};
 
-/// The number of lock shards, and so of heartbeats for one opening that can be handled concurrently.
+/// The number of separately locked shards, which bounds an opening's concurrent heartbeats.
 const SHARD_COUNT: usize = 16;
 /// The heartbeat interval for an away visitor, in seconds; short, so that the client soon sees its return.
 const AWAY_HEARTBEAT_INTERVAL_S: u32 = 2;
@@ -21,7 +21,7 @@ const AWAY_HEARTBEAT_INTERVAL_S: u32 = 2;
 /// Tracks which visitors of one opening are present.
 #[derive(Debug)]
 pub(super) struct PresenceTable {
-    /// Randomly keyed in each process, because untrusted clients choose the tickets.
+    /// The ticket hasher. It is randomly keyed, because untrusted clients choose the tickets.
     hasher: RandomState,
     shards: [Mutex<Shard>; SHARD_COUNT],
     /// The indexes of away tickets that have been active again.
@@ -92,7 +92,7 @@ impl PresenceTable {
                 #[allow(deprecated)]
                 PresenceChangeKind::News(_) | PresenceChangeKind::Drawn(..) => {}
                 PresenceChangeKind::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
-                // The caller drops the whole table for these changes.
+                // Nothing to do: the caller drops the whole table of an evicted or archived opening.
                 PresenceChangeKind::Rests | PresenceChangeKind::Archived => {}
             }
         }
@@ -115,7 +115,7 @@ impl PresenceTable {
         let (fingerprint, shard) = self.fingerprint_and_shard(&now.ticket);
         let has_returned = shards[shard].upsert(fingerprint, logged, grace);
         self.visits.apply_logged_state(&now.ticket, now.state, tick);
-        // This is not a race, because the count is written only while all shards are locked.
+        // Reading and then writing the count is safe, because it is written only with all shards locked.
         if now.index >= self.ticket_count.load(Ordering::Relaxed) {
             self.ticket_count.store(now.index + 1, Ordering::Relaxed);
         }
@@ -124,7 +124,7 @@ impl PresenceTable {
         }
     }
 
-    /// The opening's load, and whether it sells seats.
+    /// The opening's state and visitor counts, and whether it sells seats.
     pub(super) fn load(&self) -> (OpeningLoad, bool) {
         (*self.load.lock(), self.has_seats.load(Ordering::Relaxed))
     }
@@ -132,7 +132,7 @@ impl PresenceTable {
     fn visitors_ahead(&self, number: u32) -> u32 {
         match number {
             0 => self.ticket_count.load(Ordering::Relaxed),
-            // An estimate: it includes visitors who have left or are away.
+            // The count ahead is an estimate: it includes visitors who have left or are away.
             number => number.saturating_sub(self.serving_number.load(Ordering::Relaxed) + 1),
         }
     }
@@ -168,7 +168,7 @@ impl PresenceTable {
                 AWAY_HEARTBEAT_INTERVAL_S
             }
             state if state.is_final() => return Err(Refusal::Gone { state }),
-            // A waiting room page that was left open does not keep a visit from going idle.
+            // Only commands count as activity here, so an open waiting room tab cannot keep a visit alive.
             TicketState::Inside if !is_heartbeat => {
                 self.visits.record_activity(ticket, tick, false);
                 max_heartbeat_interval_s(away_after_s)

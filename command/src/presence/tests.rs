@@ -97,7 +97,7 @@ fn ticket_indexes(notices: Vec<PresenceNotice>) -> Vec<u32> {
     notices.into_iter().flat_map(|notice| notice.indexes).collect()
 }
 
-// --- timeouts ---
+// Tests of heartbeat timeouts.
 
 #[test]
 fn a_visitor_times_out_after_three_heartbeat_intervals() {
@@ -120,7 +120,7 @@ fn a_visitor_without_a_first_heartbeat_gets_the_full_grace_period() {
 }
 
 #[test]
-fn the_heartbeat_timeout_is_capped_by_away_after() {
+fn the_heartbeat_timeout_is_capped_by_the_policys_away_timeout() {
     let queue = QueueFixture::empty(PresenceRules { away_after_s: 10, ..DEFAULT_RULES });
     queue.set_ticket(ANN_INDEX, 900_000, TicketState::Waiting);
     assert_eq!(queue.heartbeat_interval(ANN_INDEX), 3);
@@ -208,7 +208,7 @@ fn mass_timeouts_are_split_into_notices_that_fit_one_event() {
     assert_eq!(silent, (0..crowd).collect::<Vec<_>>());
 }
 
-// --- returns ---
+// Tests of away visitors who return to the queue.
 
 #[test]
 fn an_away_visitor_returns_after_a_heartbeat() {
@@ -241,7 +241,7 @@ fn an_away_visitor_returns_after_a_command() {
 }
 
 #[test]
-fn a_return_is_reported_once_and_retried_if_the_ticket_stays_away() {
+fn an_away_visitors_return_is_reported_once_and_again_if_the_ticket_stays_away() {
     let queue = QueueFixture::with_two_waiting_visitors();
     queue.make_away(ANN_INDEX);
     queue.heartbeat(ANN_INDEX).unwrap();
@@ -253,7 +253,7 @@ fn a_return_is_reported_once_and_retried_if_the_ticket_stays_away() {
 }
 
 #[test]
-fn a_heartbeat_after_a_reported_timeout_causes_an_immediate_return() {
+fn a_visitor_whose_heartbeat_arrives_while_being_marked_away_returns_immediately() {
     let queue = QueueFixture::with_two_waiting_visitors();
     queue.heartbeat_interval(ANN_INDEX);
     assert_eq!(queue.timed_out_within(36), [ANN_INDEX]);
@@ -273,7 +273,7 @@ fn returning_after_a_missed_admission_requires_a_new_heartbeat() {
     assert_eq!(queue.take_returned(), [ANN_INDEX]);
 }
 
-// --- heartbeat intervals ---
+// Tests of heartbeat intervals.
 
 #[test]
 fn the_heartbeat_interval_is_shortest_at_the_front() {
@@ -285,7 +285,7 @@ fn the_heartbeat_interval_is_shortest_at_the_front() {
 }
 
 #[test]
-fn the_interval_depends_on_lobby_size_before_the_draw_and_number_after_it() {
+fn the_heartbeat_interval_follows_lobby_size_before_the_draw_and_the_number_after() {
     let queue = QueueFixture::empty(DEFAULT_RULES);
     queue.set_ticket(49_999, 0, TicketState::Lobby);
     queue.set_ticket(ANN_INDEX, 0, TicketState::Lobby);
@@ -315,7 +315,7 @@ fn visitors_who_joined_together_get_different_heartbeat_intervals() {
     );
 }
 
-// --- ticket and opening lookup ---
+// Tests of how a heartbeat's ticket and opening are looked up.
 
 #[test]
 fn heartbeats_for_unknown_or_finished_tickets_are_refused() {
@@ -365,7 +365,7 @@ fn heartbeats_for_an_evicted_opening_go_to_the_writer_even_after_new_events() {
 }
 
 #[test]
-fn a_visit_is_overdue_after_the_idle_timeout_or_the_grace_after_a_done_path() {
+fn a_visit_times_out_when_idle_or_shortly_after_reaching_a_completion_page() {
     let queue = QueueFixture::with_two_waiting_visitors();
     let touch = |visitor, is_done| queue.0.record_site_request(0, &opening_id(), &ticket(visitor), is_done);
     let after = |seconds: u32| {

@@ -11,9 +11,9 @@ const SHARD_COUNT: usize = 16;
 /// The timeouts after which the gate ends a visit before its deadline.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct VisitTimeouts {
-    /// Seconds without activity.
+    /// Seconds without activity after which a visit ends.
     pub(crate) idle_timeout_s: u32,
-    /// Seconds after the visitor reached a done path.
+    /// Seconds that a visit continues after the visitor requests one of the site's `done_paths`.
     pub(crate) done_grace_s: u32,
 }
 
@@ -24,7 +24,7 @@ pub(crate) enum OverdueCause {
     ReachedDonePath,
 }
 
-/// When a visitor was last active and first reached a done path, in presence ticks.
+/// When a visitor was last active and first requested one of `done_paths`, in one-second ticks.
 #[derive(Debug)]
 struct Visit {
     last_active_tick: u32,

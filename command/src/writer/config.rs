@@ -50,9 +50,9 @@ pub struct WriterConfig {
     pub mailbox: usize,
     /// How long a command may wait for a writer before the client is told to retry.
     pub patience: Duration,
-    /// The length of a presence tick: one second, except in tests.
+    /// The tick length of the clock that times heartbeats: one second, except in tests.
     pub presence_second: Duration,
-    /// Above this many tickets, a draw is hashed off the writer's thread.
+    /// The largest ticket count for which a draw is hashed on the writer's thread, not in the background.
     pub hash_inline: usize,
     /// The snapshot store, if snapshots are enabled.
     pub snapshots: Option<Snapshots>,

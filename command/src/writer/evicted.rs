@@ -19,7 +19,7 @@ pub(super) struct EvictedOpening<S = SpillHandle> {
     last_at: Timestamp,
     /// The time at which the opening's last showing starts.
     pub(super) over_at: Timestamp,
-    /// When the opening may be archived; `None` while it has or may get timers.
+    /// When the opening may be archived; `None` while it has, or may still get, pending deadlines.
     pub(super) archived_from: Option<Timestamp>,
 }
 
@@ -82,8 +82,8 @@ impl PartitionState {
         Ok(())
     }
 
-    /// Loads `opening` into memory if it is evicted, and returns whether it was. Takeovers that happened
-    /// during the eviction do not affect it, because it has no pending deadlines.
+    /// Loads `opening` into memory if it is evicted, and returns whether it was. Changes of owner while it
+    /// was evicted do not affect it, because it has no pending deadlines.
     pub fn restore_evicted(&mut self, opening: &OpeningId) -> Result<bool, SpillError> {
         let Some(evicted) = self.evicted.get(opening) else { return Ok(false) };
         let chained = evicted.load(&mut self.halls)?;

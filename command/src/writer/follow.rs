@@ -13,7 +13,7 @@ use super::inbox::Sender;
 use super::state::DecodedRecord;
 use super::threads::WriterInput;
 
-/// The maximum number of batches per partition that wait to be folded.
+/// The maximum number of record batches per partition that wait to be applied to the writer's state.
 const MAX_PENDING_BATCHES: usize = 4;
 /// How often an owner checks whether another writer has appended to its partition.
 const END_OFFSET_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -51,12 +51,12 @@ impl Followers {
         }
     }
 
-    /// The counter of the follower's current instruction. Batches from an earlier one are stale.
+    /// The generation of the follower's current instruction. Records read under an earlier one are stale.
     pub(super) fn instruction_generation(&self, partition: PartitionId) -> u64 {
         self.states.get(partition as usize).map_or(0, |state| state.instruction.borrow().generation)
     }
 
-    /// Records the offset up to which the partition is folded.
+    /// Stores the offset up to which the partition's records have been applied.
     pub(super) fn set_position(&self, partition: PartitionId, position: Offset, caught_up: bool) {
         if let Some(state) = self.states.get(partition as usize) {
             state.applied_offset.store(position, Ordering::Relaxed);
@@ -64,7 +64,7 @@ impl Followers {
         }
     }
 
-    /// The offset up to which the partition is folded.
+    /// The offset up to which the partition's records have been applied.
     pub(super) fn position(&self, partition: PartitionId) -> Offset {
         self.states.get(partition as usize).map_or(0, |state| state.applied_offset.load(Ordering::Relaxed))
     }

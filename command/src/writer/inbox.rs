@@ -58,7 +58,7 @@ impl Sender {
         waiting.inputs.get_mut(priority).push_back(input);
         let is_asleep = std::mem::take(&mut waiting.is_asleep);
         drop(waiting);
-        // Waking the thread is a system call, so only the first input after it falls asleep does so.
+        // Waking the writer is a system call, so only the first input after it falls asleep wakes it.
         if is_asleep {
             self.0.input_available.notify_one();
         }

@@ -36,14 +36,14 @@ pub enum Reply {
         created: bool,
         /// The current state of the affected resource.
         resource: Box<CommandResult>,
-        /// The partition offset that this reply reflects.
+        /// The log position at which this reply describes the opening's state.
         position: Offset,
     },
     /// The command was refused. The same command may be accepted later.
     Refused {
         /// The reason for the refusal.
         refusal: Box<Refusal>,
-        /// The partition offset that this reply reflects.
+        /// The log position at which this reply describes the opening's state.
         position: Offset,
     },
     /// The command may or may not have been applied. Retry it with the same id.
@@ -90,7 +90,7 @@ pub(super) struct ReplyTo {
 }
 
 impl ReplyTo {
-    /// Starts the trace step when the writer's thread takes the command.
+    /// Starts the command's trace step for the writer. Called when the writer's thread takes the command.
     pub(super) fn begin_trace_step(&mut self, command: CommandId) {
         self.trace_step = Step::begin(command, Stage::Writer);
     }
@@ -240,8 +240,8 @@ impl Writers {
         self.shared.logged_keys.send_if_modified(update);
     }
 
-    /// Appends key changes if this instance owns their partition. Success shows in
-    /// [`Writers::logged_keys`].
+    /// Asks the writer to append API key changes, if this instance owns their partition. Once they are
+    /// durable, they appear in [`Writers::logged_keys`].
     pub fn record_keys(&self, changes: Vec<KeyChange>) {
         if let Some(mailbox) = self.mailbox(KeysChanged::PARTITION) {
             drop(mailbox.inbox.send(WriterInput::RecordKeys(changes)));
@@ -300,8 +300,8 @@ impl Writers {
         let partition = self.partition_of(opening);
         let is_retiring = self.mailbox(partition)?.is_retiring.load(Ordering::Relaxed);
         Some(match self.shared.presence.heartbeat(partition, opening, ticket)? {
-            // The next owner may already have accepted the join, so defer to the writer, which proves its
-            // ownership before it refuses.
+            // This instance is handing the partition over, and the next owner may already have accepted the
+            // join. So defer to the writer, which proves its ownership before it refuses.
             (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening)) if is_retiring => {
                 (position, Ok(None))
             }

@@ -1,10 +1,9 @@
-//! The writer: one per partition, decides commands and appends their events.
+//! The writer, one per partition, which decides commands and appends their events.
 //!
-//! [`Partition`] is all of it without I/O, threads or clocks; the threads of
-//! [`Writers`] drive it in production and a simulator drives the same code in
-//! tests. A command goes mailbox -> decide -> apply -> append -> reply when
-//! durable, and later commands are decided while earlier appends are in
-//! flight.
+//! [`Partition`] holds the writer's logic, without I/O, threads or clocks. The threads of [`Writers`] drive
+//! it in production, and a simulator drives the same code in tests. A command is queued, decided, applied and
+//! appended, and gets its reply once its event is durable. Later commands are decided while earlier appends
+//! are in flight.
 
 mod config;
 mod evicted;

@@ -1,4 +1,4 @@
-//! The thread that reports presence timeouts and returns to the writers.
+//! The thread that notifies the writers of visitors whose heartbeats have stopped or resumed.
 
 use std::sync::Arc;
 use std::thread::JoinHandle;
@@ -14,9 +14,9 @@ use super::inbox;
 use super::threads::WriterInput;
 use crate::presence::{Presence, PresenceNotice};
 
-/// How many times per second returned visitors are reported to the writers.
+/// How many times per second the writers are notified of away visitors who have returned.
 const POLLS_PER_SECOND: u32 = 10;
-/// The maximum number of notices per partition that wait for its writer.
+/// The maximum number of presence notices that may be queued for one partition's writer.
 const MAX_PENDING_NOTICES: usize = 8;
 
 /// A handle to the running presence thread.
@@ -75,7 +75,8 @@ impl WriterInbox {
         notice: PresenceNotice,
         command: impl Fn(Vec<u32>) -> Command,
     ) {
-        // This succeeds, because only this thread takes permits and it has checked how many are available.
+        // Acquiring a permit cannot fail: only this thread takes permits, and it has checked how many are
+        // available.
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else { return };
         let (opening, command) = (notice.opening, command(notice.indexes));
         drop(self.inbox.send(WriterInput::PresenceNotice {

@@ -27,7 +27,7 @@ use super::state::PartitionState;
 /// The snapshot version. Increment it when folding or the serialised state changes. Snapshots of other
 /// versions are ignored.
 const SNAPSHOT_VERSION: u32 = 1;
-/// The minimum number of new records for a snapshot, because fewer replay almost instantly.
+/// The minimum number of new log records that justifies a snapshot. Fewer replay almost instantly.
 const MIN_NEW_RECORDS: u64 = 100_000;
 
 /// The snapshot directory. Several instances may share it, because a snapshot that matches the log is valid
@@ -36,7 +36,7 @@ const MIN_NEW_RECORDS: u64 = 100_000;
 pub struct Snapshots {
     directory: PathBuf,
     min_new_records: u64,
-    /// Disconnects when the writers may load their snapshots.
+    /// A channel that disconnects when the [`SnapshotLoadGuard`] is dropped and snapshots may be loaded.
     deferred: Option<Receiver<Infallible>>,
 }
 
@@ -46,7 +46,8 @@ pub struct SnapshotLoadGuard {
     _sender: Sender<Infallible>,
 }
 
-/// The state, and where its openings and halls are: at an extent of the file, or in a named part in Postgres.
+/// A snapshot's index: the partition's state, and the location `L` of each opening and hall. A location is a
+/// byte range of the snapshot file, or the name of a part stored in Postgres.
 #[derive(Serialize, Deserialize)]
 struct SnapshotIndex<L = Extent> {
     state: PartitionState,
@@ -55,7 +56,7 @@ struct SnapshotIndex<L = Extent> {
 }
 
 impl Snapshots {
-    /// Stores snapshots in `directory`, which is created with the first one.
+    /// Stores snapshots in `directory`, which is created when the first snapshot is saved.
     pub fn in_directory(directory: PathBuf) -> Self {
         Self { directory, min_new_records: MIN_NEW_RECORDS, deferred: None }
     }

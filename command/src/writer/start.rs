@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clock_skew_is_zero_if_the_append_time_lies_between_send_and_receipt() {
+    fn clock_skew_is_zero_if_the_append_time_is_between_sending_and_acknowledgement() {
         let skew =
             |sent, appended, seen| clock_skew_ms(Timestamp(sent), Timestamp(appended), Timestamp(seen));
         assert_eq!(skew(1_000, 1_500, 9_000), 0, "a slow log is not a wrong clock");

@@ -20,7 +20,7 @@ const DAY_MS: i64 = 24 * 3_600 * 1_000;
 /// An opening with the head of its hash chain.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct OpeningWithChainHead {
-    /// The aggregate.
+    /// The opening's state.
     pub opening: Opening,
     /// The number of valid records of the opening.
     pub seq: u64,
@@ -91,8 +91,8 @@ pub enum FoldError {
         /// The decoding error.
         error: DecodeError,
     },
-    /// The event cannot be applied to its opening. No instance may skip it unless an operator configures all
-    /// of them to.
+    /// The event cannot be applied to its opening. An instance may skip the event only if an operator
+    /// configures every instance to skip it.
     #[error("record at offset {offset} cannot be applied to opening `{opening}`: {misfit}")]
     Misfit {
         /// The record's offset.
@@ -132,7 +132,7 @@ pub struct PartitionState {
     pub(super) evicted: HashMap<OpeningId, EvictedOpening>,
     /// The openings that ended long ago and were archived.
     pub archived: HashMap<OpeningId, ArchivedOpening>,
-    /// The day of the newest record, counted from 1970.
+    /// The day of the newest record, in days since the Unix epoch.
     pub(super) day: i64,
     /// The fencing cursor, which determines whether the next record is valid.
     pub cursor: Cursor,
@@ -143,10 +143,10 @@ pub struct PartitionState {
     /// The newest takeover. Snapshots store it and its time under their original field names.
     #[serde(rename = "claim")]
     pub takeover: Option<Takeover>,
-    /// The latest time of any takeover. A takeover that is appended late never moves it back.
+    /// The latest timestamp of any takeover. It never decreases, even if a takeover is appended late.
     #[serde(rename = "claimed_at")]
     pub(super) taken_over_at: Timestamp,
-    /// The number of records so far that fencing has made void.
+    /// The number of records ignored so far because their fencing token was not valid.
     pub voids: u64,
     /// The API key changes, if this is the partition that holds them.
     #[serde(default)]

@@ -35,15 +35,15 @@ const MAX_SLEEP: Duration = Duration::from_millis(500);
 pub(super) enum WriterInput {
     Submit(PartitionId, Box<SubmittedCommand<ReplyTo>>),
     AppendReports(Vec<AppendReport>),
-    /// Records that the follower read under the instruction numbered `round`. The permit limits how many
-    /// batches are queued.
+    /// A batch of records that the partition's follower read. `round` identifies the read instruction, so
+    /// that stale batches are ignored. The permit limits how many batches are queued.
     RecordsRead {
         partition: PartitionId,
         round: u64,
         records: Vec<DecodedRecord>,
         permit: OwnedSemaphorePermit,
     },
-    /// The partition cannot be read any further, with the error message.
+    /// Reading the partition has failed with this error message, and cannot continue.
     ReadFailed(PartitionId, String),
     EndOffsetSeen(PartitionId, Offset),
     CatchUpTo(PartitionId, Offset),
@@ -110,15 +110,15 @@ impl WriterThreads {
         self.writers.clone()
     }
 
-    /// Takes over the `wanted` partitions, and stops deciding for all others at once.
+    /// Takes over the `wanted` partitions, and immediately stops deciding commands for all others.
     pub fn set_wanted_partitions(&self, wanted: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
             drop(inbox.send(WriterInput::SetWanted(partition, wanted.contains(&partition))));
         }
     }
 
-    /// Takes over the `assigned` partitions. For any other that it owns, this instance keeps deciding until
-    /// another has taken it over.
+    /// Takes over the `assigned` partitions. This instance keeps deciding commands for its other partitions
+    /// until another instance has taken them over.
     pub fn assign(&self, assigned: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
             let is_assigned = assigned.contains(&partition);
@@ -172,7 +172,7 @@ struct WriterThread {
     thread_count: usize,
     partitions: Vec<Partition<ReplyTo>>,
     snapshot_scheduler: Option<SnapshotScheduler>,
-    /// The permits of follower batches that are not folded yet.
+    /// The semaphore permits of the record batches that were read from the log but not yet folded.
     read_batch_permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
     is_stopping: bool,
 }

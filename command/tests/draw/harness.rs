@@ -16,11 +16,11 @@ use usher_log::record::{Record, StoredRecord};
 use usher_opening::{Command, Request, Schedule, schedule_id};
 use uuid::Uuid;
 
-/// The time at which quicknet's round 1,000 was published.
+/// The time at which the drand quicknet beacon published round 1,000.
 const BEACON_ROUND_AT: Timestamp = Timestamp(1_692_806_364_000);
 const FIXED_RANDOM_INPUT: u64 = 0x5eed;
 
-/// Returns the time `seconds` after round 1,000 was published.
+/// Returns the time `seconds` after the test's beacon round was published.
 pub(crate) fn at(seconds: i64) -> Timestamp {
     Timestamp(BEACON_ROUND_AT.0 + seconds * 1_000)
 }
@@ -40,7 +40,7 @@ pub(crate) fn beacon() -> Beacon {
     Beacon { source: "drand-quicknet".to_owned(), round: 1_000, round_at: BEACON_ROUND_AT }
 }
 
-/// Returns round 1,000 as the HTTP layer passes it to the writer after verification.
+/// Returns the value of beacon round 1,000, as the HTTP layer passes it to the writer once verified.
 pub(crate) fn beacon_value() -> BeaconValue {
     BeaconValue {
         source: "drand-quicknet".to_owned(),

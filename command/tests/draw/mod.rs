@@ -89,7 +89,7 @@ fn assert_numbered_in_order(writer: &TestWriter, concert: &OpeningId, order: &[T
 }
 
 #[test]
-fn hashing_the_lobby_parks_its_commands_but_not_those_of_other_openings() {
+fn hashing_a_lobby_delays_only_the_commands_of_its_own_opening() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_lobby(&mut writer, &mut log, None);
     let other = opening_id("other");
@@ -142,7 +142,7 @@ fn an_opening_closed_while_its_draw_is_hashed_is_not_drawn() {
 }
 
 #[test]
-fn with_a_beacon_the_draw_waits_for_its_round_and_later_joins_are_numbered_at_once() {
+fn joins_are_numbered_at_once_while_the_draw_waits_for_its_beacon_round() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
     assert_eq!(writer.awaited_beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
@@ -196,7 +196,8 @@ fn a_beacon_round_is_refused_while_the_lobby_is_open() {
     writer.append_pending(&mut log, at(OPENS_AT_S - 1));
     let Some(Reply::Refused { refusal, .. }) = writer.reply(early) else { panic!("not refused") };
     assert!(matches!(**refusal, Refusal::WrongState { .. }));
-    // The round can be submitted again, and is parked while the lobby closes.
+    // The beacon round can be submitted again at the opening time. It then waits until the lobby has been
+    // hashed.
     let again = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S));
     writer.run_next_hash_job(at(OPENS_AT_S));
     writer.run_next_hash_job(at(OPENS_AT_S));

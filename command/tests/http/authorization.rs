@@ -32,7 +32,7 @@ fn accepted_roles(operation: &Value) -> Vec<&str> {
 }
 
 #[tokio::test]
-async fn only_join_public_key_and_self_authenticating_routes_need_no_credentials() {
+async fn only_the_expected_public_routes_need_no_credentials() {
     let instance = Instance::new().await;
     let routes = instance.api_spec.operations();
     let open = routes.iter().filter(|(_, _, operation)| accepted_roles(operation).is_empty());

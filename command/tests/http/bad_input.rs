@@ -110,7 +110,7 @@ fn seating_with_seats(seats: Value) -> Value {
     seating
 }
 
-/// Databases reject NUL characters, so one would halt the views of a whole partition.
+/// Databases reject NUL characters, so a NUL in an event would halt the views of a whole partition.
 #[tokio::test]
 async fn control_characters_in_any_text_field_are_refused_naming_the_field() {
     let instance = Instance::new().await;
@@ -353,7 +353,7 @@ async fn null_in_an_optional_field_is_read_as_omitted() {
 }
 
 #[tokio::test]
-async fn an_invalid_swap_is_refused_and_the_hold_keeps_its_seats() {
+async fn an_invalid_seat_swap_is_refused_and_the_hold_keeps_its_seats() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let held = hold(1, &a, &["G7", "G8"]);

@@ -1,4 +1,4 @@
-//! Tests of the work that other instances take off the owner: batching commands and signing receipts.
+//! Tests of how non-owning instances reduce the owner's load: they batch commands and sign receipts.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -143,7 +143,7 @@ async fn an_owner_that_rejects_batches_gets_the_original_requests() {
 }
 
 #[tokio::test]
-async fn a_follower_that_knows_the_number_signs_the_same_receipt_without_the_owner() {
+async fn a_follower_signs_a_numbered_tickets_receipt_without_asking_the_owner() {
     let pair = InstancePair::new().await;
     pair.owner.open().await;
     pair.owner.send(&join(&visitor('a'))).await.expect_status(201);

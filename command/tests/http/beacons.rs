@@ -13,7 +13,7 @@ const ROUND_1001_SIGNATURE: &str =
     "b33bf3667cbd5a82de3a24b4e0e9fe5513cc1a0e840368c6e31f5fcfa79bea03f73896b25883abf2853d10337fb8fa41";
 const ROUND_1000_RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 
-/// Builds an opening whose draw uses round 1,000, published a minute after the opening time.
+/// Builds an opening whose draw uses beacon round 1,000, published a minute after the opening time.
 fn opening_with_beacon() -> Value {
     let mut body = opening(-1);
     body["opens_at"] = json!("2023-08-23T15:58:24Z");
@@ -78,7 +78,7 @@ async fn a_wrong_round_or_signature_is_refused_naming_the_field() {
 }
 
 #[tokio::test]
-async fn a_round_is_refused_unless_the_opening_is_waiting_for_it() {
+async fn a_beacon_round_is_refused_unless_the_opening_is_waiting_for_it() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     instance.send_expecting_refusal(submit_round(&valid_round_body())).await.expect_problem(409, "no-beacon");
@@ -92,7 +92,7 @@ async fn a_round_is_refused_unless_the_opening_is_waiting_for_it() {
     instance.send_expecting_refusal(nowhere).await.expect_problem(404, "unknown-opening");
 }
 
-/// Returns the first quicknet round published at least `seconds` from now, and its time.
+/// Returns the first drand quicknet beacon round published at least `seconds` from now, and its time.
 fn first_round_after(seconds: i64) -> (i64, String) {
     let then = usher_events::time::Timestamp::now().0 / 1_000 + seconds;
     let round = (then - 1_692_803_367).div_euclid(3) + 2;

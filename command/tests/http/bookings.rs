@@ -29,7 +29,7 @@ async fn a_paid_hold_is_booked_once_even_if_retried_with_another_booking_id() {
 }
 
 #[tokio::test]
-async fn a_payment_that_cannot_be_booked_results_in_a_final_refund_due() {
+async fn a_payment_for_an_unbookable_hold_gets_refund_due_even_when_retried() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect_status(201);
@@ -126,7 +126,7 @@ async fn a_cancelled_booking_frees_its_seats_and_stays_cancelled() {
 }
 
 #[tokio::test]
-async fn one_seat_of_a_booking_is_cancelled_and_the_booking_keeps_its_reference() {
+async fn cancelling_one_seat_keeps_the_booking_and_its_reference() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7", "G8"])).await.expect_status(201);

@@ -88,7 +88,7 @@ fn join_as(letter: char, person: &str) -> TestRequest {
 }
 
 #[tokio::test]
-async fn a_persons_place_moves_to_their_newest_ticket() {
+async fn rejoining_with_a_claim_moves_the_persons_queue_place_to_the_new_ticket() {
     let shop = ClaimsFixture::with_open_opening().await;
     let instance = &shop.instance;
     let kim = instance.send(&join_as('a', "kim")).await.expect_status(201);
@@ -210,7 +210,7 @@ async fn subject_keys_are_destroyed_only_after_the_retention_period() {
     shop.instance.send(&join_as('a', "kim")).await.expect_status(201);
     let concert = OpeningId::new("concert").unwrap();
     let writers = shop.instance.writers();
-    // The showing is in 90,000 s.
+    // The retention period counts from the test showing, which starts 90,000 s from now.
     let days = |days: u32| Timestamp::now().plus_s(90_000 + days * 86_400);
     destroy_expired_keys(&*shop.subject_key_store, &writers, 30, days(29)).await;
     assert_eq!(shop.subject_key_store.openings().await.unwrap(), [concert]);

@@ -172,7 +172,7 @@ async fn a_takeover_with_a_wrong_address_causes_no_forwarding_loop() {
     let other = instance_at(&log, 1, &address, FORWARD_TIMEOUT);
     let served = usher_http::server::serve(listener, other.router.clone(), std::future::pending());
     tokio::spawn(served);
-    // The owner advertises the other instance's address.
+    // Misconfigure the owner to advertise the non-owning instance's address as its own.
     let owner = instance_at(&log, 0, &address, FORWARD_TIMEOUT);
     owner.own_all_partitions().await;
     other.wait_for_other_owner().await;
@@ -291,7 +291,7 @@ async fn an_unresponsive_owner_results_in_outcome_unknown() {
 }
 
 #[tokio::test]
-async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
+async fn forwarding_times_out_if_the_owner_stays_connected_but_never_responds() {
     let (address, requests) = hanging_owner().await;
     assert_outcome_unknown(&address, Duration::from_millis(300)).await;
     assert!(requests.load(Ordering::SeqCst) <= 1, "it is never sent again");
@@ -350,7 +350,7 @@ async fn a_stuck_partition_sheds_excess_commands_and_does_not_block_others() {
     let stuck = names.into_iter().find(|name| partition(name) != partition("concert")).unwrap();
     let call = post(format!("/v1/openings/{stuck}/pause")).bearer(OPERATOR_KEY).idempotency_key(1);
     let mut in_flight: FuturesUnordered<_> = (0..5_000).map(|_| other.send(&call)).collect();
-    // The first response is for a command over the limit; the others are still waiting.
+    // The first response is the refusal of a command over the forwarding limit; the others still wait.
     let refused = in_flight.next().await.unwrap();
     assert!(refused.headers.contains_key("retry-after"));
     refused.expect_problem(503, "overloaded");

@@ -1,4 +1,5 @@
-//! The gate on an instance that does not own its opening. `web/tests/gate/acceptance.mjs` covers the rest.
+//! Tests of the gate on an instance that does not own the opening. `web/tests/gate/acceptance.mjs` covers the
+//! gate's other behaviour.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -58,7 +59,7 @@ async fn proxy_request(gate: &Router, route: &str, cookie: &str, target: &str) -
 }
 
 #[tokio::test]
-async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_the_visit() {
+async fn a_non_owners_gate_forwards_the_visitors_address_and_the_end_of_the_visit() {
     let (log, listener) =
         (SimulatedLog::new(PARTITION_COUNT), TcpListener::bind("127.0.0.1:0").await.unwrap());
     let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TEST_TIMEOUT);

@@ -44,7 +44,7 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
 }
 
 #[tokio::test]
-async fn a_retiring_owner_proves_ownership_before_refusing_an_unknown_tickets_heartbeat() {
+async fn during_a_handover_the_owner_proves_ownership_before_refusing_a_heartbeat() {
     let log = usher_log::simulated::SimulatedLog::new(PARTITION_COUNT);
     let records = || (0..PARTITION_COUNT).map(|partition| log.end_of(partition)).sum::<u64>();
     let old = start_listening_instance(&log, 0).await;

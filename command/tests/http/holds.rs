@@ -27,7 +27,7 @@ async fn a_repeated_hold_request_returns_the_current_hold_without_a_new_event() 
 }
 
 #[tokio::test]
-async fn a_hold_of_taken_seats_lists_each_with_a_reason_and_holds_none() {
+async fn a_hold_with_taken_seats_is_refused_with_a_reason_for_each_taken_seat() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect_status(201);
@@ -217,7 +217,7 @@ async fn a_seat_rule_refusal_names_the_rule_the_seats_and_an_alternative() {
 }
 
 #[tokio::test]
-async fn a_swap_replaces_all_seats_atomically_or_leaves_the_hold_unchanged() {
+async fn a_seat_swap_replaces_all_seats_or_leaves_the_hold_unchanged() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let held = instance.send(&hold(1, &a, &["G2", "G3"])).await.expect_status(201);

@@ -217,7 +217,7 @@ pub(crate) fn writer_config(address: &str) -> WriterConfig {
     WriterConfig::new(PARTITION_COUNT, address.to_owned(), draw_keys)
 }
 
-/// Returns the pass keys of the deployment `issuer`, with a seed made of `letter` repeated.
+/// Returns the pass signing keys for `issuer`, derived from a seed that repeats `letter`.
 pub(crate) fn pass_keys(issuer: &str, letter: char) -> PassKeys {
     let seed = SecretString::from(format!("{}A", letter.to_string().repeat(42)));
     PassKeys::new(issuer, vec![("test".to_owned(), seed)]).unwrap()

@@ -110,8 +110,8 @@ async fn every_request_and_response_schema_has_an_example() {
     }
 }
 
-/// A generated client sets the token of only one scheme, and sends a collection that is not nullable even if it
-/// was not set.
+/// Generated clients need both rules: they set the token of only one security scheme, and they send an unset
+/// collection as empty unless it is nullable.
 #[tokio::test]
 async fn there_is_one_security_scheme_and_optional_patch_collections_are_nullable() {
     let instance = Instance::new().await;

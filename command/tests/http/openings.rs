@@ -32,7 +32,7 @@ async fn an_opening_id_cannot_be_reused_for_a_different_opening() {
 }
 
 #[tokio::test]
-async fn the_opening_time_is_fixed_once_the_lobby_closes_but_the_title_is_not() {
+async fn after_the_lobby_closes_the_title_can_change_but_the_opening_time_cannot() {
     let instance = Instance::new().await;
     instance.open_lobby().await;
     let change = |n, body| patch(CONCERT_PATH).bearer(OPERATOR_KEY).idempotency_key(n).json(&body);
@@ -95,7 +95,7 @@ async fn plans_and_showings_can_be_added_to_an_open_opening_but_not_overwritten(
 }
 
 #[tokio::test]
-async fn details_inside_a_seating_plan_are_rejected_instead_of_dropped() {
+async fn seat_details_misplaced_inside_the_seating_object_are_rejected() {
     let instance = Instance::new().await;
     instance.open().await;
     for field in ["details", "blocked", "category_prices"] {

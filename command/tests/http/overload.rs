@@ -42,7 +42,7 @@ async fn a_command_that_times_out_gets_outcome_unknown_with_retry_after() {
 }
 
 #[tokio::test]
-async fn joins_that_fill_the_mailbox_leave_room_for_an_entry() {
+async fn an_entry_is_not_refused_as_overload_when_joins_fill_the_writers_mailbox() {
     let log = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     let mut config = writer_config("http://127.0.0.1:1");
     config.mailbox = 3;

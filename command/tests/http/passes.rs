@@ -62,7 +62,7 @@ async fn the_pass_keys_are_public_and_cacheable() {
 }
 
 #[tokio::test]
-async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
+async fn a_pass_authorises_creating_extending_and_releasing_its_visitors_holds() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let (of_a, of_b) = (fetch_pass(&instance, &a).await, fetch_pass(&instance, &b).await);
@@ -81,7 +81,7 @@ async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
 }
 
 #[tokio::test]
-async fn a_site_renews_and_ends_a_visit_with_its_pass_or_the_merchant_key_but_cannot_start_one() {
+async fn a_pass_or_merchant_key_can_renew_and_end_a_visit_but_not_start_one() {
     let instance = Instance::new().await;
     let [a, b] = instance.open_and_enter(['a', 'b']).await;
     let pass = fetch_pass(&instance, &a).await;

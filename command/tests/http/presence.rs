@@ -1,4 +1,4 @@
-//! Tests of heartbeats, timeouts and returns over HTTP.
+//! HTTP tests of heartbeats, and of visitors who go away and return.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -77,7 +77,7 @@ async fn admitted_and_inside_visitors_need_no_heartbeats() {
 }
 
 #[tokio::test]
-async fn a_heartbeat_with_another_secret_is_refused() {
+async fn a_heartbeat_with_another_visitors_secret_is_refused() {
     let instance = fast_clock_instance().await;
     let [a, b] = ['a', 'b'].map(visitor);
     instance.send(&join(&a)).await.expect_status(201);
@@ -103,7 +103,7 @@ async fn a_heartbeat_in_a_closed_opening_succeeds_and_changes_nothing() {
     }
 }
 
-// --- forwarded heartbeats ---
+// Tests of heartbeats that are forwarded to the owner.
 
 #[tokio::test]
 async fn a_heartbeat_gets_the_same_response_through_any_instance() {
@@ -212,7 +212,7 @@ async fn a_new_owner_knows_who_is_present_and_who_is_away() {
     }
 }
 
-// --- the heartbeat batch route ---
+// Tests of the heartbeat batch route.
 
 fn heartbeat_batch(secrets: &[&str]) -> TestRequest {
     let heartbeat = |secret: &&str| json!({"opening": "concert", "secret": secret});
@@ -237,7 +237,7 @@ async fn each_heartbeat_in_a_batch_is_authenticated_by_its_own_secret() {
 }
 
 #[tokio::test]
-async fn a_heartbeat_batch_is_not_forwarded_again() {
+async fn a_non_owner_does_not_forward_a_heartbeat_batch() {
     let (_owner, other) = start_owner_and_non_owner().await;
     other.open().await;
     let a = visitor('a');
@@ -247,7 +247,7 @@ async fn a_heartbeat_batch_is_not_forwarded_again() {
 }
 
 #[tokio::test]
-async fn a_heartbeat_batch_is_limited_to_256() {
+async fn a_batch_of_more_than_256_heartbeats_is_refused() {
     let instance = fast_clock_instance().await;
     let secret = visitor('a').secret;
     instance.send(&heartbeat_batch(&vec![secret.as_str(); 256])).await.expect_status(200);

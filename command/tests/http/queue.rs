@@ -83,7 +83,7 @@ async fn entering_before_admission_is_refused_with_the_queue_position() {
 }
 
 #[tokio::test]
-async fn entering_again_keeps_the_visitor_inside() {
+async fn a_repeated_entry_request_succeeds_and_keeps_the_visitor_inside() {
     let instance = Instance::new().await;
     let [a] = instance.open_and_enter(['a']).await;
     let again = instance.send(&enter(&a)).await.expect_status(200);
@@ -114,7 +114,7 @@ async fn a_waiting_visitor_cannot_hold_seats_or_leave_the_seat_window() {
 }
 
 #[tokio::test]
-async fn a_ticket_that_never_joined_is_unknown() {
+async fn requests_for_a_ticket_that_never_joined_get_404() {
     let instance = Instance::new().await;
     instance.open().await;
     let a = visitor('a');

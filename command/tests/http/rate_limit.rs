@@ -113,14 +113,14 @@ async fn percent_encoding_the_path_does_not_bypass_the_per_opening_limit() {
     assert!(responses.iter().any(|response| response.status == 429));
 }
 
-/// Returns the unlisted proxy that the limits have detected, if any.
+/// Returns the address that the rate limiter reports as a proxy missing from the trusted list, if any.
 async fn detected_proxy(limits: &JoinRateLimits) -> Option<String> {
     let reported = tokio::time::timeout(Duration::from_millis(1), limits.unlisted_proxy()).await;
     reported.ok().map(|address| address.to_string())
 }
 
 #[tokio::test]
-async fn an_unconfigured_proxy_whose_clients_share_a_limit_is_reported() {
+async fn a_proxy_that_is_missing_from_the_trusted_list_is_reported() {
     let through = |letter| join(&visitor(letter)).header("x-forwarded-for", SCHOOL_ADDRESS);
     let cases: [(&[&str], &str, Option<&str>); 3] =
         [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME_ADDRESS, None)];
@@ -133,7 +133,8 @@ async fn an_unconfigured_proxy_whose_clients_share_a_limit_is_reported() {
         instance.send_from(peer, &through('b')).await.expect_status(201);
         assert_eq!(detected_proxy(&limits).await.as_deref(), reported, "{peer}");
         if peer == HOME_ADDRESS {
-            // A public address may have forged the header, so it is reported only once a join is refused.
+            // A client with a public address may have forged `X-Forwarded-For`, so it is reported as a proxy
+            // only once a join is rate-limited.
             assert_rate_limited(instance.send_from(peer, &through('c')).await, "address");
             assert_eq!(detected_proxy(&limits).await.as_deref(), Some(HOME_ADDRESS));
         }
@@ -164,7 +165,7 @@ async fn start_owner_and_non_owner(trusted: &[&str]) -> (Instance, Instance) {
 }
 
 #[tokio::test]
-async fn a_join_counts_once_against_its_client_on_any_instance() {
+async fn a_join_counts_once_against_the_clients_rate_limit_on_any_instance() {
     let (owner, other) = start_owner_and_non_owner(&["127.0.0.1"]).await;
     owner.open().await;
     other.send_from("192.0.2.3", &join(&visitor('x'))).await.expect_status(201);
@@ -181,7 +182,7 @@ async fn a_join_counts_once_against_its_client_on_any_instance() {
 }
 
 #[tokio::test]
-async fn the_owner_counts_batched_joins_by_client_without_trusting_the_other_instance_as_a_proxy() {
+async fn batched_joins_are_rate_limited_per_client_without_any_trusted_proxy() {
     let (owner, other) = start_owner_and_non_owner(&[]).await;
     owner.open().await;
     for (address, letters) in [(HOME_ADDRESS, ['a', 'b']), (SCHOOL_ADDRESS, ['c', 'd'])] {

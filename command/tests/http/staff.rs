@@ -30,7 +30,7 @@ fn move_booking(body: &Value) -> TestRequest {
 }
 
 #[tokio::test]
-async fn a_door_code_issued_before_a_move_checks_in_once_with_the_new_seat() {
+async fn a_door_code_still_checks_in_once_after_its_booking_moves_to_another_seat() {
     let (instance, reference, code) = instance_with_booking().await;
     assert_eq!(
         instance.send(&move_booking(&json!({"seats": ["G5"]}))).await.expect_status(200)["reference"],
@@ -64,7 +64,7 @@ async fn a_cancelled_booking_cannot_check_in_and_its_refund_is_marked_paid_once(
 }
 
 #[tokio::test]
-async fn invalid_check_ins_and_moves_are_refused_naming_the_field() {
+async fn invalid_check_ins_and_booking_moves_are_refused_naming_the_field() {
     let (instance, reference, code) = instance_with_booking().await;
     for (call, field) in [
         (check_in(10, &json!({})), "reference"),

@@ -41,7 +41,7 @@ fn an_opening_opens_drains_and_closes_on_schedule() {
 }
 
 #[test]
-fn an_opening_due_to_open_during_an_outage_opens_on_restart() {
+fn an_opening_opens_on_restart_if_its_opening_time_passed_during_an_outage() {
     let mut writer = scheduled_with_lobby();
     writer.advance_to(at(-10));
     writer.outage_until(at(45));

@@ -1,4 +1,4 @@
-//! Tests that a freed slot in the seat window admits the next visitor promptly.
+//! Tests that the next visitor is admitted promptly when the seat window has room again.
 
 use usher_events::event::{Event, TicketState};
 use usher_events::ids::{AdmissionId, BookingId, HoldId, PaymentReference, Ticket};
@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use crate::on_time::writer::{TestWriter, at, at_ms, default_policy, seat, showing_id, visitor_ticket};
 
-/// The maximum delay between a slot becoming free and the next admission, in milliseconds.
+/// The maximum delay between the seat window having room and the next admission, in milliseconds.
 const MAX_ADMISSION_DELAY_MS: i64 = 200;
 
 fn enter(n: u8) -> Command {
@@ -52,7 +52,7 @@ fn opening_with_one_inside() -> TestWriter {
     writer
 }
 
-/// Asserts that the second visitor was admitted soon after `freed`.
+/// Asserts that the second visitor was admitted soon after `freed`, when the seat window had room again.
 #[track_caller]
 fn assert_second_admitted_promptly(writer: &mut TestWriter, freed: Timestamp) {
     writer.advance_to(Timestamp(freed.0 + 1_000));
@@ -108,7 +108,7 @@ fn an_expired_visit_promptly_admits_the_next_visitor() {
 }
 
 #[test]
-fn a_hold_in_progress_extends_the_visit_and_its_end_admits_the_next() {
+fn a_live_hold_extends_the_visit_and_its_expiry_admits_the_next_visitor() {
     let rules = Policy { stay_for_s: 60, hold_for_s: 300, ..default_policy() };
     let mut writer = TestWriter::with_open_queue(rules, 3);
     writer.submit_ok(enter(1));
@@ -125,11 +125,11 @@ fn a_hold_in_progress_extends_the_visit_and_its_end_admits_the_next() {
 }
 
 #[test]
-fn slots_freed_in_quick_succession_are_each_refilled_promptly() {
+fn visitors_who_leave_in_quick_succession_are_each_replaced_promptly() {
     let mut writer = TestWriter::with_open_queue(Policy { capacity: 2, ..default_policy() }, 9);
     let mut freed = Vec::new();
     for n in 1..=7 {
-        // Free the slots 30 ms apart, faster than admission events are written.
+        // Visitors leave 30 ms apart, faster than admission events are written.
         writer.advance_to(Timestamp(at_ms(1_000 + i64::from(n) * 30).0.max(writer.now.0)));
         while writer.submit(enter(n)).is_err() {
             writer.advance_to(Timestamp(writer.now.0 + 10));
@@ -160,12 +160,12 @@ fn the_admission_rate_spaces_admissions_without_bursts_or_extra_delay() {
     writer.advance_to(at(65));
     assert_eq!(times(&writer)[2..], [at(60)], "no burst of what the capacity held back");
     writer.advance_to(at(80));
-    // The rate limiter may catch up by at most a tenth of a second.
+    // The admission rate limiter may admit up to 100 ms early, to make up for earlier delays.
     let fourth = times(&writer)[3];
     assert!((at_ms(69_900)..=at(70)).contains(&fourth), "{fourth}");
 }
 
-// --- away visitors ---
+// Tests of away visitors.
 
 fn go_away_command(index: u32) -> Command {
     Command::GoAway { indexes: vec![index] }
@@ -194,7 +194,7 @@ fn an_away_visitor_is_skipped_and_admitted_first_after_returning() {
 }
 
 #[test]
-fn a_visitor_who_returns_while_a_slot_is_free_is_admitted_promptly() {
+fn a_returning_visitor_is_admitted_promptly_if_the_seat_window_has_room() {
     let mut writer = opening_with_one_inside();
     writer.report_presence(go_away_command(1));
     writer.report_presence(go_away_command(2));
@@ -206,7 +206,7 @@ fn a_visitor_who_returns_while_a_slot_is_free_is_admitted_promptly() {
 }
 
 #[test]
-fn presence_events_have_timer_actors_and_are_not_duplicated() {
+fn away_and_return_events_are_logged_once_with_a_timer_as_their_actor() {
     let mut writer = opening_with_one_inside();
     for command in [go_away_command(1), go_away_command(1), return_command(1), return_command(1)] {
         writer.report_presence(command);
@@ -221,7 +221,7 @@ fn presence_events_have_timer_actors_and_are_not_duplicated() {
     assert_eq!(noticed, expected.map(|(actor, kind)| (actor.to_owned(), kind)));
 }
 
-// --- operator commands ---
+// Tests of operator commands.
 
 #[test]
 fn raising_the_capacity_admits_at_once_and_logs_the_operator() {
@@ -234,7 +234,7 @@ fn raising_the_capacity_admits_at_once_and_logs_the_operator() {
 }
 
 #[test]
-fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_a_slot_is_free() {
+fn lowering_the_capacity_ends_no_visits_and_admits_nobody_until_there_is_room() {
     let mut writer = TestWriter::with_open_queue(Policy { capacity: 3, ..default_policy() }, 5);
     for n in 1..=3 {
         writer.advance_to(at_ms(i64::from(n) * 100));

@@ -129,7 +129,7 @@ impl TestWriter {
         writer
     }
 
-    // --- process lifecycle ---
+    // Starting and stopping the simulated process.
 
     /// Starts the process and takes over the partition.
     pub(crate) fn restart(&mut self) {
@@ -211,7 +211,7 @@ impl TestWriter {
         AppendReport { partition: 0, tenure, n, outcome: Ok(offset) }
     }
 
-    // --- commands -----------------------------------------------------------
+    // Submitting commands.
 
     /// Submits a command and returns its result.
     pub(crate) fn submit(&mut self, command: Command) -> Result<CommandResult, Refusal> {
@@ -261,7 +261,7 @@ impl TestWriter {
         self.drain_outputs();
     }
 
-    // --- inspecting the log ---
+    // Inspecting the log.
 
     /// Returns the opening's events, each with its actor.
     pub(crate) fn events(&self) -> Vec<(String, Event)> {

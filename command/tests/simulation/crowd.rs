@@ -92,7 +92,7 @@ enum ClientRole {
 #[derive(Debug)]
 struct Client {
     client_index: u8,
-    /// How many earlier visitors this client has played.
+    /// How many visitors this client has simulated before the current one.
     generation: u8,
     role: ClientRole,
     /// The holds that the client has requested, whether or not they succeeded.
@@ -242,7 +242,8 @@ fn next_goal(
             Reply::Refused { refusal, .. },
         ) => {
             match refusal.as_ref() {
-                // A visitor with an unpaid hold continues, and pays late.
+                // A visitor whose visit has ended stops, unless they have an unpaid hold, which they then pay
+                // late.
                 Refusal::Gone { .. } if !matches!(goal, VisitorGoal::Pay(..)) => return None,
                 Refusal::NotInside { .. } => VisitorGoal::Enter,
                 Refusal::TooManySeats { .. } => VisitorGoal::Leave,

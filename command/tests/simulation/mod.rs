@@ -66,7 +66,8 @@ fn invariants_hold_under_all_injected_faults() {
     let all = all.into_inner().unwrap();
     println!("{all:?}");
     if one.is_none() {
-        // Check that the simulation reached each case, because an uneventful one would find nothing.
+        // Check that the runs covered each kind of event often enough, because an uneventful simulation would
+        // find no bugs.
         assert!(
             all.bookings > SEED_COUNT
                 && all.takeovers > 2 * SEED_COUNT
@@ -93,7 +94,7 @@ fn invariants_hold_under_all_injected_faults() {
 }
 
 #[test]
-fn a_seed_replays_exactly() {
+fn the_same_seed_produces_the_same_log() {
     for seed in [3, 14, 159] {
         let run = || {
             let mut world = World::new(seed, WriterRules::default());

@@ -1,6 +1,6 @@
-//! Counts that show that the simulation reaches each case.
+//! Counts of notable situations, which show that the simulation exercises each of them.
 
-/// How often each case occurred, summed over simulation runs.
+/// How often each notable situation, such as a takeover or a refund, occurred in simulation runs.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct CoverageCounts {
     pub(crate) records: u64,
@@ -21,9 +21,9 @@ pub(crate) struct CoverageCounts {
     pub(crate) archived_refusals: u64,
     /// Takeovers by a different process than the previous owner.
     pub(crate) owner_changes: u64,
-    /// Definite replies that were delivered as part of a batch.
+    /// The number of success or refusal replies that were delivered as part of a batch.
     pub(crate) batched_replies: u64,
-    /// Commands that an owner accepted after it had lost its assignment.
+    /// The number of commands that an owner accepted after the consumer group had revoked its partition.
     pub(crate) commands_during_handover: u64,
     /// Receipts that a follower issued.
     pub(crate) follower_receipts: u64,

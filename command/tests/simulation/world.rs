@@ -19,13 +19,13 @@ use usher_shelf::SpillFile;
 use crate::simulation::crowd::{self, Crowd, opening};
 use crate::simulation::summary::CoverageCounts;
 
-/// The number of random steps before faults stop and the world settles.
+/// The number of random steps with injected faults in each run.
 const FAULTY_STEP_COUNT: usize = 2_500;
 /// The number of concurrent processes.
 const NODE_COUNT: usize = 3;
-/// One in this many runs continues until long after the opening has ended.
+/// One in this many runs is a long run, which continues until well after the opening has ended.
 const SEEDS_PER_LONG_RUN: u64 = 9;
-/// The number of steps in each further half-year of a long run.
+/// The number of steps that a long run takes after each half-year jump of the clock.
 const STEPS_PER_HALF_YEAR: usize = 150;
 /// The maximum number of fault-free steps until every caller must have a reply.
 const MAX_SETTLING_STEPS: usize = 20_000;
@@ -40,7 +40,7 @@ struct PendingRequest {
     request: Request,
 }
 
-/// A definite reply that a client received, with its request.
+/// A success or refusal reply that a client received, with its request.
 #[derive(Debug, Clone)]
 pub(crate) struct ObservedReply {
     pub(crate) request: Request,
@@ -58,12 +58,13 @@ impl ObservedReply {
 
 /// One simulated process.
 struct Node {
-    /// A new id after each crash, so that reports for the old process's records are dropped.
+    /// The process's id. It changes after each crash, so that delivery reports for the old process are
+    /// dropped.
     id: usize,
     partition: Partition<u64>,
     pending_reports: VecDeque<AppendReport>,
     paused_until: Timestamp,
-    /// Whether the consumer group has revoked its assignment.
+    /// Whether the consumer group has revoked this process's assignment to the partition.
     is_revoked: bool,
 }
 
@@ -72,7 +73,7 @@ pub(crate) struct World {
     pub(crate) log: SimulatedLog,
     pub(crate) replies: Vec<ObservedReply>,
     pub(crate) unanswered_count: usize,
-    /// Counts of the cases that cannot be seen in the log.
+    /// Coverage counts of the situations that leave no trace in the log.
     pub(crate) coverage_counts: CoverageCounts,
     /// The directory for the spill file and snapshots.
     directory: TempDir,
@@ -87,7 +88,7 @@ pub(crate) struct World {
     /// The token of each client's outstanding command, if any.
     outstanding_tokens: Vec<Option<u64>>,
     pending_requests: HashMap<u64, PendingRequest>,
-    /// Batches in flight: each member, with its reply once there is one.
+    /// The command batches in flight. Each lists its commands' tokens, with their replies once known.
     batches: Vec<Vec<(u64, Option<Reply>)>>,
     /// The tokens of commands to retry.
     retry_tokens: Vec<u64>,
@@ -99,7 +100,8 @@ impl World {
         let directory = TempDir::new().expect("there is room");
         let config = WriterConfig {
             rules,
-            // Use a short timeout in only a quarter of the runs, because they make less progress.
+            // Use a short command timeout in only a quarter of the runs, because those runs make less
+            // progress.
             patience: Duration::from_secs(if seed.is_multiple_of(4) { 5 } else { 60 }),
             max_in_flight: 64,
             shelf: Some(SpillFile::temporary(directory.path()).expect("there is room")),
@@ -210,7 +212,7 @@ impl World {
         Err(format!("{} callers got no answer in peace", self.unanswered_count))
     }
 
-    /// The partition of the process that is the owner after settling.
+    /// The partition state machine of the process that is the owner once the run has finished.
     pub(crate) fn owner(&self) -> &Partition<u64> {
         &self.nodes[0].partition
     }
@@ -257,7 +259,7 @@ impl World {
         }
     }
 
-    /// Several clients' commands reach one node together, and their replies return together.
+    /// Sends several clients' commands to one node as a batch, whose replies return together.
     fn send_batch(&mut self) {
         let (node_index, mut batch) = (self.pick_node(), Vec::new());
         for client in 1..self.crowd.len() {
@@ -320,7 +322,7 @@ impl World {
         }
     }
 
-    /// The consumer group revokes the partition, and assigns it now or in its next rebalance.
+    /// Simulates a consumer group rebalance: assigns the partition to one random node, or to none.
     fn rebalance(&mut self) {
         let assignee = self.random.random_range(0..=NODE_COUNT);
         for node_index in 0..NODE_COUNT {
@@ -436,7 +438,8 @@ impl World {
         self.coverage_counts.follower_receipts += u64::from(is_receipt && partition.is_following());
     }
 
-    /// A batch's replies wait for its last one. Its response can be lost, and all its clients then retry.
+    /// Delivers a reply, or holds it until its whole batch has replies. A batch's response is sometimes lost,
+    /// and all its clients then retry.
     fn route_reply(&mut self, token: u64, reply: Reply) {
         let is_member = |(member, _): &(u64, _)| *member == token;
         let Some(nth) = self.batches.iter().position(|batch| batch.iter().any(is_member)) else {
@@ -455,7 +458,7 @@ impl World {
 
     fn deliver_reply(&mut self, token: u64, reply: Reply) {
         match reply {
-            // A client without a definite reply retries later.
+            // A client that got neither a success nor a refusal retries later.
             Reply::Unknown | Reply::Elsewhere(_) => self.retry_tokens.push(token),
             definite => {
                 // Ignore a late reply to an attempt that has already been retried.

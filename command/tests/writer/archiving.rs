@@ -13,7 +13,7 @@ use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{at, draw_keys, join, opening, schedule, set_message_command};
 
 const DAY_S: i64 = 86_400;
-/// The showing begins a day after the opening opens.
+/// When the test showing starts, in seconds after the opening time.
 const SHOWING_STARTS_AT_S: i64 = DAY_S;
 
 /// Returns the time `days` after the last showing.
@@ -54,7 +54,7 @@ fn an_opening_accepts_commands_for_half_a_year_after_its_last_showing() {
 }
 
 #[test]
-fn the_owner_and_followers_archive_identically_at_the_first_record_of_a_day() {
+fn the_owner_and_followers_archive_an_opening_at_the_same_record() {
     let mut cluster = cluster_days_after_showing(181);
     for command in [join(1), join(1), schedule(&draw_keys("k"))] {
         let late = cluster.send(0, command);

@@ -112,7 +112,7 @@ impl TestCluster {
         cluster
     }
 
-    // --- the log ------------------------------------------------------------
+    // Appending to and reading the log.
 
     /// Returns the number of records that a node has sent but that are not in the log yet.
     pub(crate) fn in_flight_count(&self, node: usize) -> usize {
@@ -209,7 +209,7 @@ impl TestCluster {
         self.log.end_of(0)
     }
 
-    // --- instances ----------------------------------------------------------
+    // Controlling the instances.
 
     pub(crate) fn set_wanted(&mut self, node: usize, wanted: bool) {
         let now = self.now;
@@ -229,7 +229,7 @@ impl TestCluster {
         self.read_log(node);
         self.set_wanted(node, true);
         if self.in_flight_count(node) == 0 {
-            // Wait until another node's recent takeover may be contested.
+            // The node delays its takeover because another node took over recently, so advance the clock.
             self.now = Timestamp(self.now.0 + 1_500);
             self.tick(node);
         }
@@ -304,7 +304,7 @@ impl TestCluster {
         }
     }
 
-    // --- callers ------------------------------------------------------------
+    // Sending commands and checking their replies.
 
     /// Sends a command to a node and returns the token that identifies its reply.
     pub(crate) fn send(&mut self, node: usize, command: Command) -> u64 {

@@ -40,7 +40,8 @@ pub(crate) fn seat(i: usize) -> SeatId {
     SeatId::new(&format!("G{i}")).unwrap()
 }
 
-/// Builds the command that schedules an opening at [`OPENS_AT`], with a capacity of two and six seats.
+/// Builds the command that schedules an opening at [`OPENS_AT`], with six seats and a seat window for two
+/// visitors.
 pub(crate) fn schedule(keys: &DrawKeys) -> Command {
     schedule_at(keys, OPENS_AT)
 }

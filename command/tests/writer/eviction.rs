@@ -1,4 +1,4 @@
-//! Tests that idle closed openings are evicted, and respond as if they were not.
+//! Tests that idle closed openings are evicted to disk, and that eviction does not change any reply.
 
 use std::collections::BTreeMap;
 
@@ -140,7 +140,7 @@ proptest! {
 
 /// Guards the property test, which would pass trivially if no generated command reached an evicted opening.
 #[test]
-fn generated_histories_reach_every_outcome_on_an_evicted_opening() {
+fn the_eviction_property_test_covers_every_kind_of_command_outcome() {
     let (mut runner, mut outcomes) = (TestRunner::deterministic(), BTreeMap::new());
     for _ in 0..64 {
         let (before, after) = command_history_strategy().new_tree(&mut runner).unwrap().current();

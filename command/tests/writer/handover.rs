@@ -13,7 +13,7 @@ fn redirects_to(reply: Option<&Reply>, address: &str) -> bool {
 }
 
 #[test]
-fn an_owner_told_to_stop_finishes_in_flight_records_and_then_follows() {
+fn a_stopping_owner_finishes_in_flight_records_and_then_becomes_a_follower() {
     let mut cluster = TestCluster::with_scheduled_opening();
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
@@ -37,7 +37,7 @@ fn an_owner_told_to_stop_decides_no_new_commands_or_timers() {
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
     let waiting = cluster.send(0, join(2));
-    // Not even the due timers run.
+    // The stopping owner does not even run the timers that are due.
     cluster.advance_to(at(1));
     cluster.append_next_records(0, 1);
     assert_eq!(cluster.in_flight_count(0), 0, "else it would never be done with what is in flight");
@@ -73,7 +73,7 @@ fn an_owner_unaware_of_its_replacement_acknowledges_no_more_commands() {
     assert!(!cluster.is_serving(0));
     cluster.expect_no_reply(held);
     cluster.expect_no_reply(already);
-    // The old owner's void records occupy the offsets that the new owner expected. The new owner therefore
+    // The old owner's fenced records occupy the offsets that the new owner expected. The new owner therefore
     // takes over again and then decides the command.
     cluster.set_wanted(0, false);
     let other = cluster.send(1, hold(2, 2, &[0]));
@@ -134,7 +134,7 @@ fn unconfirmed_events_are_discarded_when_the_tenure_ends() {
 }
 
 #[test]
-fn a_retiring_owner_keeps_deciding_until_another_instance_takes_over() {
+fn during_a_handover_the_owner_decides_commands_until_another_takes_over() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.partition(0).retire();
     cluster.send_ok(0, hold(1, 1, &[0]));
@@ -153,7 +153,7 @@ fn a_retiring_owner_keeps_deciding_until_another_instance_takes_over() {
 }
 
 #[test]
-fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assigned_again() {
+fn an_unassigned_owner_serves_until_replaced_and_can_regain_the_partition() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.assign(0, false);
     cluster.advance_ms(60_000);
@@ -169,7 +169,7 @@ fn an_owner_that_loses_its_assignment_decides_until_the_takeover_and_can_be_assi
 }
 
 #[test]
-fn an_unassigned_owner_stops_immediately_when_told_to() {
+fn an_unassigned_owner_stops_serving_at_once_when_it_releases_the_partition() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.assign(0, false);
     cluster.set_wanted(0, false);
@@ -177,7 +177,7 @@ fn an_unassigned_owner_stops_immediately_when_told_to() {
 }
 
 #[test]
-fn an_owner_that_lost_its_assignment_refuses_nothing_that_its_successor_would_accept() {
+fn a_replaced_owner_redirects_a_command_instead_of_refusing_it_from_stale_state() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.make_owner(1);
     cluster.send_ok(1, join(9));

@@ -23,7 +23,7 @@ fn record_key_changes(cluster: &mut TestCluster, changes: &[KeyChange]) -> Logge
 }
 
 #[test]
-fn each_key_change_is_logged_once_and_the_import_completes_after_the_last() {
+fn importing_api_key_changes_logs_each_once_and_completes_after_the_last_one() {
     let (mut cluster, changes) = (TestCluster::new(2), revocations(401));
     cluster.make_owner(0);
     assert!(!record_key_changes(&mut cluster, &changes).is_complete);

@@ -35,7 +35,7 @@ fn a_hold_and_its_payment_overtake_waiting_joins_which_keep_their_order() {
 }
 
 #[test]
-fn a_join_behind_a_later_hold_still_times_out_on_time() {
+fn a_join_overtaken_by_a_hold_still_times_out_at_its_own_deadline() {
     let mut cluster = overloaded_cluster();
     let (joined, joined_at) = (cluster.send(OWNER_NODE, join(11)), cluster.now);
     cluster.advance_ms(1_000);

@@ -75,7 +75,7 @@ fn an_owner_records_refusal_counts_before_it_hands_over() {
 }
 
 #[test]
-fn a_retiring_owner_records_refusal_counts_within_a_second() {
+fn during_a_handover_the_owner_records_refusal_counts_within_a_second() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(10));
     send_refused(&mut cluster, enter(3));

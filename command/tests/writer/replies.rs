@@ -23,7 +23,7 @@ fn a_success_reply_waits_until_its_event_is_durable() {
 }
 
 #[test]
-fn a_success_waits_for_every_earlier_record() {
+fn a_success_reply_waits_until_every_earlier_record_is_confirmed() {
     let mut cluster = TestCluster::with_scheduled_opening();
     let tokens = [cluster.send(0, join(1)), cluster.send(0, join(2))];
     cluster.append_next_records(0, 1);
@@ -54,7 +54,7 @@ fn a_slow_append_times_out_as_unknown_but_still_takes_effect() {
 }
 
 #[test]
-fn commands_are_decided_while_earlier_ones_are_in_flight_and_build_on_them() {
+fn a_command_sees_the_effects_of_earlier_unconfirmed_commands() {
     let mut cluster = TestCluster::with_open_opening();
     let held = cluster.send(0, hold(1, 1, &[0, 1]));
     let refused = cluster.send(0, hold(2, 2, &[1]));
@@ -86,7 +86,7 @@ fn a_refusal_waits_only_for_records_in_flight_when_it_was_decided() {
 }
 
 #[test]
-fn an_idle_writer_appends_a_heartbeat_before_it_refuses() {
+fn an_idle_writer_proves_ownership_with_a_heartbeat_before_refusing_a_command() {
     let mut cluster = TestCluster::with_open_opening();
     let invalid_command = || Command::SetMessage { message: Some(String::new()) };
     let end = cluster.end_offset();
@@ -165,7 +165,7 @@ fn a_no_op_command_needs_no_writer_heartbeat_if_an_event_follows() {
 }
 
 #[test]
-fn an_earlier_record_does_not_release_the_reply_to_a_no_op_command() {
+fn the_reply_to_a_no_op_command_waits_until_a_later_record_is_confirmed() {
     let mut cluster = TestCluster::with_open_opening();
     let joined = cluster.send(0, join(9));
     let already = cluster.send(0, enter(1));
@@ -199,7 +199,7 @@ fn waiting_commands_are_decided_again_after_a_failed_append() {
     let held = cluster.send(0, hold(1, 1, &[0]));
     let refused = cluster.send(0, hold(2, 2, &[0]));
     let joined = cluster.send(0, join(9));
-    // The first record is lost, so the second is void although it is appended.
+    // The first record is lost, so fencing invalidates the second although it is appended.
     cluster.lose_next_records(0, 1);
     cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);

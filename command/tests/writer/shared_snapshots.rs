@@ -48,7 +48,7 @@ async fn stored_parts(database: &PgPool) -> BTreeMap<String, String> {
     query.fetch_all(database).await.unwrap().into_iter().collect()
 }
 
-/// The openings that have been uploaded since `before`.
+/// Returns the openings whose stored snapshot parts have changed since the listing `before`.
 async fn openings_uploaded_since(database: &PgPool, before: &BTreeMap<String, String>) -> Vec<String> {
     let new = stored_parts(database).await.into_iter().filter(|(part, by)| before.get(part) != Some(by));
     new.filter_map(|(part, _)| Some(part.strip_prefix("opening/")?.split_once('/')?.0.to_owned())).collect()
@@ -226,7 +226,7 @@ async fn a_damaged_snapshot_is_ignored_and_replaced_by_the_next_upload() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_snapshot_of_a_longer_or_shorter_log_is_ignored_and_replaced() {
+async fn a_shared_snapshot_of_another_log_is_ignored_and_replaced() {
     let (shorter, longer, database) =
         (LogFixture::new().await, LogFixture::new().await, migrated_database().await);
     longer.send_ok("concert", join(2)).await;
@@ -268,7 +268,7 @@ async fn a_local_snapshot_is_replaced_only_by_a_newer_one() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn another_version_is_ignored_and_kept_until_it_has_been_unused_for_a_week() {
+async fn a_snapshot_of_another_version_is_ignored_and_deleted_after_a_week_unused() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     fixture.upload(&database).await;
     let relabel = "
@@ -292,7 +292,7 @@ async fn another_version_is_ignored_and_kept_until_it_has_been_unused_for_a_week
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn building_continues_from_the_shared_snapshot_and_skips_a_recent_one() {
+async fn building_a_snapshot_uploads_only_what_changed_since_the_shared_one() {
     let (fixture, database) = (LogFixture::new().await, migrated_database().await);
     let build = async || fixture.instance(&database).shared_snapshots.build(&BTreeSet::new()).await.unwrap();
     build().await;
@@ -316,7 +316,7 @@ async fn a_running_instance_uploads_the_snapshots_of_its_writers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_migration_gives_access_to_the_role_that_writes_subject_keys_and_to_no_other() {
+async fn only_the_database_role_that_writes_subject_keys_can_access_snapshots() {
     let (fixture, admin, suffix) = (LogFixture::new().await, empty_database().await, Uuid::new_v4().simple());
     execute_sql(&admin, include_str!("../../../migrations/0003_subject_keys.sql")).await;
     let mut logins = Vec::new();

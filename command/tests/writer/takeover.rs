@@ -69,7 +69,7 @@ fn no_takeover_starts_before_the_instance_has_caught_up() {
 }
 
 #[test]
-fn a_lost_takeover_is_retried_after_a_backoff() {
+fn a_takeover_whose_record_is_lost_is_retried_after_a_backoff() {
     let mut cluster = TestCluster::new(1);
     cluster.set_wanted(0, true);
     cluster.lose_next_records(0, 1);
@@ -143,7 +143,7 @@ fn an_opening_does_not_need_its_draw_key_after_the_draw() {
 }
 
 #[test]
-fn a_recent_takeover_is_not_contested_for_at_least_a_second() {
+fn an_instance_waits_at_least_a_second_before_taking_a_partition_back() {
     let mut cluster = TestCluster::new(2);
     cluster.set_wanted(1, true);
     cluster.set_wanted(0, true);

@@ -36,7 +36,7 @@ fn all_partitions() -> Vec<u32> {
     (0..PARTITION_COUNT).collect()
 }
 
-/// Starts the writers for all partitions and waits until they own the test opening's.
+/// Starts the writers for all partitions and waits until they own the test opening's partition.
 async fn start_as_owner(config: WriterConfig, log: &Arc<dyn Log>) -> WriterThreads {
     let threads = start_writers(config, log);
     threads.set_wanted_partitions(&all_partitions());
@@ -121,7 +121,7 @@ async fn acknowledged_commands_are_in_the_log_after_it_is_reopened() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_full_mailbox_refuses_at_once() {
+async fn a_command_is_refused_at_once_if_the_writers_mailbox_is_full() {
     let log: Arc<dyn Log> = Arc::new(SimulatedLog::new(PARTITION_COUNT).node(0));
     // No partition has an owner, so commands wait.
     let threads = start_writers(WriterConfig { mailbox: 2, ..config("http://one") }, &log);

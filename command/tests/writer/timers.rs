@@ -48,7 +48,7 @@ fn no_timer_fires_before_the_takeover_completes() {
 #[test]
 fn due_timers_are_decided_before_a_command() {
     let mut cluster = TestCluster::with_scheduled_opening();
-    // Pass the opening time without a tick.
+    // Move the clock past the opening time without running the timers.
     cluster.now = at(5);
     let token = cluster.send(0, crate::writer::commands::join(1));
     cluster.append_and_report(0);
@@ -59,8 +59,8 @@ fn due_timers_are_decided_before_a_command() {
 
 #[test]
 fn deadlines_that_pass_during_an_outage_are_extended() {
-    // Visitor 3 is admitted as soon as a slot is free. Visitors 1 and 2 are inside until 602 s, and visitor
-    // 1's hold lasts until 304 s.
+    // Visitors 1 and 2 are inside until 602 s, and visitor 1's hold lasts until 304 s. Visitor 3 is admitted
+    // as soon as the seat window has room.
     let mut cluster = TestCluster::with_open_opening();
     cluster.advance_to(at(4));
     cluster.send_ok(0, hold(1, 1, &[0]));

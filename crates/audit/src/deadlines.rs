@@ -5,22 +5,25 @@
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-/// Whether `at` is earlier than `offset_s` seconds after the start. The deadline itself is too late.
+/// Whether `at` is strictly before the deadline, which is `offset_s` seconds after the showing starts.
 fn is_before_deadline(at: Timestamp, starts_at: Timestamp, offset_s: i128) -> bool {
     i128::from(at.0) - i128::from(starts_at.0) < offset_s * 1_000
 }
 
-/// Sales stop `sold_until_s` after the start, or before it if that is negative.
+/// Whether seats may still be sold at `at`. Sales stop `sold_until_s` after the showing starts, or before it
+/// if that is negative.
 pub(crate) fn allows_sale(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {
     is_before_deadline(at, starts_at, policy.sold_until_s.into())
 }
 
-/// Visitors may cancel until `cancel_until_s` before the start, and never without that setting.
+/// Whether a visitor may cancel at `at`: until `cancel_until_s` before the showing starts, and never without
+/// that setting.
 pub(crate) fn allows_cancellation(policy: &Policy, starts_at: Timestamp, at: Timestamp) -> bool {
     policy.cancel_until_s.is_some_and(|before_s| is_before_deadline(at, starts_at, -i128::from(before_s)))
 }
 
-/// Wheelchair spaces are reserved until `wheelchair_until_s` before the start. `None` without that setting.
+/// Whether wheelchair spaces are still reserved at `at`: until `wheelchair_until_s` before the showing
+/// starts. Returns `None` without that setting.
 pub(crate) fn reserves_wheelchair_spaces(
     policy: &Policy,
     starts_at: Timestamp,

@@ -12,7 +12,7 @@ pub struct Evidence {
     pub witnesses: Vec<String>,
     /// Number of receipts with a valid signature.
     pub receipts: usize,
-    /// How many of the opening's first records the checkpoints and receipts cover.
+    /// Number of the opening's records, counted from its first, that the checkpoints and receipts cover.
     pub records: u64,
     /// Positions of records that were not checked, because the organiser excluded them (`writer.pass_over`).
     pub excluded: Vec<String>,

@@ -67,7 +67,7 @@ impl Hall {
         prices.fare(&self.prices, id, category, None)?.price
     }
 
-    /// A seat's price in the plan.
+    /// Returns a seat's price according to the seating plan, ignoring any showing's own prices.
     pub fn plan_price(&self, seat: &SeatId) -> Option<Money> {
         self.price(self.find(seat)?, &Prices::default())
     }
@@ -102,7 +102,7 @@ impl Hall {
 /// A showing with its hall.
 #[derive(Debug, Clone)]
 pub struct ShowingState {
-    /// The showing as last changed.
+    /// The showing's latest version.
     pub showing: Showing,
     /// The hall in which the showing takes place.
     pub hall: Arc<Hall>,

@@ -125,7 +125,7 @@ pub struct History {
     pub opening: Option<OpeningId>,
     pub partition: Partition,
     pub halls: Halls,
-    /// The `OpeningScheduled` event.
+    /// The `OpeningScheduled` event that created the opening.
     pub scheduled: Option<Arc<Event>>,
     pub drawn: Option<Arc<Event>>,
     pub acts: Vec<OpeningEvent>,
@@ -135,16 +135,17 @@ pub struct History {
     pub sales: Sales,
     /// Counts of refused commands, which the writer logs about once a minute.
     pub refusals: Vec<(EventTime, RefusalsCounted)>,
-    /// Writer takeovers while visitors were being admitted, choosing or paying. The log does not show when
-    /// the previous writer stopped, so each interval is the longest possible downtime.
+    /// Possible outages, as start and end times: writer takeovers while visitors were being admitted,
+    /// choosing or paying. The log does not show when the previous writer stopped, so each interval is the
+    /// longest possible downtime.
     pub outages: Vec<(Timestamp, Timestamp)>,
-    /// Number of valid records.
+    /// Number of the opening's valid log records.
     pub records: u64,
     pub first: (EventTime, Hash),
     pub last: (EventTime, Hash),
     /// Number of joins that had neither an identity claim nor a source while a per-source limit applied.
     pub joins_without_source: u64,
-    /// The actor of each record in which staff, a shop or the gate ended a visit, by offset.
+    /// Who ended a visit, by the record's offset, for visits that staff, a shop or the gate ended.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,
@@ -152,7 +153,7 @@ pub struct History {
     hold_log: Vec<HoldRecord>,
     /// Maps the subject of each identity claim to the index of the first visitor who presented it.
     first_visitor_by_subject: HashMap<Hash, u32>,
-    /// Maps each visitor with an identity claim to the first visitor index of the same person.
+    /// Maps the index of each visitor with an identity claim to that of the same person's first visitor.
     first_visitor_of_person: HashMap<u32, u32>,
     visitor_indexes: HashMap<Ticket, u32>,
     /// The tickets that take part in the draw.

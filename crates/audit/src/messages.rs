@@ -1,4 +1,4 @@
-//! Localised texts for the report and for `why`, from the Fluent files in `messages/`.
+//! Localised texts for the audit report and `usher audit why`, from the Fluent files in `messages/`.
 
 use std::sync::LazyLock;
 
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn korean_has_every_message_and_needs_no_value_that_english_lacks() {
+    fn korean_has_the_same_messages_as_english_and_no_extra_variables() {
         let (english, korean) =
             (variables_by_message(ENGLISH_FLUENT_FILES), variables_by_message(KOREAN_FLUENT_FILES));
         assert_eq!(Vec::from_iter(english.keys()), Vec::from_iter(korean.keys()));

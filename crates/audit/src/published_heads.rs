@@ -1,4 +1,5 @@
-//! Chain heads that were published earlier in receipts and checkpoints. The log must still match them.
+//! Heads of openings' hash chains that were published in receipts and checkpoints. The log must still match
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +16,7 @@ pub struct ChainHead {
     pub opening: OpeningId,
     /// The opening's partition.
     pub partition: Partition,
-    /// The head covers all records before this offset.
+    /// The log position of this chain head, which covers all records before this offset.
     pub position: Offset,
     /// Number of records that the opening had at this position.
     pub seq: u64,
@@ -23,7 +24,7 @@ pub struct ChainHead {
     pub chain: Hash,
 }
 
-/// Published heads whose positions the validator has not reached yet.
+/// Published hash chain heads whose log positions the validator has not reached yet.
 #[derive(Debug, Default)]
 pub(crate) struct PublishedHeads(BTreeMap<Partition, BTreeMap<Offset, Vec<ChainHead>>>);
 
@@ -33,7 +34,7 @@ impl PublishedHeads {
         heads.entry(head.position).or_default().push(head);
     }
 
-    /// Removes and returns the partition's heads at or before `position`.
+    /// Removes and returns the partition's chain heads at or before the log offset `position`.
     pub(crate) fn take_due(&mut self, partition: Partition, position: Offset) -> Vec<ChainHead> {
         let Some(heads) = self.0.get_mut(&partition) else { return Vec::new() };
         if heads.first_key_value().is_none_or(|(first, _)| *first > position) {
@@ -43,7 +44,7 @@ impl PublishedHeads {
         std::mem::replace(heads, later).into_values().flatten().collect()
     }
 
-    /// Removes and returns all remaining heads.
+    /// Removes and returns all remaining chain heads.
     pub(crate) fn take_remaining(&mut self) -> Vec<ChainHead> {
         std::mem::take(&mut self.0).into_values().flat_map(BTreeMap::into_values).flatten().collect()
     }

@@ -1,7 +1,8 @@
 //! The audit report: the announced rules, the course of the sale, and the evidence.
 //!
 //! The output is byte-identical for the same opening records, evidence, language and time zone. Nothing may
-//! depend on other openings, because an extract has to give the same report as the whole log.
+//! depend on other openings, because a log extract with one opening must give the same report as the whole
+//! log.
 
 pub use crate::deprecated::report::*;
 
@@ -60,7 +61,7 @@ pub struct Report<'a> {
     pub judge: &'a LogValidator,
     pub clock: &'a TimeFormatter,
     pub language: Language,
-    /// The version of usher.
+    /// The version of usher that generates the report.
     pub version: &'a str,
 }
 
@@ -97,7 +98,7 @@ impl WithoutReasons<'_> {
     }
 }
 
-/// A report that is being rendered. Each module adds its section.
+/// An audit report that is being rendered as HTML. Each submodule adds one section.
 struct ReportPage<'a> {
     report: Report<'a>,
     history: &'a History,
@@ -118,7 +119,7 @@ fn figure(title: &str, caption: &str, content: Markup) -> Markup {
     html! { figure { figcaption { h3 { (title) } " " p { (caption) } } (content) } }
 }
 
-/// Returns an actor header as `kind:name`, without its reason.
+/// Returns a record's actor header as `kind:name`, without the reason given for the action.
 fn actor_without_reason(actor: &str) -> String {
     let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
     format!("{kind}:{name}")
@@ -166,8 +167,8 @@ impl<'a> ReportPage<'a> {
         page.into_string()
     }
 
-    /// Renders a report section: the message `{id}-question` and its `answer` as the heading, then the
-    /// evidence.
+    /// Renders a report section. Its heading is the message `{id}-question` followed by `answer`, and its
+    /// body is `evidence`.
     fn section(&self, id: &str, answer: &str, evidence: Markup) -> Markup {
         let question = t!(self, &format!("{id}-question"));
         html! { "\n" section id=(id) { h2 { small { (question) } " " (answer) } (evidence) } }
@@ -220,7 +221,7 @@ impl<'a> ReportPage<'a> {
         if rest == 0 { list } else { t!(self, "and-more", list = list, n = rest) }
     }
 
-    /// Free text typed by staff. Every such text must pass through here, so that it can be omitted.
+    /// Quotes free text typed by staff. All such text must pass through here, so that a report can omit it.
     fn quote(&self, text: Option<&str>) -> Markup {
         html! { @if let Some(text) = text.filter(|_| !self.figures.reasons_omitted) { " “" (text) "”" } }
     }
@@ -243,7 +244,7 @@ impl<'a> ReportPage<'a> {
         t!(self, "actor", kind = kind, name = name)
     }
 
-    /// The title of a showing, or its hall and start where the title does not identify it.
+    /// Returns a showing's title, or its hall and start time if the title is ambiguous.
     fn showing_name(&self, at: u32) -> String {
         let Some(state) = self.history.halls.showing_at(at) else { return String::new() };
         let (title, starts_at) = (&state.showing.title, state.showing.starts_at);

@@ -1,7 +1,8 @@
-//! The rules, checked from the log alone by a second implementation of them.
+//! Checks usher's rules from the log alone, with a second, independent implementation.
 //!
-//! Feed it the events that count, in order; it remembers what broke. `sale.rs` lists the check of each event type.
-//! A new rule of the aggregate needs its counterpart here: `tests/mutants` fails until the two agree.
+//! Pass it the valid events in log order, and it collects the violations. `sale.rs` lists the check for each
+//! event type. A new rule in the aggregate needs its counterpart here: `tests/mutants` fails until the two
+//! agree.
 
 mod admissions;
 mod bookings;
@@ -47,7 +48,7 @@ pub use rule::{DeadlineKind, Rule, ViolationKind};
 
 /// Maximum number of violations that are stored. Further ones are only counted.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
-/// The version that releases 0.1.0 and 0.2.0 both report.
+/// The writer version that releases 0.1.0 and 0.2.0 both write to the log.
 const LEGACY_VERSION: &str = "0.1.0";
 
 /// A valid event with its log position and actor.
@@ -140,8 +141,8 @@ struct WriterInfo {
     allows_heartbeat_pauses: bool,
 }
 
-/// Returns whether `version` is a release before 0.4.0, which removed quiet intervals. A version that is not
-/// three numbers returns false.
+/// Returns whether `version` is a release before 0.4.0, which could tell waiting pages to pause their
+/// heartbeats. Returns false if `version` is not three numbers.
 fn allows_heartbeat_pauses(version: &str) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
     matches!(numbers.as_deref(), Ok([0, ..4, _]))
@@ -217,8 +218,8 @@ impl RuleChecker {
         self.violation_count.get(&rule).copied().unwrap_or(0)
     }
 
-    /// Returns the number of automatic admissions that left slots free while visitors waited, and passed only
-    /// because their writer reported a version before 0.4.0.
+    /// Returns the number of automatic admissions that left room in the seat window while visitors waited.
+    /// They are not violations only because their writer reported a version before 0.4.0.
     pub fn short_admissions(&self) -> u64 {
         self.short_admissions
     }
@@ -240,7 +241,7 @@ impl RuleChecker {
         holder() == Some(seats::FREE)
     }
 
-    /// Whether a timer still has to withhold returned seats.
+    /// Whether the opening has returned seats that a timer has yet to withhold from sale.
     pub fn has_pending_returns(&self, opening: &OpeningId) -> bool {
         self.openings.get(opening).is_some_and(|tracked| tracked.sale.returns.has_pending())
     }

@@ -19,7 +19,7 @@ use crate::evidence::Evidence;
 use crate::published_heads::{ChainHead, PublishedHeads};
 use crate::rule_checker::{RecordedEvent, RuleChecker, ViolationKind};
 
-/// How many void records are remembered per opening, to detect a writer that built on one of them.
+/// How many void (fenced-out) records are kept per opening, to detect a writer that built on one.
 const MAX_REMEMBERED_VOID_RECORDS: usize = 16;
 
 /// An error that prevents validating a log.
@@ -127,8 +127,8 @@ struct OpeningChain {
 }
 
 impl OpeningChain {
-    /// Appends a record and returns its violation, if any. `follows` is a previous chain hash against which
-    /// the record was already verified.
+    /// Appends a record to the hash chain and returns its violation, if any. `follows` is the predecessor's
+    /// chain hash, if the record was already verified against it.
     fn verify_and_append(
         &mut self,
         opening: &OpeningId,
@@ -211,7 +211,7 @@ pub struct LogValidator {
     only_opening: Option<OpeningId>,
     excluded_records: Vec<(Partition, Offset)>,
     published_heads: PublishedHeads,
-    /// Number of records read, including void ones.
+    /// Number of records read, including those that fencing rejects.
     pub records: u64,
     pub void: u64,
 }
@@ -223,21 +223,22 @@ impl LogValidator {
         Self { only_opening: only, excluded_records: pass_over, ..Self::default() }
     }
 
-    /// Adds a chain head from a receipt or checkpoint. The log must match it on reaching its position.
+    /// Adds a hash chain head from a receipt or checkpoint. The log must match it at the head's position.
     pub fn add_published_head(&mut self, head: ChainHead) {
         if self.only_opening.as_ref().is_none_or(|only| *only == head.opening) {
             self.published_heads.add(head);
         }
     }
 
-    /// Checks the published heads whose positions have been read so far.
+    /// Compares the log read so far with the hash chain heads published in receipts and checkpoints.
     pub fn compare_published_heads(&mut self) {
         let ends: Vec<_> =
             self.fencing_states.iter().map(|(partition, tenure)| (*partition, tenure.next_offset)).collect();
         ends.into_iter().for_each(|(partition, next)| self.compare_heads_up_to(partition, next));
     }
 
-    /// Checks the published heads at the end of the log, and reports those beyond the end as truncation.
+    /// Checks the published hash chain heads after the last record. A head beyond the end of the log is
+    /// reported as truncation.
     pub fn finish(&mut self) {
         self.compare_published_heads();
         for head in self.published_heads.take_remaining() {

@@ -43,9 +43,9 @@ pub struct Explanation {
 #[error("{}", self.text(Language::English))]
 pub enum ExplainError {
     Ticket(Ticket),
-    /// No seat has this name. Holds the name and an example of a valid one.
+    /// No seat has the requested name. Contains that name and an example of a valid one.
     Seat(String, String),
-    /// The name matches several seats or bookings. Holds the name and the matches.
+    /// The requested name matches several seats or bookings. Contains that name and the matches.
     Ambiguous(String, String),
     Booking(String),
 }
@@ -62,7 +62,7 @@ impl ExplainError {
     }
 }
 
-/// Explains the outcomes of one opening in English.
+/// Explains in English what happened to the tickets, seats and bookings of one opening.
 #[derive(Debug, Clone, Copy)]
 pub struct Explainer<'a> {
     pub history: &'a History,
@@ -126,7 +126,7 @@ impl LocalizedExplainer<'_> {
         }
     }
 
-    /// Adds the reason that the actor gave, if any.
+    /// Appends to a sentence the reason that the actor gave for the action, if any.
     fn with_reason(&self, says: String, actor: &str) -> String {
         let reason =
             ActorHeader::parse(actor).reason.map(|reason| say!(self.language, "why-reason", reason = reason));

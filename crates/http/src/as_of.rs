@@ -32,7 +32,7 @@ impl AsOf {
         &self.0
     }
 
-    /// Returns the token's position in `partition`, or 0, which every view has reached, if it has none.
+    /// Returns the token's position in `partition`. If it has none, returns 0, which every view has reached.
     pub fn position(&self, partition: Partition) -> Offset {
         let of_partition = self.0.iter().filter(|(of, _)| *of == partition);
         of_partition.map(|(_, position)| *position).max().unwrap_or(0)
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_malformed_as_of_is_rejected() {
+    fn a_malformed_as_of_token_is_rejected() {
         for text in ["", "3", "3.", ".4", "3.4_", "+3.4", "3.-4", "03.4", "3.4 ", "4294967296.1", "a.b"] {
             assert_eq!(text.parse::<AsOf>(), Err(ParseAsOfError), "{text}");
         }
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn an_as_of_covers_earlier_offsets_of_the_same_partition() {
+    fn an_as_of_token_covers_earlier_offsets_of_the_same_partition() {
         let as_of: AsOf = "3.1042_7.12".parse().unwrap();
         assert!(as_of.covers(3, 1042) && !as_of.covers(3, 1043));
         assert!(as_of.covers(7, 12) && as_of.covers(1, 0) && !as_of.covers(1, 1));

@@ -149,8 +149,8 @@ impl Keys {
         self.registry.write().configured_keys = keys;
     }
 
-    /// Sets the keys that were created at runtime, and the hashes of revoked keys of either kind. This ends a
-    /// suspension.
+    /// Sets the keys that were created at runtime and the hashes of all revoked keys. After
+    /// [`Keys::suspend`], this makes API keys usable again.
     pub fn set_runtime_keys(&self, created: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
         let created =
             created.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
@@ -198,8 +198,8 @@ impl Keys {
         // Compare every key in constant time, so that timing reveals nothing.
         let mut found = None;
         let all = self.read_registry();
-        // Keys created at runtime start with `usher_`, so visitors' secrets, which arrive in large numbers,
-        // skip them.
+        // Search the keys created at runtime only if the credential has their `usher_` prefix. This keeps the
+        // many lookups of visitors' secrets cheap.
         let created = if credential.starts_with("usher_") { &all.runtime_keys[..] } else { &[] };
         for key in created.iter().chain(&all.configured_keys) {
             if bool::from(key.config.sha256.0.ct_eq(&hash.0)) {
@@ -255,7 +255,7 @@ fn parse_bearer_token(value: &str) -> Option<&str> {
 /// Decodes a 32-byte secret from 43 characters of base64url.
 pub fn decode_secret(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
-    // The decoder needs a buffer with whole groups of three bytes, so add a spare one.
+    // The decoder needs a buffer with whole groups of three bytes, so add one spare byte.
     let mut buffer = [0; 33];
     if text.len() != 43 || URL_SAFE_NO_PAD.decode_slice(text, &mut buffer).ok()? != 32 {
         return None;
@@ -301,8 +301,8 @@ pub enum Caller {
 }
 
 impl Caller {
-    /// Checks that the caller is staff with `right` in `opening`, or in general if that is `None`. Returns
-    /// the key's name.
+    /// Checks that the caller is staff with `right` for `opening`, or for the deployment if `opening` is
+    /// `None`. Returns the key's name.
     pub fn authorize(&self, right: Right, opening: Option<&OpeningId>) -> Result<&Arc<str>, Problem> {
         let forbidden = || Problem::forbidden(right.denial_message());
         match self {
@@ -393,7 +393,7 @@ impl Caller {
         self.authorize_merchant_or_right(Right::See, opening)
     }
 
-    /// Checks that the caller may read the guest list of `opening`, which door keys also may.
+    /// Checks that the caller may read the guest list of `opening`. Door keys have this right too.
     pub fn authorize_guest_list_read(&self, opening: &OpeningId) -> Result<(), Problem> {
         self.authorize_merchant_or_right(Right::Guests, opening)
     }

@@ -51,12 +51,12 @@ pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
     })
 }
 
-/// Parses JSON; a problem names the field and the location. A null in an optional field whose type has no
-/// meaning for null is treated as omitted.
+/// Parses a JSON body. An error names the field and the location. A null in an optional field is treated as
+/// omitted, unless the field's type gives null its own meaning.
 pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
     // Some editors begin a file with a byte order mark.
     let json = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
-    // Tracking the path is slower, so do it only after a plain parse has failed.
+    // Tracking the JSON path for error messages is slower, so do it only after a plain parse has failed.
     if let Ok(value) = serde_json::from_slice(json) {
         return Ok(value);
     }
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_type_names_its_field() {
+    fn a_value_of_the_wrong_type_gets_422_naming_the_field() {
         let problem = parse_problem(r#"{"seats": [1, "two"]}"#);
         assert_eq!(problem["field"], "seats[1]");
         assert_eq!(problem["status"], 422);
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn oversized_or_non_json_bodies_are_refused_and_an_empty_one_is_an_empty_object() {
+    async fn the_json_extractor_refuses_oversized_or_non_json_bodies_but_accepts_empty_ones() {
         #[derive(Debug, Deserialize)]
         #[serde(deny_unknown_fields)]
         struct EmptyBody {}

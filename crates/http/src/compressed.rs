@@ -10,7 +10,7 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-/// Smaller bodies are not compressed, because they already fit into a packet or two.
+/// The minimum body size for compression. Smaller bodies already fit into a packet or two.
 const MIN_COMPRESSED_BYTES: usize = 2_048;
 
 /// The gzip form of a response body, computed on first use.

@@ -1,4 +1,4 @@
-//! Door codes: signed bookings that a door can verify offline.
+//! Door codes: signed bookings that a scanner at the venue's door can verify offline.
 //!
 //! A door code is a JWT signed with the receipt keys, which stay published permanently. It is as short as
 //! possible, because it is shown as a QR code. It does not show whether the booking was cancelled later; the

@@ -116,7 +116,7 @@ impl<S> IdleTimeoutStream<S> {
         context: &mut Context<'_>,
         sent: Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
-        // Restart the count, so that a blocked write is not charged for earlier idle time.
+        // Reset the idle count, so that earlier idle time does not count towards a blocked write's timeout.
         if !self.is_write_blocked || sent.is_ready() {
             self.idle_ticks = 0;
         }
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_connection_without_a_request_times_out_and_sooner_near_the_limit() {
+    async fn a_silent_connection_times_out_and_does_so_sooner_if_it_is_short_lived() {
         for (short_lived, after_s) in [(false, 30), (true, 2)] {
             let (mut connection, _theirs) = connection(short_lived);
             assert_eq!(

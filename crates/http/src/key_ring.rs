@@ -42,7 +42,7 @@ pub struct KeyRing(RwLock<Arc<KeyRingState>>);
 /// The public half of a signing key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PublicKey {
-    /// The `kid` of the tokens that it signed.
+    /// The key's id, which is the `kid` header of the tokens that it signed.
     pub id: String,
     /// The Ed25519 key in base64url.
     pub x: String,
@@ -50,7 +50,7 @@ pub struct PublicKey {
 
 struct KeyRingState {
     keys: Vec<SigningKey>,
-    /// Former keys, which only verify.
+    /// The public halves of former signing keys, which are still used to verify tokens.
     retained_keys: Vec<PublicKey>,
     jwks_json: Bytes,
 }
@@ -58,7 +58,7 @@ struct KeyRingState {
 #[derive(Clone)]
 struct SigningKey {
     public_key: PublicKey,
-    /// Parsed once: deriving the pair from its seed costs as much as a signature.
+    /// The key pair, cached because deriving it from the seed costs as much as a signature.
     key_pair: Arc<Ed25519KeyPair>,
     seed: [u8; 32],
 }
@@ -118,7 +118,7 @@ impl KeyRing {
         *ring = KeyRingState::new(ring.keys.clone(), retained);
     }
 
-    /// Returns the public halves of the keys that have secrets, without the retained ones.
+    /// Returns the public halves of the configured signing keys, without former keys that only verify.
     pub fn active(&self) -> Vec<PublicKey> {
         self.current_state().keys.iter().map(|key| key.public_key.clone()).collect()
     }
@@ -131,7 +131,7 @@ impl KeyRing {
         self.current_state().keys.iter().map(derive).collect()
     }
 
-    /// Whether the key ring has no keys, not even retained ones.
+    /// Whether the key ring has neither signing keys nor former keys that only verify.
     pub fn is_empty(&self) -> bool {
         self.current_state().public_keys().next().is_none()
     }

@@ -23,7 +23,7 @@ use crate::problem::{InternalErrorDetail, Problem};
 use crate::request_metrics::RequestMetrics;
 use crate::server::ApiGate;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The target of log messages. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::bounded";
 
 /// The header that identifies a request in the logs of every instance that handles it.

@@ -26,11 +26,11 @@ pub type ResponseDoc = (&'static str, &'static str);
 /// The problem responses that many routes of a role share.
 #[derive(Debug, Clone, Copy)]
 pub struct CommonProblems {
-    /// The problems of every route.
+    /// The problem responses that every route can return.
     pub any: &'static [ResponseDoc],
-    /// The problems of routes that check credentials.
+    /// The problem responses of routes that check credentials.
     pub with_credentials: &'static [ResponseDoc],
-    /// The problems of routes that take a body.
+    /// The problem responses of routes that take a body.
     pub with_body: &'static [ResponseDoc],
 }
 
@@ -65,8 +65,8 @@ pub fn merge(openapi: &mut OpenApi, mut other: OpenApi) {
     openapi.merge(other);
 }
 
-/// Routes name each caller as a scheme. The document has one scheme with the callers as its roles, because a
-/// generated client's `setBearerToken` sets the token of only one scheme.
+/// Rewrites a route's security requirement, which names each kind of caller as a scheme, into roles of the
+/// single bearer scheme. A generated client's `setBearerToken` sets the token of only one scheme.
 fn convert_to_bearer_roles(requirement: &mut SecurityRequirement) {
     // `SecurityRequirement` exposes its names only through serialisation.
     if let Ok(Value::Object(callers)) = serde_json::to_value(&*requirement)
@@ -99,7 +99,8 @@ fn add_problems(operation: &mut Operation, common: &CommonProblems) {
     }
 }
 
-/// Gives every error response the problem schema, and gives a retry's 200 response the schema of the 201.
+/// Gives every error response the problem schema. A 200 response without content, which a retried creation
+/// returns, gets the schema of the 201 response.
 fn add_response_schemas(operation: &mut Operation) {
     let responses = &mut operation.responses.responses;
     let content = |response: &RefOr<Response>| match response {

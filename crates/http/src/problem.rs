@@ -116,41 +116,41 @@ impl Problem {
         self.status
     }
 
-    /// 400: the request cannot be parsed.
+    /// Creates a 400 problem: the request cannot be parsed.
     pub fn malformed(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, "malformed", "Malformed request").detail(detail)
     }
 
-    /// 422: `field` has an invalid value.
+    /// Creates a 422 problem: `field` has an invalid value.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid", "Invalid field value")
             .detail(detail)
             .with("field", field)
     }
 
-    /// 401: the credentials are missing or unknown.
+    /// Creates a 401 problem: the credentials are missing or unknown.
     pub fn unauthorized(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Authentication required").detail(detail)
     }
 
-    /// 403: the caller lacks permission.
+    /// Creates a 403 problem: the caller lacks permission.
     pub fn forbidden(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", "Permission denied").detail(detail)
     }
 
-    /// 404: there is no such resource.
+    /// Creates a 404 problem: there is no such resource.
     pub fn not_found(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::NOT_FOUND, "not-found", "Resource not found").detail(detail)
     }
 
-    /// 503: a dependency is temporarily unavailable; `kind` identifies it.
+    /// Creates a 503 problem: the dependency that `kind` identifies is temporarily unavailable.
     pub fn unavailable(kind: &'static str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::SERVICE_UNAVAILABLE, kind, "Service temporarily unavailable")
             .detail(detail)
             .retry_after(Duration::from_secs(2))
     }
 
-    /// 500: an internal error. `detail` goes to the log, not to the caller.
+    /// Creates a 500 problem for an internal error. `detail` is logged, and not sent to the caller.
     pub fn internal(detail: impl std::fmt::Display) -> Self {
         let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error");
         Self { fault: Some(InternalErrorDetail(detail.to_string().into())), ..problem }

@@ -45,9 +45,9 @@ pub struct Receipt {
     pub number: Option<u32>,
     /// The log position that the receipt reflects.
     pub as_of: AsOf,
-    /// The number of the opening's records at that position.
+    /// The number of the opening's log records up to `as_of`.
     pub seq: u64,
-    /// The hash chain value of the opening's last record at that position.
+    /// The hash chain value of the opening's last log record up to `as_of`.
     pub chain: Hash,
     /// When the receipt was signed, in seconds since 1970.
     pub iat: i64,
@@ -66,9 +66,9 @@ pub struct QueuePosition<'a> {
     pub number: Option<u32>,
     /// The log position that these values reflect.
     pub as_of: AsOf,
-    /// The number of the opening's records at that position.
+    /// The number of the opening's log records up to `as_of`.
     pub seq: u64,
-    /// The hash chain value of the opening's last record at that position.
+    /// The hash chain value of the opening's last log record up to `as_of`.
     pub chain: Hash,
 }
 
@@ -90,7 +90,7 @@ impl ReceiptKeys {
         self.keys.replace(&keys.keys);
     }
 
-    /// Creates a key ring that cannot sign, and verifies only with retained public keys.
+    /// Creates a key ring that cannot sign, and verifies only with the public halves of former keys.
     pub fn without_secrets(issuer: &str) -> Self {
         Self { issuer: issuer.into(), keys: KeyRing::empty() }
     }
@@ -152,7 +152,7 @@ pub(crate) fn verify_signed<T: DeserializeOwned>(
     validation.required_spec_claims.clear();
     (validation.validate_exp, validation.validate_aud) = (false, false);
     let mut refusal = ReceiptError::UnknownKey(kid.clone());
-    // Try every key with this id, because an operator may have given a new key the id of a retained one.
+    // Try every key with this id, because an operator may have given a new key the id of a former one.
     let named = published.keys.iter().filter(|key| key.common.key_id.as_ref() == Some(&kid));
     for key in named.filter_map(|key| DecodingKey::from_jwk(key).ok()) {
         match jsonwebtoken::decode::<T>(text, &key, &validation).map_err(|error| error.into_kind()) {

@@ -7,8 +7,8 @@ use axum::http::StatusCode;
 use metrics::Histogram;
 use parking_lot::RwLock;
 
-/// The histograms of request durations. Each is cached after its first lookup by labels, which costs more
-/// than all the rest of measuring. There is at most one per combination of route, method and status.
+/// The request duration histograms, one per route, method and status. They are cached because looking one up
+/// by its labels costs more than the rest of the measurement.
 #[derive(Default)]
 pub(crate) struct RequestMetrics {
     by_route: RwLock<HashMap<Box<str>, Vec<LabelledHistogram>>>,

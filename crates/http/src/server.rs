@@ -33,7 +33,8 @@ pub fn with_middleware(router: Router, timeout: Duration, gate: ApiGate, origins
         .method_not_allowed_fallback(|| async {
             Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
         })
-        // Add these as one layer, because each layer costs an allocation per request.
+        // Add the CORS and request middleware as one layer, because each layer costs an allocation per
+        // request.
         .layer((
             cors::public_cors_layer(),
             option_layer(origins.layer()),
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn api_routes_get_503_while_the_gate_is_closed() {
+    async fn api_routes_get_503_while_the_api_is_closed() {
         let gate = ApiGate::new(false);
         let inside = || async { "inside" };
         let router = Router::new().route("/v1/things", get(inside)).route("/health/live", get(inside));

@@ -57,7 +57,7 @@ pub enum CopyError {
         /// The last missing offset.
         to: Offset,
     },
-    /// The copy has fewer partitions.
+    /// The source has a partition that the copy lacks.
     #[error("partition {0} exists in the log but not in the copy: `log.partitions` differs")]
     Partition(Partition),
 }
@@ -71,7 +71,7 @@ pub trait Source: Send {
     /// Whether the source may have offsets without records.
     fn has_gaps(&self) -> bool;
 
-    /// Progress as (read, total), in an arbitrary unit.
+    /// The reading progress as (amount read, total amount), in a unit that the source chooses.
     fn so_far(&self) -> (u64, u64);
 }
 
@@ -94,7 +94,7 @@ impl FileSource {
         self.frames.is_truncated()
     }
 
-    /// Lists the records after a damaged region; see [`Frames::scan_after_tear`].
+    /// Lists the intact records that follow a damaged region of the file; see [`Frames::scan_after_tear`].
     pub fn scan_after_tear(&mut self, later: u64) -> Result<Vec<RecordRange>, FramesError> {
         self.frames.scan_after_tear(later)
     }
@@ -124,7 +124,8 @@ impl Source for FileSource {
 pub struct LogSource {
     log: Arc<dyn Log>,
     readers: Vec<PartitionReader>,
-    /// Whether the ends were fetched, and reaching them has not been reported yet.
+    /// Whether a round of reading is in progress: the partitions' end offsets were fetched, and the caller
+    /// has not been told yet that they were reached.
     is_in_round: bool,
 }
 
@@ -152,8 +153,8 @@ impl LogSource {
 #[async_trait]
 impl Source for LogSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        // Fixed ends for each round: a busy partition neither starves the others nor keeps the
-        // reader from ever finishing.
+        // Fetch the end offsets only once per round of reading, so that a busy partition neither starves the
+        // others nor keeps the copy from finishing.
         if !self.is_in_round {
             for reading in &mut self.readers {
                 reading.end_offset = self.log.end(reading.partition).await?;
@@ -241,12 +242,13 @@ async fn append_all(log: &dyn Log, appends: Vec<Appended>) -> Result<(), CopyErr
 /// The copy progress of one partition.
 #[derive(Debug)]
 struct PartitionProgress {
-    /// The target's end offset at the last verification. `end` is the current one.
+    /// The target's end offset at the last verification.
     verified_end: Offset,
     end_offset: Offset,
     /// Whether the target contains the record just before its end offset.
     has_previous_record: bool,
-    /// Each source offset from which records shift down, with the size of the shift.
+    /// One pair per gap in the source: the source offset after the gap, and how much lower the copy's offsets
+    /// are from there on.
     target_offset: Vec<(Offset, u64)>,
     /// A running hash of the written records, for comparison with what is read back.
     written_hash: blake3::Hasher,
@@ -285,7 +287,8 @@ pub struct Copier {
 }
 
 impl Copier {
-    /// Resumes at the end of `target`. An empty partition starts at its offset in `since`.
+    /// Creates a copier that resumes at the end of `target`. An empty partition starts at its offset in
+    /// `since`.
     pub async fn new(target: Target, since: &[Offset]) -> Result<Self, CopyError> {
         let mut partitions = Vec::with_capacity(since.len());
         for (partition, since) in (0..).zip(since) {
@@ -427,7 +430,8 @@ impl Copier {
     }
 }
 
-/// Adjusts a takeover's nonce so that its tenure id is unchanged when the record shifts down `by` offsets.
+/// If `record` starts a writer's tenure, adjusts its nonce so that the tenure id stays the same when its
+/// offset decreases by `by`.
 fn shift_takeover_nonce(record: &mut Record, by: u64) {
     if record.stamp().is_takeover() {
         record.headers.tenure = record.headers.tenure.wrapping_add(by);

@@ -173,14 +173,14 @@ struct EmbeddedReader {
     file: Arc<LogFile>,
     partition: Partition,
     next_offset: Offset,
-    /// Where the last frame that was read ends in the file.
+    /// The file position just after the last frame that was read.
     file_position: u64,
     end_offset: Option<watch::Receiver<Offset>>,
 }
 
 impl EmbeddedReader {
-    /// Reads from the next offset: from the memory cache if possible, otherwise up to the end of the run in
-    /// the file.
+    /// Reads records from the next offset: from the memory cache if possible, otherwise from the file, to the
+    /// end of the indexed byte range that contains the offset.
     fn read_batch(&mut self) -> Result<Vec<StoredRecord>, ReadError> {
         if let Some(records) = self.file.recent_records(self.partition, self.next_offset) {
             return Ok(records);

@@ -133,7 +133,7 @@ impl KafkaConfig {
             // Use the readers' isolation level, or an end offset could precede a record that was already
             // read.
             .set("isolation.level", "read_uncommitted")
-            // This log line is the only sign that a broker closed the connection immediately.
+            // Log closed connections, because that is the only sign of a broker that hangs up immediately.
             .set("log.connection.close", "true")
             .set_log_level(RDKafkaLogLevel::Info);
         client
@@ -167,8 +167,8 @@ pub struct KafkaConfigError(String);
 pub struct KafkaLog {
     config: Arc<KafkaConfig>,
     broker_health: BrokerHealth,
-    /// Partition `p` always uses producer `p % producers.len()`, so its older records are sent before a new
-    /// takeover.
+    /// The producers. Partition `p` always uses number `p % producers.len()`, so that its older records are
+    /// sent before the record that starts a new tenure.
     producers: Vec<Mutex<Option<PartitionProducer>>>,
     readers: Arc<Readers>,
     metadata_client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
@@ -203,7 +203,7 @@ impl KafkaLog {
         )
     }
 
-    /// Returns the producer in `slot`, first replacing it if it has failed or is outdated.
+    /// Returns the producer stored in `slot`, first starting a new one if it is missing, failed or outdated.
     fn producer<'a>(
         &self,
         slot: &'a mut Option<PartitionProducer>,
@@ -228,7 +228,7 @@ impl Log for KafkaLog {
             return reports(failure_reports(partition, &records, &error));
         }
         let slot = &self.producers[partition as usize % self.producers.len()];
-        // Held until the records are queued, so that the producer is not replaced as idle meanwhile.
+        // Hold the lock until the records are queued, so that the producer is not replaced as idle meanwhile.
         let mut slot = slot.lock();
         match self.producer(&mut slot) {
             Ok(producer) => {

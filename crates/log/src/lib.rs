@@ -70,7 +70,7 @@ pub enum AppendError {
 pub struct AppendReport {
     /// The record's partition.
     pub partition: Partition,
-    /// The record's tenure.
+    /// The id of the writer's tenure in which the record was appended.
     pub tenure: u64,
     /// The record's sequence number within its tenure.
     pub n: u64,
@@ -82,7 +82,7 @@ pub struct AppendReport {
 /// partition.
 pub type ReportSink = Arc<dyn Fn(Vec<AppendReport>) + Send + Sync>;
 
-/// Why reading stopped.
+/// Why reading from the log failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
     /// The log is temporarily unreachable. The reader stays usable and resumes at the same offset.
@@ -100,7 +100,7 @@ pub trait Log: Send + Sync + 'static {
     /// once, possibly before this returns. The caller limits the number in flight.
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink);
 
-    /// A reader of `partition` that starts at `from`.
+    /// Creates a reader of `partition` that starts at the offset `from`.
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader>;
 
     /// The offset after the last durable record of `partition`. Fails if the partition's first records were

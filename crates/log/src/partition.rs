@@ -4,8 +4,8 @@ use usher_events::ids::OpeningId;
 
 use crate::Partition;
 
-/// The partition of `opening` in a log of `partitions`: what Kafka's own
-/// clients choose for this key (murmur2, made positive, modulo).
+/// The partition of `opening` in a log with `partitions` partitions. It matches Kafka's default partitioner:
+/// the key's murmur2 hash, made positive, modulo the partition count.
 pub fn partition_of(opening: &OpeningId, partitions: u32) -> Partition {
     (murmur2(opening.as_str().as_bytes()) & 0x7fff_ffff) % partitions.max(1)
 }
@@ -41,8 +41,8 @@ mod tests {
     use super::murmur2;
 
     #[test]
-    fn hashes_agree_with_kafkas_own() {
-        // Values of Apache Kafka's UtilsTest.testMurmur2.
+    fn murmur2_matches_kafkas_test_vectors() {
+        // Test vectors from Apache Kafka's `UtilsTest.testMurmur2`.
         let cases: [(&str, i32); 6] = [
             ("21", -973_932_308),
             ("foobar", -790_332_482),

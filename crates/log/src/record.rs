@@ -15,7 +15,7 @@ use crate::tenure::FencingToken;
 /// A zero-based position in a partition.
 pub type Offset = u64;
 
-/// The largest value of a record, in bytes.
+/// The maximum size of a record's value, in bytes.
 pub const MAX_RECORD_BYTES: usize = 16 * 1024 * 1024;
 
 /// A record's metadata, stored in a compact binary format.
@@ -30,11 +30,11 @@ pub struct Headers {
     pub seq: u64,
     /// The id of the command that produced the event.
     pub command_id: CommandId,
-    /// BLAKE3 of the command's canonical request.
+    /// The BLAKE3 hash of the command's request in canonical form.
     pub digest: Hash,
     /// Who sent the command: `kind:name`.
     pub actor: Box<str>,
-    /// BLAKE3 over the opening's previous chain value and this record; see [`chain`].
+    /// The record's link in its opening's hash chain; see [`chain`].
     pub chain: Hash,
 }
 
@@ -62,7 +62,7 @@ impl Value {
             return Ok(Arc::clone(event));
         }
         serde_json::from_slice(&self.json_bytes).map(Arc::new).map_err(|error| {
-            // Parse a second time only after an error, to check for a newer version.
+            // Only after a parse error, check whether a newer release wrote the event.
             self.newer_event_error().unwrap_or_else(|| error.into())
         })
     }
@@ -110,20 +110,20 @@ impl Eq for Value {}
 pub struct Record {
     /// The opening's id. The writer's own records, such as takeovers, have none.
     pub key: Option<OpeningId>,
-    /// The event.
+    /// The event, encoded as JSON.
     pub value: Value,
     /// The record's metadata.
     pub headers: Headers,
 }
 
-/// A record as it is read.
+/// A record as read from the log, with its offset and append time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredRecord {
     /// The record's offset in its partition.
     pub offset: Offset,
     /// When the record was appended, by the log's clock.
     pub appended_at: Timestamp,
-    /// The record.
+    /// The record as it was appended.
     pub record: Record,
 }
 
@@ -156,7 +156,7 @@ pub enum DecodeError {
 }
 
 impl DecodeError {
-    /// Whether a newer build understands the record.
+    /// Whether decoding failed because a newer release wrote the record.
     pub fn is_newer(&self) -> bool {
         matches!(self, Self::Newer(_) | Self::NewerEvent { .. })
     }

@@ -33,7 +33,7 @@ pub struct FaultRates {
     pub overtaken: f64,
     /// The record is stored twice.
     pub doubled: f64,
-    /// The record is stored, but reported with its index in the batch as its offset.
+    /// The probability that a stored record is reported with its batch index instead of its offset.
     pub wrong_offset: f64,
     /// A read returns only some of the stored records.
     pub stale_read: f64,
@@ -84,12 +84,12 @@ type InFlightRecords = VecDeque<Record>;
 struct LogState {
     partitions: Vec<Vec<StoredRecord>>,
     in_flight_queues: HashMap<(Node, Partition), InFlightRecords>,
-    /// Records that were reported or abandoned, but may still be stored.
+    /// Records that may still be stored, although their append timed out or their node crashed.
     delayed_records: Vec<(Partition, Record)>,
     now: Timestamp,
 }
 
-/// The simulated log. Cheap to clone; all clones are one log.
+/// An in-memory log that injects faults. Clones share the same records.
 #[derive(Debug, Clone)]
 pub struct SimulatedLog {
     state: Arc<Mutex<LogState>>,
@@ -124,8 +124,8 @@ impl SimulatedLog {
         state.in_flight_queues.values().map(VecDeque::len).sum::<usize>() + state.delayed_records.len()
     }
 
-    /// Decides the outcome of one in-flight record, or stores a delayed one. Returns the resulting report and
-    /// its node, if any.
+    /// Decides the outcome of one in-flight record, or stores a delayed record. Returns the append report, if
+    /// there is one, and the node that receives it.
     pub fn step(&self, faults: &FaultRates, random: &mut StdRng) -> Option<(Node, AppendReport)> {
         let mut state = self.lock();
         if !state.delayed_records.is_empty() && random.random_bool(0.2) {

@@ -1,7 +1,7 @@
 //! Counts what a log contains, to verify a copy without relying on the code that made it.
 //!
-//! Tally the destination, then continue that tally over the source: this fails unless the
-//! source continues the destination, and says what the destination must contain afterwards.
+//! Tally the destination first, then add the source's records to the same tally. This fails unless the source
+//! continues the destination. The result is what the destination must contain after the copy.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -17,7 +17,7 @@ use crate::record::{self, Offset, StoredRecord};
 use crate::tenure::{Cursor, Verdict, tenure_id};
 use crate::{Partition, ReadError, wire};
 
-/// How long a source may take to deliver records that it is known to have.
+/// How long the log being read may take to deliver records that it is known to have.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Where a partition ends.
@@ -25,13 +25,14 @@ const READ_TIMEOUT: Duration = Duration::from_secs(60);
 pub struct PartitionTip {
     /// The number of records.
     pub end: Offset,
-    /// The hash of the last record. Tenures are random, so it identifies the whole history.
+    /// The hash of the partition's last record. It identifies the whole history, because tenure ids are
+    /// random.
     last: Option<Hash>,
     cursor: Cursor,
 }
 
 impl PartitionTip {
-    /// The tip before `first`, for a partial log that does not record what it continues.
+    /// Infers where the partition ended before record `first`, for a partial log that does not say so.
     pub fn assumed_before(first: &StoredRecord) -> Self {
         let stamp = first.record.stamp();
         let cursor =
@@ -65,15 +66,15 @@ pub struct PendingDraw {
 /// A summary of a log's contents.
 #[derive(Debug, Clone, Default)]
 pub struct Tally {
-    /// The tip of each partition that has records.
+    /// The end of each partition that has records.
     pub tips: BTreeMap<Partition, PartitionTip>,
-    /// The chain head of each opening.
+    /// The head of each opening's hash chain.
     pub heads: BTreeMap<OpeningId, ChainHead>,
-    /// The openings that still need their draw key.
+    /// The openings whose draw has not been held, and which therefore still need their draw key.
     pub undrawn: BTreeMap<OpeningId, PendingDraw>,
-    /// The partition count recorded in the log's takeovers.
+    /// The log's partition count, as recorded when a writer took over a partition.
     pub partitions: Option<u32>,
-    /// All key changes, each with the offset of its event.
+    /// All changes to API, signing and subject keys, each with the offset of its event.
     pub key_changes: Vec<(Offset, KeyChange)>,
     /// The append time of the newest record.
     pub newest: Option<Timestamp>,
@@ -85,7 +86,7 @@ impl Tally {
         self.tips.get(&partition).map_or(0, |tip| tip.end)
     }
 
-    /// Checks that nothing is missing between this log and a part that begins at `base`.
+    /// Checks that no records are missing between this log and a partial log that starts at `base`.
     pub fn check_continuous_with(&self, base: &BTreeMap<Partition, PartitionTip>) -> Result<(), CopyError> {
         for (&partition, base) in base {
             let own = self.tips.get(&partition).copied().unwrap_or_default();
@@ -121,7 +122,7 @@ impl Tally {
                 tip.end += 1;
                 tip.last = (index == count).then(|| record_fingerprint(stored));
                 self.newest = self.newest.max(Some(stored.appended_at));
-                // Check void records too, because records from a different log appear as void.
+                // Check fenced (void) records too, because records from a different log also appear void.
                 let record = &stored.record;
                 let is_void = tip.cursor.advance(offset, record.stamp()) == Verdict::Void;
                 if let Some((opening, head)) = record.key.as_ref().and_then(|key| unlinked.remove_entry(key))
@@ -171,8 +172,8 @@ impl Tally {
     }
 }
 
-/// A record hash that is the same in every copy. A takeover is hashed with its tenure id, because shifting it
-/// changes its nonce.
+/// A hash of a record that is the same in every copy of the log. A takeover record is hashed with its tenure
+/// id, because its nonce changes when it is copied to another offset.
 fn record_fingerprint(stored: &StoredRecord) -> Hash {
     let (mut record, mut bytes) = (stored.record.clone(), Vec::new());
     if record.stamp().is_takeover() {

@@ -12,17 +12,17 @@ use uuid::Uuid;
 use crate::record::{DecodeError, Headers, Record};
 use crate::tenure::FencingToken;
 
-/// The version of the head that this build writes.
+/// The version of the binary header format that this build writes.
 const HEADER_VERSION: u8 = 1;
 
-/// Appends the record's blob to `out`.
+/// Appends the record's binary encoding to `out`.
 pub fn write(record: &Record, out: &mut Vec<u8>) {
     write_head(&record.headers, out);
     write_length_prefixed(record.key.as_ref().map_or(&[], |key| key.as_str().as_bytes()), out);
     out.extend_from_slice(&record.value);
 }
 
-/// Appends a record's head to `out`.
+/// Appends the binary encoding of a record's headers to `out`.
 pub fn write_head(headers: &Headers, out: &mut Vec<u8>) {
     out.push(HEADER_VERSION);
     out.extend_from_slice(&headers.tenure.to_be_bytes());
@@ -40,8 +40,8 @@ fn write_length_prefixed(bytes: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(bytes);
 }
 
-/// Decodes a blob from [`write()`]. The value shares `whole`'s memory. If the key equals `key_hint`, that id
-/// is reused to save an allocation.
+/// Decodes a record encoded by [`write()`]. Its value shares `whole`'s memory. If its key equals `key_hint`,
+/// that id is reused to save an allocation.
 pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, DecodeError> {
     let mut blob = &whole[..];
     let headers = read_head(&mut blob)?;
@@ -54,7 +54,7 @@ pub fn read(whole: &Bytes, key_hint: Option<&OpeningId>) -> Result<Record, Decod
     Ok(Record { key, value: whole.slice_ref(blob).into(), headers })
 }
 
-/// Decodes and consumes a head from [`write_head()`] at the start of `blob`.
+/// Decodes and consumes the headers that [`write_head()`] wrote at the start of `blob`.
 pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     let stamp = read_stamp(blob)?;
     let seq = u64::from_be_bytes(take_array(blob, "seq")?);
@@ -65,7 +65,7 @@ pub fn read_head(blob: &mut &[u8]) -> Result<Headers, DecodeError> {
     Ok(Headers { tenure: stamp.tenure, n: stamp.n, seq, command_id, digest, actor, chain })
 }
 
-/// Decodes and consumes the version and fencing token at the start of a head.
+/// Decodes and consumes the version and fencing token at the start of the encoded headers.
 pub fn read_stamp(blob: &mut &[u8]) -> Result<FencingToken, DecodeError> {
     match take_array(blob, "version")? {
         [HEADER_VERSION] => {}

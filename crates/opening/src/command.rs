@@ -29,7 +29,7 @@ use super::showings::ShowingPatch;
 pub struct Request {
     /// The command's id, used for deduplication.
     pub id: CommandId,
-    /// BLAKE3 of the canonical request; see [`Command::digest`].
+    /// The BLAKE3 hash of the canonical request; see [`Command::digest`].
     pub digest: Hash,
     /// The sender of the command.
     pub actor: Actor,
@@ -58,7 +58,7 @@ pub struct Schedule {
     pub closes_at: Timestamp,
     /// The opening's queue and sales rules.
     pub policy: Policy,
-    /// The beacon that the draw waits for, if any.
+    /// The public randomness beacon round that the draw waits for, if any.
     pub beacon: Option<Beacon>,
     /// The seating plans, by name.
     pub plans: BTreeMap<PlanName, Plan>,
@@ -89,7 +89,7 @@ pub struct DrawResult {
     pub seed: Hash,
     /// RFC 6962 tree hash of the tickets in drawn order.
     pub order_root: Hash,
-    /// The assigned numbers, cached so that `fold` does not recompute them.
+    /// The queue numbers that the draw assigned, cached so that `fold` does not recompute them.
     #[serde(skip)]
     pub numbering: Arc<Numbering>,
 }
@@ -106,11 +106,11 @@ pub enum Command {
         title: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         titles: Option<Titles>,
-        /// `Some(None)` removes the poster.
+        /// The new poster URL. `Some(None)` removes the poster.
         #[serde(skip_serializing_if = "Option::is_none")]
         poster: Option<Option<String>>,
         opens_at: Option<Timestamp>,
-        /// `Some(None)` disables automatic draining.
+        /// The new time to start draining. `Some(None)` disables automatic draining.
         drains_at: Option<Option<Timestamp>>,
         closes_at: Option<Timestamp>,
     },
@@ -148,8 +148,8 @@ pub enum Command {
     Join { ticket: Ticket },
     /// Joins the queue as an identified person, or takes over their existing place.
     JoinAs { ticket: Ticket, subject: Hash },
-    /// Joins the queue with the joiner's claim and source. The digest is public, so it covers only the
-    /// ticket.
+    /// Joins the queue with the joiner's claim and source. The command's digest is public, so it covers only
+    /// the ticket.
     JoinWith {
         ticket: Ticket,
         #[serde(skip)]
@@ -171,11 +171,11 @@ pub enum Command {
     Enter { ticket: Ticket },
     /// Leaves the seat window.
     LeaveWindow { ticket: Ticket },
-    /// Reads when the last showing starts, or when the opening closes if it has none.
+    /// Reads the opening's end time: the start of its last showing or, without showings, its closing time.
     AskWhenOver,
     /// Reads how many people have joined with an entry claim.
     AskSubjects,
-    /// Reads a ticket's state, for heartbeats that the presence table cannot answer.
+    /// Reads a ticket's state, for a heartbeat that the in-memory presence table cannot answer.
     AskTicket { ticket: Ticket },
     /// Reads the data for a ticket's receipt.
     AskReceipt { ticket: Ticket },
@@ -194,7 +194,7 @@ pub enum Command {
         /// Whether the party includes a wheelchair user.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
-        /// Seats that are not listed get the default type.
+        /// The ticket type of each seat. Unlisted seats get the default type.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         ticket_types: BTreeMap<SeatId, String>,
     },
@@ -216,7 +216,7 @@ pub enum Command {
         /// Whether the party includes a wheelchair user.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
-        /// Seats that are not listed keep their type, or get the default.
+        /// The ticket type of each seat. Unlisted seats keep their type or, if new, get the default.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         ticket_types: BTreeMap<SeatId, String>,
     },
@@ -270,7 +270,7 @@ pub enum Command {
     HoldDraw(DrawResult),
     /// Timer: starts admissions after the draw.
     Open,
-    /// Timer: admits waiting visitors to free slots in the seat window.
+    /// Timer: admits waiting visitors while the seat window has spare capacity.
     AdmitNext,
     /// Timer: expires the admissions of visitors who did not enter in time.
     ExpireAdmissions,
@@ -292,7 +292,7 @@ pub enum Command {
     /// Timer: marks visitors without a recent heartbeat as away. Tickets are identified by their permanent
     /// index in the queue.
     GoAway { indexes: Vec<u32> },
-    /// Timer: returns away visitors who sent a heartbeat to the waiting state.
+    /// Timer: marks visitors who were away as waiting again, because they sent a heartbeat.
     Return { indexes: Vec<u32> },
     /// Timer: starts draining at `drains_at`.
     DrainOnTime,
@@ -323,7 +323,8 @@ impl Command {
         }
     }
 
-    /// Copies the precomputed draw from `made`, if both commands carry the same beacon value.
+    /// For `BringBeacon`, copies the precomputed draw from the command `made` if both have the same beacon
+    /// value.
     pub fn take_hashes(&mut self, made: &Self) {
         if let (Self::BringBeacon { beacon, drawn }, Self::BringBeacon { beacon: same, drawn: made }) =
             (self, made)

@@ -80,14 +80,14 @@ pub const MAX_MEMBERS: usize = 4_096;
 pub struct EventEnvelope {
     /// The command's id.
     pub command_id: CommandId,
-    /// BLAKE3 of the command's canonical request.
+    /// The BLAKE3 hash of the command's canonical request.
     pub digest: Hash,
     /// The event that the command produced.
     pub event: Arc<Event>,
     /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
     #[serde(default)]
     pub by_visitor: bool,
-    /// The draw's precomputed numbers, if available. Otherwise `fold` computes them.
+    /// For a draw event, the tickets' precomputed queue numbers. If absent, `fold` computes them.
     #[serde(skip)]
     pub numbering: Option<Arc<Numbering>>,
 }
@@ -104,7 +104,7 @@ impl PartialEq for EventEnvelope {
 pub enum Decision {
     /// The command is accepted and produces this event.
     Accepted(Event),
-    /// The command is a retry, or a no-op that nobody relies on. Respond with the resource's current state.
+    /// The command is a retry or a harmless no-op. The caller responds with the resource's current state.
     Repeated,
     /// The requested state already holds. The response is valid only if this writer still owns the partition.
     Already,
@@ -135,12 +135,12 @@ impl Opening {
         self.lifecycle.scheduled_by().is_some()
     }
 
-    /// The current state.
+    /// The opening's current lifecycle state.
     pub fn state(&self) -> OpeningState {
         self.lifecycle.state()
     }
 
-    /// The queue.
+    /// The opening's queue of tickets.
     pub fn queue(&self) -> &Queue {
         &self.queue
     }
@@ -168,7 +168,8 @@ impl Opening {
         }
         if let Some(outcome) = self.commands.duplicate_outcome(request, &self.queue) {
             return match &request.command {
-                // A settled payment is a retry even if other fields of the report differ.
+                // A repeated confirmation of an already settled payment is a retry, even if its other fields
+                // differ.
                 Command::Confirm { hold, payment_reference, .. }
                     if outcome.is_err() && self.settlements.is_settled(*hold, payment_reference) =>
                 {
@@ -366,7 +367,8 @@ impl Opening {
     }
 }
 
-/// The longest prefix of `items` that fits into one event: their `members` add up to at most [`MAX_MEMBERS`].
+/// Takes leading `items` while their sizes, given by `members`, total at most [`MAX_MEMBERS`], so that they
+/// fit into one event.
 fn take_within_event_limit<T>(items: impl Iterator<Item = T>, members: impl Fn(&T) -> usize) -> Vec<T> {
     let mut room = MAX_MEMBERS;
     let fits = |item: &T| {

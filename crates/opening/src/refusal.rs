@@ -19,7 +19,7 @@ pub enum SeatProblem {
     Booked,
     /// The seat is off sale.
     Blocked,
-    /// A seat rule reserves the seat for others.
+    /// The seat is reserved for other visitors, such as wheelchair users.
     NotForYou,
 }
 

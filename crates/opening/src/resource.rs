@@ -155,7 +155,7 @@ pub enum CommandResult {
         /// The short booking reference. `None` for bookings that predate references.
         reference: Option<String>,
         late: bool,
-        /// Whether the hold's seats were swapped with no payment started since.
+        /// Whether the hold's seats were swapped after its last payment attempt started, or with no attempt.
         #[serde(skip)]
         swapped: bool,
     },
@@ -197,7 +197,7 @@ pub enum CommandResult {
         seq: u64,
         chain: Hash,
     },
-    /// When the last showing starts, or the opening closes if it has none.
+    /// The opening's end time: the start of its last showing or, without showings, its closing time.
     Over {
         #[serde(with = "rfc3339")]
         over_at: Timestamp,

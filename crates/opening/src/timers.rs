@@ -29,11 +29,11 @@ enum TimerKind {
 /// The work for a timer that is due.
 #[derive(Debug)]
 pub enum DueTimer {
-    /// Decide this command.
+    /// The timer's command is ready to be decided.
     Decide(Command),
-    /// Run this hash job, then decide the command that it returns.
+    /// The caller must run this hash job, then decide the command that it returns.
     Hash(HashJob),
-    /// Call this function with an unpredictable number, then decide the command that it returns.
+    /// The caller must pass an unpredictable number to this function, then decide the returned command.
     Random(fn(u32) -> Command),
 }
 
@@ -68,8 +68,8 @@ impl Opening {
         })
     }
 
-    /// The due time of the timer that issues `command`, from which its id is derived. `None` if no deadline
-    /// triggers the command.
+    /// The due time of the timer that issues `command`, which is an input to the command's id. `None` if no
+    /// deadline triggers the command.
     pub fn due_at(&self, command: &Command, now: Timestamp) -> Option<Timestamp> {
         let sends = |timer: TimerKind| match command {
             Command::CloseLobby { .. } => timer == TimerKind::CloseLobby,
@@ -89,8 +89,8 @@ impl Opening {
         self.timer_due_times(now).find(|(timer, _)| sends(*timer)).and_then(|(_, at)| at)
     }
 
-    /// Each timer's due time, in priority order. Timers that free slots run before admissions, holds expire
-    /// before their visits end, and closing precedes admitting.
+    /// Each timer's due time, in priority order. Timers that free seat window capacity run before admissions,
+    /// holds expire before their visits end, and closing precedes admitting.
     fn timer_due_times(&self, now: Timestamp) -> impl Iterator<Item = (TimerKind, Option<Timestamp>)> {
         [
             (TimerKind::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),

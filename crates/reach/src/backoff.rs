@@ -49,7 +49,8 @@ mod tests {
         assert_eq!(delays_ms, [50, 100, 3_200, 5_000, 5_000, 5_000]);
     }
 
-    /// The writer truncates to milliseconds, where a rounding error would change what a simulation seed does.
+    /// Jittered delays must be exact to the millisecond, because a rounding error would change how a
+    /// simulation seed runs.
     #[test]
     fn jitter_matches_integer_arithmetic() {
         for (failures, random) in

@@ -88,8 +88,8 @@ impl Database {
         }
         let throttled = async {
             let (turn, pool) = (Arc::clone(&self.connect_permits).acquire_owned().await, self.pool.clone());
-            // Spawn the login so that it completes and fills the pool even if its caller times out after a
-            // long wait. Otherwise a queue of such callers would cancel every login.
+            // Connect in a spawned task, so that the connection still reaches the pool if its caller times
+            // out after a long wait. Otherwise a queue of such callers would cancel every connection attempt.
             let login = tokio::spawn(async move {
                 let _turn = turn;
                 pool.acquire().await

@@ -80,7 +80,8 @@ impl<T> From<T> for Rotating<T> {
 }
 
 impl<T> Rotating<T> {
-    /// Starts with `value`. `trigger` requests a refresh when a server rejects it.
+    /// Creates a rotating value that starts as `value`. `trigger` requests a refresh when a server rejects
+    /// it.
     pub fn new(value: T, trigger: RotationTrigger) -> Self {
         Self { value_sender: Arc::new(watch::Sender::new(Arc::new(value))), trigger }
     }

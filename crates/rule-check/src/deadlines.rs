@@ -1,5 +1,6 @@
-//! Deadlines that no command may outlive. The audit relies on timer events for these, and excuses their absence
-//! during the draw and while a cancellation waits for an upgrade.
+//! Checks that no command is accepted after the deadline of a hold, admission or withheld seat. The audit
+//! relies on timer events for this, and tolerates their absence during the draw and while a cancellation
+//! waits for an upgrade.
 
 use std::collections::HashMap;
 
@@ -9,7 +10,7 @@ use usher_events::time::Timestamp;
 
 #[derive(Debug, Default)]
 pub(super) struct Deadlines {
-    /// Every hold so far, including those that ended.
+    /// The expiry time of every hold so far, including holds that ended.
     pub(super) hold_deadlines: HashMap<HoldId, Timestamp>,
     admission_deadlines: HashMap<Ticket, Timestamp>,
     withheld_until: HashMap<(ShowingId, SeatId), Timestamp>,

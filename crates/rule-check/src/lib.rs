@@ -28,7 +28,7 @@ use usher_events::time::Timestamp;
 use crate::deadlines::Deadlines;
 use crate::places::Hall;
 
-/// The most members that one event lists.
+/// Maximum number of tickets, holds and seats that one event may list.
 const MAX_ITEMS_PER_EVENT: usize = 4_096;
 
 /// The state of one opening, rebuilt from its events.
@@ -61,10 +61,12 @@ impl HistoryChecker {
         }
     }
 
-    /// Checks and applies the next event. `wheelchair` is the request's flag, which no event records.
+    /// Checks and applies the next event. `wheelchair` says whether the request asked for a wheelchair space,
+    /// which no event records.
     pub fn apply(&mut self, event: &Event, actor: &str, wheelchair: bool) -> Result<(), String> {
         let fact = RecordedEvent { partition: 0, offset: 0, opening: &self.opening, actor, event };
-        // These rules need the state before the event, but the audit's finding takes precedence.
+        // Check this crate's extra rules first, because they need the state before the event. An audit
+        // violation is still reported in preference.
         let unaudited =
             self.check_rules_beyond_audit(fact).and_then(|()| self.check_seat_choice(event, wheelchair));
         self.audit.check_event(fact);
@@ -75,25 +77,26 @@ impl HistoryChecker {
         unaudited
     }
 
-    /// A writer takes the partition over, which extends the running deadlines.
+    /// Records a writer's takeover of the partition, which extends the running deadlines.
     pub fn taken_over(&mut self, at: Timestamp) {
         self.audit.record_takeover(0, at);
         self.deadlines.extend_after_takeover(at);
     }
 
-    /// Whether a payment became a booking, once it is settled.
+    /// Returns whether a payment became a booking (`true`) or a refund (`false`), or `None` if neither has
+    /// happened.
     pub fn settlement(&self, hold: HoldId, payment: &PaymentReference) -> Option<bool> {
         self.payment_outcomes.get(&(hold, payment.clone())).copied()
     }
 
-    /// Whether anybody ever had this hold.
+    /// Returns whether this hold was ever created, even if it has ended.
     pub fn knows_hold(&self, hold: HoldId) -> bool {
         self.deadlines.hold_deadlines.contains_key(&hold)
     }
 
     fn check_rules_beyond_audit(&self, fact: RecordedEvent<'_>) -> Result<(), String> {
         let (event, at) = (fact.event, fact.event.at());
-        // The audit checks this with the hash chain, which these events lack.
+        // The audit checks timestamp order together with the hash chain, which these events lack.
         rule!(at >= self.last_event_at, "time runs backwards");
         rule!(
             listed_item_count(event) <= MAX_ITEMS_PER_EVENT,
@@ -101,7 +104,8 @@ impl HistoryChecker {
             event.kind(),
             listed_item_count(event)
         );
-        // The audit objects to a late phase or withholding only once it affects a join or a seat.
+        // The audit reports a late phase start or late seat withholding only once it affects a join or a
+        // seat, so check both strictly here.
         let is_phase_due = !self.is_closed && self.policy.phases.first().is_some_and(|it| it.starts_at <= at);
         rule!(!is_phase_due || fact.is_by_timer(), "{} came before a phase that was due", event.kind());
         let withholds = matches!(event, Event::SeatsBlocked(blocked) if blocked.until.is_some());
@@ -121,7 +125,7 @@ impl HistoryChecker {
         let Some(shown) = self.showings.get(showing).filter(|_| ticket != Ticket::HOUSE) else {
             return Ok(());
         };
-        // A swap may choose among the hold's own seats too.
+        // When a hold's seats are swapped, its current seats also count as free.
         let free = |seat: &SeatId| {
             seats.contains(seat) || freed.contains(seat) || self.audit.is_free(&self.opening, showing, seat)
         };
@@ -156,7 +160,7 @@ impl HistoryChecker {
     }
 }
 
-/// How many things an event lists.
+/// Returns the number of tickets, holds, seats and other items that an event lists.
 fn listed_item_count(event: &Event) -> usize {
     let of_hold = |released: &ReleasedHold| 1 + released.seats.len();
     let of_visit = |visit: &EndedVisit| 1 + visit.released.iter().map(of_hold).sum::<usize>();

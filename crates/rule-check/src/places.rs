@@ -5,7 +5,7 @@ use usher_events::plan::{Plan, SeatDetails, SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-/// A hall without aisles.
+/// A hall's rows of seats and their kinds. Aisles are ignored.
 #[derive(Debug, Clone)]
 pub(super) struct Hall {
     rows: Vec<Vec<SeatId>>,
@@ -27,7 +27,7 @@ impl Hall {
         matches!(self.kind(seat), None | Some(SeatKind::RestrictedView))
     }
 
-    /// A visitor holds `seats`, all of which were `free`.
+    /// Checks that a visitor's hold of `seats`, all of which were `free`, obeys the seating rules.
     pub(super) fn check_hold_allowed(
         &self,
         seats: &[SeatId],
@@ -49,7 +49,7 @@ impl Hall {
         Ok(())
     }
 
-    /// Free seats for everybody, side by side.
+    /// Returns the runs of adjacent free seats that anybody may hold.
     fn free_seat_runs(&self, free: &impl Fn(&SeatId) -> bool) -> Vec<&[SeatId]> {
         let is_free = |seat: &SeatId| self.is_ordinary_seat(seat) && free(seat);
         let runs = self.rows.iter().flat_map(|row| row.split(move |seat| !is_free(seat)));

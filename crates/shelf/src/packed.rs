@@ -7,7 +7,8 @@ use serde::de::DeserializeOwned;
 use super::spill_file::truncate_hash;
 use super::{SpillError, SpillFile, SpillHandle, decode, encode};
 
-/// The start of a zstd frame. No encoded value starts like this: in MessagePack, the first byte is a whole value.
+/// The bytes that start a zstd frame. An uncompressed value cannot start with them, because in MessagePack
+/// the first of them is already a complete value.
 const ZSTD_MAGIC: [u8; 4] = [0x28, 0xb5, 0x2f, 0xfd];
 
 /// An encoded and compressed value.
@@ -41,7 +42,8 @@ impl Packed {
         decode(&decompress(self.0)?)
     }
 
-    /// Like [`Self::verified`], but writes the compressed value to the spill file, which hashes it anyway.
+    /// Checks received `bytes` against `digest` while writing them to the spill file, which hashes them
+    /// anyway.
     pub fn spill_verified(bytes: &[u8], digest: &[u8], shelf: &SpillFile) -> Result<SpillHandle, SpillError> {
         let shelved = shelf.put_bytes(bytes)?;
         if shelved.extent().hash == digest { Ok(shelved) } else { Err(SpillError::Damaged) }

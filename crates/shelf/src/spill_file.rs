@@ -1,4 +1,4 @@
-//! An append-only file of values, each located by its extent.
+//! An append-only file of values, each located by its position and length.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -22,7 +22,8 @@ const WRITE_BUFFER_BYTES: usize = 64 * 1_024;
 #[derive(Debug, Clone)]
 pub struct SpillFile {
     file: Arc<File>,
-    /// Locked while a value is written, because its length is known only afterwards.
+    /// The file position for the next value. It stays locked during a write, because the value's length is
+    /// known only afterwards.
     end_position: Arc<Mutex<u64>>,
     /// Whether the file is unnamed and temporary, so that a dropped value's space can be freed.
     temporary: bool,
@@ -225,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_disk_is_reported_as_such_for_small_and_large_values() {
+    fn spilling_a_value_of_any_size_to_a_full_disk_returns_a_storage_full_error() {
         let shelf = SpillFile::from_file(File::options().write(true).open("/dev/full").unwrap(), 0);
         for len in [1, 2 * WRITE_BUFFER_BYTES] {
             let fault = shelf.put(&vec![7_u8; len]).unwrap_err();

@@ -16,7 +16,7 @@ use crate::{OPERATOR_KEY, Wait};
 /// How long a request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
-/// A lobby that outlasts any test, in seconds. [`ApiClient::open_now`] ends it.
+/// A lobby duration, in seconds, that outlasts any test. [`ApiClient::open_now`] ends the lobby early.
 pub const LONG_LOBBY_S: i64 = 1_800;
 
 #[derive(Debug, Clone)]
@@ -64,7 +64,7 @@ impl ApiClient {
         Self { client, commands, query, opening: opening.to_owned(), stats: Arc::default() }
     }
 
-    /// A copy whose requests have `address` in `X-Forwarded-For`.
+    /// Returns a copy of this client whose requests have `address` in `X-Forwarded-For`.
     pub fn behind_proxy(&self, address: &str) -> Self {
         let header = ("x-forwarded-for".parse().unwrap(), address.parse().unwrap());
         let client =
@@ -153,7 +153,8 @@ impl ApiClient {
         response.unwrap_or_else(|| panic!("GET {path} got no response: {:?}", self.stats().last_error))
     }
 
-    /// Waits until the views have reached `as_of`, and returns how long that took. The server holds each request.
+    /// Waits until the views have reached the log position `as_of`, and returns how long that took. It needs
+    /// no sleep, because the server delays each response.
     pub async fn caught_up(&self, as_of: &str) -> Duration {
         let started = Instant::now();
         loop {

@@ -75,7 +75,7 @@ impl Process {
         self.child.0.id()
     }
 
-    /// `host:port`
+    /// Returns the process's listening address, as `host:port`.
     pub fn address(&self) -> String {
         format!("127.0.0.1:{}", self.port)
     }
@@ -92,7 +92,7 @@ impl Process {
         self.child.0.try_wait().unwrap().is_none()
     }
 
-    /// Its standard output and error so far.
+    /// Returns the process's standard output and standard error so far.
     pub fn output_file(&self) -> String {
         std::fs::read_to_string(self.output_file.path()).unwrap_or_default()
     }

@@ -59,7 +59,7 @@ impl RedisServer {
         redis::Client::open(format!("redis://{}", self.address))?.get_connection()
     }
 
-    /// Runs a command that must succeed.
+    /// Runs a Redis command, and panics if it fails.
     pub fn execute(&self, arguments: &[&str]) {
         redis::cmd(arguments[0]).arg(&arguments[1..]).query::<()>(&mut self.connect().unwrap()).unwrap();
     }

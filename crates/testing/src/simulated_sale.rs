@@ -96,7 +96,7 @@ impl ScriptedSale {
         sale
     }
 
-    /// Returns a new id.
+    /// Returns the next sequential UUID, for a hold, booking or command.
     pub fn id(&mut self) -> Uuid {
         self.issued_id_count += 1;
         Uuid::from_u128(self.issued_id_count)

@@ -32,7 +32,7 @@ use crate::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
 
 pub struct SmallSale {
     pub log: Vec<StoredRecord>,
-    /// In queue order, starting with number 1.
+    /// The visitors' tickets in queue order, starting with number 1.
     pub tickets: Vec<Ticket>,
 }
 

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
-/// The variables with the addresses of Kafka, Redis and Postgres.
+/// The environment variables with the addresses of Kafka, Redis and Postgres.
 pub const ADDRESS_VARIABLES: [&str; 3] = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"];
 
 /// Reads a variable that `compose/stack run` sets, such as the address of a shared server.
@@ -28,12 +28,12 @@ pub struct Stack {
 }
 
 impl Stack {
-    /// Starts no server until it is called with `up`.
+    /// Creates a stack with no running servers. Pass `up` to [`Self::call`] to start them.
     pub fn empty() -> Self {
         Self { dir: tempfile::tempdir().unwrap(), java_options: String::new() }
     }
 
-    /// All servers, with this many brokers.
+    /// Starts Redis, Postgres and a Kafka cluster with `brokers` brokers.
     pub fn up(brokers: u32) -> Self {
         Self::start_with_arguments(&["up", "--brokers", &brokers.to_string()], "")
     }
@@ -48,7 +48,7 @@ impl Stack {
         Self::start_with_arguments(&["up", "--only", "kafka", "--brokers", "3"], "")
     }
 
-    /// One broker with extra `settings`, which may fetch OAuth keys from `jwks_url`.
+    /// Starts one Kafka broker with extra `settings`, and lets it fetch OAuth keys from `jwks_url`.
     pub fn with_kafka(settings: &str, jwks_url: &str) -> Self {
         Self::with_java_options(
             settings,
@@ -56,7 +56,7 @@ impl Stack {
         )
     }
 
-    /// One broker with extra `settings` and JVM options.
+    /// Starts one Kafka broker with extra `settings` and JVM options.
     pub fn with_java_options(settings: &str, java_options: &str) -> Self {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), settings).unwrap();
@@ -85,7 +85,7 @@ impl Stack {
         })
     }
 
-    /// Runs `compose/stack` on this stack. It must succeed.
+    /// Runs the `compose/stack` script with `arguments` on these servers, and panics if it fails.
     pub fn call(&self, arguments: &[&str]) {
         let mut command = stack_command();
         command.args(arguments).env("USHER_STACK_DIR", self.path()).env("KAFKA_OPTS", &self.java_options);

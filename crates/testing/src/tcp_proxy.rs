@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 
 /// Forwards connections to a server, on its own runtime.
 pub struct TcpProxy {
-    /// The `host:port` to connect to instead of the server's.
+    /// The proxy's `host:port`, which clients connect to instead of the server.
     pub address: String,
     shared: Arc<ProxyState>,
     runtime: Option<Runtime>,
@@ -19,12 +19,12 @@ pub struct TcpProxy {
 
 struct ProxyState {
     upstream: Mutex<String>,
-    /// Stalls the existing connections.
+    /// Cancelling this token stalls the existing connections.
     stall_signal: Mutex<CancellationToken>,
     /// A connection stalls when its client sends this text.
     stall_trigger: Mutex<Option<&'static str>>,
     stalled_count: AtomicUsize,
-    /// Closes the stalled connections.
+    /// Cancelling this token closes the stalled connections.
     close_signal: Mutex<CancellationToken>,
 }
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 /// The result of checking a condition once: a `bool`, an `Option`, or a `Result` whose error is the observed state.
 pub trait Check {
-    /// What the wait returns.
+    /// The value that a wait returns once the condition holds.
     type Value;
 
-    /// The value if the condition holds, and otherwise the observed state, for the failure message.
+    /// Returns the value if the condition holds, and otherwise the observed state for the failure message.
     fn into_result(self) -> Result<Self::Value, String>;
 }
 
@@ -45,10 +45,10 @@ pub struct Wait {
 }
 
 impl Wait {
-    /// Long enough for anything on a loaded machine.
+    /// The default wait: two minutes, which is enough even on a heavily loaded machine.
     pub const DEFAULT: Self = Self::up_to(Duration::from_secs(120));
 
-    /// Checks every 50 ms.
+    /// Creates a wait that checks every 50 ms until `timeout` has passed.
     pub const fn up_to(timeout: Duration) -> Self {
         Self { timeout, interval: Duration::from_millis(50) }
     }

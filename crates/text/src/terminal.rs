@@ -1,4 +1,4 @@
-//! Output of subcommands.
+//! Prints the results and errors of command-line subcommands.
 
 pub use crate::deprecated::terminal::*;
 use std::io::{ErrorKind, Write};

@@ -24,7 +24,7 @@ impl Caller {
         (span.is_valid() && span.is_sampled()).then_some(Self(span))
     }
 
-    /// Runs a request's handler, whose commands then belong to this caller.
+    /// Runs a request's handler so that its commands are traced as children of this caller's span.
     pub async fn scope<T>(self, handler: impl Future<Output = T>) -> T {
         CURRENT.scope(self.0, handler).await
     }

@@ -19,7 +19,7 @@ use usher_reach::fetch::Fetcher;
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The size limit for the collector's response, which only reports rejected spans.
 const MAX_RESPONSE_BYTES: usize = 64 * 1024;
-/// Enough for one second's spans at a thousand traced commands per second, with headroom.
+/// The span queue's capacity: ample for one second at a thousand traced commands per second.
 const MAX_QUEUED_SPANS: usize = 16_384;
 const EXPORT_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -61,7 +61,7 @@ pub(crate) fn span_processor(endpoint: &str, role: &str) -> Result<BatchSpanProc
 #[derive(Debug)]
 struct ExportClient {
     fetcher: Fetcher,
-    /// Needed because the exporter's thread is outside the tokio runtime.
+    /// A handle to the tokio runtime, needed because the exporter's thread runs outside it.
     runtime: Handle,
     is_failing: AtomicBool,
 }

@@ -50,7 +50,7 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
         span_processor: spans,
         scope: InstrumentationScope::builder("usher").build(),
     };
-    // A second call has no effect.
+    // If tracing was already started, the first tracer stays in place.
     drop(TRACER.set(tracer));
     Ok(())
 }

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_are_traced_as_the_ratio_says() {
+    fn the_fraction_of_traced_commands_matches_the_sampling_ratio() {
         // Evenly spaced ids make the expected count exact.
         let ids = (0..10_000_u64)
             .map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << SAMPLING_BIT_COUNT) / 10_000))));

@@ -41,28 +41,28 @@ pub struct Area {
     pub text: Option<AreaText>,
 }
 
-/// A circle.
+/// The dimensions of a circular area in a plan's drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Circle {
     /// The radius in drawing units.
     pub radius: f64,
 }
 
-/// An ellipse.
+/// The dimensions of an elliptical area in a plan's drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub struct Ellipse {
     /// The horizontal and vertical radii.
     pub radius: Point,
 }
 
-/// A polygon.
+/// The outline of a polygonal area in a plan's drawing.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Polygon {
     /// The vertices, relative to the area's position.
     pub points: Vec<Point>,
 }
 
-/// A text in the drawing.
+/// A text label in a plan's drawing.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AreaText {
@@ -70,7 +70,7 @@ pub struct AreaText {
     pub text: String,
     /// The text's centre, relative to the area's position.
     pub position: Point,
-    /// A CSS colour.
+    /// The text's CSS colour.
     #[serde(deserialize_with = "deserialize_null_as_default")]
     pub color: String,
     /// The font size, if specified.

@@ -9,8 +9,9 @@ use crate::ids::SeatId;
 use crate::prices::Prices;
 use crate::text;
 
-/// A plan's JSON may have this many bytes, plus `MAX_BYTES_PER_SEAT` for each seat. The limit is twice what
-/// editors produce, and keeps a plan's cost proportional to its seats. The base allows for complex drawings.
+/// The size limit of a plan's JSON is this base plus `MAX_BYTES_PER_SEAT` per seat. The base allows for
+/// complex drawings. The total is twice what editors produce, and keeps a plan's cost proportional to its
+/// seats.
 const BASE_PLAN_BYTES: usize = 256 * 1024;
 const MAX_BYTES_PER_SEAT: usize = 1_000;
 
@@ -177,7 +178,7 @@ impl SeatDetails {
     }
 }
 
-/// A writer that only counts bytes.
+/// An `io::Write` sink that only counts bytes.
 struct ByteCounter(usize);
 
 impl io::Write for ByteCounter {
@@ -210,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn opens_at_rejects_unknown_and_blocked_seats() {
+    fn a_sale_start_time_for_an_unknown_or_blocked_seat_is_rejected() {
         let mut plan =
             plan_from_json(seating_json(serde_json::json!([{"seat_guid": "G7", "category": "Prime"}])));
         plan.details = serde_json::from_value(serde_json::json!({

@@ -8,15 +8,15 @@ use super::{Plan, Point};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Front {
-    /// Above the seats.
+    /// The stage is above the seats in the drawing.
     Top,
-    /// Below the seats.
+    /// The stage is below the seats in the drawing.
     Bottom,
-    /// Left of the seats.
+    /// The stage is left of the seats in the drawing.
     Left,
-    /// Right of the seats.
+    /// The stage is right of the seats in the drawing.
     Right,
-    /// Surrounded by the seats, as in an arena.
+    /// The stage is surrounded by seats, as in an arena.
     Middle,
 }
 
@@ -61,8 +61,8 @@ const STAGE_WORDS: &[&str] = &[
     "lapangan",
 ];
 
-/// A stage counts as being on one side if its distance from the seats' centre exceeds this fraction of their
-/// half-extent.
+/// How far off-centre a stage must be to count as on one side, where 0 is the centre of the seats and 1 is
+/// their edge.
 const MIN_SIDE_OFFSET_RATIO: f64 = 0.5;
 
 impl Plan {
@@ -97,7 +97,7 @@ impl Plan {
             })
         });
         let places: Vec<Point> = places.collect();
-        // The offset from the seats' centre, as a fraction of their half-extent.
+        // The stage's offset along one axis: 0 at the centre of the seats, -1 or 1 at their edges.
         let relative_offset = |at: f64, of: fn(&Point) -> f64| {
             let min = places.iter().map(of).fold(f64::INFINITY, f64::min);
             let max = places.iter().map(of).fold(f64::NEG_INFINITY, f64::max);

@@ -16,7 +16,7 @@ use crate::ids::SeatId;
 })))]
 #[cfg_attr(feature = "schema", schema(as = Place))]
 pub struct SeatLabel {
-    /// The `seat_guid`.
+    /// The seat's id: its `seat_guid` in the plan.
     #[cfg_attr(feature = "schema", schema(value_type = String))]
     pub seat: SeatId,
     /// Floor or section of the hall; empty if the plan has none.

@@ -1,16 +1,17 @@
-//! Seats that are next to each other in a row's list count as adjacent, so the list must follow their positions.
+//! Sorts a row's seats by position, because neighbours in a row's list count as adjacent seats.
 
 use super::{Point, Seat};
 
-/// A row is sorted only if that shortens the path through its seats below this fraction. This leaves seats
-/// around a table unsorted.
+/// A row is sorted only if the path through its sorted seats is shorter than this fraction of the original
+/// path. This leaves seats around a table unsorted.
 const MAX_SORTED_PATH_RATIO: f64 = 0.8;
 
 fn path_length(places: &[Point]) -> f64 {
     places.windows(2).map(|pair| (pair[0].x - pair[1].x).hypot(pair[0].y - pair[1].y)).sum()
 }
 
-/// Sorts a row that is listed in another order, as with odd numbers on the left and even ones on the right.
+/// Sorts a row's seats by position if they are listed out of order, e.g. when odd numbers are on the left and
+/// even ones on the right.
 pub(super) fn sort_by_position(seats: &mut [Seat]) {
     let listed: Vec<Point> = seats.iter().map(|seat| seat.position).collect();
     let extent = |of: fn(&Point) -> f64| {
@@ -42,7 +43,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_and_even_numbers_from_the_middle_are_sorted_by_position() {
+    fn a_row_numbered_outwards_from_its_middle_is_sorted_by_position() {
         assert_eq!(
             sorted_seat_numbers(&[(2, 0), (3, 0), (1, 0), (4, 0), (0, 0), (5, 0)]),
             [5, 3, 1, 2, 4, 6]

@@ -80,12 +80,12 @@ pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWr
         transaction.execute(AssertSqlSafe(revoke)).await?;
     }
     for statement in [
-        // A privilege granted to PUBLIC cannot be revoked from a single role.
+        // Revoke from PUBLIC, because a privilege granted to PUBLIC cannot be revoked from one role.
         format!("REVOKE TEMPORARY ON DATABASE {database} FROM PUBLIC"),
         format!("ALTER ROLE {name} SET statement_timeout = '30s'"),
         format!("ALTER ROLE {name} SET idle_in_transaction_session_timeout = '60s'"),
         format!("ALTER ROLE {name} SET default_transaction_read_only = on"),
-        // Compiling the large plans of these views takes several times as long as running them.
+        // Disable JIT: compiling these views' query plans takes several times as long as running them.
         format!("ALTER ROLE {name} SET jit = off"),
         format!("ALTER ROLE {name} SET search_path = analytics"),
         format!("GRANT USAGE ON SCHEMA analytics TO {name}"),

@@ -193,7 +193,8 @@ impl AnalyticsChanges {
         if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0 || blocked != 0) {
             let (opening, offset, showing) = (opening.clone(), located.offset, showing.clone());
             let (booked, cancelled) = (saturating_i32(booked), saturating_i32(cancelled));
-            // A cancellation that blocks has two entries, and the table has one row per event and showing.
+            // Merge into the previous row: a cancellation that also blocks its seats yields two entries, but
+            // the table has one row per event and showing.
             match self.sales.last_mut() {
                 Some(sale) if (&sale.opening, sale.offset, &sale.showing) == (&opening, offset, &showing) => {
                     sale.blocked_seats += blocked;

@@ -23,7 +23,7 @@ use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
 const OUTCOME_TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
 
-/// The outcome tables of the `analytics` schema. Cheap to clone.
+/// The analytics tables of visitor statuses, refunds, check-ins and withheld seats. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresOutcomes {
     checkpoints: Checkpoints,
@@ -132,8 +132,8 @@ impl<'a> OutcomeRows<'a> {
         }
     }
 
-    /// Returns a ledger entry's columns and the list that they belong in. For a seat move, `vacated` holds
-    /// the old seats from the previous entry.
+    /// Returns the column values for a booking's refund, check-in or move, and the row list to add them to.
+    /// For a move, `vacated` holds the old seats, from the previous entry.
     fn row_for_entry(
         &mut self,
         entry: &Entry<'_>,

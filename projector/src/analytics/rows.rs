@@ -137,7 +137,7 @@ async fn apply_setup_change(
         .bind(name.as_str())
         .bind(seats)
         .bind(on_sale),
-        // Written by `add_showings`.
+        // New showings are written in bulk by `add_showings`.
         SetupChange::ShowingAdded { .. } => return Ok(()),
         // A showing retains its original seat count. Seats that a new hall adds or removes count as unblocked
         // or blocked, so that figures for earlier minutes do not change.
@@ -407,7 +407,8 @@ async fn insert_seat_conflicts(
 }
 
 async fn update_watermark(connection: &mut PgConnection, batch: &Batch) -> WriteResult {
-    // Include the takeover time, so that the watermark does not depend on how the log is split into batches.
+    // Count a writer's takeover among the event times, so that the stored newest time does not depend on how
+    // the log is split into batches.
     let takeover = batch.to.takeover.map(|takeover| takeover.at.0);
     let newest = batch.events.iter().map(|located| located.event.at().0).chain(takeover).max();
     let query = sqlx::query(

@@ -19,7 +19,7 @@ use crate::progress::EndOffsets;
 use crate::store::{Batch, PositionedEvent, StoreError};
 use crate::tables::{FREQUENT_QUEUE_EVENTS, REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
-/// Each value is a bind parameter, and Postgres allows 65,535 per statement.
+/// The row limit of one insert: each value is a bind parameter, and Postgres allows 65,535.
 const MAX_ROWS_PER_INSERT: usize = 4_000;
 const SEAT_EVENT_TABLES: [&str; 3] = ["seat_events", "plan_seats", "changes"];
 
@@ -43,7 +43,7 @@ struct SeatEvent {
     hold: Option<Uuid>,
     booking: Option<Uuid>,
     ticket: Option<Ticket>,
-    /// Empty if the showing must be looked up from the hold.
+    /// The showing's id; empty if it must be looked up from the hold.
     showing: String,
     seats: Value,
     fares: Option<Value>,

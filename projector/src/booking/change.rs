@@ -59,7 +59,7 @@ pub struct HoldEdit {
     pub(super) seats: Option<(Vec<SeatId>, Fares)>,
     pub(super) expires_at: Option<Deadline>,
     pub(super) awaits_slow_payment: Option<bool>,
-    /// The latest takeover at the time the hold ended. Later takeovers do not extend its deadline.
+    /// The partition's latest change of writer when the hold ended. Later ones do not extend its deadline.
     pub(super) takeover_at_end: Option<Takeover>,
 }
 
@@ -138,8 +138,8 @@ impl Change {
         }
     }
 
-    /// Appends the changes for one ledger entry. For a seat move, `vacated` holds the old seats from the
-    /// previous entry.
+    /// Appends the view changes for one seat, hold or booking `entry` of an event. For a seat move, `vacated`
+    /// holds the old seats, from the previous entry.
     fn push_entry_changes(
         located: &PositionedEvent,
         entry: &Entry<'_>,

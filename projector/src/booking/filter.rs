@@ -22,11 +22,11 @@ pub struct CommonFilter {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum CheckInFilter {
-    /// Never checked in.
+    /// Matches bookings that were never checked in.
     No,
-    /// Checked in at least once.
+    /// Matches bookings that were checked in at least once.
     Yes,
-    /// Checked in more than once.
+    /// Matches bookings with a seat that was checked in more than once.
     Twice,
 }
 

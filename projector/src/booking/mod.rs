@@ -60,7 +60,7 @@ pub struct SeatView {
 pub struct SeatMap {
     /// The plan that the seats belong to.
     pub plan: PlanName,
-    /// The seat map version, which each event that changes a seat of the showing increments.
+    /// The seat map's version; it is incremented by every event that changes one of the showing's seats.
     pub version: u64,
     /// The seats, ordered by id.
     pub seats: Vec<SeatView>,
@@ -94,17 +94,17 @@ pub struct HoldView {
     pub expires_at: Deadline,
     /// The booking created from the hold, if it was confirmed.
     pub booking: Option<BookingId>,
-    /// The plan that the seats belong to, if the showing's seats have been reset since.
+    /// The plan that the held seats belonged to, if the showing's seats have been reset since.
     pub former_plan: Option<PlanName>,
-    /// Ticket types, and prices that differ from the plan's.
+    /// The held seats' ticket types, and any prices that differ from the plan's.
     pub fares: Fares,
-    /// Whether a slow payment extends the hold beyond the end of the visit.
+    /// Whether the hold was extended beyond the end of the visit to wait for a slow payment method.
     pub slow: bool,
 }
 
 impl HoldView {
-    /// Returns when the hold expires or would have expired. The partition's latest takeover only extends a
-    /// live hold.
+    /// Returns when the hold expires or would have expired. A new writer's `takeover` of the partition
+    /// extends the deadline only if the hold is still live.
     pub fn deadline(&self, takeover: Option<Takeover>) -> Timestamp {
         self.expires_at.effective_at(takeover.filter(|_| self.state == HoldState::Live))
     }

@@ -55,7 +55,7 @@ impl NamedHall {
         showing.prices.with_standard_price(&self.details.prices(), place)
     }
 
-    /// The amount of a hold, booking or refund.
+    /// Returns the total price of `seats` under `fares`; `None` if it cannot be determined.
     pub fn total(&self, seats: &[SeatId], fares: &Fares) -> Option<Money> {
         fares.total(seats, |seat| self.label(seat)?.price)
     }
@@ -124,7 +124,7 @@ impl SeatNames {
         Ok(plan.map(|_| hall))
     }
 
-    /// Returns the hall of a plan whose name came from the views.
+    /// Returns the seat labels and prices of `plan`, which must be a name read from the booking view.
     ///
     /// # Errors
     /// The views are unavailable, or no longer contain the plan.

@@ -31,7 +31,7 @@ pub struct BookingView {
     pub booked_at: Option<Timestamp>,
     /// The booking's check-ins, in the order in which they were reported.
     pub check_ins: Vec<CheckIn>,
-    /// Ticket types, and amounts that differ from the plan's prices.
+    /// The booked seats' ticket types, and any prices that differ from the plan's.
     pub fares: Fares,
     /// The references that the booking had before its door code was replaced.
     pub former_references: Vec<String>,

@@ -63,7 +63,7 @@ pub struct RefundView {
     pub seats: Vec<SeatId>,
     /// The ticket types and amounts paid for the seats.
     pub fares: Fares,
-    /// The plan that the seats belong to, if the showing's seats have been reset since.
+    /// The plan that the refunded seats belonged to, if the showing's seats have been reset since.
     pub former_plan: Option<PlanName>,
     /// When the refund became due; `None` in rows written before this field existed.
     pub due_at: Option<Timestamp>,

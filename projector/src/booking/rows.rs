@@ -17,8 +17,8 @@ use super::{
 };
 use crate::store::PositionedEvent;
 
-/// A batch's changes to one showing's seats: the number of version increments, and each seat's final state
-/// with the increment that set it.
+/// A batch's changes to one showing's seats: how often the seat map version was incremented, and each changed
+/// seat's final state with the number of increments up to that change.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) struct SeatRows {
     pub(super) version_increments: u64,

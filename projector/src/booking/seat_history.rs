@@ -34,7 +34,7 @@ pub struct SeatHistoryEntry {
 }
 
 impl SeatHistoryEntry {
-    /// Converts a ledger entry of `event`, if it changes the state of seats.
+    /// Builds a history entry from one `entry` of `event`; `None` if that changes no seat's state.
     pub(super) fn from_entry(entry: &Entry<'_>, event: &Event) -> Option<Self> {
         let reason = match entry.cause {
             Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),

@@ -32,7 +32,7 @@ impl StaffAction {
     pub(super) fn from_event(located: &PositionedEvent) -> Option<Self> {
         let (by, reason) = located.operator_and_reason()?;
         let event = &located.event;
-        // Check-ins are listed with their bookings. Here, one full hall's would displace all other actions.
+        // Omit check-ins: they are listed with their bookings, and would crowd out all other actions.
         if matches!(**event, Event::CheckedIn(_)) {
             return None;
         }
@@ -107,7 +107,7 @@ fn describe_ledger_entry(entry: &Entry<'_>) -> String {
     }
     let (showing, seats) = (display_or_empty(entry.showing), format_seat_list(entry.seats));
     match entry.cause {
-        // This entry follows a cancellation's text, hence the leading comma.
+        // The leading comma separates this text from that of the cancellation that blocked the seats.
         Cause::Blocked(reason) => format!(", {showing}: {seats} ({reason})"),
         Cause::Unblocked => format!("{showing}: {seats}"),
         Cause::MovedFrom { blocked: None } => format!("{showing}: {seats} → "),
@@ -131,7 +131,7 @@ fn format_seat_list(seats: &[SeatId]) -> String {
 fn describe_policy_change(event: &PolicyChanged) -> String {
     let rules = serde_json::to_value(&event.policy).unwrap_or_default();
     let described = event.changed.iter().map(|rule| match rules.get(rule) {
-        // Fields that have their default value are not serialised.
+        // A policy field is missing from the JSON if it has its default value.
         None => format!("{rule} by default"),
         Some(Value::Null) => format!("{rule} none"),
         Some(Value::String(value)) => format!("{rule} {value}"),

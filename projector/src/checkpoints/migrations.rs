@@ -1,4 +1,4 @@
-//! The files of `migrations/`, compiled in. `sqlx::migrate!` would build sqlx a second time, for the host.
+//! Embeds the files of `migrations/`. It avoids `sqlx::migrate!`, which would compile sqlx twice.
 
 use std::sync::LazyLock;
 

@@ -36,7 +36,8 @@ const TABLES_BY_OPENING: [(&str, &[&str]); 5] = [
             "operated",
         ],
     ),
-    // The queue archive has no checkpoint of its own, and is written again when it is missing.
+    // `archived_queues` has no checkpoint of its own, so it is cleared with the history. Missing archives are
+    // written again.
     ("history", &["ticket_history", "archived_queues"]),
     (
         "analytics",
@@ -78,7 +79,7 @@ async fn delete_openings(
     partition: Partition,
     partitions: u32,
 ) -> Result<(), sqlx::Error> {
-    // One index lookup per opening, where DISTINCT would read every row.
+    // List the openings recursively with one index lookup each, because DISTINCT would read every row.
     let distinct = format!(
         "WITH RECURSIVE found (name) AS (
              SELECT min(opening) FROM {table}
@@ -109,8 +110,8 @@ impl Checkpoints {
     ) -> Result<(), sqlx::Error> {
         let timeout = sqlx::query("SELECT set_config('statement_timeout', $1, true)");
         timeout.bind(CLEAR_TIMEOUT.as_millis().to_string()).execute(&mut *connection).await?;
-        // Partitions that existed only in the previous log lose their rows below, so delete their checkpoints
-        // too.
+        // Delete the checkpoints of partitions that the restored log no longer has, since their rows are
+        // deleted below.
         let surplus = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition >= $2");
         surplus.bind(self.projection).bind(partition_column(partitions)).execute(&mut *connection).await?;
         let own = TABLES_BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);

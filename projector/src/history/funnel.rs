@@ -16,15 +16,15 @@ use crate::memory_store::cow_map::CowMap;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FunnelStage {
-    /// Joined the lobby or the queue.
+    /// The visitor joined the lobby or the queue.
     Joined,
-    /// Was admitted to the seat window.
+    /// The visitor was admitted to the seat window.
     Admitted,
-    /// Entered the seat window.
+    /// The visitor entered the seat window.
     Entered,
-    /// Held seats.
+    /// The visitor held seats.
     Held,
-    /// Booked, even if the booking was cancelled later.
+    /// The visitor booked, even if the booking was cancelled later.
     Booked,
 }
 
@@ -32,7 +32,7 @@ impl FunnelStage {
     /// All stages, in funnel order.
     pub const ALL: [Self; 5] = [Self::Joined, Self::Admitted, Self::Entered, Self::Held, Self::Booked];
 
-    /// Returns the stage that a ledger entry shows the visitor to have reached.
+    /// Returns `Held` or `Booked` if `entry` records a new hold or booking.
     pub(crate) fn from_entry(entry: &Entry<'_>) -> Option<Self> {
         match entry.cause {
             Cause::Held => Some(Self::Held),
@@ -57,7 +57,7 @@ pub struct OpeningFunnel {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct FunnelTracker {
     pub(crate) course: OpeningFunnel,
-    /// Only admitted visitors have an entry, so that those who merely wait use no memory.
+    /// The furthest stage of each admitted visitor. Those who only wait have no entry, to save memory.
     stages: CowMap<Ticket, FunnelStage>,
 }
 

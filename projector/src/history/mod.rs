@@ -90,7 +90,7 @@ impl HistoryDetails {
         Self { until: Some(until), ..Self::default() }
     }
 
-    /// Merges in the details of a ledger entry.
+    /// Merges in the seats, deadline and references of one of the event's seat or booking entries.
     fn merge_entry(&mut self, entry: &Entry<'_>) {
         let seats = if entry.cause == Cause::MovedTo { entry.remaining } else { entry.seats };
         if let Some(showing) = entry.showing.filter(|_| !seats.is_empty() && !entry.is_first_half()) {
@@ -199,7 +199,8 @@ pub trait HistoryReader: Send + Sync + 'static {
         ticket: &Ticket,
     ) -> Result<AsOf<Vec<HistoryEntry>>, ViewError>;
 
-    /// Lists an opening's visitors by their latest ticket, each with the furthest stage reached.
+    /// Lists an opening's visitors with the furthest stage of the sale that each reached. A visitor who moved
+    /// to a new ticket is listed under that one.
     async fn visitors(
         &self,
         opening: &OpeningId,

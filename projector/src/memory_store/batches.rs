@@ -1,4 +1,5 @@
-//! Applies a batch to an in-memory view, in runs of events that need no preparation.
+//! Applies a batch to an in-memory view, pausing wherever an opening must be reloaded from disk or a draw
+//! must be computed outside the lock.
 
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -31,8 +32,8 @@ impl<P: OpeningView> MemoryStore<P> {
         })
     }
 
-    /// Applies events from index `from` until one needs preparation or a reload, and returns the index at
-    /// which to continue.
+    /// Applies events from index `from` until one `needs_preparation` or concerns an evicted opening, and
+    /// returns the index at which to continue.
     pub(crate) fn apply_until_blocked(
         &self,
         batch: &Batch,

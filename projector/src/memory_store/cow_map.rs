@@ -10,21 +10,23 @@ use serde::de::{SeqAccess, Visitor};
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// The index of a map with up to this many pairs has one shard.
+/// A map with at most this many pairs has a single hash table as its index; larger ones shard it.
 const MAX_UNSHARDED_LEN: usize = 1_024;
 /// Number of index shards in a large map, so that copying or growing one takes only microseconds.
 const INDEX_SHARD_COUNT: usize = 256;
 const PAIRS_PER_CHUNK: usize = 256;
 
-/// A chunked copy-on-write map. The pairs are in a dense list, because a hash table is up to half empty, and
-/// so that an insert after a clone duplicates only the index.
+/// A copy-on-write map that stores its pairs in a chunked list, with a separate hash index.
+///
+/// The list is dense, whereas a hash table is up to half empty, and an insert after a clone copies only part
+/// of the index and the last chunk.
 #[derive(Clone)]
 pub(crate) struct CowMap<K, V> {
     /// The key-value pairs. Every chunk but the last is full.
     chunks: Vec<Arc<Vec<(K, V)>>>,
     /// The hash index, which stores each pair's position in the chunks.
     index_shards: Vec<Arc<HashTable<u32>>>,
-    /// Randomly seeded, because keys come from untrusted clients.
+    /// The key hasher, randomly seeded because keys come from untrusted clients.
     hasher: DefaultHashBuilder,
 }
 
@@ -132,7 +134,7 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
         self.add_to_index(len as u32);
     }
 
-    /// Removes `key` and moves the last pair into its slot.
+    /// Removes `key`, and fills the gap in the list with the last pair.
     pub(crate) fn remove(&mut self, key: &K) {
         let Some(gap) = self.position(key) else { return };
         let last = self.len() as u32 - 1;

@@ -12,7 +12,7 @@ use super::{MemoryStore, OpeningView};
 use crate::booking::memory::MemoryBookings;
 use crate::queue::memory::MemoryQueues;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes::rest";
 
 /// How often unused openings are evicted.

@@ -34,7 +34,7 @@ use crate::halt_state::HaltState;
 use crate::queue::is_unclosed_after;
 use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes";
 
 /// A view's state for one opening. Clones are cheap because they share large data.
@@ -50,7 +50,7 @@ pub(crate) trait OpeningView:
     /// Data shared between openings, which is serialised separately from them.
     type Shared: Debug + Default + Send + Sync + 'static;
 
-    /// Returns the summary that lists need.
+    /// Returns the opening's summary, which stays in memory for listing openings.
     fn summary(&self) -> &Self::Summary;
 
     /// Writes the view to a spill file.
@@ -316,7 +316,7 @@ impl<P: OpeningView> MemoryStore<P> {
         Ok(())
     }
 
-    /// Empties a partition whose spilled data cannot be read, so that its projection replays the log.
+    /// Empties a partition whose evicted data cannot be read from disk, so that the log is replayed.
     fn reset_partition(&self, partition: Partition, fault: &SpillError) -> Result<(), ViewError> {
         warn!(
             target: LOG_TARGET, view = P::DISPLAY_NAME, partition, %fault,

@@ -19,14 +19,14 @@ use super::{MemoryStore, OpeningView, PartitionState};
 use crate::halt_state::HaltState;
 use crate::store::{Checkpoint, StoreError};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
 
 /// Snapshot version. Increment it when the views' logic or serialised layout changes; snapshots of other
 /// versions are ignored.
 pub const VERSION: u32 = 6;
 
-/// A periodic snapshot needs at least this many new records. Startup replays fewer in a fraction of a second.
+/// The minimum number of new records for a periodic snapshot; fewer replay in under a second.
 const MIN_NEW_RECORDS: u64 = 100_000;
 /// Replaying one log record takes about as long as writing this many snapshot bytes.
 const SNAPSHOT_BYTES_PER_REPLAYED_RECORD: u64 = 10_000;
@@ -54,9 +54,9 @@ pub(super) struct LastSnapshot {
 /// Why a snapshot is being taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SnapshotTrigger {
-    /// The process is running, so the snapshot competes for CPU and disk.
+    /// A periodic snapshot, which competes with the running process for CPU and disk.
     Periodic,
-    /// The process is shutting down.
+    /// The final snapshot, taken while the process shuts down.
     Shutdown,
 }
 
@@ -226,7 +226,7 @@ impl<P: OpeningView> MemoryStore<P> {
     /// Loads an empty partition from its snapshot, if the snapshot belongs to this log.
     pub(crate) async fn load_snapshot(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
-        // A partition that is being rebuilt had unreadable data, so it must not load the snapshot again.
+        // Skip a partition that is already loaded, or is being rebuilt because its snapshot was unreadable.
         if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.rebuild_until > 0))? {
             return Ok(());
         }

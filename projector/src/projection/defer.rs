@@ -1,4 +1,4 @@
-//! Pauses a deferrable projection while its partition has a stampede.
+//! Pauses a non-essential projection while its partition has a burst of writes (a stampede).
 
 use tracing::info;
 
@@ -23,7 +23,7 @@ impl Projection {
 
     async fn wait_for_stampede_end(&self, checkpoint: &Checkpoint) -> Result<(), Interruption> {
         while self.tracker.should_defer() {
-            // The deferral counts as progress only while the store responds, so it cannot hide a stall.
+            // Query the store before renewing the pause, so that pausing cannot hide an unresponsive store.
             self.check_stored_position(checkpoint).await?;
             self.store.note_deferred(self.partition).await?;
             self.tracker.renew_deferral();

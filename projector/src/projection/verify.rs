@@ -10,7 +10,7 @@ use crate::lineage::{checkpoint_matches_log, find_divergence, is_truncated_at};
 use crate::repair::{POLL_INTERVAL, Rebuild, Repair, Rewind};
 use crate::store::Checkpoint;
 
-/// Delay between marking a view as rebuilding and clearing it, so that readers see the mark first.
+/// Delay between flagging a view as rebuilding and clearing it, so that readers stop serving it first.
 const REBUILD_NOTICE_DELAY: Duration = POLL_INTERVAL.saturating_mul(4);
 
 const REBUILDING_MESSAGE: &str = "the view was built from another log and is being rebuilt";
@@ -68,8 +68,8 @@ impl Projection {
         Ok(outbox.rewind(self.partition, self.partition_count, stale, to).await?)
     }
 
-    /// Distinguishes void (fenced-off) records from a log that was replaced under a running reader, which
-    /// looks the same.
+    /// Checks whether records that appear to come from a fenced writer instead mean that the log was replaced
+    /// while it was being read. In that case, fails with a checkpoint mismatch.
     pub(super) async fn verify_continuity(
         &self,
         at: Checkpoint,

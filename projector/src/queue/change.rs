@@ -20,10 +20,10 @@ pub struct TicketChange {
     pub state: TicketState,
     /// The queue number, if the event assigns one; `None` leaves it unchanged.
     pub number: Option<u32>,
-    /// The deadline to enter or leave, if the event sets one. Otherwise it is unchanged, or inherited from
-    /// `moved_from`.
+    /// The ticket's deadline to enter or leave the seat window, if the event sets one. Otherwise the ticket
+    /// keeps its deadline, or inherits that of `moved_from`.
     pub deadline: Option<Deadline>,
-    /// Whether the ticket may be new. If not, it must already exist.
+    /// Whether the change may create the ticket. If not, the ticket must already exist.
     pub joins: bool,
     /// The ticket whose place is transferred to this one.
     pub moved_from: Option<Ticket>,
@@ -61,26 +61,26 @@ pub enum StatusPatch {
     Admitted {
         /// The highest number admitted so far.
         serving_number: u32,
-        /// The start of the rate bucket in which to count the admissions.
+        /// The start of the 10-second interval in which the admissions are counted, in Unix milliseconds.
         bucket: i64,
         /// The number of visitors admitted.
         count: u32,
     },
     /// A visitor joined.
     Joined {
-        /// The start of the rate bucket in which to count the join.
+        /// The start of the 10-second interval in which the join is counted, in Unix milliseconds.
         bucket: i64,
     },
     /// A visitor entered the seat window.
     Entered,
-    /// This number of admissions expired unused.
+    /// Counts the given number of admissions as expired unused.
     Missed(u32),
 }
 
 /// The change that one event makes to a queue view.
 #[derive(Debug, Clone, PartialEq)]
 pub enum QueueChange {
-    /// An ordinary change, which does not affect the whole lobby.
+    /// A change to individual tickets or the status, as opposed to closing the lobby or the draw.
     Small {
         /// Changes to tickets, in order.
         tickets: Vec<TicketChange>,
@@ -89,20 +89,20 @@ pub enum QueueChange {
         /// The showings and seats that the event changed.
         halls: Vec<HallChangeScope>,
     },
-    /// Closes the lobby; the tickets in it form the draw's cohort.
+    /// Closes the lobby; the tickets in it take part in the draw.
     LobbyClosed {
-        /// The root hash of the cohort.
+        /// The hash that commits to the tickets that take part in the draw.
         cohort_root: Hash,
-        /// The number of tickets in the cohort.
+        /// The number of tickets that take part in the draw.
         count: u32,
     },
-    /// Assigns queue numbers to the whole cohort, using the same draw function as the writer.
+    /// Assigns queue numbers to all tickets in the draw, using the same function as the writer.
     DrawHeld {
         /// The revealed seed of the draw.
         seed: Hash,
         /// The randomness beacon's value, if the draw used one.
         beacon: Option<BeaconValue>,
-        /// The root hash of the drawn order.
+        /// The hash that commits to the order in which the tickets were drawn.
         order_root: Hash,
     },
 }
@@ -232,7 +232,7 @@ impl QueueChange {
     }
 }
 
-/// Why a step does not fit the view.
+/// Why a change cannot be applied to the queue view.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum QueueChangeError {
     #[error("the opening was scheduled before")]

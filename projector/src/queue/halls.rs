@@ -33,7 +33,7 @@ pub enum HallChangeScope {
 }
 
 impl HallChangeScope {
-    /// Returns the parts that an event changes, without duplicates.
+    /// Returns what an event changes: the list of showings, or the seats of distinct showings.
     pub(super) fn from_event(located: &PositionedEvent) -> Vec<Self> {
         // These events can carry whole halls, so their seats are not enumerated.
         let changes_list = |event: &Event| {

@@ -28,19 +28,19 @@ pub use halls::{HallChangeScope, HallChanges};
 
 /// Length of the event-time buckets in which joins and admissions are counted, in milliseconds.
 pub const BUCKET_MS: i64 = 10_000;
-/// Number of rate buckets that are retained, covering five minutes.
+/// Number of 10-second buckets of join and admission counts that are retained: five minutes' worth.
 pub const BUCKETS: usize = 30;
 
 /// The published data of the draw. Fields are `None` until they are known.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct DrawView {
-    /// SHA-256 of the seed.
+    /// The SHA-256 of the draw's seed, published in advance.
     pub seed_commitment: Hash,
     /// The id of the key from which the seed is derived.
     pub draw_key_id: String,
     /// The public randomness beacon that the draw uses, if any.
     pub beacon: Option<Beacon>,
-    /// The root hash of the cohort, i.e. the tickets in the lobby when it closed.
+    /// The hash that commits to the tickets that were in the lobby when it closed.
     pub cohort_root: Option<Hash>,
     /// The number of tickets in the draw.
     pub count: Option<u32>,
@@ -48,7 +48,7 @@ pub struct DrawView {
     pub seed: Option<Hash>,
     /// The beacon's value that the draw used.
     pub beacon_value: Option<BeaconValue>,
-    /// The root hash of the drawn order.
+    /// The hash that commits to the order in which the tickets were drawn.
     pub order_root: Option<Hash>,
 }
 
@@ -96,9 +96,10 @@ pub struct OpeningStatus {
     pub counts: BTreeMap<TicketState, u32>,
     /// Cumulative visitor counts.
     pub totals: VisitorTotals,
-    /// Join counts keyed by bucket start, for the five minutes up to the newest bucket.
+    /// Joins per 10-second interval, keyed by its start in Unix milliseconds, for the latest five minutes.
     pub inflow: BTreeMap<i64, u32>,
-    /// Admission counts keyed by bucket start, for the five minutes up to the newest bucket.
+    /// Admissions per 10-second interval, keyed by its start in Unix milliseconds, for the latest five
+    /// minutes.
     pub outflow: BTreeMap<i64, u32>,
 }
 
@@ -143,7 +144,7 @@ pub trait QueueReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError>;
 
-    /// Returns the positions at which an opening's showings and seats changed after `since`.
+    /// Returns the log positions after `since` at which an opening's showings and seats last changed.
     async fn hall_changes(
         &self,
         opening: &OpeningId,
@@ -178,7 +179,7 @@ pub trait QueueReader: Send + Sync + 'static {
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;
 }
 
-/// Adds `count` to a rate bucket. Creating a bucket drops those that have expired.
+/// Adds `count` to the time bucket that starts at `bucket`. A new bucket drops the expired ones.
 fn add_to_bucket(buckets: &mut BTreeMap<i64, u32>, bucket: i64, count: u32) {
     if let Some(existing) = buckets.get_mut(&bucket) {
         *existing += count;
@@ -206,7 +207,7 @@ fn normalise_state(state: TicketState, number: u32) -> TicketState {
     }
 }
 
-/// The start of the bucket that `at` falls into.
+/// Returns the start of the 10-second counting interval that contains `at`, in Unix milliseconds.
 fn bucket_start(at: Timestamp) -> i64 {
     at.0.div_euclid(BUCKET_MS) * BUCKET_MS
 }

@@ -80,20 +80,21 @@ struct Scripts {
 struct OpeningKeys {
     status: String,
     tickets: String,
-    /// The queue numbers whose visitors are not waiting. Tracking these makes a join free.
+    /// The key of the queue numbers whose visitors are not waiting. Storing these instead of the waiting ones
+    /// means that a join need not update them.
     absent_numbers: String,
-    /// Tickets that joined without a number, by lobby index; used until the draw.
+    /// The key of the list of lobby tickets in join order; used until the draw.
     lobby: String,
-    /// The states of lobby tickets that have changed, by lobby index; used until the draw.
+    /// The key of the states of lobby tickets that changed after joining, in join order; used until the draw.
     lobby_states: String,
-    /// The drawn numbers of lobby tickets, by lobby index.
+    /// The key of the lobby tickets' drawn numbers, in join order.
     drawn_numbers: String,
     moved_from: String,
     moved_to: String,
     join_counts: String,
     admission_counts: String,
-    /// Maps each showing to the position after its last seat change, and the empty string to the position
-    /// after the last change of the showing list.
+    /// The key of a hash that maps each showing to the log position after its last seat change, and the empty
+    /// string to the position after the last change of the showing list.
     hall_changes: String,
     draw_cohort: String,
     drawn_order: String,
@@ -334,7 +335,7 @@ enum ApplyOutcome {
 }
 
 impl ApplyOutcome {
-    /// Parses a script's response to an event whose resulting position is `to`.
+    /// Parses the response of a script that applied an event; on success the opening is at position `to`.
     fn from_response(response: &str, located: &PositionedEvent, to: Offset) -> Result<Self, StoreError> {
         match response {
             "OK" => Ok(Self::Applied(to)),

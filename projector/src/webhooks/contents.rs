@@ -31,7 +31,7 @@ pub struct UndeliveredMessage {
     pub opening: OpeningId,
     /// The message and its delivery state.
     pub message: Message,
-    /// Whether the message is a dead letter, which is only sent again when redriven.
+    /// Whether delivery was given up. Such a message is sent again only if an operator redrives it.
     pub dead: bool,
 }
 

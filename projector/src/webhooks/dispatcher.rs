@@ -24,16 +24,16 @@ use super::outbox::{DeliveryFailure, DeliveryQueue, Outbox, OutboxError, with_ou
 use super::receiver::Receiver;
 use crate::booking::SeatNames;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_projector::webhooks::courier";
 
 /// How often the outbox is polled for messages to send.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// Maximum number of messages sent from one delivery queue before other queues get a turn.
+/// Maximum number of messages sent for one opening before other openings get a turn.
 const MAX_MESSAGES_PER_LEASE: usize = 128;
 /// Maximum number of response bytes that are drained so that the connection can be reused.
 const MAX_RESPONSE_BYTES: usize = 64 * 1024;
-/// How much longer a lease lasts than the timeout of one attempt.
+/// How much longer than one delivery attempt's timeout a dispatcher reserves an opening's messages.
 const LEASE_MARGIN: Duration = Duration::from_secs(30);
 /// Maximum length of a stored error message.
 const MAX_ERROR_CHARS: usize = 300;
@@ -49,7 +49,7 @@ pub struct RetryPolicy {
     pub back_off: (Duration, Duration),
     /// A message becomes a dead letter after the receiver has rejected it this many times.
     pub refusals: u32,
-    /// A message also becomes a dead letter if an attempt fails after it has been pending this long.
+    /// A message is given up as a dead letter if an attempt fails after it has been pending this long.
     pub give_up_after: Duration,
     /// How long a message may wait for the booking view to supply its seat labels.
     pub names_within: Duration,
@@ -157,7 +157,7 @@ impl Dispatcher {
         let mut is_outbox_down = false;
         while !stop.is_cancelled() {
             if dispatcher.policy.stop_when_gone && dispatcher.is_receiver_gone.load(Ordering::Relaxed) {
-                // Pending messages stay in the outbox for a reconfigured receiver.
+                // Send nothing more. Pending messages stay in the outbox until the receiver is reconfigured.
                 stop.cancelled().await;
                 break;
             }
@@ -184,7 +184,7 @@ impl Dispatcher {
         deliveries.join_all().await;
     }
 
-    /// Delivers the next messages of a leased queue.
+    /// Delivers the next messages of an opening whose webhook queue this dispatcher has reserved.
     async fn deliver_queue(self: Arc<Self>, queue: DeliveryQueue, stop: CancellationToken) {
         match self.try_deliver_queue(&queue, &stop).await {
             Ok(()) | Err(OutboxError::Lost) => {}

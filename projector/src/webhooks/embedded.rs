@@ -33,7 +33,7 @@ use crate::store::{Batch, Checkpoint, Halt, OperatorAction, PositionedEvent, Ski
 const CHECKPOINTS_TABLE: TableDefinition<'_, u32, &[u8]> = TableDefinition::new("places");
 /// Maps a receiver to its registration time, in milliseconds since the epoch.
 const RECEIVERS_TABLE: TableDefinition<'_, &str, i64> = TableDefinition::new("receivers");
-/// Maps (receiver, opening, offset, part) to the message, as JSON.
+/// Maps (receiver, opening, event offset, index within the event) to the message, as JSON.
 const MESSAGES_TABLE: TableDefinition<'_, (&str, &str, u64, u32), &[u8]> = TableDefinition::new("messages");
 /// How often a checkpoint is persisted while its batches produce no messages.
 const IDLE_CHECKPOINT_INTERVAL: Duration = Duration::from_secs(1);
@@ -174,7 +174,8 @@ impl EmbeddedOutbox {
             && let Some(read) = self.lock_state().checkpoints.get_mut(&partition)
             && read.persisted_at.elapsed() < IDLE_CHECKPOINT_INTERVAL
         {
-            // Skip the disk write. After a crash these records are read again, and they produce no messages.
+            // Skip writing the checkpoint to disk. After a crash, the batch is read again, which is harmless
+            // because it produces no messages.
             read.latest = to;
             return Ok(());
         }
@@ -212,7 +213,7 @@ impl EmbeddedOutbox {
             let leased = |state: &OutboxState| {
                 state.queues.get(&key).and_then(|entry| entry.lease_token) == Some(queue.lease)
             };
-            // Check the lease inside the transaction, because a rewind ends leases.
+            // Check the lease inside the transaction, because rewinding the outbox ends leases.
             let transaction = outbox.database.begin_write().map_err(outbox_error)?;
             if !leased(&outbox.lock_state()) {
                 return Err(OutboxError::Lost);

@@ -18,15 +18,16 @@ use crate::store::{AsOf, ViewError};
 
 /// The fields of a message's data that list seats.
 const SEAT_FIELDS: [&str; 4] = ["seats", "freed", "remaining", "left"];
-/// The field in which a stored message has its fares. Receivers get them in `places` instead.
+/// The JSON field for a stored message's fares. On delivery, they move into the `places` field.
 pub(super) const FARES_FIELD: &str = "fares";
 
 /// Delay before querying the views again when they have not caught up with a message.
 pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
-/// How long a message without a refund waits for lagging views that already have its showing.
+/// Maximum wait for lagging views before a webhook is sent anyway. Applies if the webhook has no refund and
+/// the views already contain its showing.
 const MAX_LAG_WAIT: Duration = Duration::from_secs(5);
 
-/// Completes messages from the booking view.
+/// Adds seat labels, prices and amounts from the booking view to webhook messages.
 #[derive(Clone)]
 pub(super) struct MessageEnricher {
     seat_names: Arc<SeatNames>,
@@ -34,7 +35,7 @@ pub(super) struct MessageEnricher {
     started_at: Timestamp,
 }
 
-/// The hall that a message's seats are in, and its hold if the message lacks the details.
+/// The hall of a webhook's seats, plus the hold if the webhook's own data lacks the seats or fares.
 type SeatContext = Option<(Arc<NamedHall>, Option<HoldView>)>;
 
 fn parse_field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {

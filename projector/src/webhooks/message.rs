@@ -105,8 +105,8 @@ fn cloud_event(
     Message { order, id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
 }
 
-/// Distinguishes a message from the one at the same offset of another log, because a fresh log reuses offsets
-/// and opening ids. Hold and booking ids are random, so the subject differs.
+/// Returns a hash that makes message ids unique across logs, since a new log reuses offsets and opening ids.
+/// It hashes the time and the CloudEvent subject, which contains a random hold or booking id.
 fn id_suffix(subject: &str, at: Timestamp) -> String {
     let digest = Sha256::new_with_prefix(subject).chain_update(at.0.to_be_bytes()).finalize();
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()

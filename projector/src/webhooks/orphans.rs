@@ -12,7 +12,8 @@ use super::contents::{OutboxContents, UndeliveredMessage};
 use super::message::MessageOrder;
 use crate::store::Checkpoint;
 
-/// Orphaned messages get part numbers from this value upwards. No event has that many messages.
+/// The lowest `MessageOrder::part` given to messages whose events were lost in a restore. It is far above the
+/// number of messages that one event can produce.
 const FIRST_ORPHAN_PART: u32 = 1 << 30;
 
 fn append_orphans(
@@ -48,8 +49,8 @@ pub(super) fn messages_after_rewind(
 
 /// Returns an outbox's contents after `backup` is restored over `existing`.
 ///
-/// A message that a newer backup lacks has been delivered. One that an older backup lacks was created later,
-/// and is retained as an orphan.
+/// An existing message that is missing from a newer backup was delivered, and is dropped. If it is missing
+/// from an older backup, it was created after that backup, and is retained as a dead letter.
 pub(super) fn contents_after_restore(existing: OutboxContents, backup: &OutboxContents) -> OutboxContents {
     let age =
         |checkpoint: &Checkpoint| (checkpoint.takeover.map(|takeover| takeover.at), checkpoint.position);

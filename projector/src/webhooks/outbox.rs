@@ -39,7 +39,7 @@ pub struct DeliveryQueueStatus {
     /// The next message to be sent.
     pub next: Option<Message>,
     /// The first [`DeliveryQueueStatus::MAX_LISTED_DEAD_LETTERS`] dead letters, in order. They are only sent
-    /// again when redriven.
+    /// again when an operator redrives them.
     pub dead: Vec<Message>,
     /// The total number of dead letters.
     pub dead_count: u64,
@@ -79,11 +79,11 @@ pub async fn with_outbox_timeout<T>(
 /// nothing from before its first start.
 #[async_trait]
 pub trait Outbox: Store {
-    /// Registers receivers. New ones get the events from now on.
+    /// Registers webhook receivers. A new receiver gets only the events that happen from now on.
     async fn know(&self, receivers: &[String]) -> Result<(), OutboxError>;
 
-    /// Leases, for the duration `lease`, at most `limit` of a receiver's queues that have messages due,
-    /// longest waiting first.
+    /// Leases up to `limit` of the receiver's queues that have messages due, longest waiting first. Each
+    /// lease lasts for `lease`.
     async fn take(
         &self,
         receiver: &str,

@@ -91,7 +91,7 @@ impl PostgresOutbox {
         locked.map(|_| transaction).ok_or(OutboxError::Lost)
     }
 
-    /// Stores a failed attempt with its message.
+    /// Records a failed delivery attempt in the message's row.
     async fn record_failure(
         transaction: &mut PgConnection,
         queue: &DeliveryQueue,
@@ -205,8 +205,8 @@ impl Tables for PostgresOutbox {
              SELECT DISTINCT * FROM UNNEST($1::text[], $2::text[]) ON CONFLICT DO NOTHING",
         );
         lines.bind(&receivers).bind(&openings).execute(&mut *connection).await?;
-        // `written_to` prevents resending when the views, including this projection's checkpoint, are
-        // rebuilt.
+        // Insert only messages beyond the queue's `written_to` offset, so that none is sent again when the
+        // views and this projection's checkpoint are rebuilt.
         let insert = sqlx::query(
             "INSERT INTO usher_webhooks.messages (receiver, opening, at_offset, part, id, kind, body, since)
              SELECT told.* FROM UNNEST($1::text[], $2::text[], $3::bigint[], $4::int[],

@@ -1,4 +1,4 @@
-//! The history and analytics projections.
+//! Tests of the history and analytics projections.
 
 pub(crate) mod analysts;
 pub(crate) mod deferred;

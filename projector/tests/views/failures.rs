@@ -1,4 +1,4 @@
-//! Crashes, failovers, lost writes, restored logs and records that cannot be applied.
+//! Tests of views under crashes, failovers, lost writes, restored logs and invalid records.
 
 pub(crate) mod crashes;
 pub(crate) mod failover;

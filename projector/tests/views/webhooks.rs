@@ -1,4 +1,4 @@
-//! The webhook outbox and its delivery.
+//! Tests of the webhook outbox and of webhook delivery.
 
 pub(crate) mod dispatchers;
 pub(crate) mod outbox;

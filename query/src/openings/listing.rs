@@ -22,7 +22,7 @@ use crate::views::after::AfterParam;
 use crate::views::cache::{CACHE_TTL, CacheSlot, Cached, Freshness};
 
 const MAX_PAGE_SIZE: usize = 100;
-/// Bounds the cache, because anonymous callers choose the queries.
+/// The maximum number of cached lists of openings, limited because anonymous callers choose the queries.
 const MAX_CACHED_LISTS: usize = 16;
 /// Maximum number of openings' statuses that are read concurrently.
 const MAX_CONCURRENT_READS: usize = 16;
@@ -43,7 +43,7 @@ pub(crate) struct ListQuery {
     after: Option<AsOf>,
 }
 
-/// The matching openings.
+/// The openings that match a list request.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct OpeningsDocument<'a> {
     /// The status of each opening, ordered by id.
@@ -87,7 +87,7 @@ pub(crate) struct OpeningListCache {
 }
 
 impl OpeningListCache {
-    /// Returns the cache slot for a query, evicting the least recently used one if necessary.
+    /// Returns the cache entry for a query, evicting the least recently used one if necessary.
     fn entry_for_query(&self, query: &ListQuery) -> Arc<CacheSlot<PreparedList>> {
         let mut cached = self.recent_lists.lock();
         let existing = cached.iter().position(|(existing, _)| existing == query).map(|at| cached.remove(at));
@@ -186,8 +186,8 @@ impl QueryState {
         for (partition, cached) in &statuses {
             let position = positions.entry(*partition).or_insert(cached.position);
             *position = cached.position.min(*position);
-            // An opening that was just scheduled or closed may be in the wrong id list, so check its status
-            // too.
+            // The cached ids may lag for an opening that was just scheduled or closed, so also apply the
+            // `closed` filter to its status.
             let is_wanted =
                 |status: &&CachedStatus| query.closed.is_none_or(|closed| closed == status.is_closed());
             let Some(status) = cached.value.as_ref().filter(is_wanted) else { continue };

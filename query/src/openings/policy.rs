@@ -22,7 +22,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(get_policy))
 }
 
-/// A policy that also serialises fields with default values. `Policy` documents the fields.
+/// A copy of `Policy` that serialises every field, even those with default values.
 #[derive(Serialize)]
 struct FullPolicy {
     capacity: u32,

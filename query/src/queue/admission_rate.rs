@@ -35,9 +35,10 @@ use utoipa::ToSchema;
 
 /// The z-score for which nine in ten admissions fall within the bounds.
 const Z_SCORE: f64 = 1.64;
-/// With fewer buckets, the measured variance is unreliable and the mean is its lower limit.
+/// The minimum number of time buckets for a reliable variance. With fewer, the variance is taken to be at
+/// least the mean.
 const MIN_BUCKETS_FOR_VARIANCE: usize = 6;
-/// The block sizes, in buckets, over which variance is measured.
+/// The numbers of consecutive time buckets that are summed to measure the variance of admissions.
 const VARIANCE_BLOCK_SIZES: [usize; 4] = [1, 2, 4, 8];
 /// The factor by which the queue is expected to speed up once seats are sold out.
 const SOLD_OUT_SPEEDUP: f64 = 1.5;
@@ -47,18 +48,18 @@ const MAX_ETA_MS: f64 = 604_800_000.0;
 #[allow(clippy::cast_precision_loss, reason = "ten thousand")]
 const BUCKET_SECONDS: f64 = BUCKET_MS as f64 / 1_000.0;
 
-/// An estimate with bounds.
+/// An estimated admission time, with its earliest and latest bounds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct Eta {
-    /// Estimate at the admission rate of the last few minutes.
+    /// Expected admission time, at the admission rate of the last few minutes.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:20:00Z")]
     expected: Timestamp,
-    /// Earliest estimate, given the variation in that rate.
+    /// Earliest likely admission time, given the variation in the admission rate.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:18:30Z")]
     early: Timestamp,
-    /// Latest estimate. Capped at the opening's closing time, unless the expected time is later.
+    /// Latest likely admission time. Capped at the opening's closing time, unless the expected time is later.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:22:10Z")]
     late: Timestamp,
@@ -69,7 +70,7 @@ pub(crate) struct Eta {
 pub(crate) struct RateBounds {
     pub(crate) expected: f64,
     pub(crate) slowest: f64,
-    /// `None` if the rate has no upper limit.
+    /// The upper bound of the admission rate; `None` if there is none.
     pub(crate) fastest: Option<f64>,
 }
 
@@ -86,7 +87,7 @@ pub(crate) struct AdmissionRate {
 enum RateSource {
     /// Measured from the admissions of the last few minutes.
     MeasuredRate(MeasuredRate),
-    /// Derived from the policy, because nothing has been measured yet.
+    /// A rate derived from the policy, used until admissions have been measured.
     Policy(RateBounds),
 }
 
@@ -210,7 +211,7 @@ impl MeasuredRate {
     /// Returns the expected, earliest and latest seconds until the `n`th admission.
     fn wait_seconds(&self, n: f64) -> (f64, f64, f64) {
         let Self { mean, variance, .. } = *self;
-        // The roots of a x^2 - b x + n^2 = 0.
+        // The wait's bounds, in buckets, are the roots of a x^2 - b x + n^2 = 0.
         let wide = Z_SCORE * Z_SCORE * variance;
         let a = mean * mean - wide / f64::from(self.bucket_count);
         let b = 2.0 * n * mean + wide;
@@ -221,15 +222,16 @@ impl MeasuredRate {
     }
 }
 
-/// Returns the start of the last bucket between `from` and `end` that had no admission because nobody was
-/// waiting, if a queue has formed since. Idle time says nothing about how fast that queue moves.
+/// Returns the start of the last time bucket between `from` and `end` in which the queue was empty, provided
+/// that visitors have joined since. Idle time must not lower the measured admission rate.
 fn last_idle_bucket(status: &OpeningStatus, from: i64, end: i64) -> Option<i64> {
     let waiting = u64::from(status.count(TicketState::Waiting));
     let starts = (from / BUCKET_MS..end / BUCKET_MS).rev().map(|bucket| bucket * BUCKET_MS);
     starts.filter(|start| !status.outflow.contains_key(start)).find(|start| {
         let [joined, admitted] = [&status.inflow, &status.outflow]
             .map(|flow| flow.range(start + BUCKET_MS..=end).map(|(_, count)| u64::from(*count)).sum::<u64>());
-        // The queue was empty then if later joins account for everyone admitted since or still waiting.
+        // The queue was empty in this bucket if later joins account for everyone admitted since or still
+        // waiting.
         joined > 0 && joined >= admitted + waiting
     })
 }
@@ -249,8 +251,8 @@ fn variance(counts: &[u32], size: usize) -> Option<f64> {
     Some(squares / (count - 1.0) / size)
 }
 
-/// Derives a rate from the policy: its rate limit if set, and at least the rate at which full-length visits
-/// free up capacity.
+/// Derives an admission rate from the policy. The expected rate is the rate limit if there is one, and
+/// otherwise the rate at which full-length visits free up capacity.
 fn rate_from_policy(policy: &Policy) -> RateBounds {
     let turnover = f64::from(policy.capacity) / f64::from(policy.stay_for_s.max(1));
     let limit = policy.admissions_per_minute.map(|per_minute| f64::from(per_minute) / 60.0);
@@ -310,7 +312,8 @@ mod tests {
         std::iter::from_fn(next).take_while(|at| *at < 2 * HOUR_MS).collect()
     }
 
-    /// Returns how many of 200 simulations fell within the bounds, and the bounds' mean width in seconds.
+    /// Runs 200 simulations. Returns how many admission times fell within the estimated bounds, and the
+    /// bounds' mean width in seconds.
     fn bounds_coverage(flow_of: impl Fn(&mut SeededRng) -> Vec<i64>) -> (u32, i64) {
         let (mut within, mut width_s) = (0, 0);
         for seed in 0..200 {
@@ -338,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn bursty_admissions_give_wider_bounds_that_still_hold() {
+    fn bursty_admissions_fall_within_wider_estimated_bounds() {
         // About half a minute at eight admissions a second, then about half a minute without any.
         let bursts = |rng: &mut SeededRng| {
             let (mut left, mut count) = (rng.next_fraction() * 240.0, 0.0);
@@ -416,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn high_variance_makes_the_closing_time_the_late_bound() {
+    fn latest_estimate_is_the_closing_time_when_the_variance_is_high() {
         let mut status = status_with_admissions(&[]);
         status.closes_at = Timestamp(REQUEST_TIME_MS + 1_000_000);
         for (start, count) in [(250_000, 1), (200_000, 1), (30_000, 400)] {

@@ -12,7 +12,7 @@
 //! visitors. The result is the probability that they leave at least one of the currently free seats.
 //! `usher rehearse` compares it with the actual outcomes.
 
-/// With fewer visitors than this, no estimate is given.
+/// The minimum number of visitors who must have entered before seat availability is estimated.
 pub(crate) const MIN_SAMPLE_VISITORS: u32 = 10;
 
 /// Estimates how many more visitors the free seats will serve; `None` without enough data.

@@ -1,4 +1,4 @@
-//! Routes that publish the draw: its data, its cohort and inclusion proofs.
+//! Routes that publish the draw: its data, its cohort (the lobby's tickets) and inclusion proofs.
 
 mod cohorts;
 mod tree;
@@ -35,7 +35,7 @@ use cohorts::{Cohort, DrawRoots, InclusionProof};
 
 /// Maximum number of ticket transfers that a proof follows back.
 const MAX_TRANSFERS_FOLLOWED: usize = 1_000;
-/// Number of tickets per chunk of a cohort download.
+/// Number of tickets per chunk when the lobby's ticket list is downloaded.
 const TICKETS_PER_CHUNK: usize = 2_048;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -53,16 +53,17 @@ struct DrawDocument<'a> {
     draw_key_id: &'a str,
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     seed: Option<&'a Hash>,
-    /// Null if the opening has no beacon. The draw then gives no guarantee against anyone who knows the draw key.
+    /// The public randomness beacon used in the draw. Null if the opening has none; the draw then gives no
+    /// guarantee against anyone who knows the draw key.
     #[schema(required = true)]
     beacon: Option<BeaconDocument<'a>>,
-    /// RFC 6962 Merkle root of the cohort in ascending order.
+    /// RFC 6962 Merkle root of the cohort (the lobby's tickets) in ascending order.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     cohort_root: Option<&'a Hash>,
-    /// Merkle root of the cohort in drawn order.
+    /// Merkle root of the lobby's tickets in drawn order.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     order_root: Option<&'a Hash>,
-    /// Number of tickets in the cohort.
+    /// Number of tickets in the draw.
     #[schema(required = true, example = json!(null))]
     count: Option<u32>,
     #[schema(value_type = String, example = "3.1042")]
@@ -74,17 +75,17 @@ struct DrawDocument<'a> {
 struct BeaconDocument<'a> {
     #[schema(example = "drand-quicknet")]
     source: &'a str,
-    /// The only round that the draw accepts.
+    /// The number of the beacon round whose randomness the draw must use.
     #[schema(example = 15_750_000)]
     round: u64,
-    /// When the round is published.
+    /// When the beacon publishes the round that the draw uses.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:09Z")]
     round_at: Timestamp,
-    /// The round's verified signature, in hexadecimal.
+    /// The verified signature of the beacon's round, in hexadecimal.
     #[schema(required = true, example = json!(null))]
     signature: Option<&'a str>,
-    /// SHA-256 of the signature, used as input to the draw.
+    /// SHA-256 of the beacon's signature, used as input to the draw.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     randomness: Option<&'a Hash>,
 }
@@ -228,16 +229,17 @@ struct InclusionDocument {
     path: Vec<Hash>,
 }
 
-/// A ticket's two inclusion proofs.
+/// Merkle proofs that a ticket was in the lobby, and of its drawn position.
 #[derive(Serialize, ToSchema)]
 struct ProofDocument {
-    /// The ticket in the cohort. Differs from the requested ticket if that one took over its place.
+    /// The ticket that took part in the draw. Differs from the requested ticket if its place was later
+    /// transferred to the requested one.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
-    /// Number of tickets in the cohort.
+    /// Number of tickets in the draw.
     #[schema(example = 8912)]
     count: usize,
-    /// Proof of inclusion in the cohort.
+    /// Proof that the ticket is in the cohort (the lobby's tickets).
     cohort: InclusionDocument,
     /// Proof of the drawn position; null before the draw.
     #[schema(required = true)]
@@ -287,13 +289,14 @@ async fn get_proof(
 }
 
 impl QueryState {
-    /// Returns the cached cohort that all downloads and proofs share.
+    /// Returns the closed lobby's tickets and Merkle trees, from a cache that all requests share.
     async fn cohort(&self, opening: &OpeningId, roots: DrawRoots) -> Result<Arc<Cohort>, Problem> {
         let read = || {
             let (queues, opening) = (Arc::clone(&self.queues), opening.clone());
             async move {
                 let cohort = queues.cohort(&opening).await.map_err(view_unavailable)?;
-                // The view may have the draw by now, but the response is as of `roots`.
+                // Read the drawn order only if `roots` includes its root, even if the view has applied the
+                // draw since.
                 let order = match roots {
                     (_, Some(_)) => Some(queues.order(&opening).await.map_err(view_unavailable)?),
                     (_, None) => None,
@@ -304,8 +307,7 @@ impl QueryState {
         self.cohorts.get(opening, roots, read).await
     }
 
-    /// Returns the cohort ticket whose place `ticket` holds: itself, or one from which the place was
-    /// transferred.
+    /// Follows transfers back from `ticket` to the ticket that took part in the draw, which may be itself.
     async fn find_cohort_ticket(
         &self,
         opening: &OpeningId,

@@ -97,7 +97,7 @@ struct HistoryDocument<'a> {
     /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]
     number: Option<u32>,
-    /// Number of tickets in the draw, which received the first numbers. Null before the draw.
+    /// Number of tickets in the draw; these received the lowest queue numbers. Null before the draw.
     #[schema(required = true, example = 8_000)]
     drawn: Option<u32>,
     /// The highest number admitted so far.
@@ -172,7 +172,7 @@ async fn get_history(
 
 fn entry_document(entry: HistoryEntry, partition: Partition, drawn: Option<u32>) -> HistoryEntryDocument {
     let HistoryEntry { offset, at, what, details } = entry;
-    // The draw event does not list the numbers that it assigns, so use the ticket's.
+    // The draw event does not list the numbers that it assigns, so use the ticket's own number.
     let number = if what == "DrawHeld" { drawn } else { details.number };
     HistoryEntryDocument {
         at,

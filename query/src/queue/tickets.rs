@@ -30,7 +30,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 struct TicketDocument<'a> {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: &'a Ticket,
-    /// lobby, waiting, away, admitted, inside, done, left or spent.
+    /// The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
     #[schema(value_type = String, example = "waiting")]
     state: TicketState,
     /// Rank in the queue; null in the lobby.
@@ -73,7 +73,8 @@ struct TicketDocument<'a> {
 /// The longest time that a waiting visitor goes without their exact position.
 const MAX_POLL_INTERVAL_MS: u32 = 300_000;
 
-/// Returns when a ticket's owner should poll again. A queue of a million makes about 3,600 requests a second.
+/// Returns the delay before a visitor should poll their ticket again. With these delays, a million waiting
+/// visitors make about 3,600 requests a second.
 fn poll_interval_ms(view: &TicketView) -> u32 {
     match view.state {
         TicketState::Waiting => {

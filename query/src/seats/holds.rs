@@ -33,7 +33,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 struct HoldDocument {
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
-    /// live, released, expired or booked.
+    /// The hold's state: live, released, expired or booked.
     #[schema(value_type = String, example = "live")]
     state: HoldState,
     #[schema(value_type = String, example = "gangnam-1-1900")]
@@ -45,7 +45,7 @@ struct HoldDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
-    /// Present while a slow payment keeps the hold beyond the visit.
+    /// The payment deadline. Present only while a slow payment keeps the hold alive beyond the visit.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
     pay_by: Option<Timestamp>,
@@ -113,7 +113,7 @@ async fn get_hold(
 struct BookingDocument {
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
-    /// booked or cancelled.
+    /// The booking's state: booked or cancelled.
     #[schema(value_type = String, example = "booked")]
     state: BookingState,
     /// The hold that was booked.
@@ -168,7 +168,7 @@ impl Visitor<'_> for BookingKeyVisitor {
     }
 }
 
-// Implemented by hand, because an error raised by the serde visitor names the path parameter.
+// `Deserialize` is implemented by hand, so that a parse error names the path parameter.
 impl<'de> Deserialize<'de> for BookingKey {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_str(BookingKeyVisitor)

@@ -23,7 +23,7 @@ impl ShowingFilter {
     }
 }
 
-/// Why `only` is invalid.
+/// Why the `only` query parameter is invalid.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ShowingFilterError {
     #[error("expected at most {MAX_SHOWINGS} showing ids; omit `only` to get all")]

@@ -137,7 +137,8 @@ struct ViewDocument {
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:04:32Z")]
     seen_at: Option<Timestamp>,
-    /// Present while `history` or `analytics` deliberately waits for a stampede to pass. It catches up afterwards.
+    /// True while the `history` or `analytics` view is paused for peak load; otherwise omitted. The view
+    /// catches up afterwards.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     deferred: bool,
@@ -146,7 +147,8 @@ struct ViewDocument {
 /// The position and lag of the views of the opening's partition.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ViewsDocument {
-    /// By projection: `queue`, `booking`, and any others that are running.
+    /// Each view's position and lag, keyed by projection: `queue`, `booking`, and any others that are
+    /// running.
     views: BTreeMap<String, ViewDocument>,
     /// The server's clock, to compare `seen_at` with.
     #[serde(with = "rfc3339")]

@@ -23,15 +23,15 @@ use crate::status::CachedStatus;
 use crate::views::after::{AfterParam, RequiredViews};
 use crate::views::cache::Freshness;
 
-/// The sample visitor's expected wait, in seconds: short enough to verify soon, and long enough to test the
-/// estimate.
+/// The expected wait, in seconds, of the visitor who is sampled to check wait estimates: short enough to
+/// verify soon, and long enough to be a real test.
 const SAMPLE_WAIT_S: f64 = 60.0;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(get_flow_statistics))
 }
 
-/// Counts for one time bucket.
+/// The numbers of joins and admissions in one time bucket.
 #[derive(Serialize, ToSchema)]
 struct BucketDocument {
     #[serde(with = "rfc3339")]
@@ -75,9 +75,10 @@ struct FlowDocument {
     /// Bucket length in seconds.
     #[schema(example = 10)]
     bucket_s: u32,
-    /// The last five minutes, oldest first. The last bucket is incomplete.
+    /// Joins and admissions per bucket over the last five minutes, oldest first. The last bucket is
+    /// incomplete.
     buckets: Vec<BucketDocument>,
-    /// Null if no waiting visitor has an estimate.
+    /// A sample visitor for checking wait estimates. Null if no waiting visitor has an estimate.
     #[schema(required = true)]
     watched: Option<SampleVisitorDocument>,
     #[schema(value_type = String, example = "3.1042")]

@@ -75,15 +75,16 @@ enum ResponseFormat {
 struct ListParams {
     /// Page size, at most 1,000
     limit: Option<usize>,
-    /// `next` from the previous page
+    /// Where the page starts: the `next` value of the previous page
     cursor: Option<String>,
-    /// `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv`
+    /// Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
+    /// references and seat labels as text
     #[param(value_type = Option<String>)]
     format: Option<ResponseFormat>,
     /// Decimal separator for amounts in CSV: `point` or `comma`
     #[param(value_type = Option<String>)]
     decimal: Option<DecimalSeparator>,
-    /// An `as_of` token: wait until the view reaches it
+    /// An `as_of` token from an earlier response; the request waits until the view has reached it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
 }
@@ -93,8 +94,8 @@ const COMMON_PARAM_NAMES: [&str; 5] = ["limit", "cursor", "format", "decimal", "
 /// A list request: the list's filters and the common parameters.
 struct ListRequest<L: StaffList>(L, ListParams);
 
-// Parse the two parts separately. With `flatten`, serde would neither reject an unknown parameter nor name an
-// invalid one.
+// Parse the list's filters and the common parameters separately. With `flatten`, serde would neither reject
+// an unknown parameter nor name an invalid one.
 impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
     type Rejection = Problem;
 

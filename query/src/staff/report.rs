@@ -28,7 +28,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(get_report))
 }
 
-/// Number of queue places that reached each stage, as in `funnel_v1`.
+/// Number of visitors who reached each stage, as in the analytics view `funnel_v1`.
 #[derive(Serialize, ToSchema)]
 struct Funnel {
     #[schema(example = 4193)]
@@ -39,15 +39,15 @@ struct Funnel {
     entered: u64,
     #[schema(example = 565)]
     held: u64,
-    /// Includes bookings that were later cancelled.
+    /// Number of visitors who booked, even if the booking was later cancelled.
     #[schema(example = 457)]
     booked: u64,
 }
 
-/// Commands that were refused for one reason, as in `refusals_v1`.
+/// The number of commands refused for one reason, as in the analytics view `refusals_v1`.
 #[derive(Serialize, ToSchema)]
 struct RefusalCount {
-    /// Problem type, without the URN prefix.
+    /// The reason for the refusal: its problem type, without the URN prefix.
     #[schema(example = "seats-taken")]
     reason: String,
     #[schema(example = 1204)]
@@ -87,9 +87,9 @@ struct OpeningReport<'a> {
     total: &'a SalesTotal,
     showings: &'a [ShowingSales],
     funnel: Funnel,
-    /// Most frequent first. Counts are written to the log about once a minute.
+    /// Refused commands by reason, most frequent first. The counts are updated about once a minute.
     refusals: Vec<RefusalCount>,
-    /// By showing and minute.
+    /// Seats booked and cancelled, by showing and minute.
     sell_through: Vec<SoldMinute>,
     refunds: RefundCounts,
     #[schema(value_type = String, example = "3.1042")]

@@ -54,7 +54,7 @@ pub(crate) struct ShowingSales {
     cancelled: bool,
     #[serde(flatten)]
     total: SalesTotal,
-    /// Ordered by name.
+    /// The showing's seat figures per price category, ordered by category name.
     categories: Vec<CategoryFigures>,
 }
 
@@ -62,7 +62,7 @@ pub(crate) struct ShowingSales {
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Sales {
     pub(crate) total: SalesTotal,
-    /// In the order in which they were added.
+    /// Each showing's sales, in the order in which the showings were added.
     pub(crate) showings: Vec<ShowingSales>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
@@ -134,7 +134,7 @@ impl QueryState {
         partition: Partition,
         previous: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
-        // Read the showings first: all later reads are at least as recent as their position.
+        // Read the showings first, so that their log position is a lower bound for all later reads.
         let listed = self.bookings.showings(opening, partition).await.map_err(view_unavailable)?;
         let guests = self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value;
         let hall_changes =

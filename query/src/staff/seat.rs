@@ -65,16 +65,17 @@ struct StaffSeatDocument {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
     place: SeatLabel,
-    /// free, held, booked or blocked.
+    /// The seat's state: free, held, booked or blocked.
     #[schema(value_type = String, example = "blocked")]
     state: SeatState,
-    /// house, wheelchair, companion or restricted_view. Also null for a released house seat.
+    /// The seat's kind: house, wheelchair, companion or restricted_view. Null for an ordinary seat, or a
+    /// house seat that was released for sale.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     kind: Option<SeatKind>,
     /// Reason why the seat is blocked.
     #[schema(required = true, example = "a camera")]
     reason: Option<String>,
-    /// Release time, until which the plan blocks the seat.
+    /// When the seat goes on sale, if the plan blocks it until then.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     sold_from: Option<Timestamp>,

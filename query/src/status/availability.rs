@@ -1,5 +1,5 @@
-//! The list of showings with the seats left in each. Counts change with every hold, so
-//! they are not part of the plain list, which every waiting page reloads when it changes.
+//! The list of showings with the seats left in each. These counts are omitted from the ordinary list of
+//! showings, because they change with every hold, and every waiting page reloads that list when it changes.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -30,7 +30,8 @@ pub(crate) struct Availability {
     seats_left: Vec<u64>,
     as_of: AsOf,
     unfiltered_response: OnceLock<PreparedResponse>,
-    /// The counts that required reading a seat map, to exclude house seats.
+    /// Free seat counts of the showings that have house seats, cached because they require reading a seat
+    /// map.
     counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
 }
 

@@ -47,7 +47,7 @@ struct Rate {
     /// Maximum number of visitors admitted or inside at once.
     #[schema(example = 200)]
     capacity: u32,
-    /// Number of admissions in the last five minutes that had any.
+    /// Number of admissions in the five minutes up to the most recent admission.
     #[schema(example = 2950)]
     admitted_in_last_5_min: u32,
 }
@@ -64,16 +64,16 @@ struct Estimate {
     /// Length of the measurement period in seconds.
     #[schema(example = 290)]
     measured_s: u32,
-    /// Admissions in that period.
+    /// Number of admissions during the measurement period.
     #[schema(example = 2950)]
     admitted: u32,
     /// Admissions per minute.
     #[schema(example = 610.3)]
     per_minute: f64,
-    /// Lower bound of the rate, given the measured variation.
+    /// Lower bound of the admissions per minute, given the measured variation.
     #[schema(example = 585.0)]
     slowest_per_minute: f64,
-    /// Upper bound of the rate; null if unbounded.
+    /// Upper bound of the admissions per minute; null if unbounded.
     #[schema(required = true, example = 635.7)]
     fastest_per_minute: Option<f64>,
 }
@@ -126,7 +126,7 @@ enum ShowingsField<'a> {
 pub(crate) struct StatusDocument<'a> {
     #[schema(value_type = String, example = "concert-2026")]
     opening: &'a OpeningId,
-    /// scheduled, drawing, open, paused, draining or closed.
+    /// The opening's state: scheduled, drawing, open, paused, draining or closed.
     #[schema(value_type = String, example = "open")]
     state: OpeningState,
     #[schema(example = "Northern Lights: the concert film")]
@@ -174,13 +174,13 @@ pub(crate) struct StatusDocument<'a> {
     #[schema(example = 50)]
     spent: u32,
     seats: SeatCountsDocument,
-    /// Present only while the booking view is unavailable: `seats`, `sold_out` and the
-    /// showings are the last known ones, and `as_of` covers only the rest.
+    /// True while the booking view is unavailable; otherwise omitted. `seats`, `sold_out` and the showings
+    /// then have their last known values, which may be older than `as_of`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     seats_stale: bool,
-    /// Present only with `seats_stale`, if there are no last known values: `seats` is all
-    /// zeros, `sold_out` is false and no showings are listed. Do not display them.
+    /// True if the booking view is unavailable and no earlier seat data is known; otherwise omitted. `seats`
+    /// is then all zeros, `sold_out` is false and no showings are listed, so do not display them.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     seats_unknown: bool,
@@ -188,19 +188,19 @@ pub(crate) struct StatusDocument<'a> {
     /// Held seats may become available again.
     #[schema(example = false)]
     sold_out: bool,
-    /// Present only if every showing is cancelled.
+    /// True if every showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     cancelled: bool,
     rules: Rules,
     rate: Rate,
-    /// Null while no visitors are being admitted.
+    /// The admission rate for estimating wait times. Null while no visitors are being admitted.
     #[schema(required = true)]
     estimate: Option<Estimate>,
     /// The operator's message to all visitors.
     #[schema(required = true, example = json!(null))]
     message: Option<&'a str>,
-    /// Empty in a compact status. The status of an opening with more than 500 showings is always compact.
+    /// The opening's showings. Empty in a compact status, which is always used for more than 500 showings.
     #[schema(value_type = Vec<ShowingDocument>)]
     showings: ShowingsField<'a>,
     /// Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
@@ -215,8 +215,8 @@ pub(crate) struct StatusDocument<'a> {
     /// because all clients get the same response.
     #[schema(example = 0.25)]
     poll_jitter: f64,
-    /// The longest gap between polls, in milliseconds, with which a visitor learns of their turn within half of the
-    /// policy's `enter_within_s`. Use it to limit backoff.
+    /// The longest safe gap between polls, in milliseconds; use it to limit backoff. It ensures that an
+    /// admitted visitor finds out within half of the policy's `enter_within_s`.
     #[schema(example = 50_000)]
     poll_within_ms: u32,
     /// Server time when the response was generated. A conditional request gets 304 while the other fields are
@@ -241,8 +241,8 @@ impl<'a> StatusDocument<'a> {
     }
 }
 
-/// Whether an opening is a rehearsal, by the same test as the analytics views. `usher rehearse` always sets
-/// this title, and by default such an id.
+/// Whether an opening is a rehearsal: its id starts with `rehearsal-`, or it has the title that
+/// `usher rehearse` always sets. The analytics views use the same test.
 pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
     opening.as_str().starts_with("rehearsal-") || title == "A rehearsal"
 }

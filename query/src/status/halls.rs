@@ -55,7 +55,7 @@ pub(crate) struct ShowingDocument {
     /// Name of the hall's seating plan.
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// Present only if the showing is cancelled.
+    /// True if the showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     cancelled: bool,
@@ -90,7 +90,7 @@ pub(crate) struct ShowingDocument {
 pub(crate) struct ShowingList {
     pub(crate) showings: Vec<Showing>,
     pub(crate) json: Box<RawValue>,
-    /// A hash of the serialised list, so it is the same on every instance.
+    /// A hash of the serialised list of showings, so that every instance computes the same version.
     pub(crate) version: String,
 }
 
@@ -201,14 +201,14 @@ impl HallSummary {
 /// The positions at which an opening's showings and seats last changed, according to the queue view.
 #[derive(Debug, Default)]
 pub(crate) struct HallChangeLog {
-    /// Whether the queue view currently tracks these changes.
+    /// Whether the queue view currently tracks changes to the opening's showings and seats.
     is_tracked: bool,
     /// The position of the last change to the list of showings. Anything read earlier may be stale.
     list_changed_at: Offset,
-    /// Shared with later copies. A holder of an older copy may see a change early, which only causes an extra
-    /// read.
+    /// When each showing's seats last changed. Shared between copies of this log, so an older copy may see a
+    /// change early, which only causes an extra read.
     seat_changes: Arc<RwLock<SeatChangePositions>>,
-    /// The position after the latest change of any seat.
+    /// The log position just after the latest change to any seat.
     seats_changed_at: Offset,
 }
 
@@ -291,8 +291,8 @@ impl QueryState {
         self.hall_changes.get(opening, (), freshness, read).await
     }
 
-    /// Returns an opening's seat counts and showings, reusing `previous` as far as nothing has changed up to
-    /// `at_least`.
+    /// Returns an opening's seat counts and showings as of log position `at_least`, reusing the unchanged
+    /// parts of `previous`.
     pub(crate) async fn hall_summary(
         &self,
         opening: &OpeningId,
@@ -351,7 +351,7 @@ impl QueryState {
         let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(view_unavailable)?;
         let mut found =
             found.map(|changed| Arc::new(OpeningSeatCounts::clone(&base.value).updated_with(&changed)));
-        // The other showings' counts are valid only up to the change log's position.
+        // The counts of the showings that were not read are valid only up to the change log's position.
         found.position = found.position.min(position);
         Ok(Versioned {
             read_at: base.read_at,

@@ -29,15 +29,15 @@ impl Inventory {
         self.stale_until_position.is_some()
     }
 
-    /// Returns the `as_of` position of a status whose queue view is at `queue`. Stale seats do not hold it
-    /// back, because clients pass it as `?after=` to see their admission.
+    /// Returns a status's `as_of` position, given the queue view's position `queue`. Stale seat data does not
+    /// lower it, because clients pass it as `?after=` to see their admission.
     pub(super) fn status_position(&self, queue: Offset) -> Offset {
         self.halls.as_ref().filter(|_| !self.is_stale()).map_or(queue, |halls| halls.position().min(queue))
     }
 }
 
 impl QueryState {
-    /// The current inventory, or else the `previous` one marked as stale.
+    /// Reads the current seat counts and showings. On failure, returns `previous` marked as stale.
     pub(super) async fn inventory(
         &self,
         opening: &OpeningId,

@@ -6,19 +6,22 @@
 /// Clients add up to this fraction of an interval at random, so that they do not all poll at once.
 pub(super) const POLL_JITTER: f64 = 0.25;
 
-/// Allowance for a stale status (5 s in a CDN and 1 s here), a hidden tab's late timer (1 s), and the requests.
+/// Time allowed for delays in learning of an admission: cached statuses (5 s in a CDN, 1 s here), a hidden
+/// tab's late timer (1 s), and network requests.
 const DELAY_ALLOWANCE_MS: u32 = 10_000;
-/// Messages and schedule changes arrive within this time under any policy.
+/// The longest gap between status polls under any policy, so that operator messages and schedule changes
+/// reach visitors in time.
 const MAX_POLL_GAP_MS: u32 = 60_000;
 
 /// The longest gap between two polls, including jitter.
 pub(super) fn poll_within_ms(enter_within_s: u32) -> u32 {
     let half_ms = enter_within_s.saturating_mul(500);
-    // Frequent polls keep a CDN's copy fresh, so a short deadline needs less than the full allowance.
+    // With a short deadline to enter, polls are frequent and keep the CDN fresh, so less than the full delay
+    // allowance is needed.
     half_ms.saturating_sub(DELAY_ALLOWANCE_MS).max(half_ms / 3).min(MAX_POLL_GAP_MS)
 }
 
-/// The interval before jitter: two seconds, plus one for every 10,000 waiting visitors.
+/// Returns the polling interval before jitter: two seconds, plus one per 10,000 waiting visitors.
 pub(super) fn poll_after_ms(waiting: u32, enter_within_s: u32) -> u32 {
     (2_000 + waiting / 10).min(poll_within_ms(enter_within_s) * 4 / 5)
 }

@@ -37,8 +37,8 @@ fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestam
     }
 }
 
-/// Caches the showings whose free seats are all reserved. Determining that takes a seat map, and a sold-out
-/// cinema chain has thousands of showings, so each status passes this cache on to the next.
+/// Remembers the showings whose free seats are all reserved. Checking this needs a showing's seat map, and an
+/// opening may have thousands of showings, so the cache is reused across status refreshes.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs)>>>);
 

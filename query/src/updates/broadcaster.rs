@@ -26,7 +26,7 @@ const MIN_READ_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the views are polled when no change notification arrives.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Whether a check is pending, and the earliest time at which it may run.
+/// Rate limiter for checking the views for changes: whether a check is pending, and when it may run.
 struct ThrottledCheck {
     is_pending: bool,
     not_before: Instant,
@@ -156,8 +156,8 @@ impl Broadcaster {
         true
     }
 
-    /// Publishes the status to each stream whose last one differs, and returns whether any was sent. After a
-    /// read error, the next poll retries.
+    /// Sends the current status to each stream that does not have it yet, and returns whether any was sent.
+    /// After a read error, the next poll retries.
     async fn publish_status(&self, state: &QueryState) -> bool {
         let cached = state.status(&self.opening, self.partition, Freshness::latest(0)).await;
         let Ok(cached) = cached else { return false };

@@ -18,8 +18,8 @@ const MAX_SUBSCRIBER_LAG: usize = 64;
 const MAX_RETAINED_EVENTS: usize = 256;
 const MAX_RETAINED_BYTES: usize = 1 << 20;
 
-/// Subscribers get an event at least this often. A hidden page sends its due heartbeat when one arrives; at
-/// the front of the queue a heartbeat is due after 10 s, and a visitor is away after 30 s without one.
+/// The maximum time between events on a stream. A hidden browser tab relies on events to wake it for its
+/// heartbeat, which at the front of the queue is due after 10 s; a visitor is away after 30 s without one.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(15);
 /// A stream without subscribers is retained this long for clients that reconnect.
 const IDLE_STREAM_TTL: Duration = Duration::from_secs(30);
@@ -39,11 +39,12 @@ pub(super) struct SeatBaseline {
     pub(super) version: u64,
     /// The view's position when the version was read.
     pub(super) position: Offset,
-    /// A serialised `seats` document with this version and no changes.
+    /// A serialised `seats` event body that gives the seat map version and lists no changes.
     pub(super) document: Bytes,
 }
 
-/// The state with which a stream starts: a status and, if it carries seats, their version.
+/// The initial state of an event stream: the opening's status and, for a showing's stream, the seat map
+/// version.
 #[derive(Debug)]
 pub(super) struct InitialState {
     pub(super) status: StatusUpdate,
@@ -79,7 +80,7 @@ pub(super) struct EventStream {
 #[derive(Debug)]
 struct RetainedEvent {
     id: EventId,
-    /// For a seat event, the version that it follows; `None` for a status.
+    /// For a seat event, the seat map version that its changes apply to; `None` for a status event.
     base_seat_version: Option<u64>,
     frame: Bytes,
 }
@@ -128,8 +129,8 @@ impl EventStream {
         self.replay_buffer.lock().last_seat_check = (position, Instant::now());
     }
 
-    /// Sends a keep-alive if the stream has been idle. It is an event rather than a comment, so that it also
-    /// wakes a hidden page, whose timers browsers throttle.
+    /// Sends a keep-alive if the stream has been idle. It is a real event rather than an SSE comment, so that
+    /// it also wakes a hidden browser tab, whose timers are throttled.
     pub(super) fn send_keepalive_if_idle(&self) {
         let mut recent = self.replay_buffer.lock();
         if recent.sent_at.elapsed() >= KEEPALIVE_INTERVAL {
@@ -333,8 +334,8 @@ mod tests {
         let stream = sample_stream();
         for (last_event, missed) in [
             (event_id(10, 3), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
-            // A version between two events gets the event that spans it, which is safe because events carry
-            // absolute seat states.
+            // A client whose seat map version lies inside an event's range gets that whole event. This is
+            // safe because events carry absolute seat states.
             (event_id(10, 4), vec!["seats 10-5", "status 12-5", "seats 12-6"]),
             (event_id(10, 5), vec!["status 12-5", "seats 12-6"]),
             (event_id(12, 5), vec!["seats 12-6"]),

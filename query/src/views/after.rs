@@ -73,7 +73,7 @@ impl AfterParam {
         state.require_filled(partition, views).await?;
         let position = self.position(partition);
         if position > 0 {
-            // Boxed, because most requests do not wait.
+            // Box the future to keep the caller's small, because most requests do not wait.
             Box::pin(state.wait_for_position(partition, position, views)).await?;
         }
         Ok((partition, position))
@@ -143,7 +143,8 @@ impl QueryState {
             if Instant::now() >= deadline {
                 return Err(view_behind_error(partition, at_least));
             }
-            // Back off, because a deferred view lags for minutes and each attempt is a full query.
+            // Back off, because a view paused for peak load lags for minutes, and each attempt is a full
+            // query.
             let pause = POLL_INTERVAL.max(started_at.elapsed() / 2);
             tokio::time::sleep_until(deadline.min(Instant::now() + pause)).await;
         }

@@ -15,12 +15,12 @@ use usher_http::problem::Problem;
 use crate::state::QueryServices;
 
 const PROBE_INTERVAL: Duration = Duration::from_millis(500);
-/// A probe that takes longer opens the breaker.
+/// The circuit breaker opens if a probe of the booking view takes longer than this.
 const PROBE_TIMEOUT: Duration = Duration::from_millis(1_500);
-/// A late probe may run on for this long, so that the pool can replace dead connections.
+/// How much longer a timed-out probe keeps running, so that the pool can replace dead connections.
 const RECONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 
-/// Open while the booking view's store does not respond.
+/// A circuit breaker that is open while the booking view's store does not respond.
 #[derive(Debug, Default)]
 pub(crate) struct CircuitBreaker {
     is_open: watch::Sender<bool>,
@@ -40,7 +40,8 @@ impl CircuitBreaker {
             return Err(booking_view_unavailable());
         }
         tokio::select! {
-            // Most reads are cache hits, which need not subscribe.
+            // Poll the read first: most reads are cache hits, which then need not subscribe to the breaker's
+            // state.
             biased;
             result = read => result,
             () = self.wait_for_state(true) => Err(booking_view_unavailable()),

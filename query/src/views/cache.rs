@@ -19,7 +19,8 @@ use usher_log::record::Offset;
 
 /// An entry is read again after this long, even without a change notification.
 pub(crate) const CACHE_TTL: Duration = Duration::from_secs(1);
-/// An entry may be served for this long despite changes, so that under load one read covers many of them.
+/// How long a cache entry may be served after it was read, despite changes, so that under load one read
+/// covers many changes.
 pub(crate) const COALESCE_WINDOW: Duration = Duration::from_millis(50);
 /// The maximum number of entries in one cache.
 const MAX_ENTRIES: usize = 4_096;
@@ -31,7 +32,7 @@ pub(crate) struct Cached<V> {
     /// The view's position when the value was read.
     pub(crate) position: Offset,
     read_at: Instant,
-    /// The slot's number of invalidations before the value was read.
+    /// How often the cache entry had been invalidated before this value was read.
     change_count: u64,
 }
 
@@ -45,18 +46,18 @@ pub(crate) struct Freshness {
 }
 
 impl Freshness {
-    /// Requires this position, and tolerates changes within the coalescing window.
+    /// Requires log position `at_least`, but accepts a value that misses changes of the last 50 ms.
     pub(crate) fn at_least(at_least: Offset) -> Self {
         Self { at_least, max_staleness: COALESCE_WINDOW }
     }
 
-    /// Requires this position and every change notified so far.
+    /// Requires log position `at_least`, and a value that reflects every change notified so far.
     pub(crate) fn latest(at_least: Offset) -> Self {
         Self { at_least, max_staleness: Duration::ZERO }
     }
 }
 
-/// The cache slot for one value.
+/// Holds one cached value, and ensures that only one request at a time refreshes it.
 #[derive(Debug)]
 pub(crate) struct CacheSlot<V> {
     entry: RwLock<Option<Arc<Cached<V>>>>,
@@ -104,13 +105,14 @@ impl<V> CacheSlot<V> {
         if let Some(cached) = self.fresh_entry(freshness) {
             return Ok(cached);
         }
-        // Boxed, so that the many requests that hit the cache do not allocate and copy a read's state.
+        // Box the future, so that the many requests that hit the cache do not carry its large state.
         Box::pin(async {
             let _reading = self.read_lock.lock().await;
             if let Some(cached) = self.fresh_entry(freshness) {
                 return Ok(cached);
             }
-            // Take the count before reading, so that a change during the read makes the value stale at once.
+            // Load the invalidation count before reading, so that a change during the read makes the value
+            // stale at once.
             let (change_count, read_at) = (self.change_count.load(Ordering::Relaxed), Instant::now());
             let (value, position) = read(self.entry()).await?;
             let cached = Arc::new(Cached { value, position, read_at, change_count });
@@ -120,13 +122,13 @@ impl<V> CacheSlot<V> {
         .await
     }
 
-    /// Whether the slot was read recently, or its first read is pending.
+    /// Whether the value was refreshed recently, or its first read is still pending.
     fn is_in_use(&self) -> bool {
         self.entry().is_none_or(|cached| cached.read_at.elapsed() < CACHE_TTL)
     }
 }
 
-/// The cache slots of one opening.
+/// One opening's cache entries, by key.
 type OpeningSlots<K, V> = HashMap<K, Arc<CacheSlot<V>>>;
 
 /// Cached values by opening and key.
@@ -230,7 +232,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn change_is_visible_after_the_coalescing_window_or_at_once_with_latest() {
+    async fn invalidated_value_is_served_briefly_unless_the_latest_is_requested() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         assert_eq!(read(&cache, &reads, Freshness::at_least(0)).await, 1);
         cache.invalidate(&opening());

@@ -17,7 +17,7 @@ use crate::views::after::RequiredViews;
 /// How often the views' positions are polled while none is being refilled.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const REFILL_POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// Cached responses and reads in progress are never older than this.
+/// The maximum age of a cached response or of a read in progress.
 const MAX_READ_AGE: Duration = Duration::from_secs(3);
 /// Shortest interval between position checks after a 503.
 const MIN_RECHECK_INTERVAL: Duration = Duration::from_millis(20);
@@ -33,7 +33,7 @@ struct ViewProgress {
     position: Offset,
     /// The position that the view must reach: its highest so far, or initially the log's end.
     high_water_mark: Offset,
-    /// The high-water mark from a few seconds ago, and when it was recorded.
+    /// The view's highest position as of a few seconds ago, and when that was recorded.
     earlier_high_water_mark: (Offset, Instant),
     position_changed_at: Instant,
 }
@@ -52,7 +52,7 @@ impl ViewProgress {
         if now.duration_since(self.earlier_high_water_mark.1) >= MAX_READ_AGE {
             self.earlier_high_water_mark = (self.high_water_mark, now);
         }
-        // Cap the mark at the log's end, because a shorter log has replaced the previous one.
+        // Cap the required position at the log's end, in case a shorter log has replaced the previous one.
         self.high_water_mark =
             if is_stalled { position } else { self.high_water_mark.max(position).min(end.max(position)) };
         self.earlier_high_water_mark.0 = self.earlier_high_water_mark.0.min(self.high_water_mark);
@@ -102,12 +102,12 @@ impl RebuildGuard {
         }
     }
 
-    /// Returns 503 instead of a 404 at `position` if the view had been further before, since it may have been
-    /// lost after the last poll.
+    /// Returns 503 instead of 404 if the view's `position` is lower than it was earlier, because the view may
+    /// have lost its data since the last poll.
     pub(crate) fn check_not_found(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
         let Some(slot) = self.partition_state(partition) else { return Ok(()) };
         let PartitionProgress { queue, booking, .. } = *slot.progress.lock();
-        // An empty view has certainly lost data if it had any, however recently.
+        // A view at position 0 has certainly lost data if it was ever further, however recently.
         let mark = |view: ViewProgress| {
             if position == 0 { view.high_water_mark } else { view.earlier_high_water_mark.0 }
         };
@@ -115,7 +115,7 @@ impl RebuildGuard {
         if position < mark { Err(view_filling_error(position, mark)) } else { Ok(()) }
     }
 
-    /// Records the positions of the views of `partition`, and returns whether they are filled.
+    /// Records the positions of a partition's views, and returns whether none of them is being refilled.
     fn record_progress(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
         let Some(slot) = self.partition_state(partition) else { return true };
         let mut known = slot.progress.lock();
@@ -163,8 +163,8 @@ impl QueryServices {
         self.rebuild_guard.check(partition, views)
     }
 
-    /// Reads the positions of the views of `partition`, and returns whether they are filled. An unavailable
-    /// store is reported by the requests that read it, and does not block others.
+    /// Reads the positions of a partition's views, and returns whether none of them is being refilled. An
+    /// unavailable store is ignored here; the requests that read it report the error.
     async fn refresh_progress(&self, partition: Partition) -> bool {
         let progress = match self.booking_view_breaker.is_open() {
             true => self.progress.queue_progress(partition),

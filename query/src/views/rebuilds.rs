@@ -1,5 +1,5 @@
-//! Views that were built from another log. They are not served until the
-//! projector has rebuilt them, and nothing cached from them is used again.
+//! Detects views that are being rebuilt because the log was replaced. They are not served until the rebuild
+//! ends, and data cached from them is dropped.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -81,7 +81,8 @@ impl QueryState {
         self.queue_positions.invalidate(partition).await;
         self.booking_positions.invalidate(partition).await;
         self.seat_names.clear_cache().await;
-        // Clear source caches first, so that no cache is refilled from a stale one.
+        // Clear the caches of view data before those derived from them, so that none is refilled with stale
+        // data.
         self.reserved_seats.remove_openings(is_stale);
         self.queue_statuses.remove_openings(is_stale);
         self.hall_changes.remove_openings(is_stale);
@@ -111,7 +112,7 @@ async fn poll_for_rebuilds(services: Weak<QueryServices>, store: impl Store, rea
                 previous = generations;
                 state.rebuild_tracker.update(name, &previous, &readiness);
             }
-            // The outage is reported by the store's own readiness check.
+            // Log only at debug level, because the store's own readiness check reports the outage.
             Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),
         }
         drop(state);

@@ -59,7 +59,7 @@ async fn lagging_view_returns_503_after_the_timeout() {
 }
 
 #[tokio::test]
-async fn response_from_both_views_waits_for_the_slower_one() {
+async fn status_requires_both_views_to_reach_the_requested_position() {
     let config = QueryConfig { after_timeout: Duration::from_millis(50), ..config() };
     let world = TestApp::with_config(config);
     world.apply_events("premiere", [opening_scheduled().into()]).await;
@@ -105,8 +105,8 @@ async fn request_beyond_the_waiter_limit_gets_503_immediately() {
     }
 }
 
-/// Simulates an emptied Redis or a new database. Without the 503, waiting visitors would be told that they
-/// have no place, and holders of seats to join the queue.
+/// Simulates an emptied Redis or a new database. Without the 503, visitors who are waiting or hold seats
+/// would be told that they have no place in the queue.
 #[tokio::test]
 async fn view_being_refilled_returns_503_instead_of_stale_data() {
     let world = TestApp::without_views("premiere", 3);

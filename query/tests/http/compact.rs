@@ -1,4 +1,5 @@
-//! The compact status, which stays small however many showings there are, and the reads that it causes.
+//! Tests the compact status, whose size is independent of the number of showings, and how often the booking
+//! view is read for it.
 
 use metrics_exporter_prometheus::PrometheusBuilder;
 use serde_json::{Value, json};

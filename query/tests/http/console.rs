@@ -81,7 +81,7 @@ async fn flow_reports_total_joins_admissions_entries_and_misses() {
 }
 
 #[tokio::test]
-async fn flow_buckets_cover_only_the_last_five_minutes() {
+async fn flow_statistics_have_buckets_for_only_the_last_five_minutes() {
     let ago = |seconds: i64| Timestamp(Timestamp::now().0 - seconds * 1_000);
     let join = |ticket, seconds| VisitorJoined {
         at: ago(seconds),
@@ -101,11 +101,11 @@ async fn flow_buckets_cover_only_the_last_five_minutes() {
 }
 
 #[tokio::test]
-async fn flow_includes_a_sample_visitors_estimate_unless_paused() {
+async fn flow_statistics_include_a_sample_wait_estimate_unless_paused() {
     let world = TestApp::with_events(three_waiting_visitors()).await;
     let flow =
         world.send(&get(format!("{PREMIERE_PATH}/flow")).with_bearer(OPERATOR_KEY)).await.expect_status(200);
-    // At one admission a second, even the last of three is admitted within a minute, so is the sample.
+    // At one admission a second, all three visitors are admitted within a minute, so the last is sampled.
     let watched = &flow["watched"];
     assert_eq!((&watched["number"], &watched["ahead"]), (&json!(3), &json!(2)));
     assert!(watched["eta"]["expected"].is_string(), "{watched}");

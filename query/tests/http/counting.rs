@@ -1,4 +1,4 @@
-//! A queue view that counts how often its cohort is read.
+//! A queue view that counts how often its cohort (the lobby's ticket list) is read.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};

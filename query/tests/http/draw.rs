@@ -101,7 +101,7 @@ async fn draw_can_be_verified_from_published_data_alone() {
 }
 
 #[tokio::test]
-async fn downloads_and_proofs_share_one_read_of_the_cohort() {
+async fn lobby_tickets_are_read_once_for_all_downloads_and_proofs() {
     let tickets = sample_cohort(5);
     let world = app_with_lobby(&tickets).await;
     world.apply_events("premiere", [lobby_closed(&tickets), drawn(&tickets).1]).await;
@@ -114,7 +114,7 @@ async fn downloads_and_proofs_share_one_read_of_the_cohort() {
 }
 
 #[tokio::test]
-async fn only_the_cohort_proof_exists_between_lobby_close_and_draw() {
+async fn proof_has_no_drawn_position_between_lobby_close_and_draw() {
     let tickets = sample_cohort(5);
     let world = app_with_lobby(&tickets).await;
     let closed = world.apply_events("premiere", [lobby_closed(&tickets)]).await;
@@ -175,12 +175,12 @@ async fn proof_for_a_transferred_place_uses_the_originally_drawn_ticket() {
         world.send(&get(format!("{PREMIERE_PATH}/tickets/{BEN}"))).await.expect_status(200)["number"]
             .as_u64();
     assert_eq!(number, proof["order"]["index"].as_u64().map(|index| index + 1));
-    // A visitor who joined after the draw was never in the cohort.
+    // A visitor who joined after the draw has no proof.
     world.send(&get(format!("{PREMIERE_PATH}/tickets/{CAT}/proof"))).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
-async fn beacon_is_shown_with_its_value_after_the_draw() {
+async fn draw_shows_the_beacons_randomness_once_it_is_held() {
     let beacon = Beacon { source: "drand-quicknet".to_owned(), round: 7, round_at: at(70) };
     let event = OpeningScheduled { beacon: Some(beacon), ..opening_scheduled() };
     let world = TestApp::with_events([event.into(), joined(ANN, None), lobby_closed(&[ANN])]).await;

@@ -10,7 +10,7 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 pub(crate) use usher_testing::events::*;
 
-/// Two rows of four seats; B4 is blocked.
+/// Returns the test seating plan: two rows of four seats, with B4 blocked.
 pub(crate) fn hall() -> Plan {
     let row = |row: &str| {
         let seat = |i| serde_json::json!({"seat_guid": format!("{row}{i}"), "seat_number": format!("{i}"), "category": "Prime"});

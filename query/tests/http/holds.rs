@@ -171,7 +171,7 @@ async fn holds_and_bookings_are_404_except_for_their_visitor_merchant_and_operat
                     world.send(&request.clone().with_bearer(other)).await.expect_problem(404, "not-found");
                 assert_eq!(problem, anonymous_problem, "{other}");
             }
-            // The problem is identical to that for an id that does not exist.
+            // The 404 for another visitor's hold or booking is identical to that for an unknown id.
             let path = request.path.rsplit_once('/').unwrap().0;
             let missing = get(format!("{path}/{}", hold_id(99))).with_bearer(&own);
             assert_eq!(world.send(&missing).await.expect_problem(404, "not-found"), anonymous_problem);

@@ -64,7 +64,7 @@ async fn cursor_is_stable_when_openings_are_added_or_closed_between_pages() {
     let (world, as_of) = app_with_openings(&["b", "d", "f", "h"]).await;
     let first = world.get_after("/v1/openings?closed=false&limit=2", &as_of).await;
     assert_eq!((opening_ids(&first), &first["next"]), (vec!["b", "d"], &json!("d")));
-    // The cursor's opening closes, and new ones are added before and after it.
+    // Close the opening that the page cursor names, and add openings that sort before and after it.
     let mut as_of = vec![world.apply_events("d", [opening_closed()]).await];
     for name in ["a", "c", "e"] {
         as_of.push(world.apply_events(name, [opening_scheduled().into()]).await);

@@ -1,4 +1,4 @@
-//! The openings, and an opening's status.
+//! Tests of the routes that list openings and return an opening's status.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -84,7 +84,7 @@ async fn cached_404_does_not_hide_an_opening_scheduled_later() {
 }
 
 #[tokio::test]
-async fn status_as_of_follows_the_lagging_booking_view_only_if_seats_changed() {
+async fn lagging_booking_view_lowers_the_status_position_only_if_seats_changed() {
     let inside = || open_queue_with([joined(ANN, Some(1)), visitor_admitted(ANN, 1, at(70)), entered(ANN)]);
     let as_of = async |event: Event| {
         let world = TestApp::with_events(inside()).await;
@@ -112,7 +112,7 @@ async fn poll_interval_grows_with_queue_length() {
 }
 
 #[tokio::test]
-async fn estimate_uses_the_policy_then_measurements_and_is_null_while_paused() {
+async fn wait_estimate_uses_the_policy_until_measured_and_is_null_while_paused() {
     let world = TestApp::new();
     let as_of = world.apply_events("premiere", open_queue_with([joined(ANN, Some(1))])).await;
     let estimate = world.get_after(PREMIERE_PATH, &as_of).await["estimate"].clone();

@@ -14,7 +14,7 @@ fn seat_states(response: &Value) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn a_map_has_every_seat_with_its_state() {
+async fn seat_map_lists_every_seat_with_its_state() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let map = world.send(&get(SEATS_PATH)).await.expect_status(200);
     assert_eq!((&map["showing"], &map["version"]), (&json!("evening"), &json!(1)));
@@ -89,7 +89,7 @@ async fn full_and_compact_maps_have_different_etags() {
 }
 
 #[tokio::test]
-async fn since_cannot_be_combined_with_compact() {
+async fn seat_request_with_both_since_and_compact_is_rejected() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem =
         world.send(&get(format!("{SEATS_PATH}?since=0&compact=true"))).await.expect_problem(422, "invalid");

@@ -53,8 +53,8 @@ fn refund_due(reason: RefundReason) -> Event {
     .into()
 }
 
-/// Ann paid twice for A1 and A2, cancelled A1, was moved to A3, and checked in at two doors. The house booked
-/// B1 for a no-show, and holds B2. Ben only waited.
+/// Returns an app with a finished sale. Ann paid twice for A1 and A2, cancelled A1, was moved to A3, and
+/// checked in at two doors. The house booked B1 for a no-show, and holds B2. Ben only waited.
 async fn app_after_sale() -> TestApp {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let by_reason = [("not-inside".to_owned(), 1), ("seats-taken".to_owned(), 7)].into();

@@ -79,7 +79,7 @@ impl TestApp {
         Self::with_log(SimulatedLog::new(PARTITION_COUNT).node(0), config)
     }
 
-    /// Creates empty views next to a log that already has `records` records of the opening.
+    /// Creates an app with empty views, whose log already has `records` records for the opening.
     pub(crate) fn without_views(opening: &str, records: usize) -> Self {
         let log = SimulatedLog::new(PARTITION_COUNT).node(0);
         append_empty_records(&log, opening, records);

@@ -120,7 +120,8 @@ async fn showing_stream_sends_a_base_version_and_then_seat_changes() {
     );
     assert_eq!(seat_changes(&changes.data), [("A1", "free"), ("A2", "free"), ("B1", "held")]);
     assert_eq!(changes.data["showing"], "evening");
-    // The status also changes, since it counts seats. Each event id has both the position and the version.
+    // The status also changes, since it counts seats. An event id is the log position plus the seat map
+    // version.
     assert_eq!(listener.expect_event("status").await.id, "10-3");
 }
 
@@ -144,7 +145,8 @@ async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
     assert_eq!(seat_changes(&second.data), [("A1", "booked"), ("A2", "booked")]);
     let status = resumed.expect_event("status").await;
     assert_eq!(status.data["seats"]["booked"], 2);
-    // The replayed events match those of a subscriber who stayed connected, and none remain.
+    // The replayed events match those of a subscriber who stayed connected, and resuming again replays
+    // nothing.
     let stayed: Vec<_> = [
         other.next_event().await,
         other.next_event().await,
@@ -160,7 +162,7 @@ async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn subscriber_who_missed_more_than_is_retained_gets_a_reset() {
+async fn subscriber_whose_missed_events_were_discarded_gets_a_reset() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let mut listener = world.subscribe(&evening_updates_request()).await;
     listener.expect_event("status").await;

@@ -20,17 +20,17 @@ use super::SAMPLE_POLL_INTERVAL;
 use crate::roles::health::OwnerlessPartitions;
 use crate::roles::{servers, topic, versions};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::command::owning";
 
 /// How long to wait for other instances to take over this instance's partitions.
 const HANDOVER_TIMEOUT: Duration = Duration::from_secs(10);
-/// An instance has caught up when it reaches the log's end within this time of looking it up. A takeover has to
-/// read what is missing, and the partition's commands wait meanwhile.
+/// How far behind the log an instance may be to count as caught up. The limit is low because commands wait
+/// while a new owner reads the records that it lacks.
 const MAX_CATCH_UP_LAG: Duration = Duration::from_millis(500);
-/// How often a starting instance checks its progress.
+/// How often a starting instance checks whether it has caught up with the log.
 const PROGRESS_CHECK_INTERVAL: Duration = Duration::from_millis(20);
-/// How long the first takeover waits to learn which event formats the other members read.
+/// How long to wait, before first owning a partition, to learn the other instances' event formats.
 const MEMBERS_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The task that acquires and hands over partitions, with its dependencies.
@@ -106,7 +106,8 @@ impl OwnershipTask {
         let mut unknown_members = Some(group.members());
         while !stop.is_cancelled() {
             let assigned: Vec<u32> = assignment.borrow_and_update().iter().copied().collect();
-            // Until the members are known, only the oldest format is written, and newer commands would be refused.
+            // Wait for the other instances' versions. Until they are known, only the oldest event format is
+            // written, and commands that need a newer one would be refused.
             if let Some(mut members) = unknown_members.take_if(|_| !assigned.is_empty()) {
                 let known = members.wait_for(|members| members.as_ref().is_some_and(|it| it.count > 0));
                 drop(tokio::time::timeout(MEMBERS_TIMEOUT, known).await);
@@ -120,7 +121,8 @@ impl OwnershipTask {
                 }
                 let ownerless = OwnerlessPartitions::from_writers(&writers.writers(), kafka.partitions);
                 all_had_owner |= !ownerless.has_waiting();
-                // A rollout must not replace the last member with an instance that can own nothing.
+                // Stay unready until the consumer group is joined, so that a rollout does not replace the
+                // last working instance with one that cannot own partitions.
                 match group.membership() {
                     Membership::Joined => ownerless.report(readiness, all_had_owner),
                     Membership::Joining => {
@@ -152,7 +154,7 @@ impl OwnershipTask {
     /// so reaching the end that it had at startup is not enough.
     async fn catch_up(&self) {
         loop {
-            // Readiness reports a failed lookup, under `kafka`.
+            // Just retry if the end offsets cannot be read; the `kafka` readiness check reports that.
             let Ok(ends) = try_join_all((0..self.kafka.partitions).map(|id| self.log.end(id))).await else {
                 tokio::time::sleep(SAMPLE_POLL_INTERVAL).await;
                 continue;
@@ -169,8 +171,8 @@ impl OwnershipTask {
         }
     }
 
-    /// Leaves the group and keeps deciding until other instances own the partitions, so that no command is
-    /// refused meanwhile.
+    /// Leaves the consumer group but keeps processing commands until other instances own the partitions, so
+    /// that no command is refused meanwhile.
     async fn hand_over(&self, group: OwnerGroup) {
         self.writers.retire();
         group.leave();

@@ -55,7 +55,7 @@ fn url_without_credentials(url: &str) -> &str {
     url.rsplit_once('@').or_else(|| url.split_once("://")).map_or(url, |(_, after)| after)
 }
 
-/// Keeps this instance's projections in line with its assignment.
+/// Runs this instance's projections for the partitions that the consumer group assigns to it.
 pub(super) struct PartitionSharing<'a> {
     kafka: &'a KafkaConfig,
     projections: &'a Projections,
@@ -103,7 +103,7 @@ impl<'a> PartitionSharing<'a> {
         }
     }
 
-    /// Applies assignments until there is a reason to leave the group.
+    /// Applies the group's partition assignments until a projection stalls or none arrives in time.
     async fn follow_assignments(&mut self, mut member: WorkGroup, group: &str) {
         let mut unassigned_since = Some(Instant::now());
         while unassigned_since.is_none_or(|since| since.elapsed() < REJOIN_AFTER) {
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn credentials_do_not_change_the_group() {
+    fn credentials_are_stripped_from_urls_used_in_the_group_name() {
         for url in [
             "postgres://db:5432/usher",
             "postgres://a:b@db:5432/usher",

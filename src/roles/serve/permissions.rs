@@ -9,10 +9,10 @@ use std::path::Path;
 use rustix::fs::Mode;
 use tracing::{info, warn};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher::roles::serve::privacy";
 
-/// The permission bits for everyone, and those for anyone but the owner.
+/// The permission bits for users who are neither the file's owner nor in its group.
 const WORLD_BITS: u32 = 0o007;
 const GROUP_AND_WORLD_BITS: u32 = 0o077;
 /// The sticky bit, which marks a shared directory such as /tmp.

@@ -36,7 +36,7 @@ use super::NoParams;
 /// After each chunk the extraction pauses this many times as long as it worked, so it takes at most
 /// a quarter of a core. A low thread priority would stall the writer whenever they share a lock.
 const PAUSE_TO_WORK_RATIO: u32 = 3;
-/// Well below the minute of silence after which proxies give up.
+/// The longest pause between chunks; well below the minute of silence after which proxies give up.
 const MAX_PAUSE: Duration = Duration::from_secs(5);
 /// An extract is aborted if its client stops reading for this long.
 const SEND_TIMEOUT: Duration = Duration::from_secs(60);
@@ -71,7 +71,7 @@ pub(super) fn routes(
     OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
 }
 
-/// The response body, for the OpenAPI document.
+/// The OpenAPI schema of a downloaded log extract: a binary file.
 struct ExtractFile;
 
 impl utoipa::PartialSchema for ExtractFile {
@@ -162,7 +162,7 @@ async fn download_extract(
     Ok((headers, body).into_response())
 }
 
-/// Sends every chunk but the last, which it returns.
+/// Sends the extract's chunks to `sender`, except the last one, which it returns.
 async fn send_chunks(
     mut extraction: ExtractWriter,
     mut source: LogSource,

@@ -40,7 +40,7 @@ struct KeyDocument {
     may: Vec<Right>,
     /// Opening id prefixes that the key is restricted to; empty if unrestricted.
     prefixes: Vec<String>,
-    /// Null if the key is defined in the settings.
+    /// Who created the key, and when. Null if the key is defined in the settings.
     #[schema(required = true)]
     made: Option<KeyAuditEntry>,
     #[schema(required = true)]
@@ -59,7 +59,7 @@ fn authorize_key_manager(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, 
     Ok(caller.staff()?.config().clone())
 }
 
-/// Refuses a key that another instance revoked a moment ago: it must not create a successor.
+/// Refuses a key that another instance has just revoked, so that it cannot create a new key.
 fn ensure_not_revoked(register: &KeyRegister, key: &KeyConfig) -> Result<(), Problem> {
     if register.revoked().contains_key(&key.sha256) {
         Err(Problem::unauthorized("this key was revoked"))
@@ -171,12 +171,12 @@ struct KeyBody {
     prefixes: Vec<OpeningId>,
 }
 
-/// A new key.
+/// A newly created API key.
 #[derive(Serialize, utoipa::ToSchema)]
 #[schema(as = MadeKeyDocument)]
 struct CreatedKeyDocument {
     name: String,
-    /// Shown only once. Only its hash is stored.
+    /// The API key itself. It is shown only once, because only its hash is stored.
     key: String,
 }
 

@@ -32,13 +32,13 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
         .with_state(PlanChecksState { keys, check_lock: Arc::default() })
 }
 
-/// The unmodified files to validate.
+/// The seating plan and price files to validate, with options for reading them.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PlanCheckBody {
     /// The plan file (JSON, CSV or xlsx), base64-encoded.
     plan: String,
-    /// Name of a hall that is read from a table.
+    /// The name to give the hall, if the plan is a CSV or xlsx table.
     hall_name: Option<String>,
     /// Sheet with the hall, in a workbook that has several.
     plan_sheet: Option<String>,
@@ -54,7 +54,8 @@ struct PlanCheckBody {
     decimal: Option<Decimal>,
     /// Column with the categories or seats: its heading, or its number from 1.
     name_column: Option<String>,
-    /// Columns with prices, by heading or number. Several are ticket types, and the first is the default.
+    /// The columns with prices, by heading or number. If there are several, each is a ticket type, and the
+    /// first is the default.
     price_columns: Option<Vec<String>>,
     /// Column that names the ticket type, in a table with a row for each category and type.
     type_column: Option<String>,

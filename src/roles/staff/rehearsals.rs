@@ -39,7 +39,7 @@ const MAX_TIME_LIMIT_S: u32 = 600;
 const SETUP_AND_AUDIT_TIMEOUT: Duration = Duration::from_secs(240);
 /// An empty line is sent after this long without output, so that proxies keep the connection open.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(10);
-/// Process niceness. A rehearsal that competes with a real sale for a core gets a tenth of it.
+/// The rehearsal's niceness. On a core shared with a real sale, it gets a tenth of the CPU time.
 const NICENESS: i32 = 10;
 
 #[derive(Clone)]
@@ -182,7 +182,7 @@ impl RehearsalProcess {
         Ok(rehearsal)
     }
 
-    /// Returns `None` once the child has been reaped, because its process id may have been reused.
+    /// Returns the process group id, or `None` once the child was reaped and its id may be reused.
     fn process_group(&self) -> Option<Pid> {
         Pid::from_raw(self.child.id()?.try_into().ok()?)
     }

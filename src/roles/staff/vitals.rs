@@ -45,7 +45,8 @@ struct RequestSample {
 }
 
 impl RequestSample {
-    /// Counts only API requests, because health checks and static files do not reflect the sale's load.
+    /// Parses a sample from the Prometheus `metrics` text. Counts only API requests, because health checks
+    /// and static files do not reflect the sale's load.
     fn from_metrics(metrics: &str) -> Self {
         let mut count = Self::default();
         let buckets = metrics.lines().filter_map(|line| {
@@ -90,7 +91,7 @@ impl RequestSample {
 /// Request statistics for the last 30 seconds.
 #[derive(Debug, Clone, Default, Serialize, utoipa::ToSchema)]
 struct Traffic {
-    /// Exact length of the period in seconds.
+    /// Exact length of the measured period, in seconds.
     over_s: f64,
     requests_per_s: f64,
     /// Responses per second with status 500 or above.
@@ -102,7 +103,8 @@ struct Traffic {
     proxy: Option<SuspectedProxy>,
 }
 
-/// Joins were rate limited because they share the address of a suspected proxy. See `limits.trusted_proxies`.
+/// A suspected proxy whose clients' joins were rate limited because they share its address. See
+/// `limits.trusted_proxies`.
 #[derive(Debug, Clone, Serialize, utoipa::ToSchema)]
 #[schema(as = HidingProxy)]
 struct SuspectedProxy {
@@ -115,7 +117,7 @@ struct SuspectedProxy {
 struct VitalsDocument {
     /// Instance id, stable until the process exits.
     instance: Uuid,
-    /// `serve`, `command`, `query` or `projector`.
+    /// The instance's role: `serve`, `command`, `query` or `projector`.
     role: &'static str,
     #[serde(flatten)]
     traffic: Traffic,
@@ -204,7 +206,7 @@ async fn vitals(
     }))
 }
 
-/// Get the same figures by POST, which a load balancer routes to a `command` instance. Changes nothing.
+/// Get an instance's health figures by POST, which a load balancer routes to `command`. Changes nothing.
 #[utoipa::path(
     post, path = "/v1/vitals", tag = "console",
     security(("operator" = [])),

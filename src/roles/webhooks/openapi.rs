@@ -25,22 +25,22 @@ use uuid::Uuid;
 struct WebhookEvent {
     #[schema(example = "1.0")]
     specversion: String,
-    /// The same for every delivery attempt, and never reused. Deduplicate by it.
+    /// The event's id: the same for every delivery attempt, and never reused. Deduplicate by it.
     #[schema(example = "concert-1042-0-9f31c2aa")]
     id: String,
     #[schema(example = "/v1/openings/concert")]
     source: String,
-    /// Determines the schema of `data`. Ignore types that you do not know.
+    /// The event type, which determines the schema of `data`. Ignore types that you do not know.
     #[schema(example = "booking.confirmed")]
     r#type: String,
-    /// `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
+    /// What the event is about: `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
     #[schema(example = "bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10")]
     subject: String,
     #[schema(format = DateTime, example = "2026-03-01T11:02:00Z")]
     time: String,
     #[schema(example = "application/json")]
     datacontenttype: String,
-    /// Increases within an opening when compared as a string.
+    /// The event's order within its opening. It increases when compared as a string.
     #[schema(example = "00000000000000001042.0000")]
     sequence: String,
 }
@@ -65,7 +65,7 @@ struct BookingFields {
     booking: Uuid,
 }
 
-/// The hall of the seats in a webhook.
+/// The showing and labels of the seats that a webhook is about.
 #[derive(ToSchema)]
 #[schema(as = AboutSeats)]
 struct SeatFields {
@@ -91,7 +91,7 @@ struct SeatsHeldData {
 struct HoldExtendedData {
     #[serde(flatten)]
     hold: HoldFields,
-    /// The new deadline. After a slow payment has ended, it can be earlier than before.
+    /// The hold's new deadline. After a slow payment has ended, it can be earlier than before.
     #[schema(format = DateTime)]
     expires_at: String,
 }
@@ -119,7 +119,7 @@ struct BookingConfirmedData {
     payment_reference: String,
     /// Whether the payment arrived after the hold expired.
     late: bool,
-    /// The total. Null if a price is unknown; omitted if the views were unavailable.
+    /// The booking's total price. Null if a price is unknown; omitted if the views were unavailable.
     amount: Option<Money>,
 }
 
@@ -137,7 +137,7 @@ struct BookingCancelledData {
     /// The refund's id; null if nothing was paid.
     #[schema(required = true)]
     refund: Option<String>,
-    /// The amount to refund. If `refund` is set and this is not, refund what you charged for `freed`.
+    /// The amount to refund. If `refund` is set but `amount` is not, refund what you charged for `freed`.
     amount: Option<Money>,
 }
 
@@ -147,11 +147,11 @@ struct BookingMovedData {
     booking: BookingFields,
     #[serde(flatten)]
     hall: SeatFields,
-    /// All current seats.
+    /// All seats of the booking after the move.
     seats: Vec<String>,
     /// The seats that were given up.
     left: Vec<String>,
-    /// The seats that replace them.
+    /// The seats that the booking gained in the move.
     taken: Vec<String>,
     payment_reference: String,
 }
@@ -174,11 +174,12 @@ struct RefundDueData {
     payment_reference: String,
     /// The refund's id, as in the `refund-due` problem and the list of refunds.
     refund: String,
-    /// seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
+    /// Why the payment could not be booked: seats-taken, too-late, hold-released, already-booked, other-seats
+    /// or too-many-seats.
     reason: String,
     /// The amount to refund. If null or omitted, refund the whole payment.
     amount: Option<Money>,
-    /// Omitted if the views were unavailable.
+    /// The showing's id. Omitted if the views were unavailable.
     showing: Option<String>,
     /// The seats that were paid for. Can be omitted if the views were unavailable.
     seats: Option<Vec<String>>,
@@ -224,7 +225,7 @@ struct VisitorAdmittedData {
     /// The visitor's queue ticket.
     ticket: String,
     number: u32,
-    /// Deadline to enter.
+    /// The deadline by which the visitor must enter the seat window.
     #[schema(format = DateTime)]
     enter_by: String,
 }
@@ -244,7 +245,8 @@ const WEBHOOK_KINDS: [WebhookKind; 12] = [
     WebhookKind::VisitorAdmitted,
 ];
 
-/// Returns a webhook type's summary and the schema of its `data`. Also add a new type to [`WEBHOOK_KINDS`].
+/// Returns a webhook type's summary and the schema of its `data`. A type added here must also be added to
+/// [`WEBHOOK_KINDS`].
 fn summary_and_data(kind: WebhookKind, components: &mut Components) -> (&'static str, Ref) {
     match kind {
         WebhookKind::SeatsHeld => ("Seats were held or swapped", register::<SeatsHeldData>(components)),

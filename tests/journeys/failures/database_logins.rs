@@ -17,7 +17,7 @@ async fn login_completes_and_joins_the_pool_after_its_caller_is_cancelled() {
     let pool = PgPoolOptions::new().acquire_timeout(Duration::from_secs(3_600));
     let database = Database::new(proxied.into(), pool);
 
-    // The caller's future is dropped, as its timeout would do, while the proxy holds the login.
+    // Drop the caller's future, as a timeout would, while the proxy stalls the Postgres login.
     let (mut client, _) = tokio::select! {
         acquired = database.acquire() => panic!("the login was not held: {acquired:?}"),
         accepted = proxy.accept() => accepted.unwrap(),

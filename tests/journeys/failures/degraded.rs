@@ -13,7 +13,7 @@ use crate::support::servers::Deployment;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// An updates stream that also watches seats, as the visitors' page does.
+/// A server-sent event stream of status and seat changes, as the visitors' page opens it.
 struct UpdatesStream(reqwest::Response);
 
 impl UpdatesStream {

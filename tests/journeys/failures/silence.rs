@@ -34,7 +34,7 @@ async fn roles_with_stalled_database(
 }
 
 #[tokio::test]
-async fn batch_on_a_stalled_database_connection_times_out_and_is_retried() {
+async fn view_update_on_a_stalled_database_connection_times_out_and_is_retried() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     let database = PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();

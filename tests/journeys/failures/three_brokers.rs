@@ -28,7 +28,7 @@ fn partition_leader(deployment: &Deployment, opening: &str) -> i32 {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: needs three brokers"]
-async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
+async fn writes_continue_when_the_leader_of_three_kafka_brokers_is_killed() {
     let _permit = machine::exclusive_permit().await;
     let stack = Stack::three_brokers();
     let deployment = Deployment::on_servers(&stack.addresses()).await;

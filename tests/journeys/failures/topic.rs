@@ -72,7 +72,7 @@ async fn join_once(client: &ApiClient) -> ApiResponse {
 async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
-    // A command that waited for an owner instead of being refused would outlast the client's timeout.
+    // Make commands wait long for an owner, so that the client times out unless they are refused at once.
     deployment.configure(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
     let (roles, admin) = (RoleProcesses::start(&deployment, 1).await, TopicAdmin::new(&deployment));
     let client = roles.api_client("journey");

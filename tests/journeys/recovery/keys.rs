@@ -1,4 +1,5 @@
-//! Lost state does not weaken security, and a change of settings does not void tickets.
+//! Tests that losing stored keys does not weaken security, and that changing the signing keys does not
+//! invalidate issued tickets.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -92,7 +93,7 @@ async fn key_revocation_survives_a_lost_or_outdated_key_file() {
 }
 
 #[tokio::test]
-async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
+async fn claims_are_refused_while_the_subject_key_is_lost() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::with_operator_key();
     site.export_setting(claim_issuer_setting(&site.path("")));
@@ -112,7 +113,7 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
     assert_eq!(join(&usher).await.body["type"], "urn:usher:problem:claims-unavailable");
     usher.stop().await;
 
-    // A routine backup after the loss must not make the backup lose the key too.
+    // A routine backup taken after the subject key was lost must not remove the key from the backup.
     site.run("usher log copy --from data --to backup/usher.usher");
     let [repair] = shell_blocks(super::BACKUP_DOC, "Restoring lost keys");
     site.run(&repair);
@@ -128,7 +129,7 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
 }
 
 #[tokio::test]
-async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_backups() {
+async fn log_copy_warns_of_a_lost_draw_key_and_an_incremental_backup_restores_it() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::with_operator_key();
     let mut usher = site.spawn("usher serve --sample");
@@ -149,10 +150,10 @@ async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_b
 }
 
 #[tokio::test]
-async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
+async fn replaced_receipt_key_still_verifies_until_it_is_explicitly_removed() {
     let _permit = machine::light_permit().await;
     let mut site = OperatorShell::with_operator_key();
-    // Sell with the generated key, and then with two configured keys that share an id.
+    // Sell once with the generated receipt key, and then with each of two configured keys that share an id.
     for letter in ["a", "b"] {
         let usher = site.start_serve().await;
         site.verify_earlier_sales_and_sell(&usher).await;

@@ -110,7 +110,7 @@ async fn a_backup_restores_an_opening_after_disk_loss() {
 }
 
 #[tokio::test]
-async fn an_impossible_log_copy_fails_with_one_line_and_creates_no_files() {
+async fn invalid_log_copy_prints_a_one_line_error_and_creates_no_files() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let [data, other] = ["data", "other"].map(|name| dir.path().join(name).display().to_string());

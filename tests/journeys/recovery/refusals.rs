@@ -1,12 +1,12 @@
-//! A restore that cannot be complete fails, names the cause, and changes nothing.
+//! Tests that a restore from incomplete or damaged backups fails, names the cause, and changes nothing.
 
 use std::fs;
 
 use super::site::OperatorShell;
 use crate::support::machine;
 
-/// Leaves `1.usher` (full), `2.usher` to `4.usher` (incremental), and `data`. Each backup has an
-/// opening in another partition, except for the last, which has nothing new.
+/// Creates a data directory `data`, a full backup `1.usher`, and incremental backups `2.usher` to `4.usher`.
+/// Each backup but the last adds one opening, in a different partition.
 async fn shell_with_backups() -> OperatorShell {
     let mut site = OperatorShell::with_operator_key();
     let usher = site.start_serve().await;
@@ -26,7 +26,7 @@ fn copy_command(from: &str, to: &str) -> String {
 }
 
 #[tokio::test]
-async fn missing_reordered_and_foreign_backups_are_refused() {
+async fn restore_refuses_backups_that_are_missing_out_of_order_or_from_another_log() {
     let _permit = machine::light_permit().await;
     let (mut site, other) = (shell_with_backups().await, shell_with_backups().await);
     let foreign = |file| other.path(file).display().to_string();

@@ -1,4 +1,4 @@
-//! A backup is restored into a new topic under the old views and a running `query`.
+//! Tests restoring a backup into a new topic while the old views remain and `query` keeps running.
 
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
@@ -12,7 +12,7 @@ use crate::support::servers::Deployment;
 
 const WAIT: Wait = Wait::up_to(std::time::Duration::from_mins(1));
 
-/// Sells a seat, and returns the `as_of`.
+/// Sells a seat, and returns the booking's `as_of` token.
 async fn sell_seat(doors: &ApiClient, seat: &str) -> String {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
@@ -32,7 +32,7 @@ async fn assert_sold(doors: &ApiClient, after: &str, expected: &[&str]) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_bookings() {
+async fn query_role_returns_503_during_a_view_rebuild_and_then_omits_lost_bookings() {
     let _permit = machine::light_permit().await;
     let (mut deployment, dir) = (Deployment::new().await, tempfile::tempdir().unwrap());
     let backup = dir.path().join("backup.usher").display().to_string();
@@ -54,7 +54,7 @@ async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_booking
     sell_seat(&doors, "S3").await;
     let last = sell_seat(&doors, "S4").await;
 
-    // Locked rows keep the rebuild from finishing until it has been observed.
+    // Lock the booking rows, so that the rebuild cannot finish before the test has observed it.
     let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let mut lock = pool.begin().await.unwrap();
     sqlx::query("SELECT FROM bookings FOR SHARE").execute(&mut *lock).await.unwrap();

@@ -11,7 +11,7 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
-/// `docs/disaster-recovery.md` promises that no more than the last seconds are lost.
+/// The longest period of events that a failover may lose; see `docs/disaster-recovery.md`.
 const MAX_DATA_LOSS: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -27,7 +27,7 @@ async fn failover_to_a_second_region_loses_only_the_last_seconds() {
     second.topic.clone_from(&first.topic);
     let dir = tempfile::tempdir().unwrap();
     let copy = dir.path().join("log.usher").display().to_string();
-    // Like infra/modules/log-copy, the copy has no access to Postgres or Redis.
+    // The log copy process gets no access to Postgres or Redis, as in `infra/modules/log-copy`.
     let log_of = |deployment: &Deployment| -> Vec<_> {
         let beside = |name: &str| name.starts_with("USHER_POSTGRES") || name.starts_with("USHER_REDIS");
         deployment.environment.iter().filter(|(name, _)| !beside(name)).cloned().collect()

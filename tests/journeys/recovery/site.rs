@@ -130,7 +130,7 @@ impl OperatorShell {
         self.try_run(lines).unwrap_or_else(|printed| panic!("{lines}\n{printed}"))
     }
 
-    /// The command must fail, name the cause, and leave every file as it was.
+    /// Asserts that a shell command fails, prints `cause`, and changes no file.
     pub(super) fn assert_refuses(&mut self, command: &str, cause: &str) {
         let files = "find . -print -type f -exec cksum {} + | sort";
         let before = self.run(files);
@@ -147,7 +147,7 @@ impl OperatorShell {
     pub(super) async fn start_serve(&mut self) -> RunningUsher {
         let usher = self.spawn("usher serve");
         usher.ready().await;
-        // Only the first generated key counts: a restore must not lead to another.
+        // The server may generate an operator key only once: a restore must not cause a second one.
         if let Some(key) = usher.output_file().split_whitespace().find(|word| word.starts_with("usher_op_")) {
             assert_eq!(std::mem::replace(&mut self.operator_key, key.to_owned()), OPERATOR_KEY);
         }

@@ -30,7 +30,7 @@ use crate::support::{machine, raw_topic};
 /// The shop's public key. It signed the claim below, which is valid until 2100.
 const SHOP_JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
 pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
-/// Restored in this order, they hold the same log as the data directory.
+/// The backup files of a release. Restored in this order, they give the same log as its data directory.
 pub(crate) const BACKUP_FILES: [&str; 2] = ["full.usher", "incremental.usher"];
 /// The timeout for the draw and for pending webhook deliveries.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -45,9 +45,9 @@ pub(crate) struct RecordedState {
     lobby: Vec<String>,
     /// Undelivered webhooks, as (type, subject).
     waiting: Vec<(String, String)>,
-    /// None for releases of log format 1.
+    /// The recorded staff scenario; `None` for releases with event format 1.
     staff: Option<staff::RecordedStaff>,
-    /// None for releases before format 3.
+    /// The recorded scenario of event format 3; `None` for earlier releases.
     format_3: Option<format_3::RecordedFormat3>,
 }
 
@@ -209,7 +209,8 @@ fn read_recorded(folder: &Path, name: &str) -> RecordedState {
     serde_json::from_str(&fs::read_to_string(folder.join(name)).unwrap()).unwrap()
 }
 
-/// The settings of the `serve` that wrote the fixtures. `scratch` takes the files that they name.
+/// Returns the settings with which `usher serve` wrote the fixtures. Files that the settings refer to are
+/// created in `scratch`.
 fn serve_settings(data: &Path, scratch: &Path, shop: &WebhookReceiver) -> Vec<(String, String)> {
     let settings = [
         ("USHER_DATA__DIR", data.display().to_string()),
@@ -252,7 +253,7 @@ fn pack_archive(archive: &Path, from: &Path, names: &[&str]) {
     run_program("tar", &[&["-czf", archive.to_str().unwrap(), "-C", from.to_str().unwrap()], names].concat());
 }
 
-/// Unpacks `serve.tar.gz` (a directory `data`) or `backups.tar.gz` (the files [`BACKUPS`]).
+/// Unpacks `serve.tar.gz` (a directory `data`) or `backups.tar.gz` (the files [`BACKUP_FILES`]).
 pub(crate) fn unpack_archive(archive: &Path, into: &Path) {
     run_program("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
 }

@@ -12,7 +12,7 @@ const RESTART_ROUNDS: usize = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial of some minutes"]
-async fn nothing_acknowledged_is_lost_while_every_process_is_replaced_again_and_again() {
+async fn no_acknowledged_command_is_lost_during_repeated_rolling_restarts() {
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start(&deployment, 2).await;

@@ -16,10 +16,11 @@ use crate::support::roles::RoleProcesses;
 use crate::support::sale::{Sale, fill_lobbies, latest_takeovers, opening_per_partition};
 use crate::support::servers::Deployment;
 
-/// The timeout for the load to get its next batch of commands acknowledged.
+/// How long the simulated visitors may take to get their next batch of commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Starts a payment for a hold, which a9d1706 does not support. Returns the status and problem type.
+/// Starts a payment for a hold, which release a9d1706 does not support. Returns the HTTP status and problem
+/// type.
 async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
@@ -73,7 +74,7 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
             }
         }
     }
-    // The older query reads what the newer projector writes.
+    // Check that the old `query` instance can read the views that the new projector writes.
     let last = Visitor::new().join(&doors).await.as_of();
     doors.query = older_query.url();
     doors.caught_up(&last).await;
@@ -86,7 +87,7 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of a9d1706"]
-async fn newer_events_are_refused_while_an_a9d1706_instance_is_running() {
+async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
@@ -96,7 +97,7 @@ async fn newer_events_are_refused_while_an_a9d1706_instance_is_running() {
     wait_for_component_error(&roles.commands[0], "versions").await;
     let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
-    // The older instance may own the partition, and it has no such route.
+    // Accept a 404 too: the old instance may own the partition, and it has no payment route.
     let (status, problem) = try_start_payment(&doors).await;
     assert!(
         matches!((status, &*problem), (503, "urn:usher:problem:older-instances") | (404, _)),
@@ -110,10 +111,10 @@ async fn newer_events_are_refused_while_an_a9d1706_instance_is_running() {
     assert_eq!(try_start_payment(&doors).await.0, 201);
 }
 
-/// The steps of "Upgrades" in docs/operations.md, starting with every role on the release.
+/// Follows the steps of "Upgrades" in docs/operations.md, starting with every role on the old release.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of 128acf0"]
-async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people_buy() {
+async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
     let old = std::env::var("USHER_PREVIOUS").expect("USHER_PREVIOUS is what `.ci/released 128acf0` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
@@ -138,7 +139,8 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
     sale_goes_on().await;
     replace(&mut roles.projector, binary()).await;
     replace(&mut second_projector, binary()).await;
-    // No key was ever changed, so `command` can be rolled back even after the last old instance has stopped.
+    // No API key was ever changed, so `command` can be rolled back even after the last old instance has
+    // stopped.
     for program in [binary(), &old, binary()] {
         for command in &mut roles.commands {
             replace(command, program).await;
@@ -152,15 +154,15 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
     println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
-/// With every partition on sale, old and new instances forward every kind of visitor command to each other.
+/// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with the binary of 3b93b69"]
-async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions_own_partitions() {
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69() {
     let old = std::env::var("USHER_LATEST").expect("USHER_LATEST is what `.ci/released 3b93b69` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await.with_receipt_key();
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
-    // Release 0.3.0 grants quiet intervals in a lobby of 500 or more.
+    // Fill the lobbies, because release 0.3.0 lets visitors pause their heartbeats in a lobby of 500 or more.
     let lobbies = fill_lobbies(&roles, &deployment, 510).await;
     let sale = Sale::start(&roles, &deployment).await;
     sale.wait_for_bookings(2).await;
@@ -185,7 +187,8 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
                     == expected
             })
             .await;
-            // One purchase is already in progress. The next two send every kind of command to both instances.
+            // Wait for three bookings: one was already in progress, and the next two send every kind of
+            // command to both instances.
             sale.wait_for_bookings(3).await;
             for ((doors, visitor), owner) in lobbies.iter().zip(latest_takeovers(&roles, &deployment).await) {
                 for instance in &roles.commands {

@@ -101,14 +101,14 @@ async fn excess_connections_are_refused_immediately_while_others_are_served() {
         refused += 1;
     }
     assert!(pages.len() > 50 && refused > 50, "{} listen, {refused} do not", pages.len());
-    // Idle connections take the remaining slots. Further ones are closed before they send a request.
+    // Fill the connection limit with idle connections. Further ones are closed before they send a request.
     let address = usher.url().replace("http://", "");
     let mut silent = Vec::new();
     for _ in 0..300 {
         silent.push(TcpStream::connect(&address).await.unwrap());
     }
     let last = silent.last_mut().unwrap();
-    // Short, because an idle connection is eventually closed as well.
+    // Use a short timeout, because the server eventually closes idle connections too.
     let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
     ended.expect("it is refused at once").unwrap();
     // The earlier idle connections get a brief grace period to send a request, so poll until they are closed.

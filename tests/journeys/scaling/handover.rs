@@ -15,10 +15,11 @@ use crate::support::sale::{Sale, fill_lobbies, latest_takeovers};
 use crate::support::servers::Deployment;
 
 const MAX_COMMAND_LATENCY: Duration = Duration::from_secs(2);
-/// Longer than the group takes to give a new member its partitions.
+/// An upper bound on the time that the consumer group takes to assign partitions to a new member.
 const MAX_REBALANCE_DURATION: Duration = Duration::from_secs(5);
 
-/// Starts a `command` that reads about 2 kB of each partition per `fetch_ms`, which stands in for a long log.
+/// Starts a `command` instance whose replay is slow, as with a long log: it reads about 2 kB of each
+/// partition every `fetch_ms` milliseconds.
 fn start_slow_reader(deployment: &Deployment, fetch_ms: u32) -> Process {
     let options = format!(
         r#"{{"fetch.message.max.bytes" = 2000, "fetch.min.bytes" = 1000000, "fetch.wait.max.ms" = {fetch_ms}}}"#
@@ -49,7 +50,7 @@ fn consumer_group_size(deployment: &Deployment) -> usize {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_new_formats() {
+async fn a_replaying_instance_takes_no_partition_and_delays_no_sale_or_event_format_upgrade() {
     let _permit = machine::light_permit().await;
     let deployment = Deployment::new().await;
     let roles = RoleProcesses::start(&deployment, 1).await;
@@ -61,7 +62,7 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
     while begun.elapsed() < MAX_REBALANCE_DURATION {
         for (doors, _) in &lobbies {
             let ticket = format!("/tickets/{}", Visitor::new().ticket);
-            // A removal needs event format 3. Neither command is retried.
+            // Removing a ticket needs event format 3. The join and the removal must succeed without a retry.
             for (method, path, key, status) in [
                 (Method::PUT, ticket.clone(), "", 201),
                 (Method::DELETE, format!("{ticket}?reason=script"), OPERATOR_KEY, 200),
@@ -77,7 +78,7 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting() {
+async fn an_instance_with_a_session_timeout_that_kafka_rejects_is_unready_and_says_why() {
     let _permit = machine::light_permit().await;
     let stock_broker = Stack::with_kafka("group.min.session.timeout.ms=6000\n", "");
     let mut deployment = Deployment::on_servers(&stock_broker.addresses()).await;
@@ -136,7 +137,8 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     wait_until_partitions_balanced(&roles, &deployment).await;
     sale.wait_for_bookings(3).await;
 
-    // Four stop at once, including the first two, so that every partition has changed its owner.
+    // Stop four instances at once, including the original two, so that every partition has changed owner by
+    // the end.
     let mut stopping: Vec<Process> = roles.commands.drain(..4).collect();
     sale.route_to(&roles.commands);
     join_all(stopping.iter_mut().map(Process::stop)).await;

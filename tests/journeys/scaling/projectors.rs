@@ -10,7 +10,7 @@ use crate::support::machine;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 
-/// The sum of a metric's series; none if it has none.
+/// Returns the sum of all series of the metric `name`, or `None` if the process reports none.
 async fn metric_sum(process: &Process, name: &str) -> Option<u32> {
     let text = reqwest::get(format!("{}/metrics", process.url())).await.ok()?.text().await.ok()?;
     let series = text.lines().filter(|line| line.starts_with(name));
@@ -90,7 +90,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
 }
 
 #[tokio::test]
-async fn a_spare_projector_is_ready_and_one_with_other_stores_shares_nothing() {
+async fn a_spare_projector_is_ready_and_projectors_with_other_stores_form_their_own_group() {
     let _permit = machine::light_permit().await;
     let mut deployment = Deployment::new().await;
     deployment.configure(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);

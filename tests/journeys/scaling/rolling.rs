@@ -13,7 +13,7 @@ use crate::support::proxy::Proxy;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
 
-/// The timeout for the load to get its next batch of commands acknowledged.
+/// How long to wait for the simulated visitors to get more commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A Caddy configuration that routes `GET` and `HEAD` to `queries`, and everything else to `commands`.

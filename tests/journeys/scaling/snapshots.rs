@@ -1,4 +1,5 @@
-//! A `command` instance with an empty disk starts from the snapshots in Postgres, or without them if it must.
+//! A `command` instance with an empty disk starts from the snapshots in Postgres, or replays the log if they
+//! are unavailable.
 
 use reqwest::Method;
 use serde_json::json;
@@ -9,11 +10,11 @@ use crate::support::machine;
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 
-/// What an instance logs when it reads the first record of a partition: see [`start`].
+/// What an instance logs when it reads the first record of a partition: see [`start_on_empty_disk`].
 const REPLAY_LOG_LINE: &str = "skipped a record listed in `writer.pass_over`";
 
-/// Runs a subcommand on an empty disk. It is configured to skip each partition's first takeover, which is
-/// harmless but logs a line if the record is read.
+/// Starts a subcommand with an empty data directory. It is configured to skip each partition's first record,
+/// a takeover. That is harmless, and logs a line that reveals a replay from the start.
 fn start_on_empty_disk(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
     let (mut deployment, disk) = (deployment.clone(), TempDir::new().unwrap());
     let first: Vec<String> = (0..PARTITIONS).map(|partition| format!("{partition}@0")).collect();

@@ -18,7 +18,7 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
-/// One row of the table in docs/servers.md.
+/// A Kafka access rule: one row of the ACL table in docs/servers.md.
 struct Acl {
     resource_type: &'static str,
     resource_name: &'static str,
@@ -51,7 +51,8 @@ impl Acl {
     }
 }
 
-/// A broker that denies everything by default, and a login with default names.
+/// Starts a broker that denies everything by default. Returns it with a deployment that logs in and uses the
+/// default topic and group names.
 async fn start_deny_by_default_broker() -> (Stack, Deployment) {
     let port = free_port();
     // The broker itself and Kafka's tools use the listener without a login.
@@ -96,7 +97,7 @@ fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
 }
 
 #[tokio::test]
-async fn the_documented_acls_suffice_and_older_ones_keep_working() {
+async fn usher_works_with_the_documented_kafka_acls_and_with_those_of_older_releases() {
     let _permit = machine::light_permit().await;
     let (stack, deployment) = start_deny_by_default_broker().await;
     let refused = run_expecting_exit_code(&deployment, &["migrate"], 1).await;
@@ -133,7 +134,8 @@ async fn the_documented_acls_suffice_and_older_ones_keep_working() {
     assert_nothing_denied(&run_expecting_exit_code(&deployment, &["migrate", "--repair"], 0).await);
 }
 
-/// A broker that refuses a `max.message.bytes` above 8 MiB. Builds its policy in `dir`.
+/// Starts a broker that refuses a `max.message.bytes` above 8 MiB. Compiles the Java class that enforces this
+/// in `dir`.
 fn broker_limited_to_8_mib(dir: &Path) -> Stack {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let installed = std::fs::read_dir(root.join("compose/.stack")).unwrap();
@@ -142,7 +144,7 @@ fn broker_limited_to_8_mib(dir: &Path) -> Stack {
     let class_path = format!("{}/*", libraries.display());
     let source = root.join("tests/journeys/security/MessageLimitPolicy.java");
     std::fs::write(dir.join("manifest"), "Premain-Class: MessageLimitPolicy\n").unwrap();
-    // Debian's Java runtime has both tools, but not their launchers.
+    // Debian's Java runtime includes the compiler and the jar tool, but no `javac` or `jar` command.
     let compile =
         ["-cp", &class_path, "com.sun.tools.javac.Main", "-proc:none", "-d", ".", source.to_str().unwrap()];
     let pack = ["sun.tools.jar.Main", "cfm", "policy.jar", "manifest", "MessageLimitPolicy.class"];
@@ -153,7 +155,7 @@ fn broker_limited_to_8_mib(dir: &Path) -> Stack {
     Stack::with_java_options(settings, &format!("-javaagent:{}/policy.jar", dir.display()))
 }
 
-/// Adds a plan of a little over 16 KB a row.
+/// Uploads a seating plan with `rows` rows of a little over 16 KB each.
 async fn add_plan(doors: &ApiClient, name: &str, rows: usize) -> ApiResponse {
     let seat = |n: usize| json!({"seat_guid": format!("{n:05}{}", "🎫".repeat(185)), "category": "All"});
     let row = |row: usize| json!({"seats": (row * 21..(row + 1) * 21).map(seat).collect::<Vec<_>>()});
@@ -183,7 +185,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     assert!(refused.body["detail"].as_str().unwrap().contains("max.message.bytes"), "{refused:?}");
     assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "the name is still free");
 
-    // The running roles pick up the limit when it is lowered and when it is raised again.
+    // The running roles notice when the topic's message size limit is lowered, and raised again.
     configure_topic(&stack, &deployment.topic, "max.message.bytes=1000000");
     assert!(
         wait_for_component_error(&roles.commands[0], "topic").await.contains("expected at least 4194304")
@@ -196,9 +198,9 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     assert_eq!(takeovers().await, before, "no tenure has ended");
 }
 
-/// A timer's event lists a bounded number of items, and none is larger than a seat id.
+/// An event caused by a timer lists a bounded number of items, and no item is larger than a seat id.
 #[test]
-fn the_largest_timer_event_fits_the_smallest_topic() {
+fn the_largest_timer_event_fits_the_minimum_kafka_message_size() {
     let longest = (1..10_000).map_while(|length| SeatId::new(&"🎫".repeat(length)).ok()).last().unwrap();
     let showing = ShowingId::new(&"s".repeat(64)).unwrap();
     let event =

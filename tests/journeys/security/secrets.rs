@@ -34,7 +34,7 @@ impl MockSecretsManager {
     }
 
     async fn call_api(&self, action: &str, body: Value) {
-        // moto reads only the region and service from the signature.
+        // The mock server, moto, reads only the region and service from the request signature.
         let account = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-central-1/secretsmanager/aws4_request, \
                        SignedHeaders=host, Signature=none";
         let response = reqwest::Client::new()
@@ -173,7 +173,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
         ("USHER_REDIS__PASSWORD", part("redis")),
         ("USHER_POSTGRES__USERNAME", "app".to_owned()),
         ("USHER_POSTGRES__PASSWORD", part("postgres")),
-        // With this long interval, only a rejected login triggers a refresh in time.
+        // With this long refresh interval, only a rejected login makes usher fetch the new secrets in time.
         ("USHER_SECRETS__RENEW_EVERY_S", "3600".to_owned()),
     ]);
     let roles = RoleProcesses::start(&deployment, 2).await;

@@ -15,7 +15,7 @@ use crate::support::servers::{Deployment, SharedFixture};
 
 /// How long a connection problem may take to appear in the readiness check.
 const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(120);
-/// Contains characters that are special in URLs, shells and SQL.
+/// A password with characters that are special in URLs, shells and SQL.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 
 /// One broker shared by all authentication tests.
@@ -27,7 +27,7 @@ pub(crate) struct Brokers {
     authority: CertificateAuthority,
     identity_provider: IdentityProvider,
     listener_ports: [u16; 5],
-    /// A SCRAM listener without TLS, whose clients must log in again every three seconds.
+    /// The port of a SCRAM listener without TLS, whose clients must log in again every three seconds.
     pub(crate) rotation_port: u16,
 }
 
@@ -142,7 +142,7 @@ async fn a_join_succeeds_with_every_kafka_authentication_method() {
     let brokers = shared.get_or_init(Brokers::start);
     let [others @ .., token]: [EnvironmentSettings; 6] = brokers.login_settings().try_into().unwrap();
     let (mut by_token, doors) = start_and_join(brokers, &token).await;
-    // The other logins are tested while the first token expires.
+    // Test the other login methods while waiting for the first OAuth token to expire.
     let expired = Instant::now() + Duration::from_secs(25);
     for settings in &others {
         start_and_join(brokers, settings).await.0.stop().await;

@@ -26,7 +26,7 @@ async fn run_audit(log: &Path, words: &str) -> (i32, String) {
     (output.status.code().unwrap(), printed)
 }
 
-/// Two visitors buy a seat each, and a third is admitted but finds none.
+/// Runs a sale in which two visitors buy a seat each, and a third enters but finds no free seat.
 async fn run_small_sale(doors: &ApiClient) -> [Visitor; 3] {
     doors.schedule(2, 10).await;
     let visitors = [(); 3].map(|()| Visitor::new());

@@ -143,8 +143,8 @@ fn far_future_opening() -> Value {
     json!({"title": "A journey", "opens_at": in_days(365), "closes_at": in_days(366)})
 }
 
-/// A data directory with an opening scheduled under the generated draw key, and an environment that now
-/// configures draw keys.
+/// Returns a data directory whose opening uses the automatically generated draw key, and an environment that
+/// configures other draw keys.
 async fn with_draw_keys_added_later() -> (tempfile::TempDir, Vec<(String, String)>) {
     let dir = tempfile::tempdir().unwrap();
     let mut environment = environment(&dir);

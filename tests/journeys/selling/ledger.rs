@@ -1,5 +1,5 @@
-//! After random histories with every command, all sources agree on every figure that they share: the query API, the
-//! lists, SQL views, exports, webhooks, the audit report, and the shop's own books.
+//! Runs random sales that use every command, and checks that all data sources report the same figures: the
+//! query API, the lists, SQL views, exports, webhooks, the audit report, and the shop's own books.
 
 mod figures;
 mod history;
@@ -83,7 +83,7 @@ async fn read_sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>
     tables
 }
 
-/// Runs the random histories for `seeds` concurrently, and compares all data sources for each.
+/// Runs one random sale per seed, concurrently, and compares all data sources for each sale.
 async fn assert_sources_agree(
     command: &Process,
     query: &Process,

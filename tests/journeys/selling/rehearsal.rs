@@ -24,7 +24,7 @@ fn read_report(dir: &tempfile::TempDir) -> Value {
     serde_json::from_str(&text).unwrap()
 }
 
-/// The parts of a report that explain a failure.
+/// Formats the parts of a rehearsal report that explain a failure.
 fn failure_summary(report: &Value) -> String {
     format!(
         "unfinished: {}\nends: {:#}\nverdict: {:#}",
@@ -144,7 +144,7 @@ fn seat_states_from_log(events: &[Event]) -> BTreeMap<String, &'static str> {
     seats
 }
 
-/// Waits until nobody is inside any more, and no hold is live.
+/// Waits until the seat window is empty and no seat is held. Returns the opening's status.
 async fn wait_until_idle(doors: &ApiClient) -> Value {
     let released = async || {
         let status = doors.query("", "").await.body;

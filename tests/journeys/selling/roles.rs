@@ -1,4 +1,4 @@
-//! A sale on the separate roles, also while the owner is killed or paused.
+//! Runs a sale with each role in its own process, including while the partition's owner is killed or paused.
 
 use std::time::{Duration, Instant};
 
@@ -10,7 +10,7 @@ use crate::support::machine;
 use crate::support::roles::{RoleProcesses, assert_full_purchase_flow};
 use crate::support::servers::Deployment;
 
-/// In each of the four openings, both visitors entered and one booked.
+/// Asserts that the analytics funnel shows two entries and one booking for each of the four openings.
 async fn assert_analytics_funnel(deployment: &Deployment) {
     let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
@@ -87,7 +87,8 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
         let owner = roles.owner_index("journey").await;
         let killed = Instant::now();
         roles.commands[owner].kill();
-        // In every other round only a takeover by the survivor can acknowledge the join.
+        // In alternate rounds the killed owner stays down, so the join succeeds only if the other instance
+        // takes over.
         let stays_down = round % 2 == 0;
         if !stays_down {
             roles.commands[owner].start_again();
@@ -126,7 +127,7 @@ async fn paused_former_owner_acknowledges_nothing_that_is_not_in_the_log() {
     let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..client.clone() };
     let joined = Visitor::new().join(&survivor).await;
     assert_eq!(joined.status, 201);
-    // The owner is still paused, so the survivor has taken over.
+    // The owner is still paused, so the successful join shows that the other instance has taken over.
     let gap = stopped.elapsed();
     tokio::time::sleep_until((stopped + Duration::from_secs(20)).into()).await;
     roles.commands[owner].signal("CONT");

@@ -1,4 +1,5 @@
-//! When the queue suddenly speeds up, free slots are offered at once and in order, also across a restart.
+//! When the queue suddenly speeds up, visitors are admitted to the seat window at once and in order, even
+//! across a restart.
 
 use std::time::Duration;
 
@@ -11,10 +12,10 @@ use crate::support::machine;
 
 const SEAT_WINDOW_CAPACITY: u32 = 200;
 const REAL_VISITOR_COUNT: usize = 600;
-/// Enough scripted visitors that the real ones are minutes from admission.
+/// The number of bots in the queue: enough that the real visitors are minutes from admission.
 const BOT_COUNT: usize = 1_500;
 const CONCURRENT_REQUESTS: usize = 32;
-/// Half of the opening's `enter_within_s`.
+/// How long to wait for a batch of admissions: half of the opening's `enter_within_s`.
 const ADMISSION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Joins `count` visitors, and returns them in the order of their numbers.
@@ -49,7 +50,7 @@ async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order()
     let policy = client.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
     assert_eq!(policy.status, 200, "{policy:?}");
     let script = client.behind_proxy("203.0.113.7");
-    // Once the script's first visitor has entered, the draw is over and later joins are numbered at once.
+    // Once the first bot has entered, the draw is over and later joins get their numbers at once.
     let first = Visitor::new();
     first.join(&script).await;
     first.enter(&script).await;
@@ -79,10 +80,10 @@ async fn after_bot_removal_and_restart_visitors_are_admitted_promptly_in_order()
         };
         stream::iter(wave).for_each_concurrent(CONCURRENT_REQUESTS, visit).await;
     }
-    // A page that receives `quiet` stops polling, and would have missed its admission.
+    // No heartbeat response may contain `quiet`: the page would stop polling and miss its admission.
     assert_eq!(responses.iter().find(|response| response.get("quiet").is_some()), None);
 
-    // The audit checks the order, and that each admission filled every free slot.
+    // The audit checks the admission order, and that each admission filled the seat window.
     usher.stop().await;
     let findings = data.path().join("findings.json");
     succeeds(&["audit", "check", "--json", findings.to_str().unwrap()], &settings).await;

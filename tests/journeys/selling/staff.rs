@@ -1,4 +1,5 @@
-//! Staff features other than an opening's commands: keys, file imports, rehearsals and vitals.
+//! Tests of staff features outside an opening's commands: API keys, file imports, rehearsals and the
+//! `/vitals` health figures.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -130,7 +131,7 @@ async fn key_actions_are_attributed_and_revocation_survives_a_log_copy() {
 }
 
 #[tokio::test]
-async fn keys_webhooks_and_vitals_work_on_the_role_that_each_method_is_routed_to() {
+async fn key_webhook_and_vitals_endpoints_work_when_roles_run_as_separate_processes() {
     let _permit = machine::light_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);
     deployment.configure(&[("USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE", "1".to_owned())]);

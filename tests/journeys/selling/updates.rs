@@ -89,7 +89,7 @@ async fn updates_stream_across_roles_and_resume_after_a_query_restart() {
         first["showings"].as_array().is_some_and(Vec::is_empty) && first["showings_version"].is_string(),
         "{first}"
     );
-    // A client that predates compact statuses.
+    // Simulate an older client, which does not ask for the compact form of status events.
     let mut older = SseClient::with_query(&client, "showing=evening", None).await;
     listener.wait_for_event("seats", |seats| seats["version"] == 0).await;
 

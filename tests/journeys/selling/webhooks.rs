@@ -13,7 +13,8 @@ use crate::support::servers::Deployment;
 use crate::support::shop::{WebhookReceiver, expected_webhooks};
 use crate::support::{log, machine};
 
-/// How long the last webhooks may take. A killed dispatcher's lease has expired by then.
+/// How long to wait for the last webhooks. It is long enough for a killed webhook dispatcher's lease to
+/// expire.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 async fn send_with_key(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_json::Value) {

@@ -41,7 +41,7 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
         }
     }
     environment.push(("USHER_DATA__DIR".to_owned(), data.display().to_string()));
-    // A service that the file gives no address must not get one from the tests.
+    // If `compose.yaml` gives the service no address for a server, the test must not supply one either.
     for address in ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"] {
         environment.retain(|(name, _)| name != address || service["environment"].get(address).is_some());
     }
@@ -84,7 +84,7 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
         log_location: "kafka",
         environment: &settings("command"),
     };
-    // Saving creates and revokes API keys, which every role must learn of.
+    // With `--save`, the smoke test creates and revokes API keys, which every role must learn of.
     smoke.assert_passes(target, &["--save", saved.to_str().unwrap()]).await;
     let output =
         tokio::task::block_in_place(|| readme::run_documented_walkthrough(&proxy.url(), &proxy.url()));

@@ -1,4 +1,4 @@
-//! `compose/demo`, run as a user runs it.
+//! Tests of the `compose/demo` script, run the way a user runs it.
 
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;

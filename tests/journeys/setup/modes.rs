@@ -1,4 +1,4 @@
-//! Redis and Postgres configurations that would damage usher's data.
+//! Tests that usher detects Redis and Postgres configurations that would damage its data.
 
 use std::time::{Duration, Instant};
 
@@ -95,7 +95,7 @@ async fn ticket_read_returns_503_and_never_404_while_an_emptied_redis_is_refille
         count.fetch_one(&database).await.unwrap() > 0
     };
     Wait::up_to(REFILL_TIMEOUT).until("the log's end to be stored", stored).await;
-    // A freshly started query instance must also know how far the view had been.
+    // Restart the query instance: even a fresh one must know the view's earlier checkpoint.
     roles.query.stop_and_restart().await;
     roles.query.ready().await;
     let path = format!("/tickets/{}", visitor.ticket);

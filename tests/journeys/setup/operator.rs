@@ -102,7 +102,7 @@ fn stderr_of_failed_start(arguments: &[&str], environment: &[(&str, &str)]) -> S
     String::from_utf8(output.stderr).unwrap()
 }
 
-/// The arguments, the environment, and the expected error text.
+/// A test case for a failed start: the arguments, the environment, and the expected error text.
 type StartupFailureCase<'a> = (&'a [&'a str], &'a [(&'a str, &'a str)], &'a str);
 
 #[test]

@@ -17,7 +17,7 @@ pub(crate) struct SmokeTarget<'a> {
     pub(crate) command_url: &'a str,
     /// The log's location, as `usher audit --log` takes it.
     pub(crate) log_location: &'a str,
-    /// The deployment's settings, including both API keys.
+    /// The deployment's settings, including the operator and merchant API keys.
     pub(crate) environment: &'a [(String, String)],
 }
 
@@ -64,7 +64,7 @@ impl SmokeTest {
 }
 
 #[tokio::test]
-async fn serve_passes_the_smoke_test_and_only_its_own_data_passes_verification() {
+async fn smoke_test_verifies_saved_state_on_the_original_data_and_fails_on_empty_data() {
     let _permit = machine::light_permit().await;
     let (smoke, file) = (SmokeTest::new(), tempfile::NamedTempFile::new().unwrap());
     let saved = file.path().to_str().unwrap();

@@ -132,7 +132,7 @@ async fn traceparent_is_honoured_with_an_api_key_and_ignored_for_visitors() {
         .header("idempotency-key", Uuid::new_v4().to_string());
     close.header("traceparent", &traceparent).send().await.unwrap().error_for_status().unwrap();
 
-    // Spans are exported in order, so the join's would have come first.
+    // Spans are exported in order, so a span for the join would have arrived before that of `close`.
     let steps = collector.wait_for_spans(&[0xab; 16], 1).await;
     let [(_, span)] = &steps[..] else { panic!("{steps:#?}") };
     assert_eq!(span.name, "close");

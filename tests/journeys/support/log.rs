@@ -26,7 +26,7 @@ pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRe
     all
 }
 
-/// Returns the events of all records that fencing does not void.
+/// Returns the events in the log, skipping records that a fenced-off former writer appended.
 pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
     let mut events = Vec::new();
     for records in partitions {

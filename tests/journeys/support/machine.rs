@@ -74,7 +74,8 @@ pub(crate) async fn heavy_permit() -> TestPermit {
     acquire_permit(CpuDemand::Heavy).await
 }
 
-/// Acquires the whole machine. This serialises the test run, so only the long-running trial tests may use it.
+/// Acquires a permit to run with no other test. This stalls the test run, so only the long tests that are
+/// ignored by default may use it.
 pub(crate) async fn exclusive_permit() -> TestPermit {
     acquire_permit(CpuDemand::Exclusive).await
 }

@@ -16,7 +16,7 @@ use crate::support::servers::Deployment;
 /// Number of log partitions in the end-to-end tests.
 pub(crate) const PARTITIONS: u32 = 4;
 
-/// Running `command` instances, a projector and a `query` instance.
+/// The running processes of a deployment: `command` instances, a projector and a `query` instance.
 pub(crate) struct RoleProcesses {
     pub(crate) commands: Vec<Process>,
     pub(crate) projector: Process,

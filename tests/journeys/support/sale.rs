@@ -25,11 +25,11 @@ use crate::support::servers::Deployment;
 const WAIT_TIMEOUT: Duration = Duration::from_secs(120);
 /// The pause between a visitor's steps.
 const THINK_TIME: Duration = Duration::from_millis(250);
-/// Visitors per opening at any time. With a capacity of one, somebody is always waiting.
+/// The number of concurrent visitors per opening. The seat window holds one, so somebody is always waiting.
 const VISITORS_PER_OPENING: usize = 2;
 const SEATS_PER_OPENING: usize = 1_000;
 
-/// One opening for each partition, in the partitions' order. They are not scheduled yet.
+/// Returns API clients for one unscheduled opening per partition, in partition order.
 pub(crate) fn opening_per_partition(
     roles: &RoleProcesses,
     deployment: &Deployment,
@@ -79,7 +79,7 @@ pub(crate) struct SaleOutcome {
     /// Acknowledged commands by partition.
     acknowledged_by_partition: BTreeMap<usize, Vec<AcknowledgedCommand>>,
     receipts: Vec<String>,
-    /// The longest time from a command's first attempt to its definite response, and the command.
+    /// The longest time that any command took, including retries, and a description of that command.
     pub(crate) slowest_command: (Duration, String),
     /// Number of retried requests by cause.
     pub(crate) retries_by_cause: BTreeMap<String, u64>,
@@ -166,7 +166,7 @@ impl Sale {
     }
 }
 
-/// Runs one visitor after another in one opening.
+/// A task that runs one simulated visitor after another in one opening.
 struct Buyer {
     partition: usize,
     api: ApiClient,

@@ -69,7 +69,8 @@ impl Deployment {
         &entry.unwrap_or_else(|| panic!("{name} is not told")).1
     }
 
-    /// Routes connections to the server in the variable `name` through a TCP proxy that the test can silence.
+    /// Routes connections to the server whose URL is in the environment variable `name` through a TCP proxy
+    /// that the test can stall.
     pub(crate) fn route_through_proxy(&mut self, name: &str) -> TcpProxy {
         let entry = self.environment.iter_mut().find(|(key, _)| key == name);
         let (_, url) = entry.unwrap_or_else(|| panic!("{name} is not told"));

@@ -57,7 +57,7 @@ struct CheckFindings {
     events: u64,
     totals: AuditTotals,
     rules: Vec<RuleFinding>,
-    /// Showings that share an external id. Only a double booking fails the check.
+    /// Showings that share an external id. They fail the check only if a seat is booked in two of them.
     duplicates: Vec<DuplicateShowings>,
     /// The comparison of the views with the log, if `--views` was given.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -65,7 +65,8 @@ struct CheckFindings {
     #[serde(flatten)]
     compared: evidence::EvidenceResults,
     evidence: Evidence,
-    /// Number of admissions that stopped early, which only releases before 0.4.0 were allowed to do.
+    /// Number of admissions that stopped before the seat window was full, which only releases before 0.4.0
+    /// were allowed to do.
     short_admissions: u64,
 }
 
@@ -138,7 +139,8 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     Ok(if found.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }
 
-/// Reads the log, fetches the views, reads on to the views' position, and compares the two.
+/// Reads the log, fetches the views, reads on until the log reaches the views' position, and compares the
+/// views with the log.
 async fn compare_views_with_log(
     config: &Config,
     source: &LogOptions,

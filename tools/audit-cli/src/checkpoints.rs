@@ -28,7 +28,7 @@ use usher_reach::fetch::Fetcher;
 
 use crate::witness_key::WitnessKey;
 
-/// The file of all published heads, one per line. They are the leaves of the Merkle tree.
+/// The file of all published hash chain heads, one per line. They are the Merkle tree's leaves.
 const HEADS_FILE: &str = "heads.jsonl";
 /// The file that holds the newest checkpoint.
 const CHECKPOINT_FILE: &str = "checkpoint";
@@ -85,7 +85,7 @@ impl MerkleTree {
 pub(super) struct VerifiedCheckpoint {
     /// The name of the log that the checkpoint is for.
     pub(super) log_name: String,
-    /// Number of heads that the checkpoint covers.
+    /// Number of published hash chain heads that the checkpoint covers.
     pub(super) head_count: usize,
     /// The names of the given witnesses that cosigned the checkpoint.
     pub(super) witnesses: Vec<String>,
@@ -103,7 +103,7 @@ pub(super) struct PublishedTree {
 }
 
 impl PublishedTree {
-    /// Reads the published heads in `folder`. A missing file means that there are none.
+    /// Reads the hash chain heads published in `folder`. A missing file means that there are none.
     pub(super) fn read(folder: &Path) -> Result<Self, CheckpointError> {
         let (file, mut published) = (folder.join(HEADS_FILE), Self::default());
         let text = match fs::read_to_string(&file) {
@@ -207,7 +207,7 @@ pub(super) struct CheckpointPublisher {
     log_name: String,
     signer: StandardSigner,
     published_tree: PublishedTree,
-    /// The sequence number of each opening's last published head.
+    /// The sequence number of each opening's last published hash chain head.
     last_published_seq: BTreeMap<OpeningId, u64>,
     witness: Option<Witness>,
     /// Whether the witness has yet to cosign the last checkpoint.
@@ -276,12 +276,13 @@ impl CheckpointPublisher {
         })
     }
 
-    /// Returns all heads published so far.
+    /// Returns all hash chain heads published so far.
     pub(super) fn heads(&self) -> impl Iterator<Item = ChainHead> {
         self.published_tree.heads.iter().cloned()
     }
 
-    /// Publishes the heads of the chains that have advanced. Returns whether a checkpoint was published.
+    /// Publishes the heads of the openings' hash chains that have new records. Returns whether a checkpoint
+    /// was published.
     pub(super) async fn publish(
         &mut self,
         heads: impl Iterator<Item = ChainHead>,
@@ -359,8 +360,8 @@ impl CheckpointPublisher {
 }
 
 impl Witness {
-    /// Asks the witness to cosign the note, and returns it with the cosignature. The witness agrees if the
-    /// tree extends the one it knows (c2sp.org/tlog-witness).
+    /// Asks the witness to cosign the checkpoint `note`, and returns the note with the cosignature. The
+    /// witness agrees if the Merkle tree extends the one it knows (c2sp.org/tlog-witness).
     async fn cosign(&mut self, tree: &MerkleTree, note: Note) -> Result<Note, CheckpointError> {
         let failed = |why: String| CheckpointError::Witness(self.url.clone(), why);
         for _ in 0..2 {

@@ -58,9 +58,10 @@ pub(super) struct CheckedCheckpoints {
     pub(super) witnesses: BTreeSet<String>,
     /// The signer names of signatures that could not be verified, because their keys were not given.
     pub(super) unverified: BTreeSet<String>,
-    /// Errors for checkpoints that do not match the heads, or lack a valid signature.
+    /// Error messages for checkpoints that do not match the published hash chain heads, or lack a valid
+    /// signature.
     pub(super) differences: Vec<String>,
-    /// Number of leading heads that the log's key and all given witnesses signed.
+    /// How many published hash chain heads, from the first, the log's key and all given witnesses signed.
     #[serde(skip)]
     signed: usize,
 }
@@ -199,7 +200,8 @@ pub(super) async fn read(
 mod tests {
     use super::*;
 
-    // Published by `usher audit watch`, and cosigned by litewitness 0.6.1.
+    // These fixtures were published by `usher audit watch`, and cosigned by the witness program litewitness
+    // 0.6.1.
     const SAMPLE_HEADS_FILE: &str = r#"{"opening":"concert","partition":12,"position":2,"seq":1,"chain":"a53c11e8a4c19d248bbebe04e862b5a992bacd1a5eb60b7f23c9c1e8123a626b"}
 "#;
     const SAMPLE_KEYS_FILE: &str = "usher+2485bb97+AQPzOn5lHILgd9QJ0pJzMVAGBpkrrwcmxGLsaXFlwB3R";
@@ -224,7 +226,7 @@ SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
     }
 
     #[test]
-    fn a_cosignature_counts_only_if_the_witnesss_own_key_verifies_it() {
+    fn a_cosignature_is_accepted_only_if_the_given_witness_key_verifies_it() {
         let name = BTreeSet::from(["witness.example".to_owned()]);
         let verified = check_checkpoint(COSIGNED_CHECKPOINT, &[WITNESS_PUBLIC_KEY]);
         assert_eq!((verified.signed, &verified.witnesses, verified.differences), (1, &name, vec![]));

@@ -28,7 +28,7 @@ pub struct Options {
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let Options { source, opening, to } = options;
-    // Overwrite only extracts, because logs and backups have the same file extension.
+    // Overwrite only an earlier extract, never a log or a backup, which have the same file extension.
     if to.exists() && !extract::is_extract(&to) {
         let file = to.display();
         return Err(AuditError::Asked(format!("{file} exists and is not an extract: choose another --to")));

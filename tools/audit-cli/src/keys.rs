@@ -35,8 +35,8 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
         .await
         .map_err(AuditError::log)?;
     let mut changes: Vec<_> = register.changes().collect();
-    // Keep one revocation per key. An earlier release drops the key's name when it rewrites a revocation, and
-    // the named one sorts last.
+    // List each key's revocation once. An earlier release may have rewritten it without the key's name, so
+    // keep the entry that has the name, which sorts last.
     let mut revoked = BTreeSet::new();
     changes.reverse();
     changes.retain(

@@ -40,7 +40,7 @@ use usher_text::terminal;
 
 /// Exit code when a rule was violated.
 const EXIT_VIOLATION: u8 = 1;
-/// Exit code when the command could not run as requested.
+/// Exit code when the command's options or input files are invalid.
 const EXIT_BAD_REQUEST: u8 = 2;
 /// Exit code when the log could not be read.
 const EXIT_LOG_UNREADABLE: u8 = 3;
@@ -130,7 +130,7 @@ impl From<Lang> for Language {
 /// An error that ends an audit command.
 #[derive(Debug)]
 pub enum AuditError {
-    /// The command cannot run as requested.
+    /// The command's options or input files are invalid.
     Asked(String),
     /// The log cannot be read.
     Log(String),

@@ -46,7 +46,7 @@ pub(super) fn log_location(config: &Config, source: &LogOptions) -> Location {
     }
 }
 
-/// The extract that `--log` names, if it names one.
+/// Opens the file given as `--log` if it is an auditor's extract, and otherwise returns `None`.
 pub(super) fn open_if_extract(config: &Config, source: &LogOptions) -> Result<Option<Extract>, AuditError> {
     LogStorage::from_location(config, &log_location(config, source))
         .and_then(|origin| origin.extract())
@@ -71,8 +71,8 @@ pub(super) struct LogReader {
 }
 
 impl LogReader {
-    /// Opens the whole log, or only the partition of the opening `only`. An extract is read for its own
-    /// opening.
+    /// Opens the whole log, or only the partition of the opening `only`. If the log is an extract, `only`
+    /// defaults to the extract's opening.
     pub(super) fn new(
         config: &Config,
         source: &LogOptions,
@@ -141,9 +141,9 @@ impl LogReader {
         self.record_reader.source()
     }
 
-    /// Adds a published head for the log to match. A receipt issued after an extract was made has a later
-    /// position, if only because of other openings. The extract still proves it as long as it has every
-    /// record that the receipt covers.
+    /// Adds a published hash chain head that the log must match. A receipt issued after an extract was made
+    /// can have a position beyond the extract's end, merely because other openings wrote records. Such a
+    /// position is lowered if the extract has every record that the receipt covers.
     pub(super) fn add_published_head(&mut self, mut head: ChainHead) {
         if let Some(trailer) = self.extract_trailer.as_ref().filter(|trailer| head.seq <= trailer.seq) {
             head.position = head.position.min(trailer.end);
@@ -209,7 +209,7 @@ impl LogReader {
         batches
     }
 
-    /// Whether everything before `position` was read.
+    /// Returns whether every record of `partition` before `position` has been read.
     pub(super) fn has_reached(&self, partition: Partition, position: Offset) -> bool {
         self.positions.iter().any(|(of, end)| *of == partition && covers_position(*end, position))
     }
@@ -261,8 +261,8 @@ pub(super) async fn read(
     reader.finish()
 }
 
-/// Returns whether reading up to `end` covers `position`. It may be one further, where Kafka wrote a control
-/// record.
+/// Returns whether reading up to the offset `end` covers `position`. `position` may exceed `end` by one,
+/// because a Kafka control record can take the last offset.
 fn covers_position(end: Offset, position: Offset) -> bool {
     end + 1 >= position
 }

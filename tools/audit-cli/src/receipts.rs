@@ -35,7 +35,8 @@ struct OpeningReceipts {
 }
 
 impl ReceiptChecker {
-    /// Verifies the signatures of all receipts in `file`, and keeps those whose head `applies`.
+    /// Verifies the signatures of all receipts in `file`, and keeps those for whose hash chain head `applies`
+    /// returns true.
     pub(super) async fn load(
         config: &Config,
         source: &LogOptions,

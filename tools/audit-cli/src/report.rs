@@ -40,7 +40,8 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     if history.records == 0 {
         return Err(reading::no_records_error(&read.location, opening));
     }
-    // The report shows a log that differs from the evidence, but must not cite evidence that is itself invalid.
+    // A log that differs from the evidence still gets a report, but evidence that is itself invalid prevents
+    // one.
     let is_changed = read.validator.referee.violations_of_rule(Rule::Unchanged) > 0;
     let checkpoints = compared.published.iter().flat_map(|it| &it.differences);
     let receipts = compared.receipts.iter().filter(|_| !is_changed).flat_map(|it| &it.differences);

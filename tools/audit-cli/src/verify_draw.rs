@@ -10,7 +10,7 @@ use usher_audit::draw::{self, CheckResult, Draw, Proof, PublishedDraw};
 use usher_reach::fetch::{FetchError, Fetcher};
 use usher_text::{terminal, text_file};
 
-/// Maximum size of a fetched document: a cohort of four million tickets of 32 bytes.
+/// Maximum size of a fetched document: enough for a lobby of four million 32-byte tickets.
 const MAX_DOCUMENT_BYTES: usize = 128 * 1024 * 1024;
 /// Exit code when a published or saved document cannot be read.
 const EXIT_UNREADABLE: u8 = 2;

@@ -113,8 +113,8 @@ impl ViewSnapshot {
             }
         }
         for (state, (shown, logged)) in queue_counts {
-            // Skip the `left` count: the views also count the old ticket of a transferred place, and the
-            // history does not.
+            // Do not compare the count of tickets in state `left`: when a place moves to another device, the
+            // views count the old ticket as left, but the history does not.
             if shown != logged && state != api_name(&TicketState::Left) {
                 add_difference(format!("{shown} are shown as {state}, and {logged} are"));
             }

@@ -138,7 +138,7 @@ struct LogFollower<'a> {
 }
 
 impl<'a> LogFollower<'a> {
-    /// Starts at the beginning of a log that must contain `heads`.
+    /// Opens the log at its beginning. Validation requires it to contain the hash chain heads `heads`.
     fn open(
         config: &'a Config,
         source: &'a LogOptions,
@@ -184,7 +184,8 @@ impl<'a> LogFollower<'a> {
         self.consecutive_idle_reads =
             if has_more { 0 } else { self.consecutive_idle_reads.saturating_add(1) };
         if !has_more {
-            // Every published head predates this read, so one that was not reached is missing from the log.
+            // Every published hash chain head predates this read, so a head that the read did not reach is
+            // missing from the log.
             self.reader.validator.finish();
         }
         self.has_violations |= self.reader.validator.referee.violation_count() > 0;

@@ -12,7 +12,7 @@ const KEY_TYPE_PLAIN: u8 = 1;
 /// The key type of a cosignature with a timestamp.
 const KEY_TYPE_TIMESTAMPED: u8 = 4;
 
-/// A verifier key, written as `NAME+ID+KEY`.
+/// A witness's public key for verifying cosignatures, parsed from `NAME+ID+KEY`.
 #[derive(Debug, Clone)]
 pub(super) struct WitnessKey {
     name: String,

@@ -30,8 +30,8 @@ pub struct Cluster {
 
 impl Cluster {
     pub(crate) fn of(config: &Config, file: Option<&Path>) -> Result<Self, RoleError> {
-        // Load the file without environment overrides, which describe the local deployment and not the other
-        // one.
+        // Load the other deployment's settings file without environment overrides, because those describe the
+        // local deployment.
         let other = file.map(Config::load_without_environment).transpose()?;
         let config = other.as_ref().unwrap_or(config);
         let kafka = KafkaConfig { message_timeout: MESSAGE_TIMEOUT, ..connect::kafka(config)? };

@@ -35,7 +35,7 @@ const RECORD_TAG: u8 = b'R';
 const OMITTED_TAG: u8 = b'O';
 const TRAILER_TAG: u8 = b'T';
 
-/// Maximum size of an item: a record's value, plus room for its header and key.
+/// Maximum size of one item in an extract file: a record's value, plus room for its header and key.
 const MAX_ITEM_BYTES: usize = MAX_RECORD_BYTES + 256 * 1024;
 /// Maximum number of omitted records in one run. It keeps the time to read an extract proportional to its
 /// size.
@@ -78,13 +78,13 @@ impl Header {
 pub struct Trailer {
     /// The offset after the last record of the partition that the extract accounts for.
     pub end: Offset,
-    /// The `seq` of the opening's last valid record.
+    /// The sequence number of the opening's last valid record.
     pub seq: u64,
-    /// The opening's records that the operator listed in `writer.pass_over`.
+    /// Offsets of the opening's records that the operator excluded with the setting `writer.pass_over`.
     pub pass_over: Vec<Offset>,
 }
 
-/// A run of omitted records with consecutive offsets and consecutive `n` in one tenure.
+/// A run of records left out of an extract, with consecutive offsets and fencing counters in one tenure.
 #[derive(Debug, Clone, Copy, Default)]
 struct OmittedRun {
     first_offset: Offset,
@@ -93,7 +93,7 @@ struct OmittedRun {
     count: u64,
 }
 
-/// Returns whether `path` starts like an extract. It may still be damaged, which opening it reports.
+/// Returns whether the file at `path` starts like an extract. Damage is only detected by [`Extract::open`].
 pub fn is_extract(path: &Path) -> bool {
     read_magic(path).is_ok_and(|magic| magic.starts_with(MAGIC_PREFIX))
 }

@@ -1,5 +1,5 @@
-//! Everything that usher stores. A backup contains the log and every entry of [`STATE`];
-//! whatever else exists must be a cache, which `tests/journeys/recovery.rs` checks.
+//! Lists everything that usher stores. A backup contains the log and every entry of [`STATE_ITEMS`]; whatever
+//! else exists must be a cache, which `tests/journeys/recovery.rs` checks.
 
 pub use crate::deprecated::inventory::*;
 
@@ -9,7 +9,7 @@ pub const PASS_KEY_FILE: &str = "pass.key";
 pub const RECEIPT_KEY_FILE: &str = "receipt.key";
 pub const OPERATOR_HASH_FILE: &str = "operator.sha256";
 
-/// How a piece of state is read and restored.
+/// The kind of data stored outside the log, which determines how a backup reads and restores it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StateKind {
     /// A key file that `serve` generates. When the roles run separately, the key is in their settings

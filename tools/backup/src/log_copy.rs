@@ -228,7 +228,7 @@ fn discard_partial_file(path: &std::path::Path) -> std::io::Result<()> {
     file.set_len(0)
 }
 
-/// Rereads the destination and compares it with the tally of the source.
+/// Rereads the destination, and checks that every opening and partition ends as it does in the source.
 async fn verify_copy(
     CopyPlan { to, tally_before_copy: before, expected, .. }: &CopyPlan,
 ) -> Result<(), Error> {

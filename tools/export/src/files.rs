@@ -104,7 +104,8 @@ impl<'a> ExportFiles<'a> {
         })
     }
 
-    /// Completes the files and gives them their final names. Returns a list of them with their row counts.
+    /// Completes the files and gives them their final names. Returns a printable list of the files and their
+    /// row counts.
     pub(super) fn finish(mut self) -> Result<String, AuditError> {
         let as_of = AsOf::several(std::mem::take(&mut self.positions).into_iter().collect()).to_string();
         for (writer, part) in self.writers.drain(..).zip(&self.partial_files) {

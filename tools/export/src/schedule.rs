@@ -74,8 +74,8 @@ async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
     Ok(count)
 }
 
-/// Returns whether a folder has some tables but not all, as after an upgrade. A folder that was emptied is
-/// not refilled.
+/// Returns whether an export folder has some tables but not all, as after an upgrade that adds a table. An
+/// emptied folder does not count, so it is not exported again.
 fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
     let exist: Vec<bool> = TableSource::default()
         .tables()

@@ -49,7 +49,7 @@ pub(super) enum InputFile {
     Prices,
 }
 
-/// Error type.
+/// The kind of error in a plan file or price table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = FileFaultKind)]
@@ -102,7 +102,7 @@ pub(super) struct MappingCandidate {
     pub(super) field: MappingField,
     /// A sheet's name, a column's number from 1, a unit, or a `ROLE=COLUMN` to add to `plan_columns`.
     pub(super) value: String,
-    /// The column's heading or first cell, or the unit's meaning.
+    /// A description of the candidate: the column's heading or first cell, or the unit's meaning.
     pub(super) label: String,
 }
 
@@ -117,7 +117,7 @@ pub(super) struct ImportError {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     #[schema(value_type = Vec<String>)]
     pub(super) values: Box<[String]>,
-    /// Path within the plan.
+    /// The error's location in the plan's JSON, such as `zones[0].rows[0]`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) path: Option<String>,
     /// Line number in the table, from 1.

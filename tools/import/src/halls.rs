@@ -47,7 +47,7 @@ pub struct HallMapping {
 pub(crate) struct IgnoredParts {
     /// Line numbers of titles, totals and footnotes.
     pub(crate) lines: Vec<usize>,
-    /// Column headings.
+    /// Headings of the columns that were ignored.
     pub(crate) columns: Vec<String>,
 }
 
@@ -84,8 +84,8 @@ impl ParsedSeats {
         }
     }
 
-    /// Adds `misfits` as errors unless there are parse errors, because unreadable seats would make their
-    /// neighbours look out of place.
+    /// Adds errors for cells that probably are not seats, such as totals. Skips them if there are parse
+    /// errors, because unreadable seats would make their neighbours look out of place.
     fn add_suspect_seat_errors(&mut self, misfits: Vec<ImportError>) {
         if self.errors.is_empty() {
             self.errors.extend(misfits.into_iter().take(MAX_ERRORS));
@@ -203,8 +203,8 @@ fn parse_whole_number(text: &str) -> Option<u32> {
     digits.parse().ok().filter(|_| !digits.starts_with('+'))
 }
 
-/// Parses a row name or a seat number, removing the Korean suffix `counter`, which usher's pages add
-/// themselves. Returns `None` for ranges, lists and dates.
+/// Parses a row name or a seat number. Removes the Korean suffix `counter` (`열` for rows, `번` for seats),
+/// which usher's pages add themselves. Returns `None` for ranges, lists and dates.
 fn parse_label(text: &str, counter: char) -> Option<String> {
     let text = text.strip_suffix(counter).unwrap_or(text).trim_end();
     let is_name = (1..=MAX_LABEL_CHARS).contains(&text.chars().count())

@@ -174,7 +174,8 @@ fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
     }
 }
 
-/// Returns the error's message, with a command-line flag in place of the request field that it ends in.
+/// Returns the error's message for the command line: a trailing request field name, such as `currency`,
+/// becomes its flag.
 fn message_with_flags(error: &ImportError) -> String {
     let mut message = error.to_string();
     if matches!(error.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
@@ -195,7 +196,7 @@ mod tests {
 
     use super::*;
 
-    /// A hall of two rows with an aisle, prices, kinds and a blocked seat.
+    /// Returns a plan of two rows with an aisle, prices, special seat kinds and a blocked seat.
     pub(super) fn sample_plan() -> Plan {
         let seat = |row: &str, number: i32| {
             serde_json::json!({
@@ -256,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn details_in_the_wrong_place_are_reported_instead_of_dropped() {
+    fn misplaced_seat_details_in_plan_json_are_reported_instead_of_dropped() {
         let mut plan = serde_json::to_value(sample_plan()).unwrap();
         plan["seating"]["details"] = plan["details"].clone();
         plan["blocked"] = plan["details"]["blocked"].clone();
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn flags_choose_the_columns_and_unit_that_the_errors_ask_for() {
+    fn the_flags_suggested_by_errors_select_the_price_columns_and_unit() {
         let plan = temp_file_with(&serde_json::to_string(&sample_plan()).unwrap());
         let table = temp_file_with("구분,평일(천 원),주말(천 원)\nPrime,27,30.5\n합계,27,30.5");
         let run = |flags: &str| {

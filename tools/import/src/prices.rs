@@ -41,8 +41,8 @@ pub struct PriceHints {
     pub decimal: Option<Decimal>,
 }
 
-/// The sheets, columns and unit of the tables, where they are not evident. A column is given by its heading, or by its
-/// number from 1.
+/// The user's choice of sheets, columns and price unit, for tables where they cannot be detected. A column is
+/// given by its heading, or by its number from 1.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct TableMapping {
     #[command(flatten)]
@@ -109,7 +109,7 @@ pub(super) struct PriceLine {
     text: String,
     #[serde(flatten)]
     pub(super) of: PriceTarget,
-    /// Absent for a seat, and in a table without ticket types.
+    /// The ticket type that the price is for. Absent for a seat's price, and in a table without ticket types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) ticket_type: Option<String>,
     pub(super) price: Money,
@@ -188,8 +188,8 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &Tabl
         Ok(DecodedFile::Text(sheet)) => reader.read(&sheet),
         // The file is not Unicode, so choose the encoding under which it best matches the plan's names.
         Ok(DecodedFile::LegacyEncoding) => {
-            // Never try Windows-1252 on Korean text: its headings would lose their unit without causing an
-            // error.
+            // Never decode Korean text as Windows-1252: a price unit in a heading would be garbled and
+            // silently ignored.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
             let tried =
                 encodings.iter().map(|encoding| reader.read(&Sheet::from_text(&encoding.decode(bytes).0)));

@@ -64,8 +64,8 @@ pub(crate) enum DecodedFile {
     LegacyEncoding,
 }
 
-/// Decodes a table file. From a workbook it reads the only sheet, or the one that is `chosen` in the request
-/// field `field`.
+/// Decodes a CSV or xlsx file. From a workbook it reads the sheet named `chosen`, or the only sheet. Errors
+/// name `field` as the way to choose one.
 pub(crate) fn open(
     bytes: &[u8],
     chosen: Option<&str>,

@@ -19,7 +19,7 @@ use super::address::Address;
 use super::rank::lowest_rank;
 use super::request::{ApiRequest, NoResponse, RequestOutcome, ResponseData, choose_seats};
 
-/// Differs from the module path because operators' log filters match on it.
+/// This module's logging target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_rehearsal::lines";
 
 /// How long to wait for a response. usher's own web page uses the same timeout.
@@ -59,7 +59,7 @@ struct AddressPool {
     waiting_requests: VecDeque<PendingRequest>,
 }
 
-/// The connections to all `command` and `query_address` instances.
+/// The connections to all `command` and `query` instances.
 #[derive(Debug)]
 pub(super) struct ConnectionPool {
     pools: Vec<AddressPool>,
@@ -142,7 +142,7 @@ impl ConnectionPool {
         }
     }
 
-    /// Returns the address of a `query_address` instance, selected by `turn`.
+    /// Returns the address of a `query` instance, selected round-robin by `turn`.
     pub(super) fn query_address(&self, turn: usize) -> Option<&Address> {
         let at = self.query_pool_indexes.get(turn % self.query_pool_indexes.len().max(1))?;
         Some(&self.pools[*at].address)

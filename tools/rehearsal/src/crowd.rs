@@ -76,7 +76,7 @@ pub(super) struct Crowd<'a> {
 /// The wake time of a visitor whom no timer should wake.
 const NO_WAKE_TIME: u64 = u64::MAX;
 
-/// Creates a rehearsal's visitors, followed by the tickets of its simulated bot.
+/// Creates a rehearsal's visitors, followed by one simulated visitor for each ticket of the `--script` bot.
 pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
     let habits = VisitorSettings {
         repeat_percent: options.mix.repeat,
@@ -125,7 +125,8 @@ impl<'a> Crowd<'a> {
         Ok((crowd, stream_event))
     }
 
-    /// Enables event streams, and stops waiting visitors once the sale is over, as set in `options`.
+    /// Applies `options`: the limit on event streams, and the detection of a sell-out, after which visitors
+    /// stop waiting.
     pub(super) fn with_options(self, options: &Options) -> Self {
         Self {
             max_listeners: options.listeners as usize,
@@ -207,7 +208,8 @@ impl<'a> Crowd<'a> {
         {
             self.timers.pop();
             let index = index as usize;
-            // Skip stale timers: a visitor who received something meanwhile has a different wake time.
+            // Skip stale timers: a visitor who was woken early by an event has since got a different wake
+            // time.
             if self.wake_times[index] == at {
                 self.stats.wake_delays.record(Duration::from_millis(now - at));
                 self.wake_at(index, at);

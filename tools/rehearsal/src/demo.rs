@@ -41,9 +41,9 @@ impl Audience {
     }
 }
 
-/// Simulates visitors of `opening`, and of no other, until it no longer sells anything.
+/// Simulates visitors of `opening` until its sale is over.
 ///
-/// Drop the future to stop earlier. Its visitors then time out like people who closed the page.
+/// Drop the future to stop earlier. The simulated visitors then time out like people who closed the page.
 pub async fn play(client: &Client, opening: &OpeningId, audience: &Audience) {
     let mut crowd = DemoCrowd::new(client, opening.clone());
     let mut visitors = Vec::new();
@@ -144,8 +144,8 @@ impl<'a> DemoCrowd<'a> {
         }
     }
 
-    /// Fetches a seat map and chooses seats, withholding the choice or cancelling an old booking so that the
-    /// hall never sells out.
+    /// Fetches a seat map and chooses seats for a visitor. To keep the hall from selling out, it may choose
+    /// none, or cancel an old simulated booking.
     async fn choose_seats(&mut self, visitor: &Visitor, request: ApiRequest) -> RequestOutcome {
         let mut outcome = self.send(visitor.index, self.with_read_your_writes(request)).await;
         let RequestOutcome::Response { response, .. } = &mut outcome else { return outcome };
@@ -162,7 +162,8 @@ impl<'a> DemoCrowd<'a> {
         outcome
     }
 
-    /// Makes a query keep its raw body, and wait for the simulation's own last command.
+    /// Changes a query so that it waits until the views include the last simulated command, and keeps the raw
+    /// response body.
     fn with_read_your_writes(&self, mut request: ApiRequest) -> ApiRequest {
         if let Some(as_of) = &self.last_command_position {
             request.path = format!("{}?after={as_of}", request.path);

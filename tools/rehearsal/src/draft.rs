@@ -71,12 +71,12 @@ impl DraftOpening {
         let mut body = self.body.clone();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
         let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();
-        // Drop rules that cannot be rehearsed: simulated visitors book once, and have no shop that vouches
-        // for them or names their seats. Phases start at the real sale's times.
+        // Drop rules that cannot be rehearsed. Simulated visitors book once, and no shop issues their claims
+        // or names their seats. Phases are tied to the real sale's times.
         for rule in ["join", "groups", "phases", "booking_names_seats", "books_again"] {
             policy.remove(rule);
         }
-        // The beacon round and the draining time depend on the real sale's times.
+        // Drop the randomness beacon's round and the draining time, which depend on the real sale's times.
         body.remove("beacon");
         body.remove("drains_at");
         body.insert("policy".to_owned(), policy.into());

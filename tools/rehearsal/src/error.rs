@@ -4,7 +4,7 @@ use std::error::Error;
 use std::path::PathBuf;
 use std::process::ExitStatus;
 
-/// Why a rehearsal cannot be played or reported.
+/// Why a rehearsal could not run, or its report could not be written.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum RehearsalError {
     #[error("--opening: {0}")]

@@ -27,8 +27,8 @@ pub(super) enum VisitorGroup {
     Script,
 }
 
-/// Assigns visitors to groups by index. The bot's tickets come last, so that adding it changes no fan's
-/// behaviour.
+/// Assigns each simulated visitor to a [`VisitorGroup`] by index. The bot's tickets come last, so that adding
+/// the bot changes no other visitor's behaviour.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct GroupAssignment {
     signed_in_count: u32,
@@ -59,8 +59,8 @@ impl GroupAssignment {
     }
 }
 
-/// An address in the `n`th /64 of 2001:db8::/32, which is reserved for documentation (RFC 3849). Neighbours are in
-/// different /48s, because usher limits the rate of joins per /48.
+/// Returns an IPv6 address in the `n`th /64 of 2001:db8::/32, which is reserved for documentation (RFC 3849).
+/// Consecutive `n` are in different /48s, because usher limits the rate of joins per /48.
 pub(super) fn address(n: u32) -> Ipv6Addr {
     Ipv6Addr::from_bits((0x2001_0db8 << 96) | (u128::from(n.rotate_left(16)) << 64) | 1)
 }

@@ -8,7 +8,7 @@ use usher_events::time::Timestamp;
 use super::request::{Eta, RequestKind};
 use super::verdict::Rule;
 
-/// Maximum number of inconsistencies that are stored. Further ones are only counted.
+/// Maximum number of contradictory responses that are stored. Further ones are only counted.
 const MAX_STORED_INCONSISTENCIES: usize = 1_000;
 
 /// A success that the server reported to a visitor.
@@ -97,9 +97,9 @@ pub(super) struct ResponseLedger {
     pub(super) estimates: Vec<WaitEstimate>,
     /// When each visitor learned of their admission, in milliseconds since the start of the run.
     pub(super) admissions_seen: Vec<(u32, u64)>,
-    /// The first inconsistencies, each with its visitor.
+    /// The first contradictory responses, each with its visitor's index.
     pub(super) inconsistencies: Vec<(u32, Inconsistency)>,
-    /// The number of further inconsistencies, by rule.
+    /// The number of contradictory responses that exceeded the storage limit, by violated rule.
     pub(super) unstored_inconsistencies: BTreeMap<Rule, u64>,
 }
 

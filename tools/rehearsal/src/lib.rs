@@ -196,8 +196,8 @@ async fn rehearse(
     let at = deployment.command_addresses.first().filter(|_| deployment.local_server.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
     let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant_key.is_some());
-    // An instance that the rehearsal started itself always trusts the simulated addresses, so only others
-    // need this check.
+    // Check that an external deployment trusts the simulated IP addresses. An instance that the rehearsal
+    // started itself always does.
     if deployment.local_server.is_none()
         && options.max_per_source().is_some()
         && !target.trusts_forwarded_addresses(&script).await?

@@ -26,7 +26,7 @@ const JOIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// An open-loop load: visitors arrive at an even rate, however slowly usher responds.
 #[derive(Debug, Clone)]
 pub struct Load {
-    /// A scheduled opening whose visitors confirm their own bookings.
+    /// The opening to load. It must be scheduled already, and let visitors confirm their own bookings.
     pub opening: OpeningId,
     /// The ids of the opening's showings.
     pub showings: Vec<String>,
@@ -91,7 +91,7 @@ impl Load {
         let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
         let mut rng = SeededRng::new(1, index);
         let arrives_ms = ms(self.arrive_over * index / self.visitors);
-        // True for exactly `open_pages` indices, evenly spaced.
+        // Exactly `open_pages` visitors, evenly spaced by index, stay after joining.
         let pages = u64::from(self.open_pages);
         let stays = u64::from(index) * pages % u64::from(self.visitors) < pages;
         let plan = VisitorPlan {

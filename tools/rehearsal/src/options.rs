@@ -89,25 +89,25 @@ pub struct Options {
 #[derive(Debug, Clone, Copy, PartialEq, Args, serde::Serialize)]
 #[command(next_help_heading = "Visitor behaviour (percentage of visitors)")]
 pub struct BehaviourMix {
-    /// Listen to server-sent events instead of polling.
+    /// Visitors who listen to server-sent events instead of polling.
     #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = parse_percent)]
     pub listen: f64,
-    /// Reload the page while they wait.
+    /// Visitors who reload the page while they wait.
     #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = parse_percent)]
     pub reload: f64,
-    /// Stop sending heartbeats while they wait, then return.
+    /// Visitors who stop sending heartbeats while they wait, then return.
     #[arg(long, value_name = "PERCENT", default_value_t = 10.0, value_parser = parse_percent)]
     pub away: f64,
-    /// Leave the queue while they wait.
+    /// Visitors who leave the queue while they wait.
     #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = parse_percent)]
     pub leave: f64,
-    /// Miss their turn; half of them return.
+    /// Visitors who miss their turn; half of them return.
     #[arg(long, value_name = "PERCENT", default_value_t = 5.0, value_parser = parse_percent)]
     pub no_show: f64,
-    /// Hold seats and do not pay.
+    /// Visitors who hold seats and do not pay.
     #[arg(long, value_name = "PERCENT", default_value_t = 15.0, value_parser = parse_percent)]
     pub no_pay: f64,
-    /// Pay only after their hold has expired.
+    /// Visitors who pay only after their hold has expired.
     #[arg(long, value_name = "PERCENT", default_value_t = 3.0, value_parser = parse_percent)]
     pub pay_late: f64,
     /// Resend a command after receiving its response (applies to each command).
@@ -137,7 +137,7 @@ pub(super) const MAX_HALL_SEATS: u32 = 1_000;
 const MAX_RETURN_DELAY_S: u32 = 5;
 
 impl Options {
-    /// Returns the number of visitors plus the number of the bot's tickets.
+    /// Returns the number of queue tickets: one per visitor, plus those of the `--script` bot.
     pub(super) fn total_tickets(&self) -> u32 {
         self.visitors + self.script
     }
@@ -169,7 +169,8 @@ impl Options {
         (self.visit * 5).max(30)
     }
 
-    /// The draft's delay of returned seats, shortened like the other deadlines.
+    /// Returns how long the draft opening withholds returned seats, in seconds, capped to suit a short
+    /// rehearsal.
     pub(super) fn return_within_s(&self) -> Option<u32> {
         Some(self.draft.as_ref()?.policy.return_within_s?.min(MAX_RETURN_DELAY_S))
     }
@@ -240,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn url_excludes_role_addresses_and_commands_requires_queries() {
+    fn the_commands_flag_conflicts_with_url_and_requires_the_queries_flag() {
         assert!(options("--url http://a:1 --queries http://a:2 --commands http://a:3").is_err());
         assert!(options("--commands http://a:3").is_err());
         let roles = options("--commands http://a:1,http://a:2 --queries http://a:3").unwrap();

@@ -95,8 +95,8 @@ pub(super) struct VisitorPlan {
     /// Selects the showing that the visitor tries first, modulo the number of showings.
     pub(super) first_showing_index: u32,
     pub(super) ending: VisitEnding,
-    /// Whether this is one of the bot's tickets. It takes the last seats even if they are too few, and
-    /// abandons a rate-limited join.
+    /// Whether this visitor is one of the simulated bot's tickets. Such a visitor accepts fewer seats than it
+    /// wants, and gives up if its join is rate-limited.
     pub(super) is_script: bool,
     /// When to join again after a refusal, relative to the start of the rehearsal.
     pub(super) rejoins_at_ms: Option<u64>,
@@ -176,7 +176,8 @@ impl VisitorPlan {
         (plan, rng)
     }
 
-    /// Returns the plan of a demo visitor, who joins at once and never leaves a slot unused.
+    /// Returns the plan of a demo visitor, who joins at once and never misses an admission or abandons a
+    /// hold.
     pub(super) fn for_demo(rng: &mut SeededRng) -> Self {
         Self {
             arrives_at_ms: 0,

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_estimate_is_a_little_below_the_drawn_rank() {
+    fn the_estimated_rank_is_at_most_slightly_lower_than_the_drawn_rank() {
         let cohort: Vec<_> = (0..10_000u32).map(|n| Ticket(Sha256::digest(n.to_be_bytes()).into())).collect();
         let (seed, root, beacon) = (Hash([1; 32]), Hash([2; 32]), Hash([3; 32]));
         let draw =

@@ -35,7 +35,8 @@ pub(super) struct Report {
     pub(super) ends: BTreeMap<VisitorOutcome, u64>,
     /// Number of visitors still waiting or inside when the time limit was reached.
     pub(super) unfinished: u64,
-    /// What each visitor group got. Present only with a bot or signed-in fans.
+    /// The tickets and seats that each visitor group got. Present only if the rehearsal had a bot or
+    /// signed-in visitors.
     pub(super) shares: Option<GroupResults>,
     pub(super) requests: RequestStats,
     /// Times from admission until the visitor's page learned of it.
@@ -51,7 +52,7 @@ pub(super) struct Report {
 #[derive(Debug, Serialize)]
 pub(super) struct RunParameters {
     pub(super) opening: String,
-    /// The target's address, or `None` if the rehearsal started its own instance.
+    /// The address of the tested deployment, or `None` if the rehearsal started its own instance.
     pub(super) at: Option<String>,
     pub(super) began: String,
     pub(super) took_s: f64,
@@ -141,8 +142,8 @@ pub(super) struct EstimateAccuracy {
     pub(super) points: Vec<(f64, f64)>,
 }
 
-/// The visitors who were given the same chance of a seat, and the percentage of them for whom one was free on
-/// admission.
+/// The accuracy of one predicted chance of a seat: how many visitors were given it, and what percentage of
+/// them found a free seat on admission.
 #[derive(Debug, Serialize)]
 pub(super) struct ChanceAccuracy {
     pub(super) in_ten: usize,
@@ -171,7 +172,7 @@ pub(super) struct EstimateErrorStats {
 pub(super) struct ResourceUsage {
     /// Time spent waiting for a free connection in the load generator. It is included in all latencies.
     pub(super) waited_for_connection: Quantiles,
-    /// How late the load generator woke its visitors.
+    /// How late the load generator woke its simulated visitors, compared with their schedule.
     pub(super) late: Quantiles,
     pub(super) own_memory_mib: Option<f64>,
     pub(super) own_processor_s: Option<f64>,
@@ -301,7 +302,7 @@ pub(super) fn admission_delays(
 }
 
 impl EstimateAccuracy {
-    /// Compares the estimates with the log, for visitors who were never marked away.
+    /// Compares the wait estimates with the logged admissions, for visitors who were never marked away.
     pub(super) fn from_log(verifier: &LogVerifier, ledger: &ResponseLedger, began_ms: i64) -> Option<Self> {
         let turn = |estimate: &WaitEstimate| {
             let seen = &verifier.logged_visitors[estimate.visitor as usize];

@@ -70,8 +70,8 @@ impl RequestKind {
         matches!(self, Self::Status | Self::Place | Self::Draw | Self::Proof | Self::SeatMap)
     }
 
-    /// Returns whether the request is retried until its outcome is known. The other kinds are repeated
-    /// periodically anyway.
+    /// Returns whether this kind of request is a command, which is retried until its outcome is known. The
+    /// other kinds are repeated periodically anyway.
     pub(super) fn is_command(self) -> bool {
         !self.is_query() && !matches!(self, Self::Presence | Self::Receipt)
     }
@@ -100,7 +100,8 @@ pub(super) struct ApiRequest {
     pub(super) keep_body: bool,
 }
 
-/// A request for `count` consecutive free seats, starting at a given fraction of the hall.
+/// Which seats to pick from a seat map: `count` consecutive free ones, starting at a given fraction of the
+/// hall.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SeatChoice {
     pub(super) hall_fraction: f64,

@@ -29,7 +29,7 @@ pub(super) struct RequestFactory {
     dropped_connection_percent: f64,
     /// The prefix of payment references.
     payment_prefix: &'static str,
-    /// Assigns the visitors' addresses. With `None`, joins carry no address.
+    /// Assigns each visitor a simulated IP address. With `None`, joins have no `X-Forwarded-For` header.
     group_assignment: Option<GroupAssignment>,
     claim_issuer: Option<ClaimIssuer>,
 }
@@ -187,8 +187,8 @@ impl RequestFactory {
         }
     }
 
-    /// Builds a join from the address `from` with a ticket that no visitor has, and the request that makes it
-    /// leave again.
+    /// Builds two requests for an extra ticket that belongs to no visitor: a join from the IP address `from`,
+    /// and the matching leave.
     pub(super) fn probe_requests(&self, probe: u32, from: Ipv6Addr) -> (ApiRequest, ApiRequest) {
         let visitor_index = u32::MAX - probe;
         let path = format!("/v1/openings/{}/tickets/{}", self.opening, self.ticket(visitor_index));

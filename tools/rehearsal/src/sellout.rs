@@ -1,5 +1,5 @@
-//! Detects that a sale is over. With `only_while_seats_last`, the rest of the queue would otherwise wait
-//! until the time limit.
+//! Detects that a sale has sold out for good. Without this, under the policy `only_while_seats_last`, the
+//! remaining visitors would wait until the rehearsal's time limit.
 
 use serde::Deserialize;
 
@@ -15,7 +15,7 @@ pub(super) struct OpeningStatus {
     pub(super) gauges: QueueGauges,
 }
 
-/// Detects that no more visitors will be admitted. The default value never does.
+/// Detects that a sale has sold out and no more visitors will be admitted. The default detector is disabled.
 #[derive(Debug, Default)]
 pub(super) struct SelloutDetector {
     /// Whether admissions stop when seats run out. Otherwise everybody is admitted, and finds no seats
@@ -52,7 +52,8 @@ impl SelloutDetector {
             return;
         }
         let quiet_ms = now_ms - *self.idle_since_ms.get_or_insert(now_ms);
-        // The status counts seats that will soon return to sale as blocked, like permanently blocked ones.
+        // The status counts both withheld and permanently blocked seats as blocked, so wait until any
+        // withheld seat would have returned.
         let has_blocked = seats.free + seats.booked < self.total_seats;
         self.is_final |= !has_blocked || quiet_ms >= self.max_seat_return_ms;
     }
@@ -69,7 +70,7 @@ mod tests {
     use crate::tally::SeatGauges;
 
     #[test]
-    fn a_sale_is_over_once_no_seat_can_return() {
+    fn a_sellout_is_final_once_no_held_or_withheld_seat_can_become_free() {
         let is_final = |statuses: &[(u64, u64, u64)]| {
             let mut sellout = SelloutDetector {
                 stops_admitting_when_sold_out: true,

@@ -49,7 +49,7 @@ pub(super) fn policy(options: &Options, merchant: bool) -> Value {
         "max_seats": options.max_seats(),
         "payment": if merchant { "merchant" } else { "none" },
     });
-    // Omitted unless set, because earlier versions refuse these fields.
+    // Omit these policy fields unless they are set, because earlier usher releases reject them.
     for (rule, value) in
         [("max_per_source", options.max_per_source()), ("return_within_s", options.return_within_s())]
     {
@@ -142,7 +142,8 @@ impl TargetOpening {
         let mut leaves = Vec::new();
         for probe in 0..2 {
             let (join, leave) = script.probe_requests(probe, address(u32::MAX - probe));
-            // With a limit of one, the second join is refused if both count as the same source.
+            // Tolerate a refused join: with `max_per_source` of one, the second is refused if usher sees both
+            // as the same source.
             if self.send_with_retries(&self.command_addresses, || join.clone()).await?.0 < 300 {
                 leaves.push(leave);
             }

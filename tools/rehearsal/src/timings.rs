@@ -1,4 +1,4 @@
-//! Open-loop timing: a request counts from when it was first due until its definite response, retries included.
+//! Measures each request's latency from when it was first due until its definite response, including retries.
 
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_retried_request_counts_from_its_first_attempt_and_an_unanswered_one_until_the_end() {
+    fn latency_runs_from_the_first_attempt_to_the_response_or_the_end_of_the_load() {
         let (start, seconds) = (Instant::now(), Duration::from_secs);
         let mut timings = Timings::new(2);
         timings.record_sent(0, RequestKind::Join, start);

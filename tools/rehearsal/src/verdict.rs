@@ -247,7 +247,7 @@ impl LogVerifier {
         self.validator.referee.totals()
     }
 
-    /// Returns the violations of each rule, from the log and from the visitors' ledger.
+    /// Returns the violations of each rule, found in the log and in the responses that visitors received.
     pub(super) fn findings(
         &self,
         script: &RequestFactory,
@@ -279,7 +279,7 @@ impl LogVerifier {
                 }
             }
         }
-        // Also count the violations that exceeded the storage limits.
+        // Also count the violations whose details were not stored because there were too many.
         let checker = &self.validator.referee;
         for rule in audit::Rule::ALL {
             let stored = checker.violations().iter().filter(|found| found.broken.rule() == rule).count();

@@ -21,7 +21,7 @@ use super::request::{RequestKind, RequestOutcome, ResponseData, SeatChoice};
 
 /// How long to wait before repeating a query that failed because a view may be lagging.
 const VIEW_LAG_RETRY_MS: u64 = 1_000;
-/// Maximum number of seat choices that a visitor tries when others were faster.
+/// Maximum number of seat choices that a visitor tries when the chosen seats are already taken.
 const MAX_SEAT_ATTEMPTS: u8 = 5;
 /// Maximum number of showings in which a visitor looks for seats.
 const MAX_SHOWING_ATTEMPTS: u8 = 3;
@@ -351,7 +351,7 @@ impl Visitor {
             }
             (RequestKind::Booking, false) => match response.reason() {
                 "refund-due" => VisitorPhase::Finished(VisitorOutcome::Refunded),
-                // Without a payment, an expired hold leads to no refund.
+                // The hold expired and nothing was paid, so no refund is due.
                 "hold-over" => VisitorPhase::Finished(VisitorOutcome::Spent),
                 "unknown-hold" => {
                     ledger.record_inconsistency(self.index, Inconsistency::HoldForgotten);

@@ -10,8 +10,8 @@ use crate::secrets::SecretReference;
 /// The prefix, after `USHER_`, of the test stack's variables, which are not settings.
 const TEST_STACK_PREFIX: &str = "stack";
 
-/// Merges the environment variables into `settings`. Values are parsed as figment does, except that a setting
-/// whose default is a string stays a string: a password may be `12345`, `true` or `[a]`.
+/// Merges the environment variables into `settings`. Values are parsed by the figment crate, except that a
+/// setting whose default is a string stays a string: a password may be `12345`, `true` or `[a]`.
 pub(super) fn merge_environment(settings: Figment, defaults: &Value) -> Figment {
     let variables = Env::prefixed("USHER_")
         .filter(|key| !key.as_str().to_ascii_lowercase().starts_with(TEST_STACK_PREFIX))

@@ -87,8 +87,8 @@ fn strip_source_lines(message: &str) -> String {
     message.lines().filter(|line| !line.contains('|')).collect::<Vec<_>>().join(": ")
 }
 
-/// Rejects an invalid entry by its index if its name may be a secret that was swapped with it. Other invalid
-/// entries are reported later, by name.
+/// Rejects an invalid list entry whose name may be a misplaced secret, and identifies it by index so that the
+/// name is not printed. Other invalid entries are reported later, by name.
 fn reject_by_index<T>(all: &[T], name: impl Fn(&T) -> &str, is_valid: impl Fn(&T) -> bool) -> garde::Result {
     match all.iter().position(|one| may_be_secret(name(one)) && !is_valid(one)) {
         Some(at) => Err(garde::Error::new(format!(
@@ -124,7 +124,7 @@ mod tests {
 
     use super::super::Config;
 
-    /// A secret that is valid as any kind of key: long enough, and with only characters that all accept.
+    /// A test secret whose length and characters are valid for every kind of key.
     const TEST_SECRET: &str = "s3cretAs3cretBs3cretCs3cretDs3cretEs3cretFw";
     /// A secret that could be parsed as a number.
     const NUMERIC_SECRET: &str = "31337313373";

@@ -14,7 +14,7 @@ pub struct Gate {
 }
 
 impl Gate {
-    /// `opening=origin` for each site, separated by spaces, for the waiting room page.
+    /// Returns space-separated `opening=origin` pairs, one for each gated site, for the waiting room page.
     pub(crate) fn site_origins(&self) -> String {
         let pairs = self.sites.iter().map(|site| format!("{}={}", site.opening, site.origin()));
         pairs.collect::<Vec<_>>().join(" ")

@@ -34,7 +34,7 @@ use self::secrets::{
 };
 pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
 
-/// The commented defaults, compiled in.
+/// The text of `usher.default.toml`: the default settings, with their documentation.
 pub const DEFAULTS: &str = include_str!("../../../usher.default.toml");
 
 /// An error loading or validating the settings.
@@ -209,7 +209,7 @@ pub struct Export {
     pub format: ExportFormat,
 }
 
-/// Output format.
+/// The file format of an export.
 #[derive(Debug, Clone, Copy, clap::ValueEnum, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ExportFormat {
@@ -248,7 +248,8 @@ pub struct Claims {
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Limits {
-    /// Leaving this unset differs from 0: the default limits described in `usher.default.toml` then apply.
+    /// The maximum joins per minute from one address. If it is unset, rather than 0, the default limits
+    /// described in `usher.default.toml` apply.
     #[garde(range(max = 1_000_000))]
     pub joins_per_address_per_minute: Option<u32>,
     #[garde(range(max = 1_000_000))]
@@ -388,8 +389,8 @@ impl Config {
         files.filter_map(read).collect()
     }
 
-    /// Checks that a failed append is reported before its command times out, because only then can the
-    /// command be decided again.
+    /// Checks that Kafka's message timeout is below the command timeout, so that a command whose append
+    /// failed can still be decided again.
     pub fn check_timeouts(&self) -> Result<(), ConfigError> {
         let (timeout_ms, patience_ms) = (self.kafka.message_timeout_ms, self.writer.patience_ms);
         let in_time = u64::from(timeout_ms) < patience_ms;

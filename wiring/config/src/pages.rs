@@ -4,7 +4,7 @@ use axum::http::Uri;
 use garde::Validate;
 use serde::Deserialize;
 
-/// The placeholders that each kind of URL template may contain.
+/// The placeholders that the payment URL template may contain.
 const PAYMENT_PLACEHOLDERS: [&str; 7] =
     ["opening", "showing", "hold", "payment", "total", "currency", "language"];
 const VISIT_PLACEHOLDERS: [&str; 2] = ["opening", "language"];
@@ -29,10 +29,10 @@ pub struct Pages {
     /// The path of the logo image.
     #[garde(custom(validate_logo))]
     pub logo: String,
-    /// The folder of the npm package `qr`.
+    /// The directory of the npm package `qr`, with which the door page scans QR codes.
     #[garde(custom(|folder: &str, (): &()| read_qr_scripts(folder).map(drop).map_err(|error| garde::Error::new(error.to_string()))))]
     pub qr_reader: String,
-    /// Not a setting: derived from `gate.sites`.
+    /// The `opening=origin` pairs of the gated sites. This is derived from `gate.sites`, and cannot be set.
     #[garde(skip)]
     #[serde(skip)]
     pub gate_sites: String,
@@ -53,7 +53,8 @@ const MAX_LOGO_BYTES: usize = 200 * 1024;
 #[error("expected the folder of the npm package `qr`; {0}: {1}")]
 struct QrScriptError(String, std::io::Error);
 
-/// Reads the QR reader's scripts from `folder`, each with its file name. Returns none if `folder` is empty.
+/// Reads the QR reader's scripts from `folder`, each with its file name. Returns no scripts if `folder` is an
+/// empty string.
 fn read_qr_scripts(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError> {
     let read = |name| match std::fs::read_to_string(format!("{folder}/{name}")) {
         Ok(text) => Ok((name, text)),
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_waitlist_url_needs_the_ticket_placeholder_and_rejects_a_secret_one() {
+    fn a_waitlist_url_must_contain_the_ticket_placeholder_and_no_unknown_ones() {
         let error = |url| validate_waitlist_url(url).unwrap_err().to_string();
         assert!(validate_waitlist_url("https://shop.example/{opening}?ticket={ticket}").is_ok());
         assert!(error("https://shop.example/{opening}").contains("placeholder {ticket}"));

@@ -37,7 +37,8 @@ pub fn find_sources(settings: &Value) -> Result<BTreeSet<SecretSource>, SecretRe
 /// Fetches secrets from files and AWS Secrets Manager.
 #[derive(Debug, Default)]
 pub struct SecretFetcher {
-    /// Created on first use, because that may query the machine's metadata service for credentials.
+    /// The AWS client. It is created on first use, because that may query the machine's metadata service for
+    /// credentials.
     aws: OnceCell<Aws>,
 }
 

@@ -6,7 +6,7 @@ use garde::Validate;
 use secrecy::SecretString;
 use serde::{Deserialize, Deserializer};
 
-/// Checks that a name is valid as a Kafka topic, and in a Redis key next to a hash tag.
+/// Checks that a name has only characters that are safe in both Kafka topic names and Redis key prefixes.
 fn validate_topic_or_prefix_name(name: &str, _: &()) -> garde::Result {
     let allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
     if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
@@ -69,7 +69,7 @@ pub enum Security {
     Tls,
 }
 
-/// The SASL mechanism for logging in to the brokers, under Kafka's names.
+/// The SASL mechanism for logging in to the Kafka brokers. The settings spell it as Kafka does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub enum Mechanism {
     #[serde(rename = "")]

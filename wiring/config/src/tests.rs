@@ -28,7 +28,7 @@ fn the_environment_overrides_the_defaults() {
 }
 
 #[test]
-fn an_unknown_setting_is_reported_with_the_valid_ones() {
+fn the_error_for_an_unknown_setting_lists_the_valid_settings() {
     let error = load_with_variables(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `http.listne` in `USHER_` environment"), "{error}");
     assert!(error.contains("valid settings: listen, advertise"), "{error}");
@@ -57,7 +57,7 @@ fn a_missing_settings_file_is_reported_by_name() {
 
 #[test]
 #[allow(clippy::result_large_err, reason = "the error is figment's")]
-fn a_file_overrides_the_defaults_and_the_environment_the_file() {
+fn the_environment_overrides_the_settings_file_which_overrides_the_defaults() {
     figment::Jail::expect_with(|jail| {
         jail.create_file("usher.toml", "[log]\npartitions = 4\n[query]\nafter_waiters = 7\n")?;
         jail.set_env("USHER_LOG__PARTITIONS", "5");

@@ -35,7 +35,8 @@ impl KeyRegister {
         }
     }
 
-    /// Lists all changes with revocations first, so that no prefix of the list makes a revoked key valid.
+    /// Lists all key changes, revocations first, so that applying only the first part of the list never makes
+    /// a revoked key valid.
     pub fn changes(&self) -> impl Iterator<Item = KeyChange> {
         self.0.clone().into_iter().map(|(action, KeyAuditEntry { at, by })| KeyChange { at, by, action })
     }
@@ -48,7 +49,7 @@ impl KeyRegister {
     pub fn created(&self) -> Vec<(KeyConfig, &KeyAuditEntry)> {
         let keys = self.0.iter().filter_map(|(action, act)| {
             let KeyAction::Created { name, role, sha256, prefixes } = action.clone() else { return None };
-            // A role that only a newer release knows grants nothing here.
+            // Skip a key whose role only a newer release knows, so that it grants nothing.
             let kind = serde_json::from_value(role.into()).ok()?;
             Some((KeyConfig { name, kind, sha256, scopes: Vec::new(), prefixes }, act))
         });
@@ -102,7 +103,8 @@ impl FromIterator<KeyChange> for KeyRegister {
     }
 }
 
-/// The stored form. Earlier releases read `made` and `withdrawn` during a rolling upgrade.
+/// The serialised form of the key register. Earlier releases read its `made` and `withdrawn` fields during a
+/// rolling upgrade.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct StoredRegister {

@@ -1,4 +1,4 @@
-//! The storage of the key register: a file or a Postgres table.
+//! Stores the key register (created and revoked API keys, public signing keys) in a file or Postgres.
 
 use std::fs::File;
 use std::io::{self, ErrorKind};
@@ -23,11 +23,11 @@ const UNDEFINED_TABLE_CODE: &str = "42P01";
 
 #[derive(Clone)]
 pub enum KeyStore {
-    /// The data directory of `usher serve`.
+    /// The key register is a file in this directory, the data directory of `usher serve`.
     Directory(PathBuf),
     #[cfg(feature = "servers")]
     Database(Database),
-    /// No store, because `command` may run without a database.
+    /// The key register is not stored, because `command` may run without a database.
     Nowhere,
 }
 
@@ -101,7 +101,7 @@ impl KeyStore {
         Ok(json.as_deref().map(serde_json::from_str).transpose()?)
     }
 
-    /// Applies `change` to the stored register, atomically and durably.
+    /// Applies `change` to the stored key register, atomically and durably.
     pub(super) async fn update<E: From<KeyRegisterError>>(
         &self,
         change: impl FnOnce(&mut KeyRegister) -> Result<(), E>,

@@ -25,16 +25,16 @@ const STORE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for a change to reach the log: enough for another instance to poll the store and append
 /// it.
 const LOG_FLUSH_TIMEOUT: Duration = Duration::from_secs(6);
-/// The first event format with key changes.
+/// The first event format that has events for changes to API keys and signing keys.
 const KEY_EVENT_FORMAT: u32 = 3;
 
-/// The additional state of a role that writes key changes to the log.
+/// What a process needs in order to write changes to the key register to the log.
 pub struct LogWriterContext {
     pub state: CommandState,
     /// The newest event format that all instances can read.
     pub format: Arc<AtomicU32>,
-    /// The pass key that `serve` generated, if it signs. Configured pass keys are not retained:
-    /// taking one out of the ring is how it is rotated.
+    /// The public half of the pass key that `serve` generated, if that key signs passes. Configured pass keys
+    /// are not recorded, because removing one from the settings is how it is rotated.
     pub generated_pass_key: Option<PublicKey>,
 }
 
@@ -54,8 +54,8 @@ impl LogWriterContext {
         active
     }
 
-    /// Returns the changes that the log must contain. The first key event rules out a rollback, so nothing is
-    /// logged until the register holds more than the keys in use.
+    /// Returns the key changes that must be written to the log. Older releases cannot read key events, so
+    /// there are none while the register holds only the signing keys in use.
     fn changes_to_log(&self, known: KeyRegister) -> KeyRegister {
         if self.active_keys().includes(&known) { KeyRegister::default() } else { known }
     }
@@ -111,11 +111,11 @@ impl Registrar {
         Some(logged)
     }
 
-    /// Merges all copies once, and returns the result.
+    /// Merges the key register's copies in the log, the store and memory once, and returns the result.
     pub async fn sync(&self) -> Result<KeyRegister, KeyRegisterError> {
         let logged = self.merge_from_log();
         let stored = timeout(STORE_TIMEOUT, self.store.read()).await??;
-        // A store has no register until one has been merged with the log.
+        // The store is empty until a writer fills it from the log, so a stored register is complete.
         let is_complete = if self.log_writer.is_some() { logged.is_some() } else { stored.is_some() };
         self.merge_and_enforce(&stored.clone().unwrap_or_default(), is_complete);
         if let (Some(writing), Some(_)) = (&self.log_writer, logged)
@@ -131,7 +131,8 @@ impl Registrar {
         Ok(self.state().register)
     }
 
-    /// Changes the register in the store, which serialises concurrent changes, and enforces it.
+    /// Applies `change` to the stored key register, and then to this process's keys. The store serialises
+    /// concurrent changes.
     pub async fn change(
         &self,
         change: impl FnOnce(&mut KeyRegister) -> Result<(), Problem>,
@@ -162,8 +163,8 @@ impl Registrar {
         }
     }
 
-    /// Synchronises once, and reports the outcome. A sale goes on without the database, so only
-    /// an unread log makes an instance unready.
+    /// Synchronises the key register once, and updates `readiness`. Only an unread log makes the instance
+    /// unready, because a sale can continue without the database.
     pub async fn poll(&self, readiness: &Readiness) -> Result<(), KeyRegisterError> {
         let mut awaits_log = self.log_writer.as_ref().is_some_and(|writing| writing.logged_keys().is_none());
         let synced = self.sync().await.map(drop);

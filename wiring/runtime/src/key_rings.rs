@@ -65,7 +65,7 @@ pub fn draw_keys(config: &Config, generated: Option<SecretString>) -> Result<Arc
 /// Builds the draw key ring from the current settings, without following rotations.
 pub fn build_draw_keys(config: &Config, generated: Option<SecretString>) -> Result<DrawKeys, RoleError> {
     let configured = config.draw.keys.iter().map(|key| (key.id.clone(), key.secret.clone()));
-    // The settings of a deployment that moved from `serve` have the generated key already.
+    // Skip the generated key if it was copied into the settings when moving away from `serve`.
     let is_configured = |generated: &SecretString| {
         config.draw.keys.iter().any(|key| {
             key.id == GENERATED_DRAW_KEY_ID && key.secret.expose_secret() == generated.expose_secret()

@@ -45,7 +45,7 @@ pub struct ServerLayers {
     pub metrics: PrometheusHandle,
 }
 
-/// Serves the role's routes until shutdown. The role reports unready from the first shutdown phase on.
+/// Serves the role's routes until shutdown. The role reports unready as soon as shutdown begins.
 pub async fn serve(
     config: &Config,
     listener: TcpListener,

@@ -9,15 +9,15 @@ use usher_http::server::ConnectionLimit;
 /// The number of files reserved for a role's own use, apart from connections to the database and other
 /// instances: the log and its snapshots, brokers, Redis and webhook receivers.
 const RESERVED_FILES: u64 = 64;
-/// The number of connections reserved for requests other than event streams, which subscribed pages also
-/// send. With a low limit, a quarter is reserved instead.
+/// The number of connections that event streams must leave free for ordinary requests. If a quarter of all
+/// connections is fewer, only that quarter is reserved.
 const NON_SUBSCRIBER_CONNECTIONS: u64 = 1_000;
 
 /// Raises the open file limit to the allowed maximum. The usual 1,024 exists only for old programs that
 /// cannot handle more descriptors.
 pub fn raise_limit() {
     let Rlimit { maximum, .. } = getrlimit(Resource::Nofile);
-    // If this is not permitted, the current limit applies.
+    // If raising the limit is not permitted, the current limit stays in force.
     setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum }).ok();
 }
 
@@ -52,7 +52,7 @@ pub fn max_subscribers(config: &Config) -> usize {
 
 /// Returns how many subscribers fit when `files` descriptors are available for long-lived connections.
 fn subscriber_capacity(files: u64) -> usize {
-    // A role has about this many files open from startup.
+    // Subtract the files that a role keeps open from startup.
     let connections = files.saturating_sub(RESERVED_FILES);
     usize::try_from(connections - NON_SUBSCRIBER_CONNECTIONS.min(connections / 4)).unwrap_or(usize::MAX)
 }
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_thousand_connections_or_a_quarter_are_reserved_for_non_subscribers() {
+    fn subscriber_capacity_leaves_connections_free_for_ordinary_requests() {
         assert_eq!([50, 164, 4_064, 20_064].map(subscriber_capacity), [0, 75, 3_000, 19_000]);
     }
 }

@@ -14,10 +14,10 @@ const DUPLICATE_SIGTERM_WINDOW: Duration = Duration::from_secs(1);
 /// The two phases of a role's shutdown. Cheap to clone.
 #[derive(Debug, Clone, Default)]
 pub struct Shutdown {
-    /// Cancelled first: the role reports unready so that load balancers stop sending requests, but still
-    /// serves any that arrive.
+    /// Cancelled in the first shutdown phase: the role reports unready so that load balancers stop sending
+    /// requests, but still serves any that arrive.
     pub leaving: CancellationToken,
-    /// Cancelled second: the role drains its requests and stops.
+    /// Cancelled in the second shutdown phase: the role drains its requests and stops.
     pub stop: CancellationToken,
 }
 

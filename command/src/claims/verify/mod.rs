@@ -29,7 +29,7 @@ const MAX_CLOCK_SKEW_S: f64 = 30.0;
 pub struct IssuerConfig {
     /// The issuer's name, as it appears in a claim's `iss`.
     pub issuer: String,
-    /// The required `aud` value. If empty, the opening's id is required.
+    /// The audience (`aud`) that claims must name. If empty, they must name the opening's id.
     #[serde(default)]
     pub audience: String,
     /// The file path or URL of the issuer's public keys.
@@ -65,7 +65,7 @@ pub enum ClaimError {
     /// The claim's issuer is not configured.
     #[error("issuer")]
     Issuer,
-    /// The issuer has no such key.
+    /// The issuer has no key with the id that the claim names.
     #[error("unknown-key")]
     UnknownKey,
     /// The signature does not verify with the issuer's key.
@@ -115,7 +115,7 @@ struct Claims {
     aud: Option<Audience>,
     exp: f64,
     nbf: Option<f64>,
-    /// Accepts any JSON type, because issuers sent claims with this field before usher read it.
+    /// The person's groups. Any JSON type is accepted, because issuers sent this field before usher read it.
     #[serde(default)]
     groups: Value,
 }

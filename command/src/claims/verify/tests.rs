@@ -47,7 +47,7 @@ fn p256_key() -> EncodingKey {
     EncodingKey::from_ec_der(&KEY)
 }
 
-/// The issuer `shop` with the keys `e` (Ed25519), `r` (RSA) and `c` (P-256).
+/// Creates the test issuer `shop`, with the keys `e` (Ed25519), `r` (RSA) and `c` (P-256).
 async fn start_issuers(audience: &str) -> (Issuers, tempfile::TempDir) {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("jwks.json");
@@ -143,7 +143,7 @@ async fn issuer_audience_subject_and_validity_period_are_checked() {
 }
 
 #[tokio::test]
-async fn a_configured_audience_replaces_the_opening_id() {
+async fn a_claim_must_name_the_configured_audience_instead_of_the_opening_id() {
     let (issuers, _dir) = start_issuers("tickets.example").await;
     assert_eq!(verify(&issuers, &signed_with_ed25519(&valid_claims())).await, Err(ClaimError::Audience));
     let claims = claims_with("aud", json!("tickets.example"));

@@ -26,7 +26,7 @@ use crate::http::{SharedState, joining, problems, receipts, response, tickets};
 
 pub(super) const BATCH_PATH: &str = "/v1/command-batches";
 pub(super) const TRACEPARENT_HEADER: HeaderName = HeaderName::from_static("traceparent");
-/// A request with a larger body is forwarded alone, which keeps batches within [`MAX_BATCH_BYTES`].
+/// The largest request body that may be batched. It keeps batches within [`MAX_BATCH_BYTES`].
 pub(super) const MAX_MEMBER_BYTES: usize = 4 * 1024;
 const MAX_BATCH_BYTES: usize = 2 * MAX_MEMBER_BYTES * super::MAX_BATCH_ITEMS;
 
@@ -83,7 +83,7 @@ impl MemberResponse {
     }
 }
 
-/// The route is not part of the public API, so it has no OpenAPI description.
+/// The route that receives command batches. It is internal, so it has no OpenAPI description.
 pub(in crate::http) fn routes() -> Router<SharedState> {
     Router::new().route(BATCH_PATH, post(receive_batch))
 }
@@ -114,7 +114,7 @@ async fn respond_to_member(
     }
 }
 
-/// Executes a batched command, continuing where its route stopped on the sending instance.
+/// Executes one command of a batch, which the sending instance has already parsed and authenticated.
 async fn execute_command(state: &SharedState, opening: &OpeningId, command: VisitorCommand) -> Response {
     match command {
         VisitorCommand::Join { ticket, client, person } => {

@@ -21,7 +21,7 @@ use crate::writer::Priority;
 
 /// How long a join or receipt request may wait for a batch to fill. Entries and holds never wait.
 const MAX_BATCH_DELAY: Duration = Duration::from_millis(20);
-/// How long an instance that rejected a batch gets single requests, before batches are tried again.
+/// How long to forward commands individually to an instance after it rejects a batch.
 const RETRY_BATCHES_AFTER: Duration = Duration::from_secs(30);
 
 /// The destination of a batch. Each opening is batched separately, so that one opening's draw does not delay
@@ -127,7 +127,8 @@ impl BatchTransport {
                 self.recent_rejections().insert(Arc::clone(&to.address), Instant::now());
                 return Ok(vec![Ok(None); count]);
             }
-            // A problem such as `log-endangered` applies to every member.
+            // An error for the whole batch, such as `log-endangered`, is the response to each of its
+            // commands.
             _ => return Ok(vec![Ok(Some(response)); count]),
         }
         let responses: Vec<MemberResponse> = serde_json::from_slice(response.body()).unwrap_or_default();

@@ -16,7 +16,7 @@ pub(in crate::http) const MAX_BATCH_ITEMS: usize = 256;
 
 /// Collects items of type `T` by destination `K`. Callers bound the number of items.
 pub(super) struct Batcher<K, T> {
-    /// A destination has an entry, perhaps an empty one, while its task runs.
+    /// The unsent items by destination. A destination has an entry, even if empty, while its sender runs.
     pending_items: Mutex<HashMap<K, Vec<T>>>,
     send: Box<dyn Fn(K, Vec<T>) -> BoxFuture<'static, ()> + Send + Sync>,
 }
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_client_that_sends_one_request_after_another_never_waits() {
+    async fn sequential_requests_are_sent_without_a_batching_delay() {
         let ((batcher, mut sizes), start) = (batcher(), Instant::now());
         for _ in 0..5 {
             batcher.push((), (), LINGER);

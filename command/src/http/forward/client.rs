@@ -35,8 +35,9 @@ pub struct Forwarder {
     warning_throttle: Arc<LogThrottle>,
 }
 
-/// The connection to a partition's owner for commands of one priority. Each has its own, because a connection
-/// carries a limited number of requests: a stuck partition or a burst of joins would block all others.
+/// The connection to a partition's owner for commands of one priority. Partitions and priorities do not share
+/// connections, because each carries a limited number of requests: a stuck partition or a burst of joins
+/// would block all others.
 #[derive(Debug)]
 struct Channel {
     client: Http2Client,
@@ -63,7 +64,7 @@ pub(in crate::http) enum ExchangeError {
 #[derive(Debug)]
 struct LogThrottle {
     started_at: Instant,
-    /// The second in which the last warning was logged, counted from 1.
+    /// When the last warning was logged, in seconds since the throttle was created, plus one.
     last_logged_second: AtomicU64,
     suppressed_count: AtomicU64,
 }

@@ -41,8 +41,7 @@ use client::{ChannelKey, MAX_RESPONSE_BYTES};
 /// The header that marks a forwarded request, which its receiver never forwards again. It grants no
 /// privileges, so anyone may send it.
 const HOP_HEADER: HeaderName = HeaderName::from_static("usher-hop");
-/// How long to keep waiting for a response from an owner that has been replaced. This is enough if it is
-/// still alive.
+/// How long to keep waiting for a response from a replaced owner. A live one responds within this time.
 const REPLACED_OWNER_TIMEOUT: Duration = Duration::from_secs(1);
 /// The maximum number of partition handovers that a request follows before the client is told to retry.
 pub(super) const MAX_HANDOVERS: usize = 2;
@@ -95,7 +94,8 @@ pub(super) struct ForwardingState {
     batch_sender: BatchSender,
 }
 
-/// Forwards the request if another instance owns its opening, or takes it over while the command waits here.
+/// Forwards the request if another instance owns its opening, or becomes its owner while the command waits
+/// here.
 pub(super) async fn forward_to_owner(
     State(forwarding): State<Arc<ForwardingState>>,
     request: Request,
@@ -135,7 +135,8 @@ impl ForwardingState {
                 }
             };
             let owner = Owner::Other(Arc::clone(&elsewhere.address));
-            // Boxed, so that it does not enlarge the future of commands that are decided locally.
+            // Box the forwarding future, so that it does not enlarge the future of locally processed
+            // commands.
             let response = Box::pin(self.forward(&opening, elsewhere, &request)).await?;
             // A former owner that responds with `owner-changed` has finished with the command, so a retry
             // cannot put two copies in flight.
@@ -228,7 +229,7 @@ fn is_owner_changed(response: &Response<Bytes>) -> bool {
         })
 }
 
-/// Heartbeats are not commands: their route forwards them through the [`HeartbeatRelay`].
+/// Whether the request is a heartbeat. Those are forwarded separately, by the [`HeartbeatRelay`].
 fn is_heartbeat(request: &Request) -> bool {
     request.method() == Method::POST && request.uri().path().ends_with("/presence")
 }

@@ -56,7 +56,8 @@ impl HeartbeatRelay {
             PendingHeartbeat { heartbeat: Heartbeat { opening, secret }, reply, permit },
             MAX_BATCH_DELAY,
         );
-        // A heartbeat is safe to repeat, so an unknown outcome needs no problem of its own.
+        // A heartbeat is safe to repeat, so report any failure as "owner unreachable", not as an unknown
+        // outcome.
         response.await.map_err(|_| problems::owner_unreachable())
     }
 }

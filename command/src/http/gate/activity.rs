@@ -23,7 +23,7 @@ use crate::writer::Owner;
 /// The path of the activity report route between instances. It is safe to expose, because a report grants
 /// nothing that its cookies do not.
 pub(super) const REPORT_PATH: &str = "/gate/activity";
-/// The number of cookies that fit within the small request body limit.
+/// The maximum number of session cookies in one report, chosen to fit the request body limit.
 const MAX_COOKIES_PER_REPORT: usize = 200;
 const MAX_CONCURRENT_REPORTS: usize = 16;
 const REPORT_TIMEOUT: Duration = Duration::from_secs(3);
@@ -64,11 +64,10 @@ impl ActivityBuffer {
         self.0[usize::from(ticket.0[0]) % SHARD_COUNT].lock()
     }
 
-    /// Queues a request for the next report. Returns false if its visit is known to have ended.
+    /// Notes a session's activity for the next report. Returns false if its visit is known to have ended.
     pub(super) fn record(&self, session: &Session, cookie: &str, is_done: bool) -> bool {
         let mut shard = self.shard(&session.ticket);
-        // Report an ended visit too, in case it was declared ended by an owner that had already been
-        // replaced.
+        // Report activity even for an ended visit, in case an outdated owner wrongly declared it ended.
         let active = || ActiveSession { cookie: cookie.to_owned(), is_done };
         shard.unreported_sessions.entry(session.ticket).or_insert_with(active).is_done |= is_done;
         !shard.ended_visits.contains_key(&session.ticket)

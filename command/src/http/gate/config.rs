@@ -5,10 +5,10 @@ use percent_encoding::percent_decode_str;
 use serde::Deserialize;
 use usher_events::ids::OpeningId;
 
-/// Leaves room in an opening id for the suffix of a successor.
+/// The maximum length of a site's opening id. It leaves room for the suffix of a successor opening.
 const MAX_OPENING_ID_CHARS: usize = 52;
-/// The maximum `rollover_after`. A busy waiting room rolls over at twice the threshold, which must stay below
-/// an opening's lifetime limit of tickets.
+/// The maximum of `rollover_after`, the ticket count at which an opening is replaced. A busy opening is
+/// replaced only at twice that count, which must stay below an opening's lifetime ticket limit.
 const MAX_ROLLOVER_TICKETS: u32 = 1_500_000;
 /// Where the site's proxy mounts the gate's own pages.
 pub(super) const MOUNT_PATH: &str = "/.usher";
@@ -36,19 +36,19 @@ pub struct SiteConfig {
     /// The behaviour while the queue is unavailable. It has no default, because neither choice is safe for
     /// every site.
     pub on_failure: OnFailure,
-    /// Visitors return only to these paths and those below them.
+    /// The paths (with their subpaths) to which visitors may be sent back after queueing.
     #[serde(default = "default_return_paths")]
     pub return_paths: Vec<String>,
-    /// A request for one of these paths, or one below them, ends the visit.
+    /// The paths (with their subpaths) that end the visit when requested, such as a confirmation page.
     #[serde(default)]
     pub done_paths: Vec<String>,
-    /// How long a visit continues after a request for a done path, so that the page can load.
+    /// Seconds that a visit continues after a request for one of `done_paths`, so that the page can load.
     #[serde(default = "default_number::<10>")]
     pub done_grace_s: u32,
     /// A visit ends after this time without a request.
     #[serde(default = "default_number::<300>")]
     pub idle_timeout_s: u32,
-    /// The number of tickets after which a successor replaces the opening.
+    /// The number of tickets after which the opening is replaced by a fresh one with the same settings.
     #[serde(default = "default_number::<1_000_000>")]
     pub rollover_after: u32,
 }
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unusable_setting_is_refused_by_its_name() {
+    fn an_invalid_site_setting_is_rejected_with_an_error_that_names_it() {
         let earlier = [site(json!({"name": "first", "opening": "taken"}))];
         assert_eq!(site(json!({})).check(&earlier), Ok(()));
         for (field, value) in [

@@ -29,8 +29,8 @@ use super::pages::{self, Notice};
 use super::session::Session;
 use super::site::Site;
 
-/// Enough entry attempts to cover the interval between admissions: at least 100 ms, and half a second during
-/// a rollover.
+/// How often to try entering the seat window. The attempts span the interval between admissions: at least 100
+/// ms, and half a second while the opening is being replaced.
 const MAX_ENTRY_ATTEMPTS: u32 = 12;
 const ENTRY_RETRY_DELAY: Duration = Duration::from_millis(125);
 /// Parts of the `User-Agent` with which crawlers and link previews identify themselves.
@@ -44,13 +44,13 @@ pub(super) struct ReturnQuery {
     pub(super) target: String,
 }
 
-/// Sets the probe cookie and redirects to [`start`].
+/// Sets a cookie that tests whether the client stores cookies, and redirects to [`start_visit`].
 pub(super) fn redirect_with_probe_cookie(site: &Site, target: &str) -> Result<Response, Problem> {
     pages::redirect(pages::start_url(site, target), Some(site.probe_cookie(&auth::generate_secret())?))
 }
 
-/// Handles the redirect after a denied navigation. Only a client that returns the probe cookie proceeds, so
-/// one without cookies neither takes a slot nor loops.
+/// Handles the redirect after a denied page load. Only a client that returns the test cookie proceeds, so a
+/// client without cookies neither occupies the seat window nor loops.
 pub(super) async fn start_visit(
     State(site): State<Arc<Site>>,
     Query(ReturnQuery { target }): Query<ReturnQuery>,
@@ -64,8 +64,7 @@ pub(super) async fn start_visit(
     if CRAWLER_USER_AGENT_PARTS.iter().any(|part| agent.contains(part)) {
         return Ok(pages::notice_page(&site, Notice::Unavailable, &target));
     }
-    // The probe cookie's value is also the visitor's secret, so a repeated request does not take a second
-    // slot.
+    // The test cookie's value is also the visitor's secret, so a repeated request does not join twice.
     let probe = site.probe_secret(&visitor.headers);
     let Some((secret, bytes)) = probe.and_then(|probe| Some((probe, auth::decode_secret(probe)?))) else {
         return Ok(pages::notice_page(&site, Notice::CookiesNeeded, &target));
@@ -145,8 +144,8 @@ struct EntryDeadline {
 }
 
 impl TicketApiClient<'_> {
-    /// Joins and enters. A visitor who is not admitted promptly leaves again, because the waiting room
-    /// is on another origin and joins with a secret of its own.
+    /// Joins the queue and tries to enter the seat window. A visitor who is not admitted promptly leaves the
+    /// queue again, because the waiting room page is on another origin and joins with its own secret.
     async fn try_direct_entry(&self) -> Result<Option<Session>, Problem> {
         if !self.call(Method::PUT, "").await?.status().is_success() {
             return Ok(None);

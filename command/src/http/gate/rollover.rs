@@ -41,7 +41,7 @@ enum RolloverStep {
     Resume,
 }
 
-/// Returns the rollover steps to take in this `round` of the periodic upkeep.
+/// Returns the steps of replacing the opening that are due in this `round` of periodic maintenance.
 fn plan_steps(room: &WaitingRoom, rollover_after: u32, round: u64) -> Vec<RolloverStep> {
     let (current, load) = (room.current(), room.current().load);
     if let Some(previous) = room.predecessor() {
@@ -94,7 +94,7 @@ fn plan_capacity_transfer(
     steps
 }
 
-/// Takes the next steps of a rollover, if one is due or under way.
+/// Takes the next steps of replacing the waiting room's opening, if that is due or under way.
 pub(super) async fn advance_rollover(site: &Site, room: &WaitingRoom, round: u64) -> Result<(), Problem> {
     let current = &room.current().opening;
     for step in plan_steps(room, site.config.rollover_after, round) {
@@ -113,8 +113,8 @@ pub(super) async fn advance_rollover(site: &Site, room: &WaitingRoom, round: u64
                 None,
                 Command::AdmitByHand { admission: AdmissionId(Uuid::new_v4()), count },
             ),
-            // Only the gate's own pause is lifted: the first opening has none, and the fixed id
-            // takes effect once per successor.
+            // Undo only the gate's own pause, never an operator's. The gate never pauses the first opening,
+            // and the fixed command id resumes each successor only once.
             RolloverStep::Resume if successor_number(&site.config.opening, current) == Some(0) => continue,
             RolloverStep::Resume => (current.clone(), Some(resume_command_id(current)), Command::Resume),
         };
@@ -201,7 +201,7 @@ mod tests {
     use super::*;
     use crate::presence::OpeningSummary;
 
-    /// An opening's state, capacity, occupied slots and waiting visitors.
+    /// An opening's state, capacity, number of visitors admitted or inside, and number waiting.
     type OpeningCounts = (OpeningState, u32, u32, u32);
 
     fn opening_id(n: usize) -> OpeningId {
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn rollover_needs_an_empty_queue_or_twice_the_threshold_and_skips_seated_openings() {
+    fn only_a_seatless_opening_rolls_over_at_its_ticket_threshold_or_twice_that_if_busy() {
         assert_eq!(planned_steps(101, &[(Open, 5, 5, 0)]), []);
         assert_eq!(planned_steps(100, &[(Open, 5, 5, 0)]), [RolloverStep::ScheduleSuccessor]);
         assert_eq!(planned_steps(51, &[(Open, 5, 5, 1)]), []);
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn the_successor_gets_only_slots_that_the_old_opening_cannot_use() {
+    fn the_successor_opening_gets_only_capacity_that_the_old_opening_cannot_use() {
         for (old, new, expected) in [
             ((Draining, 5, 3, 2), (Paused, 5, 0, 9), vec![]),
             ((Draining, 5, 3, 0), (Paused, 5, 0, 9), vec![RolloverStep::SetCapacity(opening_id(0), 3)]),

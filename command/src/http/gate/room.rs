@@ -23,9 +23,9 @@ pub(super) fn successor_number(first: &OpeningId, opening: &OpeningId) -> Option
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RoomStatus {
     pub(super) opening: OpeningId,
-    /// The opening accepts no more joins and has no successor.
+    /// Whether the opening accepts no more joins and has no successor.
     pub(super) is_over: bool,
-    /// A new visitor would be admitted within about a second.
+    /// Whether a new visitor would be admitted within about a second.
     pub(super) has_space: bool,
 }
 
@@ -71,7 +71,7 @@ impl WaitingRoom {
         self.openings[self.current + 1..].iter().find(|member| accepts_joins(member))
     }
 
-    /// The current opening's free slots, excluding those that its predecessor occupies or may still fill.
+    /// The current opening's free capacity, minus what its predecessor occupies or may still fill.
     pub(super) fn free_capacity(&self) -> u32 {
         let reserved = match self.predecessor().map(|previous| previous.load) {
             None => 0,
@@ -86,7 +86,8 @@ impl WaitingRoom {
     pub(super) fn status(&self) -> RoomStatus {
         let current = self.current();
         let OpeningLoad { state, waiting, admissions_per_minute, .. } = current.load;
-        // A successor is paused during a rollover, and the gate admits its visitors.
+        // While it replaces an older opening, the successor is paused, but the gate still admits its
+        // visitors.
         let admits = state == Open || state == Paused && self.predecessor().is_some();
         let is_prompt = admissions_per_minute.is_none_or(|rate| waiting.saturating_mul(60) < rate);
         RoomStatus {

@@ -19,7 +19,7 @@ pub(super) struct Session {
     pub(super) expires_at: Timestamp,
 }
 
-/// One site's cookie keys. The first one signs.
+/// The keys that authenticate one site's session cookies. New cookies are signed with the first.
 pub(super) struct SessionKeys {
     key_derivation_label: String,
     keys: RwLock<Vec<Hmac<Sha256>>>,

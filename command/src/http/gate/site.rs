@@ -20,7 +20,7 @@ use crate::writer::Reply;
 /// How long the waiting room may lack a reachable owner before `on_failure` applies. This covers an orderly
 /// change of owner.
 const OWNER_UNREACHABLE_TIMEOUT: Duration = Duration::from_secs(5);
-/// The probe cookie only has to survive one redirect.
+/// The lifetime of the cookie that tests for cookie support. It only has to survive one redirect.
 const PROBE_COOKIE_MAX_AGE_S: i64 = 120;
 
 pub(super) struct Site {
@@ -69,7 +69,7 @@ impl Site {
             .filter(|session| self.has_opening(&session.opening))
     }
 
-    /// Whether the request belongs to a live visit, for which it then counts as activity.
+    /// Whether the request belongs to an active visit. If so, it is recorded as activity of that visit.
     pub(super) fn is_inside(&self, headers: &HeaderMap, is_done: bool) -> bool {
         let Some(cookie) = cookie_value(headers, &self.session_cookie_name) else { return false };
         let Some(session) = self.verify_session_cookie(cookie) else { return false };
@@ -147,8 +147,8 @@ impl Site {
         path: &str,
         max_age_s: i64,
     ) -> Result<HeaderValue, Problem> {
-        // Payment providers send buyers back with a cross-site POST, which `Lax` would strip of the
-        // cookie. Browsers accept `None` only with `Secure`.
+        // Use `SameSite=None` where possible: payment providers send buyers back with a cross-site POST,
+        // which carries no `Lax` cookie. Browsers accept `None` only with `Secure`.
         let scope =
             if self.config.url.starts_with("https:") { "Secure; SameSite=None" } else { "SameSite=Lax" };
         let cookie = format!("{name}={value}; Path={path}; Max-Age={max_age_s}; HttpOnly; {scope}");

@@ -1,4 +1,4 @@
-//! A site's periodic work: reporting activity, ending visits and rolling over.
+//! A protected site's periodic work: reporting activity, ending visits and replacing full openings.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,7 +13,7 @@ use super::{activity, rollover};
 use crate::presence::{OverdueCause, VisitTimeouts};
 
 pub(super) const ROUNDS_PER_MINUTE: u64 = 120;
-/// Limits the gate's share of the writer's mailbox.
+/// The maximum number of visits ended per round, so that the gate does not fill the writer's queue.
 const MAX_VISITS_ENDED_PER_ROUND: usize = 1_024;
 /// An unavailable queue is logged after this many rounds, so that a normal start is silent.
 const FAILED_ROUNDS_BEFORE_WARNING: u32 = 20;
@@ -65,7 +65,7 @@ async fn end_overdue_visits(site: &Site, room: &WaitingRoom) {
             };
             site.submit_command(opening, None, reason, Command::LeaveWindow { ticket })
         };
-        // A visit that could not be ended is still overdue in the next round.
+        // Ignore failures: a visit that could not be ended is retried in the next round.
         drop(join_all(overdue.into_iter().map(end)).await);
     }
 }

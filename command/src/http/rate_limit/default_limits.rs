@@ -16,7 +16,7 @@ use super::rate::{RateLimit, RemainingQuota};
 use super::unlisted::UnlistedProxyTracker;
 use super::{RETRY_JITTER_S, address_key};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_command::http::rates::shares";
 
 /// The hourly quota and burst of one address: enough for a school of 2,000 to join five times each within a
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_gets_a_large_burst_and_its_excess_does_not_use_the_network_quota() {
+    fn joins_refused_by_the_address_limit_do_not_use_the_network_quota() {
         let shares = PerClientUsage::new();
         assert_eq!(count_allowed_joins(&shares, "192.0.2.7", 10_000), (10_000, None));
         let (more, limit) = count_allowed_joins(&shares, "192.0.2.7", 300_000);

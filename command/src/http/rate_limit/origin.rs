@@ -18,7 +18,7 @@ pub(super) enum JoinOrigin {
     /// An untrusted client that sends forwarding headers: either an unconfigured proxy or a visitor who
     /// forged them.
     Crowd(IpAddr),
-    /// A local, private or trusted address that reports no client: a rehearsal, or a proxy that omits
+    /// A local, private or trusted peer that names no client address: a rehearsal, or a proxy that omits
     /// `X-Forwarded-For`.
     Unnamed(IpAddr),
 }
@@ -30,7 +30,7 @@ pub(super) enum JoinOrigin {
 pub(in crate::http) struct ClientAddress {
     /// The classified address, for the default limits and the policy's limit per source.
     pub(super) origin: JoinOrigin,
-    /// The address for a configured limit, which trusts only the configured proxies.
+    /// The client address that a configured rate limit uses. Only configured proxies may override it.
     pub(super) trusted: IpAddr,
     /// Whether the peer sends forwarding headers but is not a configured proxy.
     pub(super) is_unlisted_proxy: bool,

@@ -98,9 +98,9 @@ impl<C: Clock> RateLimit<C> {
             .retry_after(round_up_to_seconds(wait) + jitter)
     }
 
-    /// Builds the `RateLimit-Policy` and `RateLimit` headers as in draft 12: `a` requests are available
-    /// within `w` seconds. For earlier drafts, `r` repeats `a` and `t` is the time until the quota is full
-    /// again. Clients ignore the parameters that they do not know.
+    /// Builds the `RateLimit-Policy` and `RateLimit` headers as in draft 12 of the IETF specification: `a`
+    /// requests are available within `w` seconds. For earlier drafts, `r` repeats `a` and `t` is the time
+    /// until the quota is full again. Clients ignore the parameters that they do not know.
     pub(super) fn headers(&self, left: RemainingQuota) -> Option<[(HeaderName, HeaderValue); 2]> {
         let most = self.quota.burst_size().get();
         let all = round_up_to_seconds(self.quota.replenish_interval() * (most - left.joins.min(most)));
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn allows_a_full_burst_and_then_refills_at_the_configured_rate() {
+    fn the_limit_allows_a_full_burst_and_then_refills_at_the_configured_rate() {
         let (rate, clock) = sixty_per_minute_limit();
         for left in (0..60).rev() {
             assert_eq!(rate.take(&"here"), RemainingQuota { joins: left, retry_after: None });

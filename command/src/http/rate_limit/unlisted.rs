@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::warn;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
 
 /// Tracks the first suspected unlisted proxy, and the joins refused at such addresses.
@@ -49,7 +49,7 @@ impl UnlistedProxyTracker {
             if let Some(address) = first {
                 return address;
             }
-            // This cannot fail, because `self` owns the sender.
+            // Waiting for a change cannot fail, because `self` owns the channel's sender.
             drop(detected.changed().await);
         }
     }

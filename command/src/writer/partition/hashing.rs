@@ -11,12 +11,12 @@ use usher_opening::{Command, HashJob};
 use super::log_target::HASHING;
 use super::{Output, Partition, SubmittedCommand};
 
-/// The purpose of a hash job. Its result is valid for nothing else.
+/// What a hash job was started for. The job's result must not be used for anything else.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HashPurpose {
     /// The job is needed for a writer's decision.
     Decision {
-        /// The random number of the tenure's takeover.
+        /// The random id of the tenure in which the job started.
         tenure: u64,
     },
     /// The job is needed for a follower to fold a draw.
@@ -50,7 +50,7 @@ pub(super) enum HashJobStatus {
 }
 
 impl<T> Partition<T> {
-    /// Runs `job` inline if it is small, and otherwise asks the driver to run it.
+    /// Runs `job` inline if it is small, and otherwise emits an [`Output::Hash`] to run it on another thread.
     pub(super) fn start_hash_job(&mut self, opening: &OpeningId, job: HashJob) -> HashJobStatus {
         let keys = &self.config.draw_keys;
         let seed = job.needs_seed().map(|needs| keys.seed(&needs.draw_key_id, opening, needs.scheduled_by));
@@ -119,7 +119,7 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Resumes the timer or the parked commands that waited for `result`.
+    /// Resumes the timer or the queued commands that waited for `result`, the output of a hash job.
     fn decide_hashed(&mut self, opening: &OpeningId, result: Command, now: Timestamp) {
         if !self.backlog.finish_hashing(opening, &result) || !self.is_serving() {
             return;

@@ -34,7 +34,8 @@ impl<T> Partition<T> {
         {
             return;
         }
-        // With nothing to import, use a record that earlier releases read: a rollback stays possible.
+        // If there are no key changes to import, append a writer heartbeat instead. Earlier releases can read
+        // that record, so a rollback stays possible.
         let event = if is_empty { WriterAlive { at: now }.into() } else { event };
         let Some(stamp) = self.tenure.next_token() else { return };
         let mut record = match Record::for_writer(stamp, &event) {
@@ -51,8 +52,8 @@ impl<T> Partition<T> {
         self.pipeline.push(record, effect, now);
     }
 
-    /// Brings `published` up to date once the log has been read as far as it can be. Returns
-    /// whether it changed.
+    /// Updates `published` with the log's API key changes, once replay has caught up or halted. Returns
+    /// whether `published` changed.
     pub(in crate::writer) fn publish_keys(&self, published: &mut Option<LoggedKeys>) -> bool {
         let LoggedKeys { changes, is_complete } = &self.confirmed_state.keys;
         // Treat the list as incomplete if replay has halted, because a revocation may follow the unreadable

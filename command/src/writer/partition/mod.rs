@@ -37,7 +37,8 @@ use super::mailbox::Reply;
 use super::start;
 use super::state::PartitionState;
 
-/// These differ from the module paths because operators' log filters match on them.
+/// The targets of log messages. They differ from the module paths because operators' log filters match on
+/// them.
 mod log_target {
     pub(super) const DECIDE: &str = "usher_command::writer::decide";
     pub(super) const EVICTION: &str = "usher_command::writer::rest";
@@ -138,7 +139,7 @@ impl<T> Partition<T> {
         next
     }
 
-    /// Takes the pending instructions for the driver, in order.
+    /// Takes the pending outputs, in order, for the writer thread or the simulator to execute.
     pub fn take_outputs(&mut self) -> Vec<Output<T>> {
         self.flush();
         self.outputs.take()

@@ -31,11 +31,13 @@ pub enum Output<T> {
     Fault(Option<String>),
     /// Publish which openings wait for a beacon round.
     Beacons(Vec<(OpeningId, Beacon)>),
-    /// Pass the changes of durable events up to this position to presence. Precedes the replies to their commands.
+    /// Update presence tracking with the changes made by durable events up to this log position. This output
+    /// precedes the replies to the commands that caused them.
     Changed(Vec<PresenceChange>, Offset),
 }
 
-/// The queue of outputs. It remembers the status that the driver was last given, so that only changes are sent.
+/// A partition's queue of outputs. It remembers the owner, error and beacons last reported, so that only
+/// changes are sent.
 #[derive(Debug)]
 pub(super) struct Outputs<T> {
     queue: Vec<Output<T>>,
@@ -65,12 +67,12 @@ impl<T> Outputs<T> {
         std::mem::take(&mut self.queue)
     }
 
-    /// Replaces the initial instruction to read from offset 0.
+    /// Makes the first read of the log start at `offset` instead of 0.
     pub(super) fn start_at(&mut self, offset: Offset) {
         self.queue = vec![Output::Follow(offset)];
     }
 
-    /// Starts reading at `offset`, unless the driver is reading already.
+    /// Requests reading of the log from `offset`, unless it is being read already.
     pub(super) fn follow(&mut self, offset: Offset) {
         if !std::mem::replace(&mut self.is_following, true) {
             self.push(Output::Follow(offset));
@@ -118,13 +120,14 @@ impl<T> Outputs<T> {
         }
     }
 
-    /// Publishes the awaited rounds of all openings, at the start of a tenure.
+    /// Replaces and publishes the beacon rounds that all openings wait for. Called when a tenure starts.
     pub(super) fn replace_beacons(&mut self, awaited: BTreeMap<OpeningId, Beacon>) {
         self.awaited_beacons = awaited;
         self.publish_beacons();
     }
 
-    /// Withdraws the awaited rounds at the end of a tenure, because another instance may own the partition now.
+    /// Clears the awaited beacon rounds when a tenure ends, because another instance may own the partition
+    /// now.
     pub(super) fn clear_beacons(&mut self) {
         if !self.awaited_beacons.is_empty() {
             self.replace_beacons(BTreeMap::new());

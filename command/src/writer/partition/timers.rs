@@ -37,7 +37,8 @@ impl<T> Partition<T> {
             self.working_set.set_timer(opening, None);
             return true;
         }
-        // Fast path: the due time was computed after the last event, and nearly always lies ahead.
+        // Fast path: skip the timer checks if the due time cached after the last event is still in the
+        // future, as it nearly always is.
         let at = now.max(self.working_copy(opening).last_at);
         if self.working_set.timer_due_at(opening).is_some_and(|due| due > at) {
             return true;
@@ -96,7 +97,7 @@ impl<T> Partition<T> {
         if self.takeover_state.is_retiring() { RETIRING_REFUSAL_INTERVAL_MS } else { REFUSAL_INTERVAL_MS }
     }
 
-    /// Appends an event for each refusal count that started at or before `cutoff`.
+    /// Appends an event with the refusal counts of each opening whose counting began at or before `cutoff`.
     pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
         while let Some((opening, command)) = self.refusal_counts.take(cutoff) {
             // The opening may have been archived since the refusals were counted.

@@ -92,12 +92,13 @@ impl SharedSnapshots {
         MAX_CONCURRENT_TRANSFERS.min(self.database.options().get_max_connections()) as usize
     }
 
-    /// Whether a snapshot that ends at `head` is so little behind `position` that replacing it is not worthwhile.
+    /// Whether a snapshot that ends at `head` is close enough to `position` that it need not be replaced.
     fn is_recent(&self, head: SnapshotHead, position: Offset) -> bool {
         position.saturating_sub(head.position) < self.local_snapshots.min_new_records
     }
 
-    /// Whether the log has the snapshot's last record at the same offset. Tenures are random, so no other log does.
+    /// Whether the log has the snapshot's last record at the same offset. Tenure ids are random, so a match
+    /// proves that the snapshot came from this log.
     async fn is_in_log(&self, partition: PartitionId, head: SnapshotHead) -> Result<bool> {
         with_timeout("reading the log", RESPONSE_TIMEOUT, async {
             if self.log.end(partition).await? < head.position {

@@ -23,8 +23,8 @@ struct ValidRecord<'a> {
     event: Arc<Event>,
 }
 
-/// Returns the valid records according to the protocol: a takeover starts a tenure, and only its unbroken
-/// continuation is valid.
+/// Returns the records that fencing leaves valid: each takeover, and the records of its tenure that follow it
+/// without a gap.
 fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
     let mut next: Option<(u64, u64)> = None;
     let mut valid = Vec::new();
@@ -120,8 +120,8 @@ fn check_no_duplicate_effects(valid: &[ValidRecord<'_>]) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that no record, even a void one, contains a visitor's secret, the draw key, or the seed before its
-/// draw.
+/// Checks that no record, even a fenced one, contains a visitor's secret, the draw key, or the seed before
+/// its draw.
 fn check_no_secrets_logged(records: &[StoredRecord]) -> Result<(), String> {
     let seed = crowd::draw_keys().seed("a", &opening(), schedule_id(&opening())).unwrap().to_string();
     let secrets = crowd::secret_encodings();
@@ -158,8 +158,7 @@ fn check_same_state(state: &PartitionState, owner: &PartitionState) -> Result<()
     Ok(())
 }
 
-/// Checks that the owner has every event of the opening. Only a late takeover may follow the owner's
-/// position.
+/// Checks that the owner has folded every event of the opening that is in the log.
 fn check_owner_has_all_events(state: &PartitionState, owner: &PartitionState) -> Result<(), String> {
     let seq = |state: &PartitionState| {
         let archived = state.archived.get(&opening()).map(|archived| archived.seq);

@@ -14,7 +14,7 @@ use super::{ValidRecord, check_owner_has_all_events, check_same_state};
 use crate::simulation::crowd::opening;
 use crate::simulation::world::{HALF_A_YEAR_S, ObservedReply, World};
 
-/// The state of the replay at one log position.
+/// A replay of the log, with the state built so far and the replies that remain to be checked.
 struct LogReplay<'a> {
     state: PartitionState,
     history_checker: HistoryChecker,
@@ -117,7 +117,7 @@ impl LogReplay<'_> {
             rule!(due.is_none(), "{} was decided before {due:?}, which was due", event.kind());
             return Ok(());
         }
-        // Timers that need hashes are checked by `Rules` instead.
+        // The timers that close the lobby and draw need hashes, so `HistoryChecker` checks those instead.
         if let Some(DueTimer::Decide(command)) = due {
             let due = self.opening().due_at(&command, event.at()).unwrap_or_default();
             let id = command.timer_id(&opening(), due);
@@ -206,8 +206,8 @@ impl LogReplay<'_> {
     fn check_refusal(&self, request: &Request, refusal: &Refusal) -> Result<(), String> {
         let last_at = self.state.openings.get(&opening()).map_or(Timestamp(0), |chained| chained.last_at);
         let now = match refusal {
-            // Replay deadline refusals at a later time, because they remain valid until the opening is
-            // archived.
+            // Decide deadline refusals again at a time past the deadline. They remain valid until the opening
+            // is archived.
             Refusal::TooLateToHold { until } => *until,
             Refusal::HoldOver { .. } => last_at.plus_s(30 * 24 * 3_600),
             _ => last_at,

@@ -44,9 +44,9 @@ enum DrawError {
 
 /// The published data of one draw.
 pub struct PublishedDraw<'a> {
-    /// The draw document.
+    /// The draw's published description: the response to `GET .../draw`.
     pub draw: &'a Draw,
-    /// The cohort's tickets, 32 bytes each.
+    /// The tickets that took part in the draw, concatenated, 32 bytes each.
     pub cohort: &'a [u8],
     /// Inclusion proofs for any number of tickets.
     pub proofs: &'a [Proof],
@@ -111,7 +111,7 @@ pub fn check_unchanged(name: &str, saved: &Draw, current: &Draw) -> CheckResult 
     let fields = |draw: &Draw| {
         [
             ("seed_commitment", Some(draw.seed_commitment.to_string())),
-            // The absence of a beacon is also a commitment, so it is compared as a value.
+            // Announcing no randomness beacon is also a commitment, so its absence is compared too.
             ("beacon", Some(beacon(draw).unwrap_or_else(|| "none".to_owned()))),
             ("cohort_root", text(draw.cohort_root)),
             ("count", draw.count.map(|count| count.to_string())),
@@ -162,7 +162,8 @@ fn check_count(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
     }
 }
 
-/// Recomputes the drawn order from the seed, the cohort root and the beacon.
+/// Recomputes the drawn order from the seed, the Merkle root of the lobby's tickets, and the beacon's
+/// randomness.
 fn compute_order(
     draw: &Draw,
     randomness: Option<Bytes32>,
@@ -190,7 +191,7 @@ fn check_equal(published: Option<Bytes32>, computed: Bytes32) -> Result<(), Draw
     }
 }
 
-/// Checks a ticket's inclusion proofs for the cohort and for the drawn order.
+/// Checks a ticket's Merkle inclusion proofs for the lobby's ticket list and for the drawn order.
 fn check_proof(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
     let drawn = proof.order.as_ref().ok_or(DrawError::DrawNotHeld)?;
     check_inclusion("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;

@@ -1,4 +1,4 @@
-//! The draw checks' computations, adapted to the types of the log's events.
+//! Wrappers that run the draw verification on the types used in log events.
 
 use usher_events::event::{Beacon, BeaconValue};
 use usher_events::ids::{Hash, Ticket};
@@ -31,7 +31,7 @@ pub(crate) fn compute_drawn_order(
     keyed.into_iter().map(|(_, ticket)| ticket).collect()
 }
 
-/// Verifies that `value` is the validly signed value of the announced beacon round.
+/// Verifies that `value` is the announced round of the randomness beacon, with a valid signature.
 pub(crate) fn verify_beacon(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
     let beacon = PublishedBeacon {
         source: value.source.clone(),

@@ -8,7 +8,7 @@ use super::tree::sha256;
 
 /// The quicknet chain's public key, as published by its operators.
 const PUBLIC_KEY: &str = "83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a";
-/// When round 1 was published, in seconds since the Unix epoch.
+/// When the beacon's first round was published, in seconds since the Unix epoch.
 const GENESIS_UNIX_S: i64 = 1_692_803_367;
 /// Time between two beacon rounds, in seconds.
 const ROUND_PERIOD_S: i64 = 3;

@@ -29,7 +29,7 @@ fn sorted_tickets(count: u32) -> Vec<Ticket> {
     cohort
 }
 
-/// Round 1,000 of quicknet, as its relays return it.
+/// Round 1,000 of the drand quicknet randomness beacon, as drand's relays return it.
 fn beacon_round() -> Value {
     json!({
         "source": "drand-quicknet", "round": 1_000, "round_at": "2023-08-23T15:59:24Z",
@@ -97,7 +97,8 @@ fn an_unmodified_draw_passes_all_checks() {
 fn a_changed_seed_is_detected() {
     assert_check_fails("the seed opens the commitment", |draw| draw.draw["seed"] = json!(Hash([8; 32])));
     assert_check_fails("the order's root", |draw| draw.draw["seed"] = json!(Hash([8; 32])));
-    // A matching commitment does not hide the changed seed, because the order root differs.
+    // Forging the commitment too does not hide the changed seed, because the drawn order's Merkle root
+    // differs.
     assert_check_fails("the order's root", |draw| {
         draw.draw["seed"] = json!(Hash([8; 32]));
         draw.draw["seed_commitment"] = json!(commitment(&Hash([8; 32])));

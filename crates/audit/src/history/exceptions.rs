@@ -19,8 +19,9 @@ pub(crate) struct RelaxedRule {
     pub(crate) when: EventTime,
 }
 
-// The pattern has no `..`, so a new policy field does not compile until it is listed. If `relaxed_rules`
-// compares it and serialisation omits its default, name it in `exception` in `why/booking.rs` too.
+// This pattern lists every policy field, so adding one fails to compile until it is listed here. If
+// `relaxed_rules` compares the new field and serialisation omits its default, also name the field in
+// `exception` in `why/booking.rs`.
 const _: fn(Policy) = |policy| {
     let Policy {
         // Fields that `relaxed_rules` compares.
@@ -82,8 +83,8 @@ impl History {
         listing.last().and_then(|(from, _)| self.acts.iter().find(|act| act.when == *from)).unwrap_or(change)
     }
 
-    /// Returns the policy at opening time, with its phases that have started by `when` applied. Returns
-    /// `None` before the opening.
+    /// Returns the policy announced at opening time, after applying its phases that have started by `when`.
+    /// Returns `None` before opening time.
     pub(crate) fn announced_policy(&self, when: EventTime) -> Option<Policy> {
         let opened = self.lobby_closed_at()?;
         let mut policy = self.policy_in_force(opened).filter(|_| opened <= when)?.clone();
@@ -102,7 +103,8 @@ impl History {
             return Vec::new();
         };
         let mut found: Vec<RelaxedRule> = Vec::new();
-        // `needed` receives the policy promised at opening time and the policy in force.
+        // `needed` decides whether the booking relied on the change, given the announced policy and the
+        // policy in force.
         let mut check = |rule, when, needed: &dyn Fn(&Policy, &Policy) -> bool| {
             let policies = self.announced_policy(when).zip(self.policy_in_force(when));
             if policies.is_some_and(|(promised, current)| needed(&promised, current))

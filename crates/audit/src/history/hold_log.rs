@@ -11,7 +11,7 @@ use crate::halls::Hall;
 
 #[derive(Debug)]
 pub(crate) enum HoldChange {
-    /// The hold was created or its seats were swapped. Holds the new seats and the hall at that time.
+    /// The hold was created or its seats were swapped. Contains the hall at that time and the new seats.
     SeatsChosen(Arc<Hall>, Box<[u32]>),
     Extended,
     PaymentStarted,

@@ -4,7 +4,7 @@ use usher_events::event::{Event, TicketState};
 
 use super::{History, Hold};
 
-/// A timer delay up to this is not an outage, because timers fire slightly late on a healthy writer too.
+/// The longest timer delay that is not an outage. Timers fire slightly late on a healthy writer too.
 const TIMER_TOLERANCE_MS: i64 = 1_000;
 
 impl History {
@@ -33,7 +33,8 @@ impl History {
         self.visitors.iter().any(|visitor| states.contains(&visitor.state))
     }
 
-    /// Whether a visitor could enter, choose seats or pay. A slow payment takes days and needs no writer meanwhile.
+    /// Whether any visitor is entering, choosing seats or paying. Slow payments, such as bank transfers, do
+    /// not count: they take days and need no writer meanwhile.
     fn has_active_buyers(&self) -> bool {
         let is_slow = |hold: &Hold| {
             self.last_deadline_record(hold).is_some_and(|record| record.payment_deadline().is_some())

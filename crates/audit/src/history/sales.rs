@@ -60,7 +60,7 @@ impl Hold {
         self.spans.last().map_or(&[], |span| &span.seats)
     }
 
-    /// Returns each span with its end, which is `None` while the span lasts.
+    /// Returns each seat selection of the hold with its end time, which is `None` while it is current.
     pub fn spans_with_ends(&self) -> impl Iterator<Item = (&HoldSpan, Option<EventTime>)> {
         let ends = self.spans.iter().skip(1).map(|next| Some(next.from));
         self.spans.iter().zip(ends.chain([self.ended.map(|(at, _)| at)]))
@@ -89,11 +89,11 @@ pub struct BookedSeatPeriod {
 #[derive(Debug, Clone)]
 pub enum BookingFollowUp {
     Moved,
-    /// The booking was checked in. Holds the door and the scan time.
+    /// The booking was checked in. Contains the door's name and the scan time.
     CameIn(Box<str>, Timestamp),
-    /// A check-in was undone. Holds the door of that check-in.
+    /// A check-in was undone. Contains the name of the door where it happened.
     CheckInUndone(Box<str>),
-    /// The door code was replaced. Holds the new booking reference.
+    /// The door code was replaced. Contains the new booking reference.
     CodeReplaced(Box<str>),
     PaidBack,
 }
@@ -107,7 +107,7 @@ pub struct Booking {
     pub hold: u32,
     /// The seats as originally booked.
     pub seats: Vec<u32>,
-    /// The period of each seat in the booking, including seats that it was moved to.
+    /// The period during which each seat belonged to the booking, including seats that it was moved to.
     pub stays: Vec<BookedSeatPeriod>,
     pub payment: PaymentReference,
     pub reference: Option<String>,

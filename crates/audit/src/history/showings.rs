@@ -26,7 +26,8 @@ impl History {
         })
     }
 
-    /// Each change of a showing's prices after opening time, and whether it restored those of opening time.
+    /// Returns each change of a showing's prices after opening time, and whether it restored the original
+    /// prices.
     pub(crate) fn price_changes(&self, showing: u32) -> Vec<(&OpeningEvent, &Prices, bool)> {
         let (opened, mut changes) = (self.lobby_closed_at(), Vec::new());
         let (mut announced, mut before) = (None, None);

@@ -38,10 +38,10 @@ impl SeatCounts {
 
 #[derive(Debug)]
 enum SeatChange {
-    /// The showing's new version, and whether its seat states are reset.
+    /// A showing was added or changed. Contains its new version, and whether its seat states are reset.
     ShowingVersion(Box<ShowingState>, bool),
-    /// Seat indexes in the showing's hall at that time, their new state, and whether the box office holds
-    /// them.
+    /// Seats changed state. Contains their indexes in the hall at that time, their new state, and whether the
+    /// box office holds them.
     SeatStates(Box<[u32]>, SeatState, bool),
     /// Returned seats that are temporarily blocked before going back on sale.
     Withheld(Box<[u32]>),
@@ -52,8 +52,8 @@ enum SeatChange {
 pub(super) struct SeatChanges(Vec<(EventTime, u32, SeatChange)>);
 
 impl SeatChanges {
-    /// Records an event's seat changes. The event must already be applied to `halls`, where it added `added`
-    /// showings.
+    /// Records an event's seat changes. Apply the event to `halls` first; `added` is the number of showings
+    /// that it added.
     pub(super) fn apply(
         &mut self,
         when: EventTime,

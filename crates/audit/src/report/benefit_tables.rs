@@ -7,7 +7,8 @@ use super::benefits::{Benefit, BenefitCase, BenefitKind, find_seats};
 use super::{MAX_TABLE_ROWS, ReportPage};
 use crate::formatting::api_name;
 
-/// The summary cuts its examples to this many characters, so that every kind fits on the first printed page.
+/// Maximum length of an example in the summary of staff actions, so that the summary fits on the first
+/// printed page.
 const MAX_EXAMPLE_CHARS: usize = 150;
 
 pub(super) fn truncate_chars(text: String, max_chars: usize) -> String {
@@ -80,7 +81,7 @@ impl ReportPage<'_> {
         }
     }
 
-    /// Describes the result of a case in one sentence, without any free text typed by staff.
+    /// Describes the result of one staff action in a sentence, without any free text typed by staff.
     fn describe_case(&self, kind: BenefitKind, case: &BenefitCase) -> String {
         let labels = |seats| {
             let found = case.showing.as_ref().and_then(|showing| find_seats(self.history, showing, seats));

@@ -19,7 +19,7 @@ use crate::history::{EventTime, History, OpeningEvent, SeatHolder};
 pub enum BenefitKind {
     /// Staff booked seats without queueing, or an operator confirmed a visitor's hold.
     StaffBooking,
-    /// Seats that were blocked, house seats or held by staff went on sale.
+    /// Staff put seats on sale that had been blocked, reserved for the house, or held by staff.
     Release,
     /// Staff moved a booking to other seats.
     Move,
@@ -32,7 +32,7 @@ pub enum BenefitKind {
     Removal,
     /// Staff admitted visitors manually.
     Admission,
-    /// A source was exempted from the limit per source.
+    /// Staff exempted a source from the limit on joins per source.
     Exemption,
 }
 
@@ -40,7 +40,7 @@ pub enum BenefitKind {
 #[derive(Debug, Clone, Serialize)]
 pub struct Benefit {
     pub kind: BenefitKind,
-    /// The total number of cases. Like `seats` and `tickets`, it includes cases that are not listed.
+    /// The total number of cases, including those left out of `cases`, as `seats` and `tickets` do.
     pub count: usize,
     pub seats: usize,
     pub tickets: usize,
@@ -49,7 +49,8 @@ pub struct Benefit {
     pub cases: Vec<BenefitCase>,
 }
 
-/// One staff action and its beneficiary. Each list has at most 12 items.
+/// One staff action and who benefited from it. Its lists of seats and queue numbers have at most 12 items
+/// each.
 #[derive(Debug, Clone, Default, Serialize)]
 pub struct BenefitCase {
     #[serde(with = "rfc3339")]
@@ -68,9 +69,9 @@ pub struct BenefitCase {
     pub tickets: usize,
     /// The queue numbers of the affected tickets that have one.
     pub numbers: Vec<u32>,
-    /// How soon the seats were taken, or `None` if nobody took them.
+    /// Milliseconds from the staff action until somebody took the freed seats, or `None` if nobody did.
     pub taken_after_ms: Option<i64>,
-    /// Whether the seats were then booked, and not only held.
+    /// Whether the affected seats were booked, and not only held.
     pub booked: bool,
     pub rule: Option<TemporaryRule>,
     pub source: Option<Source>,
@@ -203,8 +204,8 @@ impl<'a> BenefitFinder<'a> {
         for act in &history.acts {
             let case = BenefitCase::new(act.when, &act.actor);
             if !act.is_by_staff() {
-                // Attribute these cancellations to the staff member who cancelled the showing, since staff
-                // can reinstate it afterwards.
+                // When a timer cancels the bookings of a cancelled showing, attribute that to the staff
+                // member who cancelled the showing, since staff can reinstate it afterwards.
                 if let Event::BookingCancelled(event) = &*act.event
                     && let Some(actor) =
                         cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
@@ -321,7 +322,7 @@ impl<'a> BenefitFinder<'a> {
     /// Finds who took each freed seat next.
     fn find_next_holders(&mut self) {
         let (history, mut freed) = (self.history, std::mem::take(&mut self.freed_seats));
-        // Process the latest first, so that a seat that was freed twice before anybody took it is attributed
+        // Process the latest releases first, so that a seat freed twice before anybody took it is attributed
         // to the second release.
         freed.sort_by_key(|it| std::cmp::Reverse(it.case.offset));
         let mut counted = HashSet::new();

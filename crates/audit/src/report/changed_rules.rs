@@ -10,10 +10,10 @@ use super::benefits::{BenefitCase, TemporaryRule};
 use super::policy;
 use crate::history::{EventTime, History, TransitionCause};
 
-/// These settings change the pace of the queue for everybody, and staff tune them during a sale. `phases` has
-/// no effect until a phase starts.
+/// Settings whose changes favour nobody: they set the queue's pace for everybody, and staff tune them during
+/// a sale. `phases` has no effect until a phase starts.
 const SETTINGS_THAT_FAVOUR_NOBODY: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
-/// These settings apply when a visitor joins.
+/// The policy settings that apply at the moment a visitor joins.
 const JOIN_SETTINGS: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
 const PRICES_SETTING: &str = "prices";
 
@@ -91,7 +91,8 @@ fn unannounced_price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeri
     BTreeSet::from_iter(edited).into_iter().map(periods).collect()
 }
 
-/// Returns one case per affected booking, for the briefest change that applied to it.
+/// Returns one case for each booking made under an unannounced setting or price. It names the shortest-lived
+/// change that applied.
 pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = BenefitCase> {
     let (settings, prices) = (unannounced_policy_periods(history), unannounced_price_periods(history));
     // Collect each visitor's admissions and entries, because `enter_within_s` and `stay_for_s` apply then,

@@ -77,7 +77,7 @@ impl HallDrawing {
         }
     }
 
-    /// A circle around a seat.
+    /// Draws an SVG circle around a seat.
     pub(super) fn circle(&self, class: &str, seat: u32, radius: u32) -> Markup {
         html! {
             @if let Some((x, y)) = self.positions.get(seat as usize) {
@@ -86,7 +86,7 @@ impl HallDrawing {
         }
     }
 
-    /// Appends to `path` one bar for each run of adjacent seats.
+    /// Appends to the SVG `path` one horizontal bar for each run of adjacent seats.
     pub(super) fn append_bars(&self, seats: &[u32], path: &mut String) {
         let mut positions: Vec<(f64, f64)> =
             seats.iter().filter_map(|seat| self.positions.get(*seat as usize).copied()).collect();

@@ -46,7 +46,7 @@ pub struct Outage {
     pub to: Timestamp,
 }
 
-/// The figures of one opening.
+/// The audit report's machine-readable figures for one opening.
 #[derive(Debug, Clone, Serialize)]
 pub struct ReportFigures {
     pub opening: String,
@@ -74,9 +74,9 @@ pub struct ReportFigures {
     pub sold_out_at: Option<Timestamp>,
     /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
     pub payments: PaymentTotals,
-    /// Payments for visitors' bookings that still stand.
+    /// Payments for visitors' bookings that have not been cancelled.
     pub kept: PaymentTotals,
-    /// Payments for box office bookings that still stand.
+    /// Payments for box office bookings that have not been cancelled.
     pub house: PaymentTotals,
     /// Refunds that are still due.
     pub back: PaymentTotals,
@@ -88,7 +88,7 @@ pub struct ReportFigures {
     /// Number of joins that escaped the limit per source, because they had neither an identity claim nor a
     /// source.
     pub joins_without_source: u64,
-    /// Each kind of staff action that occurred and can favour somebody.
+    /// The staff actions that may have favoured somebody, grouped by kind.
     pub benefits: Vec<Benefit>,
     /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a
     /// winner.

@@ -20,7 +20,7 @@ pub enum UnprovableKind {
     Anonymous,
     /// Whether the identity claims were real, and had the required groups.
     Claims,
-    /// Whether the sources were real. Counts the joins without one.
+    /// Whether the addresses that joins came from were real. Counts the joins that have no source.
     Sources,
     /// Who performed staff actions, since an actor is only the name of a key. Counts the staff actions.
     Actors,
@@ -32,10 +32,10 @@ pub enum UnprovableKind {
     Unreached,
     /// Whether the server's clock was right.
     Clock,
-    /// Whether the log was rewritten or cut off. Counts the records that no evidence covers.
+    /// Whether the log was rewritten or truncated. Counts the records that no checkpoint or receipt covers.
     Tail,
-    /// Whether a release before 0.4.0 was right to stop admitting early, which it could do only at a visitor
-    /// in a quiet interval. Counts those admissions.
+    /// Whether a release before 0.4.0 was right to admit fewer visitors than fit, which it could do only on
+    /// reaching a visitor whose heartbeats it had paused. Counts those admissions.
     Quiet,
 }
 

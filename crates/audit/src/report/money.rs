@@ -85,7 +85,7 @@ impl ReportPage<'_> {
             let why = match cause {
                 RefundCause::NotBooked(refund) => self.explain_not_booked(refund),
                 RefundCause::Cancelled(showing, Cancellation { actor, seats, .. }) => {
-                    // Only a cancelled showing makes a timer cancel bookings.
+                    // A timer cancels bookings only when their showing was cancelled.
                     let id = if actor.starts_with("timer:") {
                         "refund-showing-cancelled"
                     } else {
@@ -103,8 +103,9 @@ impl ReportPage<'_> {
         self.table("rows", &["due", "amount", "reason"], MAX_TABLE_ROWS, refunds.into_iter(), row)
     }
 
-    /// Explains why a payment booked nothing. The recorded reason is not enough: `too-late` also covers a
-    /// cancelled showing or a replaced plan, and `hold-released` a hold that the buyer did not release.
+    /// Explains why a payment booked nothing. The recorded reason is too coarse: `too-late` also covers a
+    /// cancelled showing or a replaced plan, and `hold-released` also covers holds that the buyer did not
+    /// release.
     fn explain_not_booked(&self, refund: &Refund) -> String {
         let hold = self.history.sales.hold_by_index(refund.hold);
         let showing = self.history.halls.showing_at(hold.showing).map(|shown| &shown.showing.showing);

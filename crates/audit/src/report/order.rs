@@ -14,7 +14,7 @@ use crate::rule_checker::Rule;
 /// Maximum number of dots in a scatter plot. More would merge into a grey cloud.
 const MAX_SCATTER_PLOT_DOTS: usize = 2_000;
 
-/// Returns n such that plotting every nth of `all` points stays within `MAX_DOTS`.
+/// Returns the sampling step n: plotting every nth of `all` points stays within `MAX_SCATTER_PLOT_DOTS`.
 fn sampling_step(all: usize) -> usize {
     all.div_ceil(MAX_SCATTER_PLOT_DOTS).max(1)
 }
@@ -69,7 +69,7 @@ impl ReportPage<'_> {
 
     fn admissions(&self) -> Vec<Admission> {
         let mut missed = vec![false; self.history.visitors.len()];
-        // A number's turn came when it, or a greater number, was first admitted.
+        // A visitor's turn came when their queue number, or a greater one, was first admitted.
         let (mut admissions, mut reached): (Vec<Admission>, Vec<(u32, Timestamp)>) = (Vec::new(), Vec::new());
         for step in &self.history.steps {
             let visitor = step.visitor as usize;
@@ -128,7 +128,7 @@ impl ReportPage<'_> {
             html! {
                 p {
                     (t!(self, "order-text", all = admissions.len(), in_turn = admissions.len() - later))
-                    // If the order rule was violated, absence does not explain every delay.
+                    // Explain late admissions by the visitors' absence only if the admission order rule held.
                     @if later > 0 && self.rule_holds(Rule::Order) {
                         " " (t!(self, "order-late", away = later - missed, missed = missed))
                     }

@@ -20,7 +20,7 @@ pub(super) struct TimeAxis {
     opened_at: Timestamp,
 }
 
-/// Round intervals between time axis labels, in seconds.
+/// The candidate intervals between time axis labels, in seconds.
 const TICK_STEPS_S: [i64; 17] =
     [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200, 86_400, 604_800, 2_592_000];
 const SECONDS_PER_DAY: i64 = 86_400;
@@ -66,7 +66,8 @@ impl TimeAxis {
         (self.x_of(time) - self.from) / self.width()
     }
 
-    /// Renders the nested SVG for a chart's shapes. It starts at `top`, and `high` is the greatest count.
+    /// Renders the nested SVG for a chart's shapes. `top` is its y position, and `high` is the top of its
+    /// value axis.
     pub(super) fn plot_area(&self, top: u32, height: u32, high: f64, shapes: Markup) -> Markup {
         stretched_svg(top, height, [self.from, self.width(), high.max(1.0)], shapes)
     }

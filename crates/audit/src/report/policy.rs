@@ -18,10 +18,11 @@ pub(super) struct SettingChange<'a> {
 }
 
 pub(super) fn settings_by_name(policy: &Policy) -> BTreeMap<String, Value> {
-    // The pattern has no `..`, so a new setting does not compile until you decide here how its default is
-    // reported. Also classify it in `changed_rules.rs` and `checks.rs`, which list settings by name.
+    // This pattern lists every policy setting, so adding one fails to compile until you decide here how its
+    // default is reported. Also classify it in `changed_rules.rs` and `checks.rs`, which list settings by
+    // name.
     let Policy {
-        // Serialisation omits these settings at their defaults, which do not mean "off".
+        // Serialisation omits these settings at their default values, but those do not mean "off".
         join,
         sold_until_s,
         // These settings are always serialised, or omitted only when off.
@@ -60,7 +61,8 @@ pub(super) fn settings_by_name(policy: &Policy) -> BTreeMap<String, Value> {
     all
 }
 
-/// Returns the log offset at which the opening time was reached. With a beacon, admissions start later.
+/// Returns the log offset at which the opening time was reached. Admissions start later if the draw waits for
+/// a randomness beacon.
 pub(super) fn opening_time_offset(history: &History) -> Offset {
     let opens = |act: &&OpeningEvent| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
     history.acts.iter().find(opens).map_or(Offset::MAX, |act| act.when.offset)

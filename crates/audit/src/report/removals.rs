@@ -1,5 +1,5 @@
-//! Lists removed tickets and the rules set for sources. Either could be used to manipulate a draw, so all are
-//! listed.
+//! Reports removed tickets and decisions to block or exempt a source. Either could be used to manipulate a
+//! draw, so all are listed.
 
 use maud::{Markup, html};
 use serde::Serialize;
@@ -15,7 +15,7 @@ use crate::history::History;
 /// all numbers.
 const MAX_LISTED_NUMBER_RANGES: usize = 100;
 
-/// One removal of tickets.
+/// One operator action that removed queue tickets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Removal {
     #[serde(with = "rfc3339")]
@@ -27,7 +27,7 @@ pub struct Removal {
     /// The source whose tickets were removed, or `None` if a single ticket was removed.
     pub source: Option<Source>,
     pub tickets: usize,
-    /// Whether the removal came before the lobby closed, which changes the draw's cohort and therefore
+    /// Whether the removal came before the lobby closed, which changes the draw's input and therefore
     /// everybody's number.
     pub before_lobby_closed: bool,
     pub before_draw: bool,

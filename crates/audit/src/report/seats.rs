@@ -186,7 +186,7 @@ impl ReportPage<'_> {
                 Some(visitor) => self.history.visitors[visitor as usize].number.to_string(),
                 None => t!(self, "staff"),
             };
-            // Only bars that are wider than their label get one.
+            // Label a bar only if it is wider than the label.
             if to - from > 0.08 {
                 let middle = f64::midpoint(from, to);
                 let is_dark = holder.booked.is_some_and(|booked| axis.width_fraction_of(booked.at) < middle);
@@ -211,7 +211,7 @@ impl ReportPage<'_> {
         )
     }
 
-    /// A histogram of the time between two holders of a seat.
+    /// Draws a histogram of how long seats stayed free between two holders.
     fn gaps_histogram(&self, holders: &[Vec<Vec<SeatHolder>>]) -> Markup {
         let pairs = holders.iter().flatten().flat_map(|holders| holders.windows(2));
         let pairs = pairs.filter(|pair| pair[0].hold != pair[1].hold);

@@ -12,8 +12,8 @@ use super::staff_actions::staff_events;
 use super::{ReportPage, figure};
 use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 
-/// The time axis is split into this many slots, and the staff actions in a slot share one badge. A badge fits
-/// its slot even on a phone, and the text is in a legend, so labels cannot overlap.
+/// The number of segments into which the time axis is split. Staff actions in one segment share a badge that
+/// fits it even on a phone, and their text goes in a legend, so labels cannot overlap.
 const BADGE_SEGMENT_COUNT: u32 = 8;
 /// Maximum number of vertical lines that mark staff actions.
 const MAX_MARKER_LINES: f64 = 200.0;
@@ -21,7 +21,7 @@ const MAX_MARKER_LINES: f64 = 200.0;
 const MAX_LINE_POINTS: usize = 240;
 /// Number of small pictures that show a hall filling up.
 const HALL_PICTURE_COUNT: i64 = 6;
-/// A hall with more seats than this is too large for a small picture.
+/// Maximum number of seats in a hall for the small pictures that show it filling up.
 const MAX_HALL_PICTURE_SEATS: usize = 3_000;
 
 /// The numbers of visitors in each stage at one point in time.
@@ -261,7 +261,7 @@ impl ReportPage<'_> {
                 booking.booked_seats().for_each(|seat| drawing.append_bars(&[seat], &mut path));
             }
             let says = self.count_with_unit("seats", booked);
-            // Later frames reuse the shapes of earlier ones.
+            // Each picture of the hall reuses the SVG shapes of the earlier ones.
             let shapes = html! {
                 @if frame == 1 { path id="free" class="free" d=(free) {} } @else { use href="#free" {} }
                 @for nth in 1..frame { use href={ "#sold-" (nth) } {} }

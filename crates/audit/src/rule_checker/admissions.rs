@@ -14,11 +14,11 @@ use super::{DeadlineKind, ViolationKind};
 
 /// Minimum time between two automatic admissions.
 const MIN_ADMISSION_INTERVAL_MS: i64 = 100;
-/// How much unused time an admission may catch up on under the admission rate limit.
+/// The most unused time that the admission rate limit lets a later admission make up for.
 const MAX_BURST_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
-/// Release 0.3.0 allowed quiet intervals only for visitors with at least this many ahead, so numbers up to
-/// this were never quiet.
+/// The highest queue number whose heartbeats release 0.3.0 never paused: it required at least this many
+/// visitors ahead.
 const MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES: u32 = 500;
 
 /// The state of the admission rate limit, and the serving number.
@@ -86,7 +86,7 @@ impl SaleState {
 
     /// Checks how many visitors an event admits. Staff may admit during a pause, and beyond the rate and the
     /// remaining seats. The timer must admit exactly as many as it can. Release 0.3.0 stopped early at a
-    /// visitor in a quiet interval, which the log does not show.
+    /// visitor whose heartbeats it had paused, which the log does not show.
     fn check_admission_size(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted) {
         let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
         check.require(count > 0, "at least one visitor");
@@ -112,7 +112,7 @@ impl SaleState {
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.window_places.len());
         let max_count = self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
-        // An event has a single deadline, so it cannot mix waitlisted visitors with others.
+        // An admission event has one entry deadline, so it cannot mix waitlisted visitors with others.
         let next = self.tickets.present_by_number.iter().take(max_count);
         let mut due = next.take_while(|(_, at)| self.tickets.list[**at].is_waitlisted == event.waitlist);
         if let Some((left_out, _)) = due.nth(count) {

@@ -86,7 +86,7 @@ pub(super) struct Bookings {
     reference_count: u64,
     /// Payments that booked nothing, as the hold's index and the hash of the payment reference.
     pub(super) refused_payments: HashSet<(u32, u64)>,
-    /// Refunds that were not paid yet, with the owner's index and the hash of the payment reference.
+    /// Unpaid refunds, each with the index of its owner's ticket and the hash of the payment reference.
     pub(super) unpaid_refunds: HashMap<RefundId, (u32, u64)>,
 }
 

@@ -64,7 +64,7 @@ pub(super) struct EventCheck<'a> {
     /// Whether a release before 0.4.0 wrote the event. Its admissions could stop at a visitor who had no
     /// recent heartbeat but was not yet away.
     pub(super) allows_heartbeat_pauses: bool,
-    /// Set if the event is an admission that passed only because of `allows_quiet`.
+    /// Whether the event admitted too few visitors, and passed only because of `allows_heartbeat_pauses`.
     pub(super) is_excused_by_heartbeat_pause: bool,
     pub(super) totals: &'a mut AuditTotals,
     named_violations: Vec<ViolationKind>,
@@ -145,7 +145,7 @@ impl<'a> EventCheck<'a> {
     }
 
     /// Returns the event's violations. One falsified value usually fails several checks, so this returns the
-    /// named rules, which describe it best, or else only the first failed check.
+    /// violations of named rules, which describe it best, or else only the first failed check.
     pub(super) fn violations(self) -> Vec<ViolationKind> {
         let mut all = if self.named_violations.is_empty() {
             self.first_failed_check.into_iter().collect()
@@ -165,8 +165,8 @@ fn to_truncated_json<T: Serialize + ?Sized>(value: &T) -> String {
     }
 }
 
-/// Returns the leading `items` that fit into one event, where `item_size` gives each one's share of the
-/// limit.
+/// Returns as many leading `items` as fit into one event. Each counts `item_size` towards
+/// `MAX_ITEMS_PER_EVENT`.
 pub(super) fn take_batch<T>(items: impl Iterator<Item = T>, item_size: impl Fn(&T) -> usize) -> Vec<T> {
     let mut used = 0;
     let fits = |item: &T| {

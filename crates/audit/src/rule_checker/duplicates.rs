@@ -126,8 +126,8 @@ impl Performances {
     }
 }
 
-/// Finds showings that share an external id. A cancelled showing may be replaced by another with its id,
-/// which is reported only if a seat was booked in both.
+/// Finds showings that share an external id. A cancelled showing and its replacement may share one, and are
+/// reported only if a seat was booked in both.
 pub(super) fn find_duplicates<'a>(
     openings: impl Iterator<Item = (&'a OpeningId, &'a Performances)>,
 ) -> Vec<DuplicateShowings> {

@@ -8,7 +8,8 @@ use usher_events::prices::{Fares, MAX_AMOUNT};
 use super::holds::Hold;
 use super::seats::ShowingSeats;
 
-/// How swaps changed a hold's total. A payment that states no amounts may be for an earlier total.
+/// Whether and why seat swaps changed a hold's total price. If they did, a payment that states no amounts may
+/// be for an earlier total.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum RepricingCause {
     Unchanged,
@@ -17,8 +18,8 @@ pub(super) enum RepricingCause {
 }
 
 impl ShowingSeats {
-    /// Computes the fares of `seats` for the ticket types in `claimed`. Seats that stay in a `swapped` hold
-    /// keep their fares unless a type is chosen again.
+    /// Computes the fares of `seats` for the ticket types in `claimed`. In a swap, the seats that the
+    /// `swapped` hold keeps retain their fares, unless their ticket type changes.
     pub(super) fn expected_fares(&self, seats: &[u32], claimed: &Fares, swapped: Option<&Hold>) -> Fares {
         let (prices, hall) = (&self.showing.prices, &self.hall);
         let mut fares = swapped.map(|hold| hold.details().fares.clone()).unwrap_or_default();

@@ -46,7 +46,7 @@ pub(super) struct HoldDetails {
     pub(super) fares: Fares,
     pub(super) repricing_cause: RepricingCause,
     pub(super) was_paying: bool,
-    /// The payments in progress.
+    /// The hold's payments that have started and not yet ended.
     pub(super) payments: Vec<PaymentId>,
     pub(super) slow_payments: Option<SlowPayments>,
     /// The hold's seats, if the showing has since moved to another hall.
@@ -92,7 +92,7 @@ impl Keyed for Hold {
 pub(super) struct PersonHolds {
     /// Holds that end when the visit ends.
     pub(super) in_visit: Vec<u32>,
-    /// Holds that are waiting for a slow payment.
+    /// Holds that are waiting for a slow payment, such as a bank transfer.
     pub(super) awaiting_slow_payment: Vec<u32>,
 }
 
@@ -138,7 +138,8 @@ impl SaleState {
         self.holds.by_person.get(&self.tickets.list[ticket].first_ticket_index).unwrap_or(&NO_PERSON_HOLDS)
     }
 
-    /// Moves a hold to the end of the matching list of its person's holds, or removes it if it has ended.
+    /// Updates the lists of a person's live holds after a hold changed: moves it to the end of the list for
+    /// its kind, or removes it if it has ended.
     pub(super) fn update_person_holds(&mut self, index: u32) {
         let hold = &self.holds.list[index];
         let person = self.tickets.list[hold.owner].first_ticket_index;

@@ -29,8 +29,8 @@ fn is_language_tag(tag: &str) -> bool {
     parts.next().is_some_and(is_first) && parts.all(is_later)
 }
 
-/// Also tries the bundled database, because the auditor's machine may know fewer time zones than the
-/// writer's.
+/// Whether `name` is a known time zone. It also tries the bundled database, because the auditor's machine may
+/// know fewer zones than the writer's.
 fn is_time_zone(name: &str) -> bool {
     TimeZone::get(name).is_ok() || TimeZoneDatabase::bundled().get(name).is_ok()
 }
@@ -88,10 +88,11 @@ impl EventCheck<'_> {
         );
     }
 
-    /// Validates a new policy. Phases that were already announced in `before` may be in the past by now.
+    /// Validates a new policy. Phases that the previous policy, `before`, already announced may be in the
+    /// past.
     pub(super) fn validate_policy(&mut self, policy: &Policy, before: &Policy) {
-        // The pattern has no `..`, so a new policy field does not compile until it is listed. Validate it
-        // here, and make the rule checker verify that it is enforced.
+        // This pattern lists every policy field, so adding one fails to compile until it is listed. Validate
+        // it here, and make the rule checker verify that it is enforced.
         let Policy {
             join,
             groups,

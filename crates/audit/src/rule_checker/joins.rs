@@ -18,8 +18,8 @@ const MAX_TICKETS_OF_PERSON: u8 = 16;
 pub(super) struct People {
     /// Each person's newest ticket and ticket count, keyed by the first half of their subject hash.
     newest_tickets: HashMap<[u8; 16], (Ticket, u8)>,
-    /// Each person's tickets after the first, as the first ticket's index and the later ticket's actor
-    /// prefix.
+    /// The tickets of people who joined again, as pairs of the person's first ticket index and the later
+    /// ticket's first eight bytes.
     pub(super) later_tickets: HashSet<(u32, u64)>,
 }
 
@@ -50,7 +50,7 @@ struct JoinOrigin {
 #[derive(Debug, Default)]
 pub(super) struct Sources {
     entries: HashMap<Source, SourceEntry>,
-    /// The origin of each ticket, by ticket index.
+    /// The source of each ticket and whether it had an identity claim, by ticket index.
     origins: Vec<Option<JoinOrigin>>,
 }
 

@@ -10,7 +10,7 @@ use super::check::{ActorKind, EventCheck, saturating_u32};
 use super::sale::SaleState;
 use crate::draw::{self, BeaconError};
 
-/// When round 0 of drand's quicknet would have been published, in Unix milliseconds.
+/// When round 0 of the drand quicknet randomness beacon would have been published, in Unix milliseconds.
 const BEACON_ROUND_0_UNIX_MS: i128 = 1_692_803_364_000;
 const BEACON_ROUND_PERIOD_MS: i128 = 3_000;
 
@@ -21,7 +21,8 @@ pub(super) struct Lobby {
     pub(super) beacon: Option<Beacon>,
     /// All tickets that joined the lobby. After it closes, only those that take part in the draw.
     pub(super) tickets: Vec<Ticket>,
-    /// Transfers of places that had no number yet, from the old ticket's index to the new one's.
+    /// Queue places transferred to another ticket before the draw, as a map from the old ticket's index to
+    /// the new one's.
     pub(super) transfers: HashMap<u32, u32>,
     tickets_merkle_root: Hash,
     pub(super) is_drawn: bool,
@@ -51,7 +52,7 @@ impl SaleState {
 
     pub(super) fn on_draw_held(&mut self, check: &mut EventCheck<'_>, event: &DrawHeld) {
         let lobby = &mut self.lobby;
-        // Staff may deliver the beacon's round when the writer cannot fetch it.
+        // Staff may submit the randomness beacon's value when the writer cannot fetch it.
         check.require_actor(if lobby.beacon.is_some() {
             &[ActorKind::Timer, ActorKind::Operator]
         } else {

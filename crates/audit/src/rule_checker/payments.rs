@@ -165,7 +165,7 @@ impl SaleState {
         self.check_confirmer(check, event, hold);
         check.expect_field("showing", &event.showing, shown.id());
         check.expect_field("seats", &event.seats, &held);
-        // A booking over the limit is reported under its own rule, below.
+        // Ignore `TooManySeats` here: a booking over the seat limit is reported under its own rule, below.
         let reason = self.refund_reason(hold, check.at, false).filter(|it| *it != RefundReason::TooManySeats);
         check.require(
             reason.is_none(),
@@ -229,7 +229,7 @@ impl SaleState {
         } else {
             &[ActorKind::Merchant]
         });
-        // Releases 0.1.0 and 0.2.0 did not record what was paid for.
+        // Releases 0.1.0 and 0.2.0 did not record which seats a refunded payment was for.
         let is_for_other_seats = if check.is_legacy_release {
             reason == RefundReason::OtherSeats
         } else {

@@ -20,10 +20,11 @@ const WITHHELD_REASON: &str = "returned; on sale again after a random delay";
 pub(super) struct SeatReturns {
     /// Blocked seats, keyed by the time at which a timer puts them on sale.
     scheduled_unblocks: BTreeMap<(Timestamp, u32), Vec<u32>>,
-    /// The keys of `scheduled` that hold returned seats. Only these go on sale after the opening closes.
+    /// The entries of `scheduled_unblocks` that are for withheld seats. Only these seats go on sale after the
+    /// opening closes.
     withheld_keys: BTreeSet<(Timestamp, u32)>,
-    /// Per showing: the seats that the current event frees from visitors' holds, and the number freed from
-    /// all holds.
+    /// For each showing, the seats that the current event frees from visitors' holds, and how many it frees
+    /// from all holds, including the box office's.
     freed_by_showing: BTreeMap<u32, (Vec<u32>, usize)>,
     /// Free seats that a timer must withhold next.
     seats_to_withhold: BTreeMap<u32, Vec<u32>>,

@@ -39,7 +39,8 @@ pub(super) struct SaleState {
     pub(super) holds: Holds,
     pub(super) bookings: Bookings,
     pub(super) timers: TimerState,
-    /// The ids that clients chose, except those of holds and bookings.
+    /// The client-chosen ids used so far, such as payment and check-in ids. Hold and booking ids are stored
+    /// elsewhere.
     pub(super) used_ids: HashSet<[u8; 16]>,
     /// Hashes payment references. They are only compared, so a keyed hash is stored instead of the text.
     pub(super) payment_hasher: DefaultHashBuilder,
@@ -157,7 +158,8 @@ impl SaleState {
             && self.next_unblock().is_none()
     }
 
-    /// Applies a takeover's grace period by moving every earlier deadline to `floor`.
+    /// Applies a writer takeover's grace period by postponing every deadline that is before `floor` to
+    /// `floor`.
     pub(super) fn extend_deadlines(&mut self, floor: Timestamp) {
         self.tickets.raise_deadlines(floor);
         self.holds.raise_deadlines(floor);

@@ -15,7 +15,8 @@ use super::hall::{Hall, SeatRestriction};
 use super::sale::SaleState;
 use crate::deadlines;
 
-/// A seat's holder is `FREE`, `BLOCKED` or the index of a hold. Booked seats keep the index of their hold.
+/// The holder value of a free seat. Other seats have `BLOCKED` or the index of their hold, which they keep
+/// once booked.
 pub(super) const FREE: u32 = u32::MAX;
 pub(super) const BLOCKED: u32 = u32::MAX - 1;
 

@@ -1,7 +1,7 @@
-//! Tests of the named rules, with event sequences that obey them or violate one.
+//! Tests of the rule checker, with event sequences that obey the rules or violate one.
 //!
-//! The events have placeholder fields, so violations of `Rule::Events` are ignored. `tests/mutants` covers
-//! those.
+//! The events have placeholder fields, so violations of the catch-all `Rule::Events` are ignored.
+//! `tests/mutants` covers those.
 
 use serde_json::json;
 use usher_events::draw::{commitment, drawn_order, merkle_root};
@@ -27,8 +27,8 @@ fn check_event(checker: &mut RuleChecker, offset: u64, opening: &str, event: &Ev
     checker.check_event(RecordedEvent { partition: 0, offset, opening: &opening, actor, event });
 }
 
-/// Returns a rule checker that has checked `events`, after the scheduling of a concert in a hall with one
-/// row.
+/// Returns a rule checker that has checked `events`, after an event that schedules an opening with one row of
+/// seats.
 fn checker_after(events: impl IntoIterator<Item = Event>) -> RuleChecker {
     let mut checker = RuleChecker::default();
     check_event(&mut checker, 0, "concert", &scheduled_event());
@@ -48,7 +48,7 @@ fn scheduled_event() -> Event {
     Event::OpeningScheduled(serde_json::from_value(event).unwrap())
 }
 
-/// Returns the offset and kind of each violation of a named rule.
+/// Checks `events`, and returns the offset and kind of each violation, except those of `Rule::Events`.
 fn violations_in(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
     let checker = checker_after(events);
     assert_eq!(checker.violation_count(), checker.violations().len() as u64);
@@ -108,7 +108,7 @@ fn followed_by(mut history: Vec<Event>, more: impl IntoIterator<Item = Event>) -
     history
 }
 
-// Admission order.
+// Tests of the admission order.
 
 #[test]
 fn admitting_in_queue_order_violates_no_rule() {
@@ -140,7 +140,7 @@ fn admitting_in_queue_order_violates_no_rule() {
 }
 
 #[test]
-fn admitting_ahead_of_a_present_lower_number_is_a_violation() {
+fn skipping_a_present_visitor_with_a_lower_number_is_a_violation() {
     let jumped = followed_by(three_waiting_visitors(), [admitted_event(&[(BEN, 2)])]);
     assert_eq!(violations_in(jumped), [(5, ViolationKind::Inversion { admitted: 2, first: 1 })]);
     let within_one = followed_by(three_waiting_visitors(), [admitted_event(&[(BEN, 2), (ANN, 1)])]);
@@ -196,7 +196,7 @@ fn entering_without_an_admission_is_a_violation() {
     assert_eq!(violations_in(unasked), [(5, ViolationKind::EnteredUnasked { ticket: ANN, state })]);
 }
 
-// The draw.
+// Tests of the draw.
 
 /// Returns the events of a drawn lobby with Ann, Ben (away) and Cat, and the drawn order.
 fn drawn_lobby() -> (Vec<Event>, Vec<Ticket>) {
@@ -261,7 +261,7 @@ fn circular_ticket_transfers_do_not_hang_the_checker() {
     violations_in(followed_by(history, [moved(ANN, CAT).into(), moved(CAT, ANN).into(), draw]));
 }
 
-// Seat window capacity.
+// Tests of the seat window's capacity.
 
 #[test]
 fn exceeding_the_seat_window_capacity_is_a_violation() {
@@ -286,7 +286,7 @@ fn a_lowered_capacity_applies_from_the_next_admission() {
 }
 
 #[test]
-fn a_visit_that_ended_frees_its_slot() {
+fn an_ended_visit_makes_room_for_another_admission() {
     let ended = |ticket| {
         let visits = vec![EndedVisit { ticket, state: TicketState::Done, released: vec![] }];
         VisitsEnded { at: NOW, visits }.into()
@@ -296,7 +296,7 @@ fn a_visit_that_ended_frees_its_slot() {
     assert_eq!(violations_in(followed_by(three_waiting_visitors(), history)), []);
 }
 
-// Reporting of violations.
+// Tests of how violations are reported.
 
 #[test]
 fn openings_are_checked_separately_and_violations_name_their_position() {

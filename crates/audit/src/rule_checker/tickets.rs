@@ -18,11 +18,12 @@ pub(super) const BOX_OFFICE_INDEX: u32 = 0;
 /// The state of one queue ticket. It is packed into 32 bytes because there can be millions.
 #[derive(Debug)]
 pub(super) struct TicketEntry {
-    /// The ticket's first eight bytes, followed by a keyed hash of the whole ticket.
+    /// The lookup key: the ticket's first eight bytes, followed by a keyed hash of the whole ticket.
     key: [u8; 16],
     /// The queue number, or 0 if none is assigned yet.
     pub(super) number: u32,
-    /// The index of the same person's first ticket, which stores their `booked` and `had_showing_cancelled`.
+    /// The index of the same person's first ticket, whose entry stores the values that apply per person, such
+    /// as booked seats.
     pub(super) first_ticket_index: u32,
     pub(super) booked_seat_count: u16,
     /// Whether the venue has cancelled a showing for which this person had seats, since their last booking.
@@ -50,13 +51,13 @@ impl TicketEntry {
     }
 }
 
-/// The seat window slot of a visitor who is admitted or inside.
+/// The place in the seat window of a visitor who is admitted or inside.
 #[derive(Debug)]
 pub(super) struct SeatWindowPlace {
     pub(super) ticket: Ticket,
     /// The deadline for entering if admitted, or for leaving if inside.
     pub(super) deadline: Timestamp,
-    /// The end of the visit, excluding the time that holds add.
+    /// When the visit would end if no hold extended it.
     pub(super) ends_at: Timestamp,
     pub(super) seat_choice_count: u32,
     pub(super) extension_count: u32,
@@ -161,7 +162,7 @@ impl Tickets {
         }
     }
 
-    /// Returns the ticket's slot if its visitor is inside.
+    /// Returns the ticket's place in the seat window if its visitor is inside.
     pub(super) fn visit(&self, index: u32) -> Option<&SeatWindowPlace> {
         self.window_places.get(&index).filter(|_| self.list[index].state == TicketState::Inside)
     }
@@ -203,7 +204,7 @@ impl Tickets {
 
 impl SaleState {
     /// Moves a ticket to `state`. If that is admitted or inside, the caller must then call
-    /// [`Self::assign_slot`].
+    /// [`Self::assign_window_place`].
     pub(super) fn set_state(&mut self, check: &mut EventCheck<'_>, index: u32, state: TicketState) {
         let tickets = &mut self.tickets;
         let entry = &mut tickets.list[index];

@@ -9,7 +9,7 @@ use super::ViolationKind;
 use super::check::{ActorKind, EventCheck};
 use super::sale::SaleState;
 
-/// After this many timer events in a row, the writer lets one command pass.
+/// After this many consecutive timer events, the writer decides one command even if more timers are due.
 const MAX_CONSECUTIVE_TIMER_EVENTS: u32 = 1_024;
 
 #[derive(Debug, Default)]
@@ -63,8 +63,8 @@ impl SaleState {
             ("VisitsEnded", is_due(self.tickets.visit_deadlines.first().map(|(time, _)| *time))),
             ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.schedule.closes_at <= now),
         ];
-        // During an upgrade, the writer defers a cancellation that older instances could not read, and with
-        // it all later timers.
+        // During an upgrade, the writer defers a booking cancellation that older instances could not read,
+        // and all timers that run after it.
         let may_wait = self
             .bookings
             .is_next_cancellation_paid()

@@ -28,8 +28,8 @@ pub(super) struct CheckIn {
 pub(super) enum RefundCause {
     Cancelled,
     ShowingCancelled,
-    /// A payment booked nothing. The reason is `None` if the showing was cancelled, which the log records as
-    /// `too-late`.
+    /// A payment booked nothing. The refund reason is `None` if the showing was cancelled, which the log
+    /// records as `too-late`.
     Unbooked(HoldId, Option<RefundReason>),
 }
 

@@ -11,15 +11,15 @@ use super::times::{MINUTE_MS, percentile};
 use super::{Cell, Row, Table, json_cell, ms_to_seconds, seats};
 use crate::history::History;
 
-/// The admission rate is computed from buckets of this length, over the last five minutes.
+/// The length of the time buckets from which the admission rate of the last five minutes is computed.
 const RATE_BUCKET_MS: i64 = 10_000;
 const RATE_WINDOW_MS: i64 = 300_000;
 
 /// Numbers of booked and cancelled seats, by showing index, category and minute.
 type SalesByMinute = BTreeMap<(u32, String, i64), (i64, i64)>;
 
-/// Returns each seat that a visitor booked (+1) or cancelled (-1), as time, showing, seat and change, in time
-/// order.
+/// Returns each change in sold seats, in time order, as time, showing, seat, and +1 for a visitor's booking
+/// or -1 for its cancellation.
 fn sold_seat_changes(history: &History) -> Vec<(crate::history::EventTime, u32, u32, i64)> {
     let mut sold = Vec::new();
     for booking in &history.sales.bookings {

@@ -119,9 +119,9 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
     Table::new(history, "wanted_v1", columns, showings.flat_map(of_showing))
 }
 
-/// A showing index, a price category and a currency.
+/// The key by which sales are grouped: a showing index, a price category and a currency.
 pub(super) type CategoryKey = (u32, String, Option<String>);
-/// The number of seats for sale, the number sold, and the revenue.
+/// The sales of one price category: the number of seats for sale, the number sold, and the revenue.
 pub(super) type CategorySales = (i64, i64, i64);
 
 pub(super) fn seat_category(history: &History, showing: u32, seat: u32) -> String {

@@ -14,7 +14,7 @@ const HELD_STAGE: usize = 3;
 const PAYING_STAGE: usize = 4;
 const BOOKED_STAGE: usize = 5;
 
-/// When a visitor first reached each of the stages.
+/// When a visitor first reached each stage of a purchase, from joining to booking.
 type StageTimes = [Option<Timestamp>; FUNNEL_STAGE_NAMES.len()];
 
 fn stage_times(history: &History) -> Vec<StageTimes> {

@@ -15,8 +15,8 @@ use super::{LogValidationError, LogValidator, RecordClass, chain_hash};
 
 /// Number of records that a worker thread prepares at a time.
 const RECORDS_PER_CHUNK: usize = 256;
-/// Maximum number of prepared chunks queued per worker. It is large because a worker that blocks is often
-/// woken on the rule checker's core.
+/// Maximum number of prepared chunks queued per worker thread. It is large so that workers rarely block,
+/// because one that does is often woken on the rule checker's CPU core.
 const MAX_QUEUED_CHUNKS: usize = 128;
 /// Maximum number of worker threads. The rule checker cannot keep up with more.
 const MAX_DECODE_THREADS: usize = 3;

@@ -18,7 +18,7 @@ pub(super) struct ObservedHold {
     /// Number of times that the hold was extended.
     pub(super) extension_count: u32,
     pub(super) can_be_extended: bool,
-    /// Whether a slow payment's deadline replaced the hold's.
+    /// Whether a slow payment, such as a bank transfer, replaced the hold's deadline with its own.
     pub(super) has_slow_payment: bool,
 }
 
@@ -49,7 +49,7 @@ pub(super) struct VisitorBehaviour {
     /// Each visitor's observed visit. `None` if they were never admitted, or entered when too few seats were
     /// left.
     visits: Vec<Option<ObservedVisit>>,
-    /// The visitors whose visits are copied for those who have none.
+    /// The visitors whose behaviour the simulation copies for visitors who have no observed visit.
     typical_visitors: Vec<u32>,
     /// The median duration of a visit in which too few seats were available.
     pub(super) sold_out_visit_ms: i64,
@@ -152,8 +152,8 @@ impl VisitorBehaviour {
 /// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
 type HoldOutcome<'a> = (&'a Hold, Option<(EventTime, HoldEnd)>, Option<EventTime>, bool);
 
-/// Returns the visit after the first admission, or after the second if the first was missed. Returns `None`
-/// if the log does not contain all of it.
+/// Returns a visitor's visit after their first admission, or after the second if they missed the first.
+/// Returns `None` if the log does not contain the whole visit.
 fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Option<ObservedVisit> {
     let admission = steps.iter().position(|step| step.how == TransitionCause::Admitted)?;
     let (first, next) = (steps[admission], steps.get(admission + 1)?);

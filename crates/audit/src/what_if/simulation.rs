@@ -10,7 +10,7 @@ use super::behaviour::{ObservedHold, ObservedVisit, VisitorBehaviour};
 use super::{RuleOverrides, SaleOutcome, is_mostly_sold};
 use crate::history::{History, HoldEnd, SeatCounts};
 
-/// How much unused time an admission may catch up on under the admission rate limit.
+/// The most unused time that the admission rate limit lets a later admission make up for.
 const MAX_BURST_MS: i64 = 1_000;
 
 /// An event that is scheduled in the simulation.
@@ -25,11 +25,11 @@ enum SimulatedEvent {
     },
     /// A visitor pays for this many seats after the hold expired, within the grace period.
     PaysLate(u32, i64),
-    /// A visitor tries to make the hold with this index in their visit. `ChooseAgain` is the single retry
-    /// after too few seats were free.
+    /// A visitor tries to make one of their observed holds, given by its index. `ChooseSeatsAgain` is the
+    /// single retry after too few seats were free.
     ChooseSeats(u32, u32),
     ChooseSeatsAgain(u32, u32),
-    /// A slot in the seat window becomes free.
+    /// A visitor's place in the seat window becomes free.
     WindowPlaceFreed,
     /// Try admitting again, because the rate, the policy, a pause or the number of seats may have changed.
     RecheckAdmissions,
@@ -47,7 +47,7 @@ struct Simulation<'a> {
     seat_counts: Vec<SeatCounts>,
     window_occupancy: u32,
     next_admission_at: Timestamp,
-    /// The time of the `Recheck` that is already scheduled for the rate limit.
+    /// The time of the `RecheckAdmissions` event that is already scheduled for the rate limit.
     next_recheck_at: Timestamp,
     held_seat_count: i64,
     sold_seat_count: i64,
@@ -99,8 +99,8 @@ pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOu
     simulation
         .pending_events
         .extend(looks.into_iter().map(|at| Reverse((at, SimulatedEvent::RecheckAdmissions))));
-    // Ignore an early close, because staff close when nobody is left. The simulated sale runs until the
-    // scheduled closing time.
+    // Ignore an early close of the real sale, because staff close when nobody is left. The simulated sale
+    // runs until the scheduled closing time.
     let end = history.closes_at();
     while let Some(Reverse((now, next))) =
         simulation.pending_events.pop().filter(|Reverse((now, _))| *now < end)
@@ -212,7 +212,8 @@ impl Simulation<'_> {
                 return;
             }
             if interval_ms.is_some() && now < self.next_admission_at {
-                // Schedule the recheck only once, because every other event also reaches this point.
+                // Schedule the admission recheck only once, because this code runs after every simulated
+                // event.
                 if self.next_recheck_at != self.next_admission_at {
                     self.next_recheck_at = self.next_admission_at;
                     self.pending_events
@@ -272,7 +273,8 @@ impl Simulation<'_> {
         {
             let seats = self.rules.max_seats.map_or(seats, |max_seats| seats.min(i64::from(max_seats)));
             if self.seats_for_sale(now) - self.held_seat_count - self.sold_seat_count < seats {
-                // A sold-out visit's duration covers both the first search for seats and the retry.
+                // Halve the duration of a visit that found too few seats, because it covers both the first
+                // search and the retry.
                 let stays = (self.behaviour.sold_out_visit_ms - after).max(0) / 2;
                 self.schedule(now, stays, if_too_few);
             } else {

@@ -12,7 +12,7 @@ use crate::messages::say;
 #[derive(Default)]
 pub(super) struct AvailabilityHistory<'a> {
     pub(super) statements: Vec<Statement>,
-    /// When staff or a shop freed the seat, with the actor.
+    /// Each time that staff or a shop freed the seat, with who did it.
     pub(super) freed_by: Vec<(EventTime, &'a str)>,
     /// The times at which the seat was taken off sale.
     pub(super) blocked_at: Vec<EventTime>,
@@ -52,7 +52,8 @@ impl<'a> LocalizedExplainer<'a> {
             if let Event::SeatsBlocked(event) = &*act.event
                 && (is_listed(&event.showing, &event.seats) || is_listed(&event.showing, &event.kept))
             {
-                // Do not state the end of the delay, which is secret until it has passed.
+                // Do not state when a withheld seat goes back on sale: that time is secret until it has
+                // passed.
                 let withheld = event.until.map(|_| say!(self.language, "why-withheld"));
                 found.add_block(act, withheld.unwrap_or_else(|| blocked(&event.reason)));
             } else if let Event::BookingCancelled(BookingCancelled {

@@ -94,7 +94,8 @@ impl LocalizedExplainer<'_> {
         told
     }
 
-    /// Builds the statement for a booking, adding to `says` any late payment, changed price or relaxed rule.
+    /// Builds the statement that explains a booking: the text `says`, plus notes on any late payment, changed
+    /// price or relaxed rule.
     pub(super) fn explain_confirmation(&self, booking: &Booking, says: String) -> Statement {
         let late = booking.late.then(|| say!(self.language, "why-booked-late"));
         let exceptions =
@@ -175,8 +176,8 @@ impl LocalizedExplainer<'_> {
         )
     }
 
-    /// Returns the message id for a refund's cause. The log also records `too-late` if the venue cancelled
-    /// the showing or changed its hall.
+    /// Returns the message id for a refund's cause. The recorded reason `too-late` is ambiguous: it also
+    /// covers a cancelled showing or a changed hall.
     fn refund_cause(&self, refund: &Refund) -> &'static str {
         let (history, hold) = (self.history, self.history.sales.hold_by_index(refund.hold));
         let is_cancelled = history.showing_at(hold.showing, refund.when).is_some_and(|it| it.cancelled);

@@ -8,7 +8,7 @@ use crate::history::{Booking, BookingFollowUp, EventTime, HoldChange, SeatHolder
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
-    /// Explains who held the seat that `name` identifies over time, and who held it at `at`.
+    /// Explains the successive holders of the seat called `name`, and who held it at the time `at`, if given.
     pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Explanation, ExplainError> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);

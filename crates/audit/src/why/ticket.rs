@@ -25,7 +25,7 @@ impl LocalizedExplainer<'_> {
             }
         }
         told.sort_by_key(|told| told.when);
-        // The statement for a hold's end repeats that for the visit's end that caused it, so keep only the
+        // When a visit's end also ends a hold, the hold's statement repeats the visit's, so keep only the
         // longer one.
         told.dedup_by(|later, earlier| {
             let repeats = later.when == earlier.when && later.says.starts_with(&earlier.says);
@@ -113,7 +113,7 @@ impl LocalizedExplainer<'_> {
                 )
             }
             TransitionCause::TimeUp => ("VisitsEnded", say!(language, "why-visit-over")),
-            // Skip this change, because the booking has its own statement.
+            // A booking that ends the visit needs no statement here, because the booking has its own.
             TransitionCause::Booked => return None,
         };
         Some(statement(step.when, event, says))

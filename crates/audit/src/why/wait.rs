@@ -12,8 +12,8 @@ use crate::messages::say;
 /// Waits and delays shorter than this are not explained.
 const MIN_EXPLAINED_DELAY_MS: i64 = 1_000;
 
-/// Returns the ticket changes of a visitor's last wait: since they got their number, or returned after a
-/// missed admission.
+/// Returns the ticket transitions during a visitor's last wait, which starts when they get their number or
+/// return after a missed admission.
 fn last_wait_transitions(steps: &[TicketTransition]) -> &[TicketTransition] {
     let admitted =
         steps.iter().rposition(|step| step.how == TransitionCause::Admitted).map_or(0, |at| at + 1);

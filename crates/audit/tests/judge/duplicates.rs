@@ -10,8 +10,8 @@ fn set_external_id(sim: &mut ScriptedSale, id: &str) {
     sim.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
 }
 
-/// Books `seats` at second `from`, then sets the showing's external id, and cancels the booking at second
-/// `until`.
+/// Runs a sale that books `seats` at second `from`, sets the showing's external id, and cancels the booking
+/// at second `until`, if given.
 fn sale_with_external_id(id: &str, seats: &str, from: i64, until: Option<i64>) -> ScriptedSale {
     let mut sim = ScriptedSale::new(serde_json::json!({}));
     sim.advance_to(from);

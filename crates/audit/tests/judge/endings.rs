@@ -11,7 +11,8 @@ use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, evening_showing, sea
 
 use crate::valid_history;
 
-/// A sale in which, at 20:00:10, visitor 1 holds seat A1 for a minute and visitor 2 waits for the only slot.
+/// A sale whose seat window has room for one: at 20:00:10, visitor 1 holds seat A1 for a minute and visitor 2
+/// waits.
 struct Scenario {
     sale: ScriptedSale,
     first_ticket: Ticket,

@@ -91,15 +91,15 @@ fn published_chain_heads_expose_a_rewritten_or_truncated_log() {
 }
 
 #[test]
-fn building_on_a_fenced_writers_record_is_detected_with_its_offset() {
+fn a_record_chained_to_a_fenced_out_record_is_reported_with_that_offset() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(-60);
     for visitor in 1..=3 {
         sim.join(visitor);
     }
     let mut log = sim.log;
-    // Insert a takeover between the first and the second join. The second join is then void, but the third is
-    // chained to it.
+    // Insert a writer takeover between the first and the second join. Fencing then rejects the second join,
+    // but the third is hash-chained to it.
     let takeover = log.len() - 2;
     let mut second = log[0].clone();
     second.record.headers.tenure = 5_000;
@@ -107,8 +107,8 @@ fn building_on_a_fenced_writers_record_is_detected_with_its_offset() {
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);
     let obeys = &mut log.last_mut().unwrap().record.headers;
     (obeys.tenure, obeys.n) = (tenure_id(5_000, takeover as u64), 1);
-    // Move the second join before the takeover and make it void. The third join needs the takeover in order
-    // to be valid.
+    // Move the second join before the takeover, with a record number that fencing rejects. The third join
+    // stays valid because it follows the takeover.
     let late = log.remove(takeover + 1);
     log.insert(takeover, late);
     (0..).zip(&mut log).for_each(|(offset, stored)| stored.offset = offset);

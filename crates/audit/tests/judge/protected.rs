@@ -31,17 +31,19 @@ fn join(sim: &mut ScriptedSale, visitor: u8, subject: Option<Hash>, source: Opti
     ticket(visitor)
 }
 
-/// | After | What happens |
+/// Returns the log of a sale with protections against bots and resale. Numbers from 1 to 10 are tickets.
+///
+/// | Time after opening | What happens |
 /// |---|---|
-/// | lobby | Ann (ticket 1) and the script (2) join; 2 is removed |
-/// | 0:10 | Ann books A1 A2 and rejoins (3). The script (4, 5), Ben (6) and an unknown source (7) join |
-/// | 0:20 | 4 holds A3 and Ann holds A4 A5. 7 joins the waitlist. The script and Ben are removed; A3 is withheld |
+/// | lobby | Ann (ticket 1) and a bot (2) join; 2 is removed |
+/// | 0:10 | Ann books A1 A2 and rejoins (3). The bot (4, 5), Ben (6) and an unknown source (7) join |
+/// | 0:20 | 4 holds A3 and Ann holds A4 A5. 7 joins the waitlist. The bot and Ben are removed; A3 is withheld |
 /// | 0:30 | Ann books A4 A5 |
 /// | 1:40 | the second phase starts |
 /// | 2:45 | A3 is on sale again, and 7 is admitted |
-/// | 5:00 | 7 books A3, the last seat. The school (8, 9, 10) joins with an exemption |
-/// | 5:10 | A1 is cancelled and blocked. A2 is cancelled and withheld, and then staff keep it |
-/// | 10:00 | the close; the box office then sells A1 |
+/// | 5:00 | 7 books A3, the last seat. A school (8, 9, 10) joins, and its source is exempted |
+/// | 5:10 | A1 is cancelled and blocked. A2 is cancelled and withheld, and then staff block it |
+/// | 10:00 | the opening closes; the box office then sells A1 |
 fn protected_sale_log() -> Vec<StoredRecord> {
     let phase = json!({"starts_at": OPENS_AT.plus_s(100).to_rfc3339(), "join": "anyone", "max_seats": 5});
     let mut sim = ScriptedSale::new(
@@ -182,7 +184,7 @@ fn an_event_from_an_unauthorised_actor_is_detected() {
 }
 
 #[test]
-fn waitlist_skips_unwithheld_returns_and_holds_after_closing_are_detected() {
+fn audit_detects_skipped_waitlisted_visitors_unwithheld_seats_and_holds_after_closing() {
     let log = protected_sale_log();
     // Truncates the log after the given event, and replaces that event with another.
     let replaced = |kind, nth, event: &dyn Fn(&Event) -> Event| {
@@ -304,7 +306,7 @@ fn explains_removed_and_waitlisted_tickets() {
 }
 
 #[test]
-fn what_if_keeps_waitlisted_visitors_in_the_queue() {
+fn what_if_simulation_keeps_waitlisted_visitors_in_the_queue() {
     let history = valid_history(&protected_sale_log());
     let (actual, simulated) =
         (SaleOutcome::actual(&history), SaleOutcome::simulate(&history, &RuleOverrides::default()));

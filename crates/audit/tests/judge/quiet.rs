@@ -1,5 +1,5 @@
-//! Tests of admissions that leave slots free, as release 0.3.0 did when it reached a visitor in a quiet
-//! interval.
+//! Tests of admissions that stop before the seat window is full, as release 0.3.0 did when it reached a
+//! visitor whom it had promised not to admit for a while.
 
 use serde_json::json;
 use usher_audit::rule_checker::Rule;
@@ -12,8 +12,8 @@ use crate::faults::tamper_event;
 use crate::report_statements::{assert_contains_all, english_report};
 use crate::{validate_log, violated_rules};
 
-/// Builds a log with 600 visitors in the lobby and a slot for each, in which only the first `admitted` are
-/// admitted. Writers of the given `versions` take over in turn before the draw.
+/// Builds a log with 600 visitors in the lobby and a seat window for 600, in which only the first `admitted`
+/// are admitted. Writers of the given `versions` take over in turn before the draw.
 fn log_with_partial_admission(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
     let mut sim = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
@@ -38,21 +38,21 @@ fn assert_stopped_too_early(admitted: usize, versions: &[&str]) {
 }
 
 #[test]
-fn an_admission_of_0_4_0_or_later_must_fill_every_slot() {
+fn writers_from_release_0_4_0_on_must_admit_up_to_the_seat_window_capacity() {
     for version in ["0.4.0", "0.10.0", "1.0.0"] {
         assert_stopped_too_early(599, &[version]);
     }
 }
 
 #[test]
-fn an_unparsable_writer_version_must_fill_every_admission_slot() {
+fn a_writer_with_an_unparsable_version_must_admit_up_to_capacity() {
     for version in ["", "0.3", "0.3.x", "0.3.0.1", "0.4.0-rc.1"] {
         assert_stopped_too_early(599, &[version]);
     }
 }
 
 #[test]
-fn an_admission_of_0_3_0_may_stop_only_after_the_first_five_hundred() {
+fn a_release_0_3_0_writer_may_stop_admitting_early_only_after_500_visitors() {
     assert_eq!(violated_rules(&log_with_partial_admission(500, &["0.3.0"])), (vec![], String::new()));
     assert_stopped_too_early(499, &["0.3.0"]);
 }

@@ -49,7 +49,7 @@ pub(crate) fn assert_contains_all(page: &str, sentences: &[&str]) {
     }
 }
 
-/// Joins after the opening, so that the queue number is `visitor`, and enters the seat window.
+/// Joins once the sale is open, so that the queue number is `visitor`, and enters the seat window.
 fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
     let ticket = sim.join(visitor);
     sim.advance_to(i64::from(visitor) * 10);
@@ -57,8 +57,9 @@ fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
     ticket
 }
 
-/// The limit is one seat. Number 1 is moved to a blocked seat, number 2 books two seats, staff book one, number 3
-/// is removed, and number 4 takes the seat that number 3 held.
+/// Builds a sale with a one-seat limit in which staff favour visitors: number 1 is moved to a blocked seat,
+/// number 2 books two seats, staff book one, number 3 is removed, and number 4 takes the seat that number 3
+/// held.
 fn sale_with_favouritism() -> ScriptedSale {
     let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
     let kim = || staff().with_reason(STAFF_FREE_TEXT);
@@ -97,7 +98,7 @@ fn sale_with_favouritism() -> ScriptedSale {
 }
 
 #[test]
-fn the_report_header_lists_staff_favours_and_rules_show_announced_values() {
+fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
     let log = sale_with_favouritism().log;
     let page = english_report(&log);
     let (header, rest) = page.split_once("</header>").unwrap();
@@ -139,7 +140,7 @@ fn the_report_header_lists_staff_favours_and_rules_show_announced_values() {
 }
 
 #[test]
-fn a_released_staff_hold_counts_as_a_release_and_long_action_lists_are_capped() {
+fn the_report_lists_seats_freed_from_a_staff_hold_and_truncates_long_lists() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(1);
     let friend = join_and_enter(&mut sim, 1);

@@ -11,8 +11,8 @@ use usher_testing::simulated_sale::{ScriptedSale, evening_showing, rechain, seat
 
 use crate::{valid_history, violated_rules};
 
-/// Seats A1 and A2 are sold, A0 is inserted before them, and the guest in A1 is moved to A0 because A1 is
-/// broken.
+/// Builds a log in which seats A1 and A2 are sold, A0 is inserted before them, and the guest in the broken
+/// seat A1 is moved to A0.
 fn log_with_hall_change() -> Vec<StoredRecord> {
     let mut sim = ScriptedSale::new(json!({}));
     let tickets = [sim.join(1), sim.join(2)];

@@ -10,8 +10,8 @@ use usher_testing::simulated_sale::{ScriptedSale, shop};
 
 use crate::valid_history;
 
-/// Six visitors join the lobby for five seats. Each enters ten seconds after admission, holds a seat, and
-/// pays twenty seconds later. A visitor who finds no seat leaves.
+/// Builds a sale in which six visitors join the lobby for five seats. Each enters ten seconds after
+/// admission, holds a seat, and pays twenty seconds later. A visitor who finds no seat leaves.
 fn small_sale(capacity: u32) -> History {
     let mut sim = ScriptedSale::new(json!({"capacity": capacity, "enter_within_s": 30}));
     sim.advance_to(-60);

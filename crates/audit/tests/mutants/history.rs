@@ -1,4 +1,4 @@
-//! A history as a list of steps, and as a log with a valid hash chain.
+//! Represents an opening's history as a list of steps, and converts it to a hash-chained log.
 
 use std::fmt;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use usher_log::record::{Headers, Record, StoredRecord, Value, chain};
 use usher_log::tenure::{FencingToken, tenure_id};
 use uuid::Uuid;
 
-/// An event with its actor, or a takeover.
+/// One step of a history: an event with its actor, or a takeover by a new writer.
 #[derive(Debug, Clone)]
 pub(crate) struct HistoryStep {
     pub(crate) actor: Box<str>,

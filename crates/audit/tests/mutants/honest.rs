@@ -83,7 +83,8 @@ impl HistoryGenerator {
         self.oracle.try_reproduce_step(self.steps.last().unwrap());
     }
 
-    /// Timers run on time, or late and in batches, and always before the next command, as in the writer.
+    /// Advances the clock by a random time and runs the due timers, either on time or late and in batches. As
+    /// in the writer, they always run before the next command.
     fn pass_time(&mut self) {
         let max_ms = *[1, 1, 1, 50, 300, 1_000, 1_000, 3_000].choose(&mut self.rng).unwrap();
         let max_ms = if self.rng.random_bool(0.02) { 40_000 } else { max_ms };

@@ -75,8 +75,8 @@ fn is_skipped_timer_violation(
         && oracle.opening.due(mutant[at].event.at()).is_some()
 }
 
-/// Classifies a mutant that differs from its history from index `from` on. It is truncated after its first
-/// impossible event, so that later events cannot reveal it.
+/// Classifies a mutant, which differs from the valid history from index `from` on. The mutant is cut after
+/// its first impossible event, so that later events cannot reveal the mutation.
 fn classify_mutant(
     row: &mut MutantCounts,
     mutant: &[HistoryStep],
@@ -162,7 +162,7 @@ fn every_mutated_log_is_rejected_unless_the_aggregate_could_produce_it() {
 }
 
 #[test]
-fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
+fn an_omitted_timer_event_is_reported_as_a_violation_at_the_next_event() {
     let kinds = [
         "AdmissionsExpired",
         "BookingCancelled",

@@ -1,4 +1,4 @@
-//! Falsifies one event of a history. It works on the serialised event and knows no event type.
+//! Falsifies one event of a history by editing its JSON, so no code is specific to an event type.
 
 use std::collections::BTreeMap;
 

@@ -29,7 +29,7 @@ pub(crate) struct Oracle {
     pub(crate) opening: Opening,
     /// Number of events that were possible only with the rule `no_single_seat` switched off.
     pub(crate) single_seat_exceptions: usize,
-    /// The last seats of each hold, and the released house seats of each showing, for deriving commands.
+    /// The most recent seats of each hold, used to derive the commands behind an event.
     pub(crate) seats_by_hold: BTreeMap<HoldId, Vec<SeatId>>,
     released_house_seats: BTreeMap<ShowingId, BTreeSet<SeatId>>,
     event_count: u128,
@@ -53,7 +53,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             !timer && *actor != Actor::Visitor(Ticket::HOUSE)
         }
         EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop,
-        // The API verifies the round's signature, so only the real round can be delivered.
+        // The API verifies the randomness beacon's signature, so only the real value is accepted.
         BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
         CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
             timer
@@ -348,7 +348,7 @@ impl Oracle {
         }
     }
 
-    /// Finds by bisection the `WithholdSeats` command whose random number leads to `until`.
+    /// Finds by bisection the `WithholdSeats` command whose random value withholds seats until `until`.
     fn withhold_command(&self, now: Timestamp, until: Timestamp) -> Option<Command> {
         let (mut low, mut high) = (0, u32::MAX);
         while low < high {

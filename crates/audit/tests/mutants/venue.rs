@@ -24,7 +24,7 @@ pub(crate) fn time_at(seconds: i64) -> Timestamp {
     Timestamp(quicknet::time_of(1_000).unwrap().0 + (seconds - 25) * 1_000)
 }
 
-/// Round 1,000 of quicknet, as its relays publish it.
+/// Returns round 1,000 of drand's quicknet randomness beacon, as its relays publish it.
 pub(crate) fn beacon_round() -> BeaconValue {
     let signature =
         "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
@@ -79,7 +79,8 @@ fn youth_ticket_types() -> Value {
     json!([{"name": "Adult"}, {"name": "Youth", "category_prices": {"Floor": krw_price(5_000)}}])
 }
 
-/// Returns a plan with one row, possibly with an aisle. The last two of `SEATS` are in another category.
+/// Returns a plan with one row of `count` seats, possibly with an aisle. Seats after the seventh are in a
+/// second category.
 pub(crate) fn random_plan(rng: &mut StdRng, count: usize) -> Plan {
     let aisle = rng.random_range(1..12);
     let seats = (0..count).map(|at| {
@@ -147,7 +148,7 @@ pub(crate) fn random_schedule(rng: &mut StdRng) -> Schedule {
         seed_commitment: commitment(&DRAW_SEED),
         draw_key_id: "a".to_owned(),
     };
-    // Some sales sell out at once, so that the waitlist fills and returns are withheld.
+    // Some sales sell out at once, so that the waitlist fills and returned seats are withheld.
     if rng.random_bool(0.3) {
         schedule.showings.truncate(1);
         for plan in schedule.plans.values_mut() {

@@ -33,17 +33,18 @@ pub enum Scope {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Right {
-    /// Read figures, lists, histories and reports.
+    /// Permission to read statistics, lists, histories and reports.
     See,
-    /// Read bookings and check-ins.
+    /// Permission to read bookings and check-ins.
     Guests,
-    /// Hold, book, move and cancel; block and release seats; mark refunds.
+    /// Permission to hold, block and release seats, to make, move and cancel bookings, and to mark refunds as
+    /// paid.
     Sell,
-    /// Check guests in.
+    /// Permission to check guests in.
     CheckIn,
-    /// Create, update and run openings.
+    /// Permission to create, update and run openings.
     Manage,
-    /// List, create and revoke keys.
+    /// Permission to list, create and revoke API keys.
     Keys,
 }
 

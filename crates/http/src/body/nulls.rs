@@ -45,8 +45,8 @@ pub(super) fn deserialize_omitting_nulls<T: DeserializeOwned>(body: &Value) -> R
     }
 }
 
-/// Whether `error` only reports as missing the field that rejected `null`. If so, the earlier error names the
-/// field more precisely.
+/// Whether `error` is a "missing field" error that arose only because the field in the earlier error `null`
+/// was omitted. If so, `null` names the field more precisely.
 fn is_caused_by_omission(null: &ErrorWithPath, error: &ErrorWithPath) -> bool {
     let segments = |error: &ErrorWithPath| error.path().iter().map(Segment::to_string).collect::<Vec<_>>();
     segments(null).split_last().is_some_and(|(field, parent)| {
@@ -62,7 +62,7 @@ struct NullSkippingDeserializer<'de, 'a> {
 }
 
 impl<'de> NullSkippingDeserializer<'de, '_> {
-    /// `owner` names the struct that is being read, if it is one.
+    /// Passes the value to `visitor`. `owner` is the name of the struct being read, if the value is one.
     fn visit<V: Visitor<'de>>(self, owner: Option<&'static str>, visitor: V) -> Result<V::Value, Error> {
         let Self { value, omitted } = self;
         match value {
@@ -107,7 +107,7 @@ impl<'de> Deserializer<'de> for NullSkippingDeserializer<'de, '_> {
         if self.value.is_null() { visitor.visit_none() } else { visitor.visit_some(self) }
     }
 
-    // Only serde_json can produce a `RawValue`, which is a newtype.
+    // Delegate newtypes to serde_json, because only it can deserialise the newtype `RawValue`.
     fn deserialize_newtype_struct<V: Visitor<'de>>(
         self,
         name: &'static str,
@@ -170,7 +170,7 @@ mod tests {
     use crate::body::parse;
 
     #[test]
-    fn null_gives_the_default_unless_it_has_a_meaning() {
+    fn a_null_field_gets_its_default_unless_its_type_accepts_null() {
         let body = json!({"capacity": null, "payment": null, "admissions_per_minute": null, "max_seats": 3});
         let expected = Policy { admissions_per_minute: None, max_seats: 3, ..Policy::default() };
         assert_eq!(parse::<Policy>(body.to_string().as_bytes()), Ok(expected));
@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn other_nulls_and_errors_after_a_null_name_their_field() {
+    fn errors_name_the_right_field_when_the_body_contains_nulls() {
         for (body, field) in [
             (
                 json!({"blocked": null, "ticket_types": [{"name": null, "titles": null}]}),

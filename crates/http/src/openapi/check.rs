@@ -132,8 +132,8 @@ impl ApiSpec {
         Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
     }
 
-    /// Inlines references, and rejects two things that JSON Schema allows: undocumented fields, and
-    /// `1.0` as an integer. A part of an `allOf` is not `whole`, so it allows the other parts' fields.
+    /// Returns a stricter `schema`, with references inlined, that also rejects undocumented fields and `1.0`
+    /// as an integer. `whole` is false for a part of an `allOf`, which must allow the other parts' fields.
     fn strict_schema(&self, schema: &Value, whole: bool) -> Value {
         let mut schema = self.schema(schema).clone();
         let Some(keywords) = schema.as_object_mut() else { return schema };

@@ -11,103 +11,112 @@ use uuid::Uuid;
 pub(crate) struct ProblemFields {
     /// The log position at which the request was refused.
     as_of: Option<String>,
-    /// `invalid`, `malformed`: the path of the field, or the name of the parameter or header.
+    /// In `invalid` and `malformed` problems, the path of the invalid field, or the name of the parameter or
+    /// header.
     field: Option<String>,
-    /// `refund-due`: seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
-    /// `pass-refused`, `claim-refused`: why the token was rejected. `no-waitlist`: off, seats-left or not-waiting.
+    /// In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
+    /// `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
+    /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`.
     reason: Option<String>,
-    /// `refund-due`: the refund's id, as in the `refund.due` webhook and the list of refunds.
+    /// In `refund-due` problems, the refund's id, as in the `refund.due` webhook and the list of refunds.
     refund: Option<String>,
-    /// `refund-due`: the amount to refund. If null, refund the whole payment.
+    /// In `refund-due` problems, the amount to refund. If null, refund the whole payment.
     amount: Option<Money>,
-    /// `refund-due`: the id under which the payment was settled.
+    /// In `refund-due` problems, the booking id under which the payment was settled.
     booking: Option<Uuid>,
-    /// `refund-due`: the payment to refund.
+    /// In `refund-due` problems, the reference of the payment to refund.
     payment_reference: Option<String>,
-    /// `refund-due`, `hold-over`, `hold-booked`, `payment-under-way`, `visitor-releases`: the hold's id.
+    /// The hold's id, in `refund-due`, `hold-over`, `hold-booked`, `payment-under-way` and `visitor-releases`
+    /// problems.
     hold: Option<Uuid>,
-    /// `hold-over`: when the hold expired; null if it was released.
+    /// In `hold-over` problems, when the hold expired; null if it was released.
     #[schema(format = DateTime)]
     expired_at: Option<String>,
-    /// Problems about a showing or its seats: the showing's id.
+    /// In problems about a showing or its seats, the showing's id.
     showing: Option<String>,
-    /// `seats-taken`, `place-rule`: a `RefusedSeat` for each seat. `unknown-seats`: seat ids.
-    // Untyped, because most generated clients cannot read a choice between a string and an object.
+    /// In `seats-taken` and `place-rule` problems, a `RefusedSeat` for each refused seat. In `unknown-seats`,
+    /// the unknown seat ids.
+    // The elements are untyped, because most generated clients cannot read a choice between a string and an
+    // object.
     seats: Option<Vec<serde_json::Value>>,
-    /// `seats-taken`, `place-rule`: the nearest free seats of the same number, if any were found.
+    /// In `seats-taken` and `place-rule` problems, the nearest free seats, as many as were requested, if any
+    /// were found.
     alternative: Option<Vec<String>>,
-    /// `seats-taken`, `place-rule`: the labels of `seats` and `alternative`.
+    /// In `seats-taken` and `place-rule` problems, the display labels of the seats in `seats` and
+    /// `alternative`.
     places: Option<Vec<SeatLabel>>,
-    /// `place-rule`: the first rule that was violated.
+    /// In `place-rule` problems, the first seating rule that was violated.
     rule: Option<String>,
-    /// `hall-in-use`: a seat that the new plan does not preserve.
+    /// In `hall-in-use` problems, a seat that the new plan does not preserve.
     seat: Option<String>,
-    /// `no-such-choice`: the number of seats requested.
+    /// In `no-such-choice` problems, the number of seats requested.
     count: Option<u32>,
-    /// `no-such-choice`: the number of free seats.
+    /// In `no-such-choice` problems, the number of free seats.
     free: Option<u32>,
-    /// `no-such-choice`: a value of `best.relax` that would succeed, if any.
+    /// In `no-such-choice` problems, a value of `best.relax` with which the request would succeed, if any.
     would_do: Option<String>,
-    /// `too-many-seats`: the limit per visitor.
+    /// In `too-many-seats` problems, the maximum number of seats per visitor.
     max_seats: Option<u32>,
-    /// `too-many-seats`: the number of seats that the visitor holds.
+    /// In `too-many-seats` problems, the number of seats that the visitor holds.
     held: Option<u32>,
-    /// `too-many-seats`: the number of seats that the visitor has booked.
+    /// In `too-many-seats` problems, the number of seats that the visitor has booked.
     booked: Option<u32>,
-    /// `too-many-choices`: the limit of seat selections per visit.
+    /// In `too-many-choices` problems, the maximum number of seat selections per visit.
     max_choices: Option<u32>,
-    /// `no-more-extensions`: the limit per visitor.
+    /// In `no-more-extensions` problems, the maximum number of hold extensions per visitor.
     max_extensions: Option<u32>,
-    /// `sale-over`, `too-late-to-hold`, `merchant-cancels`: the deadline that has passed, if there is one.
+    /// In `sale-over`, `too-late-to-hold` and `merchant-cancels` problems, the deadline that has passed, if
+    /// there is one.
     #[schema(format = DateTime)]
     until: Option<String>,
-    /// `wrong-state`: the opening's state. `not-your-turn`, `not-inside`, `gone`, `already-served`: the queue
-    /// ticket's state.
+    /// In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
+    /// `already-served`, the queue ticket's state.
     state: Option<String>,
-    /// `not-your-turn`: the rank in the queue; null in the lobby.
+    /// In `not-your-turn` problems, the ticket's rank in the queue; null in the lobby.
     number: Option<u32>,
-    /// `not-your-turn`: the current position in the queue; null in the lobby.
+    /// In `not-your-turn` problems, the ticket's current position in the queue; null in the lobby.
     position: Option<u32>,
-    /// `not-your-turn`: the highest number admitted so far.
+    /// In `not-your-turn` problems, the highest number admitted so far.
     serving_number: Option<u32>,
-    /// `full`, `too-many-tickets`, `source-limit`: the limit of queue tickets.
+    /// In `full`, `too-many-tickets` and `source-limit` problems, the maximum number of queue tickets.
     max_tickets: Option<u32>,
-    /// `source-limit`: when a place behind the draw is available. `not-in-group`: when the next phase starts. Null
-    /// if there is none.
+    /// In `source-limit` problems, when the visitor can join the queue behind the lobby's visitors. In
+    /// `not-in-group`, when the next phase starts. Null if there is no such time.
     #[schema(format = DateTime)]
     retry_at: Option<String>,
-    /// `nothing-to-admit`: the unused capacity.
+    /// In `nothing-to-admit` problems, the seat window's unused capacity.
     free_slots: Option<u32>,
-    /// `nothing-to-admit`: the number of waiting visitors who are present.
+    /// In `nothing-to-admit` problems, the number of waiting visitors who are present.
     present: Option<u32>,
-    /// `already-in`: the booking reference.
+    /// In `already-in` problems, the reference of the booking that is already checked in.
     reference: Option<String>,
-    /// `already-in`: the time of the first check-in.
+    /// In `already-in` problems, the time of the first check-in.
     #[schema(format = DateTime)]
     at: Option<String>,
-    /// `already-in`: the door of the first check-in.
+    /// In `already-in` problems, the door of the first check-in.
     door: Option<String>,
-    /// `archived`: when the opening and its last showing were over.
+    /// In `archived` problems, when the opening and its last showing were over.
     #[schema(format = DateTime)]
     over_at: Option<String>,
-    /// `too-large`: the size limit, if known.
+    /// In `too-large` problems, the size limit in bytes, if known.
     max_bytes: Option<u64>,
-    /// `too-many-joins`: the rate limit that was exceeded.
+    /// In `too-many-joins` problems, the name of the rate limit that was exceeded.
     limit: Option<String>,
-    /// `timed-out`: the time limit in seconds.
+    /// In `timed-out` problems, the time limit in seconds.
     timeout_s: Option<u64>,
-    /// `view-behind`: the position that the view has not reached.
+    /// In `view-behind` problems, the log position that the view has not reached.
     after: Option<String>,
 }
 
 /// An element of `seats` in the problems `seats-taken` and `place-rule`.
 #[derive(ToSchema)]
 pub(crate) struct RefusedSeat {
-    /// The `seat_guid`.
+    /// The seat's id: its `seat_guid` in the seating plan.
     #[schema(example = "G7")]
     seat: String,
-    /// `seats-taken`: held, booked, blocked or not_for_you.
+    /// In `seats-taken` problems, why the seat is unavailable: `held`, `booked`, `blocked` or `not_for_you`.
     why: Option<String>,
-    /// `place-rule`: no_single_seat, wheelchair_kept, companion_with_wheelchair or house_kept.
+    /// In `place-rule` problems, the violated seating rule: `no_single_seat`, `wheelchair_kept`,
+    /// `companion_with_wheelchair` or `house_kept`.
     rule: Option<String>,
 }

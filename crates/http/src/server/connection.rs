@@ -76,8 +76,8 @@ impl Service<Request> for Connection {
     fn call(&mut self, mut request: Request) -> Self::Future {
         self.pending_request.set(true);
         request.extensions_mut().insert(ConnectInfo(self.peer));
-        // Announce the close in the response. Otherwise the client's next request could already be in flight
-        // when the connection closes.
+        // Send `Connection: close` in the response. Otherwise the client's next request could already be in
+        // flight when the connection closes.
         if self.is_short_lived || self.readiness.is_shutting_down() {
             let is_allowed = !self.is_short_lived || is_essential(&request);
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));

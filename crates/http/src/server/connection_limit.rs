@@ -12,7 +12,7 @@ use tracing::{info, warn};
 
 use crate::operations::Readiness;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The target of log messages. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::server::room";
 
 /// The number of descriptors reserved for short-lived connections, each of which serves a single request,
@@ -20,14 +20,14 @@ const LOG_TARGET: &str = "usher_http::server::room";
 const MAX_SHORT_LIVED_CONNECTIONS: u64 = 64;
 /// The component name under which the connection limit is reported in the readiness check.
 const READINESS_COMPONENT: &str = "connections";
-/// How long no connection must have been rejected before the overload can end, because even a full process
-/// occasionally has a free descriptor.
+/// The overload can end only after this long without a rejected connection, because even an overloaded
+/// process occasionally has a free descriptor.
 const RECOVERY_DELAY: Duration = Duration::from_secs(5);
 
 /// The number of file descriptors that this process may use for connections.
 #[derive(Debug, Clone, Copy)]
 pub struct ConnectionLimit {
-    /// Connections with a lower descriptor number may stay open.
+    /// The soft limit: connections with a file descriptor number below this may stay open.
     pub(super) allowance: u64,
     /// Connections with a descriptor number at or above this are rejected. Those between the two limits serve
     /// one request.
@@ -100,7 +100,8 @@ impl OverloadState {
             .set_degraded(READINESS_COMPONENT, format!("accepting only health checks and commands: {why}"));
     }
 
-    /// Waits until it is time to check whether the overload has ended. Never completes if there is none.
+    /// Waits until it is time to check whether the overload has ended. Never completes if there is no
+    /// overload.
     pub(super) async fn wait_for_recheck(&self) {
         match self.last_rejected_at {
             Some(last) => tokio::time::sleep_until(last + RECOVERY_DELAY).await,

@@ -7,8 +7,8 @@ use parking_lot::RwLock;
 
 use crate::problem::Problem;
 
-/// Closes the API, which is everything under `/v1/`. It is closed during startup, when partly built views
-/// would give wrong responses, and later whenever accepted commands could be lost.
+/// A switch that closes the API, which is everything under `/v1/`. It is closed during startup, when partly
+/// built views would give wrong responses, and later whenever accepted commands could be lost.
 #[derive(Debug, Clone)]
 pub struct ApiGate(Arc<ApiGateState>);
 

@@ -28,7 +28,7 @@ pub(super) const FILE_MAGIC: &[u8; 16] = b"usher log, 1    ";
 /// time.
 const MAX_RUN_BYTES: u64 = 1024 * 1024;
 
-/// Adjacent frames of one partition.
+/// A range of the log file that holds adjacent frames of one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct FrameRun {
     first: Offset,
@@ -47,7 +47,7 @@ struct PartitionIndex {
 }
 
 impl PartitionIndex {
-    /// Loads the runs and end offset from a saved index.
+    /// Loads the partition's frame ranges and end offset from a saved index.
     fn load(&self, runs: Vec<FrameRun>, end: Offset) {
         *self.runs.write() = runs;
         self.end_offset.send_replace(end);
@@ -77,12 +77,12 @@ pub(super) struct LogFile {
     partitions: Vec<PartitionIndex>,
 }
 
-/// The position for the next frame. Only its holder may write.
+/// The file position for the next frame. Only the holder of this cursor may write to the file.
 #[derive(Debug)]
 pub(super) struct WriteCursor {
     /// The file position of the block in which the next frame starts.
     position: u64,
-    /// That block's existing bytes, which are rewritten with the next frame.
+    /// The bytes already in the file's last partial block, which are rewritten with the next frame.
     buffered_blocks: Vec<u8>,
 }
 
@@ -98,7 +98,7 @@ impl LogFile {
         let file = Self { storage, partitions };
         let size = file.storage.size()?;
         let position = if size == 0 { 0 } else { file.recover(size, index)? };
-        // This also syncs the file, so that nothing read from now on can vanish in a power cut.
+        // Truncating also syncs the file, so that nothing read from now on can vanish in a power cut.
         file.storage.cut(position)?;
         if position == 0 {
             let mut title = FILE_MAGIC.to_vec();
@@ -221,7 +221,7 @@ impl LogFile {
         self.partitions.get(partition as usize).map(|partition_index| partition_index.end_offset.subscribe())
     }
 
-    /// The run that contains the record at `offset`.
+    /// The range of adjacent frames that contains the record at `offset`.
     pub(super) fn run_containing(&self, partition: Partition, offset: Offset) -> Option<FrameRun> {
         let runs = self.partitions.get(partition as usize)?.runs.read();
         let after = runs.partition_point(|run| run.first <= offset);
@@ -233,7 +233,7 @@ impl LogFile {
         self.partitions.get(partition as usize)?.recent_records.records_from(next)
     }
 
-    /// The bytes between two positions.
+    /// Reads the file's bytes in `begin..end`.
     pub(super) fn read_bytes(&self, begin: u64, end: u64) -> io::Result<Bytes> {
         self.storage.read(begin, usize::try_from(end - begin).map_err(io::Error::other)?)
     }

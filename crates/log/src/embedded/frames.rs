@@ -42,7 +42,7 @@ pub enum FramesError {
         /// The byte position of the next intact frame.
         later: u64,
     },
-    /// A record that this version cannot read.
+    /// The file contains a record that this release cannot decode.
     #[error(transparent)]
     Record(#[from] ReadError),
 }
@@ -84,7 +84,7 @@ impl Frames {
     /// The next append, or `None` at the current end. Later calls return appends written meanwhile.
     pub fn next_append(&mut self) -> Result<Option<Appended>, FramesError> {
         match self.read_next() {
-            // A writer that stops or starts removes the space that was preallocated.
+            // The file can shrink, because a writer removes preallocated space when it stops or starts.
             Err(FramesError::Io(error)) if error.kind() == io::ErrorKind::UnexpectedEof => {
                 self.window.refresh()?;
                 self.read_next()

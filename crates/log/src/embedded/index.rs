@@ -21,11 +21,11 @@ const MIN_GROWTH_BYTES: u64 = if cfg!(test) { 1 } else { 64 * 1024 * 1024 };
 /// The index of a verified prefix of the log file.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Index {
-    /// Where the next frame begins.
+    /// The file position after the last indexed frame.
     pub(super) position: u64,
     /// The position and header of the last indexed frame, which identify the file.
     pub(super) last: (u64, FrameHeader),
-    /// Each partition's runs and end offset.
+    /// Each partition's frame ranges and end offset.
     pub(super) partitions: Vec<(Vec<FrameRun>, Offset)>,
 }
 
@@ -39,7 +39,7 @@ impl Index {
         (is_known && index.partitions.len() == partitions).then_some(index)
     }
 
-    /// Saves the index if the log has grown enough since position `known`.
+    /// Saves the index if the log has grown enough beyond `known`, where the saved index ends.
     pub(super) fn save_if_grown(&self, path: &Path, known: u64) {
         if self.position < known + MIN_GROWTH_BYTES {
             return;

@@ -13,7 +13,7 @@ use tracing::warn;
 
 use super::storage::{AlignedBuffer, BLOCK_BYTES};
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::embedded::room";
 
 /// The amount of space to keep preallocated ahead of the written data.
@@ -31,7 +31,7 @@ pub(super) struct PreallocatedFile {
 #[derive(Debug)]
 struct SharedFileState {
     file: File,
-    /// Where the file ends.
+    /// The file's length in bytes, including preallocated space.
     file_end: AtomicU64,
     /// Held while changing the file's length, so that preallocation cannot overwrite new data.
     resize_lock: Mutex<()>,
@@ -107,7 +107,7 @@ impl Drop for PreallocatedFile {
 }
 
 impl SharedFileState {
-    /// The background thread's loop.
+    /// Keeps zeros preallocated after the written data until the file is closed.
     fn preallocate_until_closed(&self) {
         let mut zeros = AlignedBuffer::new(PREALLOCATION_STEP_BYTES);
         while !self.is_closed.load(Ordering::Acquire) {

@@ -23,7 +23,7 @@ struct CachedAppends {
 }
 
 impl RecentRecords {
-    /// Adds an append's records, which follow the last ones.
+    /// Caches one append's records, which must directly follow those already cached.
     pub(super) fn add(&self, records: Vec<StoredRecord>) {
         let mut recent = self.0.lock();
         recent.total_bytes += memory_size(&records);

@@ -28,7 +28,7 @@ const METADATA_ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
 const PROPAGATION_TIMEOUT: Duration = Duration::from_secs(30);
 /// The interval between checks while waiting for a change to propagate.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// A message limit that is not in force after this long counts as refused.
+/// How long to wait for a new message size limit to take effect before treating it as refused.
 const MESSAGE_LIMIT_CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Why a topic could not be created or repaired, or is unsuitable for the log.
@@ -97,7 +97,7 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
     format!("{}; {remedy}", named.join("; "))
 }
 
-/// Creates the log and dead-letter topics if they are missing, then checks the log's. Never changes an
+/// Creates the log and dead-letter topics if they are missing, then checks the log topic. Never changes an
 /// existing topic.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
@@ -137,9 +137,9 @@ pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicProblem>, Top
 
 /// A reusable client that inspects the log's topic over persistent connections.
 pub struct TopicClient {
-    /// Changes and describes topics.
+    /// The Kafka admin client, which changes and describes topics.
     admin: CachedClient<AdminClient<BrokerHealth>>,
-    /// Fetches topic metadata, and reports why brokers are unreachable.
+    /// The Kafka client that fetches topic metadata and reports why brokers are unreachable.
     consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     broker_health: BrokerHealth,
     config: KafkaConfig,
@@ -211,7 +211,7 @@ impl TopicClient {
         let options = AdminOptions::new()
             .request_timeout(Some(RESPONSE_TIMEOUT))
             .operation_timeout(Some(RESPONSE_TIMEOUT));
-        // Settings left to a managed service are still checked afterwards.
+        // The second attempt omits settings that a managed Kafka may control. They are checked afterwards.
         for leave_managed in [false, true] {
             for max_message_bytes in MESSAGE_SIZE_LIMITS {
                 let mut settings = required_settings(replicas, max_message_bytes);
@@ -263,7 +263,7 @@ impl TopicClient {
         let timeout = if has_limit { MESSAGE_LIMIT_CHANGE_TIMEOUT } else { PROPAGATION_TIMEOUT };
         for limit in limits {
             self.alter_settings(&found.1, &self.plan_repair(&found, *limit).1).await?;
-            // The client library hides a refusal, so the settings are read back.
+            // The client library does not report a rejected change, so read the settings back.
             let start = Instant::now();
             while start.elapsed() < timeout {
                 if self.plan_repair(&self.describe_topic().await?, *limit).0.is_empty() {

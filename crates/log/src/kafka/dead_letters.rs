@@ -24,7 +24,7 @@ const DEAD_LETTER_PARTITION: i32 = 0;
 const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The timeout for one broker response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
-/// Longer reasons are truncated.
+/// The maximum size of a dead letter's reason. Longer reasons are truncated.
 const MAX_REASON_BYTES: usize = 4_096;
 /// A value that is too large for the topic is truncated to this size.
 const TRUNCATED_VALUE_BYTES: usize = 16 * 1024;
@@ -49,7 +49,7 @@ pub struct DeadLetter {
 #[error("dead letters: {0}")]
 pub struct DeadLetterError(String);
 
-/// The dead-letter topic.
+/// A client that writes and lists the records in the dead-letter topic.
 pub struct DeadLetters {
     config: Arc<KafkaConfig>,
     broker_health: BrokerHealth,

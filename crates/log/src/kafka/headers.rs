@@ -16,14 +16,14 @@ use crate::wire;
 
 /// The name of the Kafka header that holds the record's metadata; see [`wire`].
 const HEADER_NAME: &str = "usher";
-/// The capacity to reserve for an encoded head, enough for a typical actor.
+/// The bytes to reserve for a record's encoded metadata, enough for a typical sender name.
 const HEADER_CAPACITY_BYTES: usize = 192;
 
-/// The fencing token given to messages that usher did not write. No tenure reaches this rank, so every reader
-/// treats them as void.
+/// The fencing token given to messages that usher did not write. No tenure reaches its sequence number, so
+/// every reader ignores those messages.
 pub(super) const FOREIGN_FENCING_TOKEN: FencingToken = FencingToken { tenure: 0, n: u64::MAX };
 
-/// Encodes `headers` as Kafka headers, reserving capacity for `more`.
+/// Encodes `headers` as Kafka headers, reserving capacity for `more` additional ones.
 pub(super) fn encode(headers: &Headers, more: usize) -> OwnedHeaders {
     let mut head = Vec::with_capacity(HEADER_CAPACITY_BYTES);
     wire::write_head(headers, &mut head);
@@ -63,8 +63,8 @@ fn decode_legacy_headers<'a>(
     })
 }
 
-/// Converts a message to a stored record. One that cannot be decoded becomes a void record, returned with the
-/// error.
+/// Converts a Kafka message to a stored record. An undecodable message becomes a record that readers ignore,
+/// and is returned with its error.
 pub(super) fn to_stored_record(message: &BorrowedMessage<'_>) -> (StoredRecord, Option<DecodeError>) {
     let (record, foreign) = match decode(message) {
         Ok(record) => (record, None),
@@ -120,7 +120,7 @@ mod tests {
         OwnedMessage::new(Some(value.to_vec()), key, "usher".to_owned(), at, 0, 0, Some(headers))
     }
 
-    /// Headers in the older layout, with one per field.
+    /// Sample Kafka headers in the older layout, which has one header per field.
     fn legacy_headers() -> Vec<(&'static str, Vec<u8>)> {
         vec![
             ("tenure", vec![1, 2, 3, 4, 5, 6, 7, 8]),
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn headers_are_found_by_name_and_unknown_ones_are_left_alone() {
+    fn decoding_finds_headers_by_name_and_ignores_unknown_ones() {
         let mut head = Vec::new();
         wire::write_head(&sample_record().headers, &mut head);
         let trace = ("trace", b"x".to_vec());

@@ -17,7 +17,7 @@ use tracing::{error, info, warn};
 use super::reasons;
 use super::security::Security;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::kafka::contact";
 
 /// The minimum interval between log lines of the same kind.
@@ -157,7 +157,7 @@ impl ClientContext for BrokerHealth {
 
     fn error(&self, fault: KafkaError, reason: &str) {
         let code = fault.rdkafka_error_code();
-        // Not an error: readers ask to be notified of it.
+        // Reaching a partition's end is not an error; readers ask to be notified of it.
         if code == Some(RDKafkaErrorCode::PartitionEOF) {
             return;
         }
@@ -203,7 +203,7 @@ fn lock_closing_client_count() -> MutexGuard<'static, usize> {
     CLOSING_CLIENTS.0.lock()
 }
 
-/// Counts a client until it has finished closing.
+/// A guard that counts a Kafka client as closing until the guard is dropped.
 struct ClosingGuard;
 
 impl Drop for ClosingGuard {

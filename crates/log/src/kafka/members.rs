@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_groups_log_format_is_that_of_its_oldest_member() {
+    fn a_group_uses_the_event_format_of_its_oldest_release() {
         let own = client_id();
         let members = |clients: &[(&str, &str)]| Members::from_clients(clients.iter().copied());
         let mixed = members(&[(&own, "/10.0.0.1"), ("usher", "/10.0.0.3"), ("usher", "/10.0.0.2")]);

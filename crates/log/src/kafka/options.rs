@@ -37,7 +37,7 @@ const RESERVED_OPTIONS: [(&str, &str); 33] = [
     ("transactional.id", "usher fences by tenure instead of transactions"),
 ];
 
-/// Why an option of librdkafka cannot be set, if it cannot.
+/// The reason why the librdkafka option `name` is reserved, or `None` if users may set it.
 pub fn refused_option(name: &str) -> Option<&'static str> {
     RESERVED_OPTIONS.iter().find(|(ours, _)| *ours == name).map(|(_, why)| *why)
 }

@@ -26,14 +26,14 @@ use super::members::{self, Members};
 use super::{KafkaConfig, KafkaConfigError};
 use crate::Partition;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The tracing target. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_log::kafka::suggest";
 
 /// How often the group's thread checks whether it should leave.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the member list is refreshed, in addition to after each rebalance.
 const MEMBER_REFRESH_INTERVAL: Duration = Duration::from_secs(5);
-/// The refresh interval after leaving, while waiting for other instances to take over.
+/// How often the member list is refreshed after leaving the group, while other instances take over.
 const MEMBER_REFRESH_INTERVAL_AFTER_LEAVING: Duration = Duration::from_millis(200);
 
 /// The writers' consumer group could not be joined.
@@ -46,7 +46,7 @@ pub struct JoinGroupError(String);
 pub enum Membership {
     /// The brokers have not responded yet.
     Joining,
-    /// The brokers refuse the instance, for this reason. It keeps trying.
+    /// The brokers refuse to let this instance join, for the given reason. It keeps retrying.
     Refused(String),
     /// The instance has joined. This is final even if contact is lost, because the last assignment then
     /// remains in force.
@@ -65,14 +65,14 @@ pub struct OwnerGroup {
     thread: Option<JoinHandle<()>>,
 }
 
-/// The settings of a group member that reads nothing.
+/// The Kafka client settings for a consumer group member that reads no records.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let session_ms = config.owners_session.as_millis().max(1);
     let mut client = config.base_client_config();
     client
         .set("group.id", &config.owners_group)
         .set("client.id", members::client_id())
-        // The newer protocol lets the brokers set the session timeout, which is 45 s by default.
+        // Use the classic protocol: the newer one lets brokers set the session timeout (45 s by default).
         .set("group.protocol", "classic")
         // Remaining members keep their partitions, because every move costs a takeover.
         .set("partition.assignment.strategy", "cooperative-sticky")
@@ -207,7 +207,7 @@ struct GroupListener {
     suggest: watch::Sender<BTreeSet<Partition>>,
     membership: watch::Sender<Membership>,
     is_leaving: Arc<AtomicBool>,
-    /// Set by a rebalance, and cleared when the member list is refreshed.
+    /// Whether a rebalance has happened since the member list was last refreshed.
     has_rebalanced: Arc<AtomicBool>,
 }
 

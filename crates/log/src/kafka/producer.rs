@@ -47,8 +47,8 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
         .set("acks", "all")
         .set("enable.idempotence", "true")
         .set("max.in.flight.requests.per.connection", "5")
-        // librdkafka takes a batch record by record. Without lingering, it would send
-        // the first few and spin on the rest.
+        // librdkafka receives a batch one record at a time. Without a linger delay, it would send the first
+        // few records and busy-wait on the rest.
         .set("linger.ms", "1")
         .set("message.timeout.ms", config.message_timeout.as_millis().to_string())
         .set("retry.backoff.ms", "50")
@@ -136,7 +136,7 @@ fn count_fitting_messages(messages: &[Message], backlogs: &BTreeMap<Partition, B
 }
 
 impl Drop for PartitionProducer {
-    /// Abandons in-flight records. Each is still reported.
+    /// Stops the producer without waiting for in-flight records. Each still gets an append report.
     fn drop(&mut self) {
         self.shared.is_stopping.store(true, Ordering::Relaxed);
         if self.poller_thread.take().is_some_and(|poller| poller.join().is_err()) {
@@ -152,7 +152,7 @@ impl Drop for PartitionProducer {
 #[derive(Default)]
 struct SharedProducerState {
     topic: String,
-    /// Weak, because the producer's context owns this struct.
+    /// The producer. The reference is weak because the producer's context owns this struct.
     producer: OnceLock<Weak<BaseProducer<DeliveryListener>>>,
     backlogs: Mutex<BTreeMap<Partition, Backlog>>,
     is_stopping: AtomicBool,
@@ -160,7 +160,7 @@ struct SharedProducerState {
 }
 
 impl SharedProducerState {
-    /// Hands librdkafka the partition's next batch, if it has returned the last.
+    /// Passes the partition's next batch to librdkafka, once the previous batch has completed.
     fn send_next_batch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut PendingReports) {
         let producer = self.producer.get().and_then(Weak::upgrade);
         backlog.dispatch(reports, |index, Message { record, headers }| {
@@ -278,7 +278,7 @@ fn delivery_error(error: &KafkaError) -> AppendError {
             | Code::TopicAuthorizationFailed
             | Code::ClusterAuthorizationFailed,
         ) => AppendError::Terminal(error.to_string()),
-        // This includes timeouts, because librdkafka does not say whether the record was sent.
+        // All other errors, including timeouts, leave it unknown whether the record was sent.
         _ => AppendError::Unknown(error.to_string()),
     }
 }
@@ -288,7 +288,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_negative_delivery_offset_is_unknown_and_others_pass_through() {
+    fn only_a_negative_delivery_offset_is_an_unknown_outcome() {
         assert!(matches!(delivered_offset(-1), Err(AppendError::Unknown(_))));
         assert_eq!(delivered_offset(0), Ok(0));
         assert_eq!(delivered_offset(1), Ok(1));

@@ -26,7 +26,7 @@ use super::health::{self, BrokerHealth};
 use crate::record::{Offset, StoredRecord};
 use crate::{LogReader, Partition, ReadError};
 
-/// The most records that one call returns.
+/// The maximum number of records that one read returns.
 const MAX_BATCH_RECORDS: usize = 1_024;
 /// How long to wait for the first login token.
 const TOKEN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -46,7 +46,7 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
         .set("queued.min.messages", "10000")
         .set("queued.max.messages.kbytes", "4096")
         .set("fetch.message.max.bytes", "1048576")
-        // A newly assigned partition waits for the fetch that is in flight.
+        // Keep fetches short, because a newly assigned partition must wait for the one in flight.
         .set("fetch.wait.max.ms", "250")
         // This small queue fills on every fetch, so the default one-second backoff would limit throughput to
         // 4 MiB/s.

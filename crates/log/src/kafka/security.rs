@@ -104,7 +104,8 @@ impl fmt::Debug for Security {
 }
 
 impl Security {
-    /// Starts with `access`. `when_refused` is called, possibly often, when brokers reject the credentials.
+    /// Creates the security state with the initial credentials `access`. `when_refused` is called, possibly
+    /// often, when brokers reject the credentials.
     pub fn new(access: Access, when_refused: impl Fn() + Send + Sync + 'static) -> Self {
         let state = Mutex::new(CredentialState { access, ..CredentialState::default() });
         Self(Arc::new(SharedSecurityState {
@@ -148,7 +149,7 @@ impl Security {
                 shown.await;
             }
         };
-        // After a timeout, creating a client reports that there is no token yet.
+        // Ignore a timeout: creating a client then reports that there is no token yet.
         drop(tokio::time::timeout(within, waiting).await);
     }
 
@@ -393,7 +394,7 @@ impl<T: Send + Sync + 'static> Drop for CachedClient<T> {
 }
 
 impl KafkaConfigError {
-    /// Converts the error without the option's value, which may be a secret.
+    /// Converts a Kafka error, omitting any rejected option's value because it may be a secret.
     pub(super) fn from_kafka(fault: &KafkaError) -> Self {
         match fault {
             KafkaError::ClientConfig(_, why, name, _) => Self(format!("{name}: {why}")),
@@ -432,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_that_are_made_later_have_the_new_password() {
+    fn clients_created_after_a_password_change_use_the_new_password() {
         let security = Security::new(password_access("old"), || {});
         security.replace(password_access("new"));
         let client = config(&security).with_security(&ClientConfig::new()).unwrap();

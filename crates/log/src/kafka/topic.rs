@@ -21,21 +21,21 @@ pub enum Setting {
     Partitions,
     /// The replication factor.
     Replicas,
-    /// `min.insync.replicas`
+    /// Kafka's `min.insync.replicas`: how many replicas must store a record before it is acknowledged.
     MinInsyncReplicas,
-    /// `unclean.leader.election.enable`
+    /// Kafka's `unclean.leader.election.enable`: whether a lagging replica may become the leader.
     UncleanLeaderElection,
-    /// `cleanup.policy`
+    /// Kafka's `cleanup.policy`: whether old records are deleted or compacted.
     CleanupPolicy,
-    /// `retention.ms`
+    /// Kafka's `retention.ms`: how long records are retained.
     RetentionMs,
-    /// `retention.bytes`
+    /// Kafka's `retention.bytes`: how much data a partition retains.
     RetentionBytes,
-    /// `max.message.bytes`
+    /// Kafka's `max.message.bytes`: the maximum size of a record batch.
     MaxMessageBytes,
-    /// `message.timestamp.type`
+    /// Kafka's `message.timestamp.type`: whether the producer or the broker timestamps records.
     TimestampType,
-    /// `compression.type`
+    /// Kafka's `compression.type`: how the brokers compress records.
     CompressionType,
 }
 
@@ -105,7 +105,7 @@ pub struct TopicProblem {
     pub setting: Setting,
     /// The required value.
     pub expected: String,
-    /// The topic's value.
+    /// The value that the topic currently has for the setting.
     pub actual: String,
     /// The consequence of the wrong value.
     pub why: &'static str,

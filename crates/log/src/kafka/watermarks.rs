@@ -19,7 +19,7 @@ use crate::Partition;
 
 /// The timeout of a batch, after which its partitions are looked up one by one.
 const BATCH_TIMEOUT: Duration = Duration::from_secs(1);
-/// The timeout for one partition.
+/// The timeout for looking up a single partition's offsets.
 const SINGLE_LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A partition's first offset, and the offset after its last record.
@@ -41,7 +41,7 @@ pub(super) struct Watermarks {
     broker_health: BrokerHealth,
     client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     pending_lookups: Mutex<Vec<(Partition, oneshot::Sender<OffsetRange>)>>,
-    /// Held while a batch is in flight; the next one fills meanwhile.
+    /// A lock held while a batch of lookups is in flight. The next batch accumulates meanwhile.
     batch_lock: Mutex<()>,
     /// Partitions to look up individually, because one without a leader fails a whole batch.
     failing_partitions: Mutex<BTreeSet<Partition>>,
@@ -78,7 +78,7 @@ impl Watermarks {
         Ok(marks)
     }
 
-    /// Adds `partition` to the next batch. The sender is dropped if that fails.
+    /// Adds `partition` to the next batch of lookups. The reply channel closes if the lookup fails.
     fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<OffsetRange> {
         let (reply, response) = oneshot::channel();
         let mut pending = self.pending_lookups.lock();
@@ -116,7 +116,8 @@ impl Watermarks {
         }
     }
 
-    /// Sends one request to each leader. Kafka takes both ends as special timestamps.
+    /// Fetches the partitions' start or end offsets, with one request per leader broker. Kafka's protocol
+    /// encodes "start" and "end" as special timestamps.
     fn list_offsets(
         &self,
         client: &BaseConsumer<BrokerHealth>,

@@ -22,23 +22,23 @@ use super::health::{self, BrokerHealth};
 use super::{KafkaConfig, KafkaConfigError, owner_group};
 use crate::Partition;
 
-/// A member that stops polling is expelled after its session timeout plus this.
+/// How long beyond its session timeout a member may stop polling before the group expels it.
 const POLL_GRACE_PERIOD: Duration = Duration::from_secs(10);
 
 /// A member's partition assignment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Assignment {
-    /// Nothing yet, or the member has lost contact with the group.
+    /// No assignment has arrived yet, or the member has lost contact with the group.
     Unknown,
     /// The account is not authorised to join the group.
     Denied,
-    /// These partitions; possibly none, if there are more members than partitions.
+    /// The assigned partitions. The set may be empty if there are more members than partitions.
     Partitions(BTreeSet<Partition>),
 }
 
-/// Membership of the group. Dropping it leaves the group.
+/// Membership in a consumer group that divides partitions between readers. Dropping it leaves.
 pub struct WorkGroup {
-    /// `None` only during `drop`.
+    /// The group's Kafka consumer. It is `None` only during `drop`.
     consumer: Option<Arc<StreamConsumer<RebalanceListener>>>,
     assignment: watch::Receiver<Assignment>,
 }
@@ -65,7 +65,7 @@ impl WorkGroup {
         while let Some(consumer) = &self.consumer {
             tokio::select! {
                 _ = self.assignment.changed() => break,
-                // The listener has seen every error, and records are of no interest.
+                // Discard the result: the listener already handles errors, and records are not needed.
                 _ = consumer.recv() => {}
             }
         }

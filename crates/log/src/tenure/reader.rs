@@ -47,7 +47,7 @@ pub struct CursorRules {
 }
 
 impl CursorRules {
-    /// Disables fencing, so every record is valid.
+    /// Rules that disable fencing, so that every record is valid.
     pub const NOTHING_IS_VOID: Self = Self { takeover_wins: true, tenure: false, rank: false, closes: false };
 }
 
@@ -60,7 +60,7 @@ impl Default for CursorRules {
 /// The fencing state that a partition's reader carries from record to record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Cursor {
-    /// The tenure that the newest takeover began.
+    /// The id of the current tenure, which the newest takeover record began.
     pub tenure: u64,
     /// The sequence number of the tenure's last valid record.
     pub n: u64,
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_from_an_old_tenure_also_ends_the_current_one() {
+    fn a_record_from_an_old_tenure_is_void_and_ends_the_current_tenure() {
         assert_eq!(
             verdicts_for([(7, 0), (20, 0), (7, 1), (tenure_id(20, 1), 1)]),
             [Takeover, Takeover, Void, Void]
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn the_greatest_rank_and_tenure_do_not_overflow() {
+    fn the_maximum_sequence_number_and_tenure_id_do_not_overflow() {
         let mut cursor = Cursor { tenure: 7, n: u64::MAX, open: true, ..Cursor::default() };
         assert_eq!(cursor.advance(9, FencingToken { tenure: 7, n: 1 }), Void);
         assert_eq!(cursor.advance(10, FencingToken { tenure: u64::MAX, n: 0 }), Takeover);

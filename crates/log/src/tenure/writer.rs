@@ -19,7 +19,7 @@ use crate::tenure::{self, Cursor, FencingToken};
 pub struct WriterRules {
     /// The first failure ends the tenure; later reports are ignored.
     pub latch: bool,
-    /// An acknowledgement counts only at the takeover's offset plus the record's sequence number.
+    /// An acknowledgement is accepted only if its offset is the takeover's plus the record's sequence number.
     pub in_place: bool,
     /// A record is confirmed only once every earlier one is.
     pub no_gap: bool,
@@ -151,11 +151,11 @@ impl TenureState {
         Progress::Over
     }
 
-    /// Reports that the follower has replayed up to `position`, the next offset, and now has `cursor`.
-    /// Returns true if the writer can now start serving.
+    /// Notes that log replay has reached offset `position` (exclusive) with reader state `cursor`. Returns
+    /// true if the writer can now start serving.
     ///
-    /// The attempt ends if the takeover is not at its reported offset, because all of the tenure's offsets
-    /// are derived from it.
+    /// The takeover attempt ends if its record is not at the reported offset, because all of the tenure's
+    /// offsets are derived from that one.
     pub fn on_folded(&mut self, position: Offset, cursor: &Cursor) -> bool {
         if self.phase != TenurePhase::Replaying || (self.rules.fold_first && position <= self.epoch) {
             return false;
@@ -185,7 +185,7 @@ impl TenureState {
         Some(FencingToken { tenure: self.tenure(), n: self.sent })
     }
 
-    /// Whether commands may be decided.
+    /// Whether the writer owns the partition and may process commands.
     pub fn is_serving(&self) -> bool {
         self.phase == TenurePhase::Serving
     }
@@ -228,7 +228,7 @@ mod tests {
     /// The offset of the takeover with nonce 7 in these tests.
     const TAKEOVER_OFFSET: Offset = 10;
 
-    /// That takeover's tenure id: its nonce plus its offset.
+    /// The tenure id in these tests: the takeover's nonce (7) plus its offset (10).
     const TENURE_ID: u64 = 17;
 
     /// The cursor of a follower that has just read a takeover.
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_is_confirmed_only_with_every_earlier_one() {
+    fn a_record_is_confirmed_only_after_all_earlier_records_are_acknowledged() {
         let mut state = serving_state(3);
         assert_eq!(state.on_report(TENURE_ID, 2, Ok(12)), Progress::Confirmed { through: 0 });
         assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Confirmed { through: 2 });
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn reports_of_another_tenure_change_nothing() {
+    fn append_reports_from_another_tenure_are_ignored() {
         let mut state = serving_state(1);
         assert_eq!(state.on_report(7, 1, Err(())), Progress::Ignored, "its takeover had landed elsewhere");
         assert_eq!(state.on_report(6, 0, Err(())), Progress::Ignored);
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn a_takeover_stored_at_another_offset_than_reported_ends_the_attempt() {
+    fn a_takeover_fails_if_it_is_not_stored_at_the_reported_offset() {
         let mut state = TenureState::new();
         state.take_over(7);
         state.on_report(7, 0, Ok(0));
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn another_writers_record_after_the_takeover_ends_the_attempt() {
+    fn a_takeover_fails_if_another_writers_record_follows_it() {
         let closed = Cursor { open: false, ..cursor_after_takeover(7, TAKEOVER_OFFSET) };
         let went_on = Cursor { n: 1, ..cursor_after_takeover(7, TAKEOVER_OFFSET) };
         for cursor in [cursor_after_takeover(9, 11), cursor_after_takeover(7, 11), closed, went_on] {

@@ -45,7 +45,7 @@ fn fencing_verdicts(records: &[StoredRecord]) -> Vec<Verdict> {
 }
 
 #[tokio::test]
-async fn a_copy_preserves_offsets_and_resumes_at_its_end() {
+async fn a_log_copy_preserves_offsets_and_resumes_where_it_stopped() {
     let dir = tempfile::tempdir().unwrap();
     let (first, second) = (dir.path().join("first.usher"), dir.path().join("second.usher"));
     let log = open_log(&first);
@@ -106,14 +106,14 @@ impl Source for FixedSource {
 }
 
 #[tokio::test]
-async fn records_shifted_by_a_copy_keep_their_validity() {
+async fn records_copied_to_other_offsets_keep_their_validity() {
     let offsets: [Offset; 9] = [0, 1, 2, 5, 6, 7, 8, 12, 13];
     let (old, new) = (tenure_id(7, 0), tenure_id(9, 5));
     let mut records = vec![takeover_record(7)];
     records.extend(record_batch(old, 1..3));
     records.push(takeover_record(9));
     records.extend(record_batch(new, 1..3));
-    // A record of the old tenure is stored during the new one, which voids it and the rest of the new tenure.
+    // A late record from the old tenure is invalid, and also invalidates the rest of the new tenure.
     records.extend(record_batch(old, 3..4));
     records.extend(record_batch(new, 3..4));
     records.push(takeover_record(11));

@@ -40,7 +40,7 @@ async fn a_reader_continues_after_preallocated_space_is_trimmed() {
     let dir = tempfile::tempdir().unwrap();
     let (path, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
     let log = EmbeddedLog::open(&path, 1).unwrap();
-    // More data than one read buffer holds.
+    // Write more data than fits into one read buffer.
     let mut records = record_batch(1, 0..4);
     records.iter_mut().for_each(|record| record.value = vec![b' '; 400_000].into());
     for record in records {

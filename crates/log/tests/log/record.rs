@@ -57,7 +57,7 @@ fn a_record_without_a_key_encodes_to_the_golden_bytes() {
 }
 
 #[test]
-fn a_blob_of_another_version_is_refused() {
+fn decoding_a_record_with_an_unknown_header_version_fails() {
     let mut blob = hex_fixture("record/v1.hex");
     for version in [0, 2, 255] {
         blob[0] = version;
@@ -85,7 +85,7 @@ fn an_event_from_a_newer_build_is_distinguished_from_a_damaged_one() {
     }
 }
 
-/// Computed independently of this code, from the definition in `chain`'s documentation.
+/// The sample record's chain hash, computed independently from the definition in `chain`'s docs.
 const EXPECTED_CHAIN_VALUE: &str = "75457efa04b4be782bb4c973cc1f9b274f5ba2f4ada19efc91f74e12946cd9f6";
 
 #[test]
@@ -96,7 +96,7 @@ fn a_records_chain_value_matches_the_golden_hash() {
 }
 
 #[test]
-fn the_chain_value_covers_every_field_except_the_fencing_token() {
+fn the_chain_hash_covers_every_record_field_except_the_fencing_token() {
     let original = sample_record();
     let (key, previous) = (original.key.clone().unwrap(), Hash([0xaa; 32]));
     let of = |key: &OpeningId, previous: &Hash, change: &dyn Fn(&mut Record)| {

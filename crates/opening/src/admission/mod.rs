@@ -19,8 +19,9 @@ impl Opening {
         self.policy.capacity.saturating_sub(self.queue.admitted_or_inside_count())
     }
 
-    /// How many more visitors, up to `max`, would each find a seat. Every admitted or inside visitor without
-    /// a hold is assumed to take one. Returns `max` if the policy ignores seats or the opening sells none.
+    /// How many more visitors, up to `max`, can be admitted before the free seats run out. Every admitted or
+    /// inside visitor without a hold is assumed to take one seat. Returns `max` if the policy ignores seats
+    /// or the opening sells none.
     pub(crate) fn admissible_count_for_seats_left(&self, max: u32, now: Timestamp) -> u32 {
         if !self.policy.only_while_seats_last || self.inventory.is_empty() {
             return max;

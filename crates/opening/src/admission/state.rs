@@ -11,8 +11,8 @@ use crate::{CommandResult, Queue};
 
 /// The shortest interval between automatic admissions, so that under load one event admits many visitors.
 const MIN_BATCH_INTERVAL_MS: i64 = 100;
-/// The maximum unused time, including its own interval, that one admission batch may catch up on. This
-/// compensates for late timers.
+/// How much elapsed time one batch of admissions may use up, so that a late timer can catch up with the
+/// admission rate. It includes the batch's own interval.
 const MAX_CATCH_UP_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
 
@@ -50,7 +50,7 @@ impl Admissions {
         u32::try_from(1 + unused_ms * i64::from(per_minute) / MINUTE_MS).unwrap_or(u32::MAX)
     }
 
-    /// When the rate allows another admission, after `count` at `now`.
+    /// When the rate limit allows the next admission if `count` visitors are admitted at `now`.
     fn next_allowed_after(&self, now: Timestamp, count: u32, policy: &Policy) -> Timestamp {
         let Some(per_minute) = policy.admissions_per_minute else { return now };
         let used = (i64::from(count) * MINUTE_MS).div_euclid(i64::from(per_minute));
@@ -58,8 +58,8 @@ impl Admissions {
         Timestamp(self.rate_unused_since(now, per_minute).0 + used + i64::from(!exact))
     }
 
-    /// The start of the time that the rate has not used yet. It is capped at one burst minus one admission
-    /// interval.
+    /// The time from which unused admission allowance has accrued. It lies at most `MAX_CATCH_UP_MS` minus
+    /// one admission interval in the past, or `MIN_BATCH_INTERVAL_MS` if that is longer.
     fn rate_unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
         let max_credit_ms = (MAX_CATCH_UP_MS - admission_interval_ms(per_minute)).max(MIN_BATCH_INTERVAL_MS);
         self.next_at.max(Timestamp(now.0 - max_credit_ms))
@@ -98,12 +98,12 @@ impl Admissions {
 
     // --- applying events ---
 
-    /// Called when the opening opens, resumes or drains. Discards any unused rate from before `at`.
+    /// Discards the admission allowance accrued before `at`, when the opening opens, resumes or drains.
     pub(super) fn apply_started(&mut self, at: Timestamp) {
         self.next_at = self.next_at.max(at);
     }
 
-    /// A faster rate brings the next admission forward.
+    /// Brings the next admission forward if the new policy has a faster admission rate.
     pub(crate) fn policy_changed(&mut self, event: &PolicyChanged) {
         if let Some(per_minute) = event.policy.admissions_per_minute {
             self.next_at = self.next_at.min(Timestamp(event.at.0 + admission_interval_ms(per_minute)));

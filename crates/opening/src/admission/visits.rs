@@ -13,7 +13,7 @@ use crate::Refusal;
 /// what one visitor adds to the log.
 const MAX_SELECTIONS_PER_VISIT: u32 = 200;
 
-/// The visitors inside the seat window. Their limits apply to the whole visit, so a new hold resets none of them.
+/// The current visits, by ticket. Limits apply to a whole visit, so a new hold resets none of them.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct Visits(HashMap<Ticket, Visit>);
@@ -36,7 +36,8 @@ impl Visits {
         self.0.get(ticket).is_some_and(|visit| visit.ends_at > now)
     }
 
-    /// New holds must start within the visit's own time limit. Otherwise each would prolong the visit for the next.
+    /// Refuses a new hold after the visit's own time limit. Otherwise a chain of holds could prolong the
+    /// visit forever.
     pub(crate) fn check_time_limit(&self, now: Timestamp, ticket: &Ticket) -> Result<(), Refusal> {
         match self.0.get(ticket) {
             Some(visit) if visit.ends_at <= now => Err(Refusal::TooLateToHold { until: visit.ends_at }),
@@ -81,7 +82,7 @@ impl Visits {
         self.0.remove(ticket);
     }
 
-    /// Postpones every time limit that is before `floor` to `floor`.
+    /// Postpones any visit deadline that is earlier than `floor` to that time.
     pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
         for visit in self.0.values_mut() {
             visit.ends_at = visit.ends_at.max(floor);

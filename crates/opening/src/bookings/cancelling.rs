@@ -14,14 +14,14 @@ use crate::{ApplyError, Decision, Refusal};
 /// A request to cancel a booking.
 pub(crate) struct Cancellation<'a> {
     pub(crate) booking: BookingId,
-    /// Cancels only this seat.
+    /// The one seat to cancel, or `None` for the whole booking.
     pub(crate) seat: Option<&'a SeatId>,
     /// If set, blocks the cancelled seats with this reason.
     pub(crate) block_reason: Option<&'a String>,
 }
 
 impl Bookings {
-    /// Visitors may cancel if the policy allows it, until its deadline, and not after check-in.
+    /// Decides a cancellation. Visitors may cancel only before the policy's deadline and before check-in.
     pub(crate) fn cancel(
         &self,
         now: Timestamp,

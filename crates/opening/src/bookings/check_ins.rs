@@ -11,8 +11,8 @@ use crate::inventory::Inventory;
 use crate::schedule::checks::{check_text, check_time};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
 
-/// The most check-ins stored for a booking, plus one for each further seat. More would add nothing to the evidence
-/// of a copied ticket.
+/// The limit on check-ins stored for a one-seat booking; each further seat allows one more. Further
+/// duplicates would add no evidence of a copied admission ticket.
 const MAX_CHECK_INS: usize = 16;
 const MAX_DOOR_NAME_CHARS: usize = 60;
 
@@ -28,8 +28,8 @@ pub struct Arrival {
     /// The seats to check in. Empty means all that are not checked in yet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub seats: Vec<SeatId>,
-    /// When an offline scanner let the guests in. The command's digest excludes it: a scanner that gets no
-    /// response lets them in, and reports that later under the same id.
+    /// When an offline scanner let the guests in. It is left out of the command's digest, because a scanner
+    /// whose request timed out resends it later with this field and the same id.
     #[serde(skip)]
     pub entered_at: Option<Timestamp>,
 }
@@ -44,7 +44,7 @@ pub struct CheckIn {
     pub door: String,
     /// The check-in's id.
     pub check_in: CheckInId,
-    /// The seats that it covers; empty for the whole booking.
+    /// The seats that were checked in; empty for the whole booking.
     pub seats: Vec<SeatId>,
 }
 
@@ -55,7 +55,7 @@ impl CheckIn {
 }
 
 impl Booking {
-    /// Maps the `seats` that a door reported, which may be from before a move, to the current ones.
+    /// Translates the `seats` that a door scanned to the booking's current seats, in case it was moved.
     fn current_seats(&self, seats: &[SeatId], booked: &[SeatId]) -> Vec<SeatId> {
         let mut current = Vec::with_capacity(seats.len());
         for seat in seats {
@@ -134,7 +134,7 @@ impl Bookings {
         if seats.len() == booked.len() && seats.iter().all(|seat| booked.contains(seat)) {
             seats.clear();
         }
-        // A phone's clock may be ahead.
+        // Clamp the entry time, because the scanning phone's clock may be ahead.
         let entered_at = entered_at.map_or(now, |at| at.min(now));
         let (ticket, door) = (found.ticket, door.clone());
         Ok(Decision::Accepted(

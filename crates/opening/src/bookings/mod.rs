@@ -52,7 +52,7 @@ struct Booking {
     check_ins: Vec<CheckIn>,
     /// The fares of the seats that are still booked.
     fares: Fares,
-    /// False if the visitor confirmed the booking, which means that nothing was paid.
+    /// Whether the booking was paid for. False if the visitor confirmed it without a merchant.
     is_paid: bool,
 }
 

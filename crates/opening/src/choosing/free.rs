@@ -8,7 +8,7 @@ use super::vacancy::{Distances, Vacancy};
 use super::{MAX_BEST_SEATS, Relaxation, Seat, SeatGeometry, SeatRules};
 use crate::indexes::SeatIndex;
 
-/// For a party that does not fit into one row, only this many of the best wheelchair spaces are tried. Each
+/// How many of the best wheelchair spaces are tried when a party must be split across two rows. Each try
 /// costs as much as searching a small hall.
 const MAX_WHEELCHAIR_SPLIT_CANDIDATES: usize = 16;
 
@@ -23,8 +23,8 @@ pub(crate) struct FreeSeats<'a> {
 }
 
 impl FreeSeats<'_> {
-    /// The best `count` seats: central and two thirds of the way back. Wheelchair spaces on general sale are
-    /// chosen last.
+    /// Finds the `count` seats closest to the ideal spot: central and two thirds of the way back. Wheelchair
+    /// spaces on general sale are chosen last.
     pub(crate) fn best_choice(
         &self,
         count: usize,
@@ -34,7 +34,7 @@ impl FreeSeats<'_> {
         self.closest_choice(count, category, relax, self.vacancy.focal_distances(self.geometry))
     }
 
-    /// The lowest relaxation level at which `count` seats are available, if any.
+    /// The smallest compromise ([`Relaxation`]) with which `count` seats are available, if any.
     pub(crate) fn required_relaxation(&self, count: usize, category: Option<u16>) -> Option<Relaxation> {
         if self.needs_wheelchair_space {
             return self.best_choice(count, category, Relaxation::Split).map(|choice| choice.relaxation());
@@ -172,7 +172,7 @@ impl FreeSeats<'_> {
         self.vacancy.is_free_ordinary(self.geometry, seat)
     }
 
-    /// Whether `seat` is a free special seat that anyone may currently hold.
+    /// Whether `seat` is a free wheelchair, companion or house seat that anyone may currently hold.
     pub(super) fn is_unrestricted_special(&self, seat: usize) -> bool {
         !self.geometry.is_ordinary(seat)
             && self.is_free(seat)

@@ -9,24 +9,24 @@ use usher_events::text;
 
 use super::Seat;
 
-/// The normalized distance of the seat that is farthest from the hall's focal point.
+/// The normalized distance of the seat that is farthest from the hall's ideal viewing spot.
 pub(super) const MAX_DISTANCE: u16 = 10_000;
 /// A gap counts as an aisle if it exceeds the zone's median seat gap by this factor.
 const AISLE_GAP_FACTOR: f64 = 1.5;
-/// A seat counts as behind another only within this multiple of the distance between their rows.
+/// A seat counts as behind another only if they are at most this many row spacings apart.
 const MAX_BEHIND_DISTANCE_FACTOR: f64 = 1.25;
 
 /// The positions and adjacency of a hall's seats, in plan order, at 24 bytes per seat.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct SeatGeometry {
     spots: Vec<SeatPosition>,
-    /// Each seat's distance from the focal point, up to [`MAX_DISTANCE`].
+    /// Each seat's distance from the ideal viewing spot (the focal point), up to [`MAX_DISTANCE`].
     far: Vec<u16>,
-    /// The first seat of each row, in the order of the plan.
+    /// The index of each row's first seat, in plan order.
     rows: Vec<u32>,
     /// Each row's category, if all its seats share one.
     row_categories: Vec<Option<u16>>,
-    /// The wheelchair, companion and house seats.
+    /// The indexes of the wheelchair, companion and house seats.
     reserved: Vec<usize>,
     categories: Vec<String>,
 }
@@ -116,8 +116,8 @@ impl SeatGeometry {
         }
     }
 
-    /// Each seat's distance from `from`, scaled so that the farthest seat is at [`MAX_DISTANCE`]. Seats that
-    /// the predicate rejects get the maximum.
+    /// Each seat's distance from the point `from`, scaled so that the farthest seat is at [`MAX_DISTANCE`].
+    /// Seats that `is_relevant` rejects get the maximum.
     fn scaled_distances_from(&self, from: Point, is_relevant: impl Fn(usize) -> bool) -> Vec<u16> {
         let squares = self.spots.iter().map(|spot| distance_squared(from, spot.point()));
         let farthest = squares.fold(0.0, f64::max).sqrt().max(f64::MIN_POSITIVE);
@@ -132,7 +132,7 @@ impl SeatGeometry {
         self.spots.len()
     }
 
-    /// Each seat's distance from the focal point.
+    /// Each seat's distance from the hall's ideal viewing spot.
     pub(super) fn far(&self) -> &[u16] {
         &self.far
     }
@@ -210,7 +210,7 @@ impl SeatGeometry {
         categories.all(|category| category == first).then_some(first)
     }
 
-    /// Each relevant seat's distance from the centre of `seats`.
+    /// Each seat's distance from the centre of `seats`. Seats that `is_relevant` rejects get the maximum.
     pub(super) fn distances_from_seats(
         &self,
         seats: &[impl Seat],
@@ -241,7 +241,7 @@ impl SeatGeometry {
         self.seats_in_row(row.saturating_sub(1)).start..self.seats_in_row((row + 1).min(self.rows() - 1)).end
     }
 
-    /// The wheelchair, companion and house seats.
+    /// The indexes of the wheelchair, companion and house seats.
     pub(super) fn reserved(&self) -> &[usize] {
         &self.reserved
     }

@@ -28,7 +28,7 @@ pub(super) use vacancy::Vacancy;
 /// allows.
 pub(super) const MAX_BEST_SEATS: usize = 100;
 
-/// A seat, as a [`SeatIndex`] or as the plain number that the search computes with.
+/// A seat's position in its hall, given as a [`SeatIndex`] or as the `u32` that the search uses.
 pub(crate) trait Seat: Copy {
     fn position(self) -> usize;
 }
@@ -65,7 +65,7 @@ pub struct BestSeatsRequest {
     pub count: u32,
     /// If set, all seats must be in this price category.
     pub category: Option<String>,
-    /// The largest acceptable compromise.
+    /// How far the selection may compromise on adjacent seats and isolated free seats.
     pub relax: Relaxation,
     /// Whether one seat must be a wheelchair space, with the others next to it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]

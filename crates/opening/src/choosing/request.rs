@@ -5,7 +5,7 @@ use super::search::{Score, SeatChoice, SeatSearch};
 use super::vacancy::Distances;
 use super::{FreeSeats, Relaxation};
 
-/// The relaxation levels in search order. Each is exhausted before the next is tried.
+/// The levels of compromise in seat selection, in the order that the search tries them.
 const RELAXATION_LEVELS: [Relaxation; 3] = [Relaxation::Nothing, Relaxation::Single, Relaxation::Split];
 
 /// A search for `count` seats among the free ones.
@@ -13,7 +13,7 @@ pub(super) struct SeatRequest<'a> {
     pub(super) free_seats: &'a FreeSeats<'a>,
     pub(super) seat_count: usize,
     pub(super) category: Option<u16>,
-    /// Whether special seats that are on general sale may be chosen, as a last resort.
+    /// Whether wheelchair, companion and house seats on general sale may be chosen as a last resort.
     pub(super) allow_special: bool,
 }
 
@@ -47,18 +47,19 @@ impl SeatRequest<'_> {
         best
     }
 
-    /// The rows that may satisfy the request. For a split, each row stands for itself and the next.
+    /// The rows that may satisfy the request. For a party split across two rows, these are the front rows.
     fn candidate_rows(&self, level: Relaxation) -> impl Iterator<Item = usize> {
         let FreeSeats { geometry: floor, vacancy, .. } = *self.free_seats;
         let rows = if level == Relaxation::Split && self.seat_count < 2 { 0 } else { floor.rows() };
-        // Some special seats may be unavailable, so the real runs may be shorter than the row's summary says.
+        // The row's summary counts special seats that may be unavailable, so the real runs of free seats may
+        // be shorter.
         let level = if self.allow_special { level.max(Relaxation::Single) } else { level };
         (0..rows)
             .filter(move |row| vacancy.row_capacity(*row, self.allow_special).may_fit(self.seat_count, level))
             .filter(move |row| self.category.is_none_or(|wanted| floor.row_may_have_category(*row, wanted)))
     }
 
-    /// The best seats in one row or, for a split, in that row and the next.
+    /// The best seats in `row` or, for a party split across two rows, in `row` and the next.
     fn best_in_row(&self, row: usize, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
         let (floor, free) = (self.free_seats.geometry, self.free_seats);
         let is_free =
@@ -81,7 +82,7 @@ impl SeatRequest<'_> {
         let (alone, singles) = match level {
             Relaxation::Nothing => (0, 0),
             Relaxation::Single => (0, 1),
-            // Splitting two seats leaves both guests alone, and splitting three leaves one.
+            // Splitting a party of two across rows leaves both guests alone; a party of three leaves one.
             Relaxation::Split => (4_u32.saturating_sub(count), 0),
         };
         Score {
@@ -93,7 +94,7 @@ impl SeatRequest<'_> {
     }
 }
 
-/// The distance of the nearest seat in `row` or, for a split, in that row and the next.
+/// The smallest seat distance in `row` or, for a party split across two rows, in `row` and the next.
 fn nearest_seat_distance(row: usize, level: Relaxation, far: Distances<'_>) -> u16 {
     match level {
         Relaxation::Split => far.rows[row].min(far.rows[row + 1]),

@@ -23,7 +23,7 @@ pub(crate) struct Score {
     pub(super) lone_guest_count: u32,
     /// The number of isolated free seats that the choice leaves.
     pub(super) isolated_seats: u32,
-    /// The sum of the seats' distances from the focal point.
+    /// The sum of the seats' distances from the hall's ideal viewing spot.
     pub(super) distance: u32,
 }
 
@@ -52,18 +52,18 @@ pub(super) struct SeatSearch<'a> {
     seats: Range<usize>,
     /// The runs of adjacent free seats.
     free_runs: Vec<Range<usize>>,
-    /// Prefix sums of the seats' distances.
+    /// Prefix sums of the seats' distances from the target point, to score any block in constant time.
     distance_sums: Vec<u32>,
     /// Prefix counts of the seats outside the requested category.
     wrong_category_sums: Vec<u32>,
     /// A seat that every choice must include, if any.
     required_seat: Option<usize>,
-    /// Every choice has a block in this range: the required seat's run, or else all seats.
+    /// The seats that every choice must overlap: the free run around the required seat, or else all seats.
     anchor_range: Range<usize>,
 }
 
-/// A block of adjacent seats, packed into an integer so that lower is better. From the high bits down, it
-/// holds the isolated seats left, the total distance and the first seat.
+/// A block of adjacent seats, packed into an integer so that a lower value is a better block. From the high
+/// bits down: the count of seats left isolated, the total distance, and the first seat's index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct SeatBlock(u64);
 
@@ -209,8 +209,8 @@ impl<'a> SeatSearch<'a> {
         (1..count).filter(fits).filter_map(|front| self.best_split_into(front, count - front)).min()
     }
 
-    /// The best pair of blocks with `front` and `back` seats, where at least one back seat is directly behind
-    /// a front seat.
+    /// The best split into `front` seats in one row and `back` seats in the next, where at least one back
+    /// seat is directly behind a front seat.
     fn best_split_into(&self, front: usize, back: usize) -> Option<SeatChoice> {
         let first = self.seats.start;
         // Store each block at its last seat. The sliding minimum then gives, for each seat, the best block

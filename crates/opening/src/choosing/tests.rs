@@ -211,7 +211,7 @@ impl BruteForce {
         self.best_score_where(count, prime, relax, |_| true)
     }
 
-    /// The best score among the combinations that `may` accepts.
+    /// The best score among the seat combinations that the predicate `may` accepts.
     fn best_score_where(
         &self,
         count: usize,
@@ -419,7 +419,7 @@ proptest! {
             exhaustive.score(set).is_some_and(|score| score.relaxation == Relaxation::Nothing)
         };
         let another = combinations(&candidates, free.len()).iter().any(clean);
-        // Only ordinary seats count for the single-seat rule.
+        // The rule against isolated free seats ignores wheelchair, companion and house seats.
         let taken_now: Vec<usize> = free.iter().copied().filter(|seat| is_free(*seat)).collect();
         let left = all.filter(|s| exhaustive.is_left_isolated(*s, &taken_now)).map(|s| s as u32);
         let expected: Vec<u32> = if rules.no_single_seat && another { left.collect() } else { vec![] };

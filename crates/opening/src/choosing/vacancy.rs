@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 use super::geometry::MAX_DISTANCE;
 use super::{Relaxation, Seat, SeatGeometry, SeatRules};
 
-/// Run lengths are tracked exactly below this size. Longer runs share one bit.
+/// Runs of adjacent free seats are tracked by exact length below this size. Longer runs share one bit.
 const MAX_TRACKED_RUN_LEN: usize = 31;
-/// Longer rows, such as standing areas, are not summarized, because each hold would rescan the whole row.
-/// Searches scan them directly.
+/// Rows with more seats than this, such as standing areas, are not summarized, because each hold would rescan
+/// the whole row. Searches scan them directly.
 const MAX_INDEXED_ROW_SEATS: usize = 256;
 
 /// A showing's free seats, stored in one bit per seat and 18 bytes per row.
@@ -22,7 +22,7 @@ const MAX_INDEXED_ROW_SEATS: usize = 256;
 pub(crate) struct Vacancy {
     free: Vec<u64>,
     rows: Vec<RowSummary>,
-    /// For each row, the distance from the focal point to its nearest free ordinary seat.
+    /// For each row, the distance from the ideal viewing spot to its nearest free ordinary seat.
     near: Vec<u16>,
     /// Free ordinary seats per category. The last entry counts seats without a category.
     by_category: Vec<u32>,
@@ -40,16 +40,16 @@ pub(super) struct Distances<'a> {
 
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct RowSummary {
-    /// The row's capacity, counting only ordinary seats.
+    /// The party sizes that the row fits without its wheelchair, companion and house seats.
     for_all: RowCapacity,
-    /// The row's capacity, counting special seats too.
+    /// The party sizes that the row fits with its wheelchair, companion and house seats.
     for_any: RowCapacity,
 }
 
 /// The party sizes that a row can fit.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
 pub(super) struct RowCapacity {
-    /// Bit `n` is set if the row has a run of exactly `n` free seats. Bit [`MAX_TRACKED_RUN`] also covers
+    /// Bit `n` is set if the row has a run of exactly `n` free seats. Bit [`MAX_TRACKED_RUN_LEN`] also covers
     /// longer runs.
     together: u32,
     /// The largest party that fits when split across this row and the next. Saturates at 255.
@@ -95,7 +95,7 @@ impl Vacancy {
                 *count = if free { *count + 1 } else { *count - 1 };
             }
             let row = floor.row_of(seat);
-            // The previous row's split capacity depends on this row too.
+            // Update the previous row too, because a party can be split across that row and this one.
             rows.extend(row.checked_sub(1).into_iter().chain([row]));
         }
         rows.sort_unstable();
@@ -159,12 +159,12 @@ impl Vacancy {
         self.free_ordinary_count(None) > 0 || self.available_count(floor, rules) > 0
     }
 
-    /// A row's capacity, with or without its special seats.
+    /// The party sizes that a row can fit, with or without its wheelchair, companion and house seats.
     pub(super) fn row_capacity(&self, row: usize, reserved: bool) -> RowCapacity {
         if reserved { self.rows[row].for_any } else { self.rows[row].for_all }
     }
 
-    /// The distances of all seats and rows from the focal point.
+    /// The distances of all seats and rows from the hall's ideal viewing spot.
     pub(super) fn focal_distances<'a>(&'a self, floor: &'a SeatGeometry) -> Distances<'a> {
         Distances { seats: floor.far(), rows: &self.near }
     }

@@ -55,7 +55,8 @@ impl AcceptedCommands {
     }
 }
 
-/// The owner of the resource that `event` concerns. Reusing its id gets them `IdReused`, and others `IdInUse`.
+/// The ticket that owns the hold or booking in `event`. If the command's id is reused, this visitor gets
+/// `IdReused` and others get `IdInUse`.
 fn resource_owner(event: &Event) -> Option<&Ticket> {
     let (Event::SeatsHeld(SeatsHeld { ticket, .. })
     | Event::HoldSwapped(HoldSwapped { ticket, .. })

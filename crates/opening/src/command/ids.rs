@@ -12,9 +12,9 @@ enum IdSource {
     ResourceId(Uuid),
     /// The sender's `Idempotency-Key`.
     IdempotencyKey,
-    /// Derived from the request's digest.
+    /// The id is derived from the request's digest.
     RequestDigest,
-    /// Derived from the opening's id by [`schedule_id`].
+    /// The id is derived from the opening's id by [`schedule_id`].
     ScheduledOpening,
 }
 
@@ -97,8 +97,8 @@ impl Command {
         }
     }
 
-    /// Whether the sender chose the id, so that reusing it with other content is refused. Derived ids are
-    /// predictable, so claiming one first must not block anyone.
+    /// Whether the sender chose the command's id. Only then is reuse with other content refused: derived ids
+    /// are predictable, so an attacker could otherwise block a command by using its id first.
     pub(crate) fn has_chosen_id(&self) -> bool {
         matches!(self.id_source(), IdSource::ResourceId(_) | IdSource::IdempotencyKey)
     }
@@ -189,8 +189,8 @@ impl Command {
         }
     }
 
-    /// Whether the command behind `event` must be stored for deduplication. Timer commands, and retries that
-    /// a ticket's or hold's state reveals, need no record.
+    /// Whether the command behind `event` must be stored for deduplication. That is unnecessary for timer
+    /// commands, and if the ticket's or hold's state already identifies a retry.
     pub(crate) fn needs_deduplication(event: &usher_events::event::Event) -> bool {
         use usher_events::event::Event::*;
         !matches!(

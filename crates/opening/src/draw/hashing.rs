@@ -1,4 +1,4 @@
-//! The hashing that closing the lobby and the draw need.
+//! Hash jobs that compute the lobby's Merkle root and the drawn order.
 
 use std::sync::Arc;
 
@@ -10,20 +10,21 @@ use usher_events::ids::{CommandId, Hash, Ticket};
 use crate::queue::DrawTickets;
 use crate::{Command, DrawResult, Numbering};
 
-/// The inputs from which a seed is derived.
+/// The inputs from which the draw's seed is derived.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SeedInputs {
-    /// The draw key's id in the key ring.
+    /// The id of the secret key from which the draw's seed is derived.
     pub draw_key_id: String,
-    /// The command that scheduled the opening.
+    /// The id of the command that scheduled the opening.
     pub scheduled_by: CommandId,
 }
 
-/// The hashing that a command needs. A million tickets take a second, so it can run on another thread.
+/// A job that hashes the lobby's tickets, to close the lobby or to hold the draw. A million tickets take a
+/// second, so it can run on another thread.
 #[derive(Debug)]
 pub struct HashJob {
     lobby_tickets: DrawTickets,
-    /// `None` if the job closes the lobby.
+    /// The inputs of the draw, or `None` if the job only computes the lobby's Merkle root.
     draw: Option<DrawJob>,
 }
 
@@ -61,7 +62,7 @@ impl HashJob {
         self.len() == 0
     }
 
-    /// The inputs of the seed, if this job is the draw.
+    /// The inputs from which the caller must derive the seed, if this job computes the draw.
     pub fn needs_seed(&self) -> Option<&SeedInputs> {
         self.draw.as_ref().map(|draw| &draw.seed_inputs)
     }

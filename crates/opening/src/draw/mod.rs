@@ -16,11 +16,11 @@ use crate::{Command, Decision, Numbering, Opening, Refusal};
 /// A draw that has not been held yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PendingDraw {
-    /// The draw key's id in the key ring.
+    /// The id of the secret key from which the draw's seed is derived.
     pub draw_key_id: String,
-    /// The command that scheduled the opening.
+    /// The id of the command that scheduled the opening.
     pub scheduled_by: CommandId,
-    /// The commitment that the seed must match.
+    /// The published hash that the draw's seed must match.
     pub seed_commitment: Hash,
 }
 
@@ -35,7 +35,7 @@ impl Opening {
         self.draw.awaited_beacon(self.state())
     }
 
-    /// The hashing that `command` needs before it can be decided.
+    /// The hash job that must run before `command` can be decided, if any.
     pub fn hashes_for(&self, command: &Command) -> Option<HashJob> {
         match command {
             Command::BringBeacon { beacon, drawn: None }
@@ -52,7 +52,7 @@ impl Opening {
         self.queue.draw_ticket_count() as usize
     }
 
-    /// The hashing that the draw needs, once the lobby has closed.
+    /// The hash job that computes the draw. `None` until the lobby has closed.
     pub fn draw_job(&self, beacon: Option<BeaconValue>) -> Option<HashJob> {
         self.draw.hash_job(self.lifecycle.scheduled_by()?, &self.queue, beacon)
     }
@@ -64,7 +64,7 @@ impl Opening {
         count: u32,
     ) -> Result<Decision, Refusal> {
         let is_due = self.lifecycle.lobby_closes_at().is_some_and(|at| at <= now);
-        // A root that was computed for a different cohort proves nothing.
+        // Refuse if the lobby's size changed after hashing, because the Merkle root would be stale.
         if !is_due || self.queue.draw_ticket_count() != count {
             return Err(Refusal::NotDue);
         }

@@ -5,7 +5,7 @@ use usher_events::time::Timestamp;
 /// The beacon's name in an opening's schedule.
 pub const SOURCE: &str = "drand-quicknet";
 
-/// When round 1 was published.
+/// When the beacon published its first round.
 const FIRST_ROUND_AT: Timestamp = Timestamp(1_692_803_367_000);
 /// The interval between rounds.
 const ROUND_INTERVAL_MS: u64 = 3_000;

@@ -12,15 +12,16 @@ use crate::queue::DrawTickets;
 use crate::schedule::Lifecycle;
 use crate::{Decision, DrawResult, Numbering, Queue, Refusal};
 
-/// The draw is held once, after the lobby has closed, with the committed seed and the announced beacon round.
+/// The state of an opening's draw, which is held once, after the lobby has closed, with the committed seed
+/// and the announced beacon round.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Draw {
     seed_commitment: Hash,
     key_id: String,
     beacon: Option<Beacon>,
-    /// Set when the lobby closes.
+    /// The Merkle root of the lobby's tickets, set when the lobby closes.
     cohort_root: Option<Hash>,
-    /// Set when the draw is held.
+    /// The revealed seed, set when the draw is held.
     seed: Option<Hash>,
 }
 
@@ -56,13 +57,13 @@ impl Draw {
         self.beacon.as_ref().filter(|_| state == OpeningState::Drawing && !self.is_held())
     }
 
-    /// When a timer holds the draw. A draw with a beacon waits for a command instead.
+    /// When the timer should hold the draw. `None` for a draw with a beacon, which waits for a command.
     pub(crate) fn due_at(&self, lifecycle: &Lifecycle) -> Option<Timestamp> {
         let is_next = lifecycle.state() == OpeningState::Drawing && !self.is_held();
         (is_next && self.beacon.is_none()).then_some(lifecycle.opens_at())
     }
 
-    /// The hashing that the draw needs. `None` while the lobby is open.
+    /// The hash job that computes the draw. `None` while the lobby is open.
     pub(super) fn hash_job(
         &self,
         scheduled_by: CommandId,
@@ -159,7 +160,7 @@ impl Draw {
         self.seed = Some(event.seed);
     }
 
-    /// Recomputes the numbers of a draw, which its event does not list.
+    /// Recomputes the queue numbers that the draw assigned, because the event does not list them.
     pub(super) fn compute_numbering(&self, event: &DrawHeld, cohort: &DrawTickets) -> Numbering {
         let beacon = event.beacon.as_ref().map(|value| &value.randomness);
         let (indexes, tickets) = cohort.indexes_and_tickets();

@@ -6,7 +6,8 @@ use usher_events::ids::{HoldId, Ticket};
 
 use crate::joining::Person;
 
-/// Everyone who has ever held seats. A live hold is in exactly one list of its owner.
+/// The holds and booked seat counts of everyone who has ever held seats. Each live hold is in exactly one of
+/// its owner's two lists.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Customers {
     by_person: HashMap<Person, Customer>,
@@ -21,7 +22,7 @@ struct Customer {
     /// The holds that wait for a slow payment, and outlast the visit.
     slow_holds: Vec<HoldId>,
     booked_seats: u32,
-    /// Whether the venue has cancelled a showing of theirs since they last booked.
+    /// Whether a showing for which this person had seats was cancelled since they last booked.
     lost_showing: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Applies hold events to the parts that they affect.
+//! Applies hold events to the opening's inventory, holds, customers, visits and queue.
 
 use usher_events::event::{HoldExtended, HoldSwapped, PaymentEnded, PaymentStarted, ReleasedHold, SeatsHeld};
 use usher_events::states::{HoldState, SeatState};

@@ -23,7 +23,7 @@ pub(crate) struct Hold {
     seats: Vec<SeatIndex>,
     state: HoldState,
     expires_at: Timestamp,
-    /// The policy's limit per person when the seats were chosen.
+    /// The policy's seat limit per person at the time that the seats were chosen.
     max_seats: u32,
     /// The payments in progress.
     payments: Vec<PaymentId>,
@@ -32,16 +32,18 @@ pub(crate) struct Hold {
     swapped: bool,
     /// Whether a payment has ever begun.
     was_paying: bool,
-    /// How swaps changed the total since the first payment began, or since the hold began if there was none.
+    /// How seat swaps changed the total price since the first payment began or, without a payment, since the
+    /// hold began.
     repriced: Repriced,
     fares: Fares,
-    /// Set while a payment with a deadline of its own is under way.
+    /// The hold's slow payments, such as bank transfers, while any is in progress.
     slow: Option<Box<SlowPayments>>,
     /// The hold's seat labels, saved if the showing moved to another hall. `seats` is then empty.
     former_labels: Box<[SeatLabel]>,
 }
 
-/// How swaps changed a hold's total. A payment that states no amounts may be for an earlier total.
+/// How seat swaps changed a hold's total price. A payment that states no amounts may be for the earlier
+/// price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 enum Repriced {
     No,
@@ -160,8 +162,8 @@ impl Hold {
     }
 
     /// Decides whether a payment for the `paid` seats books this hold. Returns whether the booking is late,
-    /// or the reason for a refund. Only the owner's `booked` seats count against the limit, not their other
-    /// holds, so that a late payer keeps what they paid for.
+    /// or the reason for a refund. Only the owner's `booked` seats count against the seat limit, not their
+    /// other holds, so that a late payer keeps what they paid for.
     pub(crate) fn settle(
         &self,
         now: Timestamp,
@@ -192,8 +194,9 @@ impl Hold {
         }
     }
 
-    /// The seats and fares of a payment that booked nothing. Uncertain amounts are left unknown, because a guess
-    /// could exceed what was paid. The seats are omitted if they are the hold's and can no longer change.
+    /// The seats and fares to refund for a payment that did not become a booking. Uncertain amounts are left
+    /// unknown, because a guess could exceed what was paid. The seats are `None` if they are the hold's own
+    /// and can no longer change.
     pub(crate) fn refund_details(
         &self,
         named: Option<Vec<SeatId>>,
@@ -272,7 +275,7 @@ impl Hold {
         self.fares = event.fares.restricted_to(&event.seats);
     }
 
-    /// How a swap that is not yet applied changes the total.
+    /// How applying `swap` would change the hold's total price.
     fn repricing_by_swap(&self, swap: &HoldSwapped, inventory: &Inventory) -> Repriced {
         let total = |seats: &[SeatId], fares: &Fares| self.total_price(seats, fares, inventory);
         let before = self.seat_ids(inventory);
@@ -286,8 +289,8 @@ impl Hold {
         }
     }
 
-    /// Records a started payment. Call this before moving the deadline, because a slow payment saves the old
-    /// one.
+    /// Records a started payment. Call this before changing the hold's deadline, because a slow payment saves
+    /// the previous deadline.
     pub(super) fn payment_started(&mut self, event: &PaymentStarted) {
         self.payments.push(event.payment);
         if !self.was_paying {

@@ -24,8 +24,8 @@ use crate::choosing::{BestSeatsRequest, MAX_BEST_SEATS};
 use crate::indexes::SeatIndex;
 use crate::{CommandResult, Decision, MAX_MEMBERS, Opening, Refusal, take_within_event_limit};
 
-/// The maximum seats in one hold, even for the venue's own. It lets one event list both sides of a complete
-/// swap.
+/// The maximum seats in one hold, even the venue's own. At this size, one swap event can list all old and all
+/// new seats.
 pub(crate) const MAX_SEATS_PER_HOLD: usize = MAX_MEMBERS / 2;
 
 /// The seats that a hold or a swap requests.
@@ -241,7 +241,8 @@ impl Opening {
         Decision::Accepted(HoldExtended { at: now, hold: id, ticket, extension, expires_at, leave_by }.into())
     }
 
-    /// Releases a live hold. The shop and staff may release a visitor's while it waits for a slow payment.
+    /// Releases a live hold. The shop and staff may release a visitor's hold only while it waits for a slow
+    /// payment.
     pub(crate) fn release_hold(
         &self,
         now: Timestamp,

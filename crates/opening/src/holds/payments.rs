@@ -20,7 +20,8 @@ impl Opening {
         let ticket = self.holds.visible_to(actor, hold)?.ticket();
         let found = self.holds.live_and_owned_by(ticket, hold)?;
         if matches!(actor, Actor::Visitor(_)) && !self.visits.contains(&ticket) {
-            // After the visit, its selection limit no longer bounds how many payments a visitor could start.
+            // Refuse after the visit, because the per-visit limit would no longer bound the number of
+            // payments.
             return Err(Refusal::Gone { state: self.queue.require(&ticket)?.state });
         }
         self.visits.check_selection_limit(&ticket)?;
@@ -50,7 +51,8 @@ impl Opening {
         self.holds.due_to_expire(now).find(|(_, hold)| self.should_extend_for_payment(hold))
     }
 
-    /// A hold that is being paid for uses a remaining extension automatically, because the bank may be slow.
+    /// Whether an expiring hold is extended automatically: a payment is in progress, and the visitor has an
+    /// extension left. The bank may be slow.
     pub(super) fn should_extend_for_payment(&self, hold: &Hold) -> bool {
         hold.is_paying()
             && !hold.has_slow_payment()

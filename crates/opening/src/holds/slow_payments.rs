@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 
 use crate::Refusal;
 
-/// The slow payments of one hold.
+/// The payments of one hold, such as bank transfers, that have a deadline beyond the visit.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct SlowPayments {
     /// When the first slow payment began. The policy's limit counts from here, so further payments cannot
@@ -48,7 +48,7 @@ impl SlowPayments {
         Ok(())
     }
 
-    /// The hold's ordinary deadline, if `payment` is the only one left.
+    /// The hold deadline to restore when `payment` ends, if it is the last slow payment.
     pub(super) fn restored_deadline_after(&self, payment: PaymentId) -> Option<Timestamp> {
         (self.payments == [payment]).then_some(self.ordinary_deadline)
     }

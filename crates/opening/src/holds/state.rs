@@ -101,7 +101,7 @@ impl Holds {
         Ok(hold.ticket())
     }
 
-    /// Returns the hold's owner if the payment is slow.
+    /// Records a started payment. Returns the hold's owner if it is a slow payment, which moves the deadline.
     pub(super) fn apply_payment_started(
         &mut self,
         event: &PaymentStarted,
@@ -110,13 +110,13 @@ impl Holds {
         event.pay_by.map(|pay_by| self.move_deadline(event.hold, pay_by)).transpose()
     }
 
-    /// Returns the hold's owner if this was its last slow payment.
+    /// Records an ended payment. Returns the hold's owner if it was the hold's last slow payment.
     pub(super) fn apply_payment_ended(&mut self, event: &PaymentEnded) -> Result<Option<Ticket>, ApplyError> {
         self.require_mut(event.hold)?.payment_ended(event);
         event.expires_at.map(|expires_at| self.move_deadline(event.hold, expires_at)).transpose()
     }
 
-    /// Ends a hold. The caller updates its seats and its owner.
+    /// Ends a hold. The caller must update the inventory and the owner's list of holds.
     pub(crate) fn end(&mut self, id: HoldId, state: HoldState) -> Result<&Hold, ApplyError> {
         let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
         self.deadlines.remove(&(hold.expires_at(), id));
@@ -124,7 +124,7 @@ impl Holds {
         Ok(hold)
     }
 
-    /// Postpones every deadline that is before `floor` to `floor`.
+    /// Postpones any hold deadline that is earlier than `floor` to that time.
     pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
         let early: Vec<HoldId> = self.due_to_expire(floor).map(|(id, _)| id).collect();
         for id in early {

@@ -17,13 +17,13 @@ use crate::indexes::SeatIndex;
 /// The nearest seats that could have been held instead, as many as were requested.
 #[derive(Debug, Clone)]
 pub enum Alternative {
-    /// The search has not run.
+    /// The search for alternative seats has not run yet.
     Unsought(Arc<Search>),
-    /// A finished search: its inputs, if any, and its result.
+    /// A finished search for alternative seats: its inputs, if any, and the seats that it found.
     Sought(Option<Arc<Search>>, Option<Vec<SeatId>>),
 }
 
-/// The inputs of a search, as they were when the command was refused.
+/// The inputs of a search for alternative seats, captured when the command was refused.
 #[derive(Debug)]
 pub struct Search {
     pub(super) hall: Arc<Hall>,
@@ -75,14 +75,14 @@ impl From<Option<Vec<SeatId>>> for Alternative {
     }
 }
 
-/// Compares the seats, and searches for them if necessary.
+/// Compares the alternative seats, running the search first if necessary.
 impl PartialEq for Alternative {
     fn eq(&self, other: &Self) -> bool {
         self.seek() == other.seek()
     }
 }
 
-/// Serialises as null until the search has run.
+/// Serialises the alternative seats, or null if the search has not run.
 impl Serialize for Alternative {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {

@@ -18,7 +18,7 @@ pub(super) struct AvailableShowings(OnceLock<[ShowingsByStart; 2]>);
 
 type ShowingsByStart = BTreeSet<(Timestamp, ShowingIndex)>;
 
-/// A time before any wheelchair space goes on general sale, and one after all have.
+/// Two extreme times: one before any wheelchair space goes on general sale, and one after all have.
 const TIMES_AROUND_WHEELCHAIR_RELEASE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
 
 impl Inventory {

@@ -23,7 +23,8 @@ use crate::{
 pub(crate) type SaleStart = (Timestamp, ShowingIndex);
 
 impl Inventory {
-    /// Takes free seats off sale, all or none. Seats that were to go on sale later stay blocked.
+    /// Takes free seats off sale, all or none. Listed seats that were due to go on sale later become
+    /// permanently blocked.
     pub(crate) fn block(
         &self,
         now: Timestamp,
@@ -136,7 +137,7 @@ impl Inventory {
         Ok(Some((until, at)))
     }
 
-    /// Blocks or frees seats, and cancels their scheduled sale.
+    /// Blocks or frees seats, and drops any time at which they were due to go on sale.
     pub(crate) fn set_blocked(
         &mut self,
         showing: &ShowingId,

@@ -32,7 +32,7 @@ pub struct Hall {
     names: Names,
     pub(super) prices: Prices,
     pub(super) floor: SeatGeometry,
-    /// The free seats of a new showing.
+    /// The index of free seats that a new showing starts with.
     pub(super) vacancy: Arc<Vacancy>,
 }
 
@@ -89,7 +89,7 @@ impl Hall {
         seats.into_iter().filter_map(|seat| self.names.label(seat.position(), self.seat_id(seat))).collect()
     }
 
-    /// The labels of `seats`, with the standard prices of a showing that has `prices`.
+    /// The labels of `seats`, each with its standard price after the showing's overrides in `prices`.
     pub(crate) fn labels_with_prices(
         &self,
         seats: impl IntoIterator<Item = SeatIndex>,
@@ -98,7 +98,7 @@ impl Hall {
         self.labels(seats).into_iter().map(|label| prices.with_standard_price(&self.prices, label)).collect()
     }
 
-    /// Refuses a showing whose prices do not fit this hall.
+    /// Refuses a showing's price overrides if they are too many or invalid for this hall's plan.
     pub(crate) fn check_prices(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
         if showing.prices.is_empty() {
             return Ok(());

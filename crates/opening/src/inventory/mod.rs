@@ -31,8 +31,8 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::{check_plan, check_plan_limits, check_showing_limits};
 use crate::{ApplyError, CommandResult, Decision, Refusal};
 
-/// The state of every seat in every showing. All changes go through [`Self::set_seats`], which keeps the
-/// search and availability indexes consistent.
+/// The state of every seat in every showing. All changes go through [`Self::set_seat_states`], which keeps
+/// the search and availability indexes consistent.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Inventory {
     halls: BTreeMap<PlanName, Arc<Hall>>,
@@ -49,7 +49,7 @@ pub(crate) struct Inventory {
 struct ShowingSeats {
     showing: Showing,
     states: Vec<SeatState>,
-    /// The free seats. Copied on write, because searches for alternatives share it.
+    /// The index of free seats. It is copied on write, because searches for alternative seats share it.
     vacancy: Arc<Vacancy>,
 }
 
@@ -120,7 +120,7 @@ impl Inventory {
         found.ok_or_else(|| Refusal::UnknownShowing { showing: showing.clone() })
     }
 
-    /// Resolves the seats of a command. Refuses unknown and duplicate ones.
+    /// Resolves a command's seat ids to indexes. Refuses unknown and duplicate seats.
     pub(crate) fn require_seats(
         &self,
         showing: &ShowingId,
@@ -192,7 +192,7 @@ impl Inventory {
         halls: BTreeMap<PlanName, Arc<Hall>>,
     ) -> BTreeMap<PlanName, Arc<Hall>> {
         for seats in &mut self.showings {
-            // A showing with no seat changes shares its hall's initial vacancy index.
+            // To save memory, a showing with no seat changes shares its hall's initial index of free seats.
             if let Some(hall) = halls.get(&seats.showing.plan)
                 && !Arc::ptr_eq(&seats.vacancy, &hall.vacancy)
                 && seats.vacancy == hall.vacancy
@@ -236,7 +236,7 @@ impl Inventory {
         Ok(())
     }
 
-    /// Returns the showing's index if this change cancels it.
+    /// Stores the updated showing. Returns its index if this change cancels it.
     pub(crate) fn showing_changed(&mut self, showing: &Showing) -> Result<Option<ShowingIndex>, ApplyError> {
         let at = self.resolve_showing(&showing.showing)?;
         let before = std::mem::replace(&mut self.showings[at.position()].showing, showing.clone());

@@ -15,18 +15,19 @@ use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::schedule::checks::check_showing_limits;
 use crate::{ApplyError, Decision, Refusal};
 
-/// Maps a showing's seat indexes from its old hall to its new one. Every part that stores them must apply it.
+/// Maps a showing's seat indexes from its old hall to its new one. It must be applied to every stored seat
+/// index, such as those in holds and bookings.
 pub(crate) struct Reseating {
     showing: ShowingIndex,
     old_hall: Arc<Hall>,
-    /// Whether the showing starts afresh, and keeps no seat.
+    /// Whether all seats are reset to the new plan's initial state, so that no old seat carries over.
     is_fresh: bool,
     /// The new index of each old seat.
     new_indexes: Vec<Option<SeatIndex>>,
 }
 
 impl Reseating {
-    /// Updates `seats` if they are in the showing that moved. Seats that it no longer has are dropped.
+    /// Remaps `seats` if `showing` is the one that changed hall, and drops seats that do not carry over.
     pub(crate) fn apply(&self, showing: ShowingIndex, seats: &mut Vec<SeatIndex>) {
         if showing == self.showing {
             *seats = seats.iter().filter_map(|seat| self.new_indexes[seat.position()]).collect();

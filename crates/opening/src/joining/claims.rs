@@ -14,7 +14,7 @@ impl Opening {
         self.subjects.person(ticket, &self.queue)
     }
 
-    /// The pseudonyms of a join to record in the log: only those that a policy rule needs.
+    /// Selects which of a joiner's hashed identity and address the log records: only what the policy needs.
     pub(super) fn recorded_pseudonyms(&self, joiner: &Joiner) -> Result<Pseudonyms, Refusal> {
         let policy = &self.policy;
         let wants_source = policy.max_per_source.is_some();
@@ -47,7 +47,7 @@ impl Opening {
         Err(Refusal::NotInGroup { retry_at: self.next_phase_at() })
     }
 
-    /// Whether a person whose newest ticket has ended may join again although they had their turn.
+    /// Whether a person whose turn is over may join the queue again.
     fn may_rejoin(&self, at: TicketIndex) -> bool {
         let person = self.person_of(&self.queue.ticket_at(at));
         let has_room = self.policy.rejoin && self.customers.booked_seat_count(person) < self.policy.max_seats;
@@ -78,7 +78,7 @@ impl Opening {
                 return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS_PER_SUBJECT.into() });
             }
             _ if may_rejoin => return Ok(None),
-            // The person's payment arrived after they had left.
+            // The person left but has a booking, because their payment arrived afterwards.
             TicketState::Left if self.booked_seat_count(&from) > 0 => {
                 return Err(Refusal::AlreadyServed { state: TicketState::Done });
             }

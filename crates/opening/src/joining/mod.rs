@@ -21,13 +21,13 @@ use crate::{CommandResult, Decision, Opening, Refusal};
 pub struct Joiner {
     /// The groups in the entry claim, or `None` without a claim.
     pub groups: Option<Vec<String>>,
-    /// `None` until the opening's subject key has been looked up. An opening that needs pseudonyms then
-    /// refuses with `KeyNeeded`.
+    /// The joiner's hashed identity and address, or `None` until the opening's hashing key has been looked
+    /// up. If the opening needs them, it refuses such a join with `KeyNeeded`.
     pub pseudonyms: Option<Pseudonyms>,
 }
 
-/// A join's identity and address, hashed with the opening's subject key. Both are missing if the key is
-/// unavailable.
+/// A joiner's identity and address, hashed with the opening's secret subject key. Both are `None` if the key
+/// is unavailable.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub struct Pseudonyms {
     /// The keyed hash of the person in the entry claim.
@@ -37,7 +37,7 @@ pub struct Pseudonyms {
 }
 
 impl Joiner {
-    /// A person with a claim that names no group.
+    /// Creates a joiner for the person `subject`, whose claim names no group.
     pub fn person(subject: Hash) -> Self {
         Self {
             groups: Some(Vec::new()),
@@ -91,8 +91,9 @@ impl Opening {
         Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject, source }.into()))
     }
 
-    /// Keeps a waiting visitor present without heartbeats. Allowed only while no seat is left for them, because
-    /// the longer time to enter would otherwise stall the sale.
+    /// Puts a waiting visitor on the waitlist, where they count as present without heartbeats. Allowed only
+    /// while no seat is left for them, because the waitlist's longer time to enter would otherwise stall the
+    /// sale.
     pub(crate) fn join_waitlist(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
         let refused = |reason| Err(Refusal::NoWaitlist { reason });
@@ -114,7 +115,7 @@ impl Opening {
         Ok(Decision::Accepted(VisitorsWentAway { at: now, tickets }.into()))
     }
 
-    /// Returns the away tickets among `indexes` to their places.
+    /// Marks the away tickets among `indexes` as present again.
     pub(crate) fn mark_returned(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
         let tickets = self.tickets_changing_presence(indexes, |state| state == TicketState::Away)?;
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))

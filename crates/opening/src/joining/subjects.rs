@@ -7,10 +7,11 @@ use usher_events::ids::{Hash, Ticket};
 use crate::Queue;
 use crate::indexes::TicketIndex;
 
-/// The most tickets of one subject in one opening. Each transfer and each new join adds one, and all are stored.
+/// The maximum number of tickets per person in one opening. Each transfer or rejoin adds a ticket, and all
+/// stay in memory.
 pub(super) const MAX_TICKETS_PER_SUBJECT: u8 = 16;
 
-/// A person, identified by their first ticket. Seats count per person, whichever ticket got them.
+/// A person, identified by their first ticket. Seat limits apply per person, across all their tickets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct Person(Ticket);
@@ -35,7 +36,7 @@ impl Subjects {
     }
 
     pub(crate) fn person(&self, ticket: &Ticket, queue: &Queue) -> Person {
-        // In most openings nobody has a second ticket, which saves the lookups.
+        // Fast path: in most openings nobody has a second ticket, so no lookup is needed.
         if self.first_tickets.is_empty() {
             return Person(*ticket);
         }
@@ -61,7 +62,7 @@ type SubjectKey = [u8; 16];
 #[serde(from = "Vec<SubjectEntry>", into = "Vec<SubjectEntry>")]
 struct NewestTickets {
     entries: Vec<SubjectEntry>,
-    /// Indexes into `entries`.
+    /// A hash table from subjects to their indexes in `entries`.
     table: HashTable<u32>,
 }
 

@@ -13,7 +13,7 @@ use crate::indexes::TicketIndex;
 /// A copy of one ticket's state.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Entry {
-    /// The deadline to enter or to leave. Valid only while admitted or inside.
+    /// The deadline to enter or leave the seat window. Valid only while the ticket is admitted or inside.
     pub(crate) deadline: Timestamp,
     /// The ticket's number, or 0 in the lobby.
     pub(crate) number: u32,
@@ -50,7 +50,7 @@ impl Entries {
     }
 }
 
-/// The ticket that has each number.
+/// Maps each queue number to the index of the ticket that has it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct TicketsByNumber {
     /// The drawn order, from number 1. Shared between clones.
@@ -59,12 +59,12 @@ pub(super) struct TicketsByNumber {
     moved: HashMap<u32, TicketIndex>,
     /// How many numbers the draw assigns.
     lobby: u32,
-    /// The numbers after the drawn ones.
+    /// The tickets that joined after the lobby closed, in order of their numbers.
     later: Vec<TicketIndex>,
 }
 
 impl TicketsByNumber {
-    /// Reserves the first `lobby` numbers for the draw.
+    /// Reserves the numbers from 1 to `lobby`, the lobby's size, for the draw.
     pub(super) fn close_lobby(&mut self, lobby: u32) {
         self.lobby = lobby;
     }
@@ -98,7 +98,7 @@ impl TicketsByNumber {
 /// computed once, on another thread, so that no fold has to look up a million tickets.
 #[derive(Debug, Default, PartialEq)]
 pub struct Numbering {
-    /// The ticket that has each number, from number 1.
+    /// The tickets' indexes in drawn order; the first has number 1.
     pub(super) drawn_order: Arc<[TicketIndex]>,
     /// Each ticket's number, by ticket index, or 0 if it was not in the draw.
     pub(super) numbers: Arc<[u32]>,

@@ -138,7 +138,7 @@ impl Queue {
         self.by_number.close_lobby(self.last_number);
     }
 
-    /// Assigns the drawn numbers to the cohort.
+    /// Assigns the drawn numbers to the lobby's tickets.
     pub(crate) fn apply_draw(&mut self, drawn: &Numbering) {
         let last = u32::try_from(drawn.drawn_order.len()).unwrap_or(u32::MAX);
         self.by_number.apply_draw(drawn);
@@ -214,7 +214,7 @@ impl Queue {
         Ok(())
     }
 
-    /// Postpones every deadline that is before `floor` to `floor`.
+    /// Postpones any deadline to enter or leave that is earlier than `floor` to that time.
     pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
         let due = |order: &Deadlines| -> Vec<TicketIndex> {
             order.iter().take_while(|(deadline, _)| *deadline < floor).map(|(_, at)| *at).collect()

@@ -16,7 +16,7 @@ pub(super) struct TicketLookup {
     hasher: DefaultHashBuilder,
 }
 
-/// Stores half of the ticket's hash, so that the table can grow without rehashing a million tickets.
+/// A ticket's index with 32 bits of its hash, so that the table can grow without rehashing a million tickets.
 #[derive(Debug, Clone, Copy)]
 struct TableEntry {
     ticket_index: TicketIndex,

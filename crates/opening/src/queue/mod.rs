@@ -47,12 +47,13 @@ pub struct Queue {
     entering: Deadlines,
     /// The tickets inside the seat window, by their deadline to leave.
     leaving: Deadlines,
-    /// Transfers of tickets that had no number yet, from old to new. The drawn numbers follow them.
+    /// Maps old to new ticket for places that were transferred before the draw, so that the new ticket gets
+    /// the drawn number.
     moved: HashMap<TicketIndex, TicketIndex>,
     lobby_closed: bool,
     /// The tickets that take part in the draw. Final once the lobby is closed.
     cohort: IndexSet,
-    /// The highest number assigned, or reserved for the draw.
+    /// The highest queue number that is assigned or reserved for the draw.
     last_number: u32,
     sources: Sources,
     /// Waiting tickets that need no heartbeats.
@@ -234,8 +235,8 @@ impl Queue {
         self.count(TicketState::Admitted) + self.count(TicketState::Inside)
     }
 
-    /// Up to `count` present visitors, lowest numbers first. An admission event has one deadline, so they are
-    /// either all on the waitlist or all off it.
+    /// The next visitors to admit: up to `count` present ones, lowest numbers first. They are either all on
+    /// the waitlist or all off it, because one admission event has a single deadline.
     pub(crate) fn next_to_admit(&self, count: u32) -> Vec<Admitted> {
         let numbers = (0..).map_while(|skip| self.present.nth(skip)).take((count as usize).min(MAX_MEMBERS));
         let admitted =
@@ -245,8 +246,8 @@ impl Queue {
         next.take_while(|next| self.is_waitlisted(&next.ticket) == waitlist).collect()
     }
 
-    /// The tickets at `indexes` whose state matches, each once and as many as one event can list. Unknown indexes
-    /// and tickets on the waitlist are skipped.
+    /// The tickets at `indexes` whose state satisfies `matches`, without duplicates and up to the limit of
+    /// one event. Unknown indexes and tickets on the waitlist are skipped.
     pub(crate) fn select_presence_tracked_tickets(
         &self,
         indexes: &[u32],

@@ -27,11 +27,11 @@ pub struct SourceFigures {
     pub signed_in: u32,
     /// Tickets that operators removed.
     pub removed: u32,
-    /// How the source's joins are treated.
+    /// Whether the source is limited, exempt or blocked.
     pub rule: SourceRule,
 }
 
-/// A source in a report.
+/// One source's ticket counts and held seats, as listed in the operator's report of sources.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ReportedSource {
     #[serde(flatten)]
@@ -123,8 +123,8 @@ impl Sources {
         Ok(Decision::Accepted(SourceRuled { at: now, source, rule }.into()))
     }
 
-    /// The largest sources, and then others with a rule, so that an operator can undo it. `holds` has the ticket
-    /// and the seat count of each live hold.
+    /// Lists the sources with the most tickets, then others that are exempt or blocked, so that an operator
+    /// can undo that. `holds` yields the ticket and seat count of each live hold.
     pub(crate) fn report(&self, holds: impl Iterator<Item = (TicketIndex, usize)>) -> Vec<ReportedSource> {
         let mut smallest_first = BinaryHeap::with_capacity(MAX_REPORTED_SOURCES + 1);
         for (index, figures) in self.figures.iter().enumerate() {

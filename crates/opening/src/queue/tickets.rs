@@ -8,7 +8,7 @@ use usher_events::ids::Ticket;
 
 use crate::indexes::TicketIndex;
 
-/// Tickets per chunk. Cloning an incomplete chunk takes microseconds.
+/// The chunk size of the ticket list. It is small enough that cloning the last chunk takes microseconds.
 const TICKETS_PER_CHUNK: usize = 4_096;
 
 /// Tickets in the order in which they were added, which never changes.
@@ -35,7 +35,7 @@ impl Tickets {
         }
     }
 
-    /// `index` must be less than the list's length.
+    /// The ticket at `index`, which must be less than the list's length.
     pub(super) fn at(&self, index: u32) -> &Ticket {
         let (chunk, index) = (index as usize / TICKETS_PER_CHUNK, index as usize % TICKETS_PER_CHUNK);
         match self.chunks.get(chunk) {
@@ -108,7 +108,8 @@ impl IndexSet {
     }
 }
 
-/// The tickets in a draw. Cheap to create, so that the slow listing can run on another thread.
+/// A cheap snapshot of the tickets in a draw, so that the slow work of listing them can run on another
+/// thread.
 #[derive(Debug, Clone)]
 pub(crate) struct DrawTickets {
     tickets: Tickets,
@@ -124,7 +125,7 @@ impl DrawTickets {
         self.members.len()
     }
 
-    /// The members' indexes and tickets, in joining order.
+    /// The indexes and tickets of everyone in the draw, in joining order.
     pub(crate) fn indexes_and_tickets(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
         let indexes: Vec<TicketIndex> =
             yield_periodically(self.members.iter()).map(TicketIndex::from).collect();

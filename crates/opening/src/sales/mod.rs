@@ -51,7 +51,7 @@ impl PaymentReport<'_> {
         let currency = listed.or(self.amounts.values().next().map(|price| price.currency.as_str()));
         let mut fares = hold.fares().clone();
         for (seat, amount) in self.amounts {
-            // A stored opening may have a currency that is no longer accepted.
+            // Accept the currency of the stored prices, even if new input may no longer use it.
             let is_as_listed = listed == Some(amount.currency.as_str());
             if let Some(error) =
                 amount.validation_error(currency).filter(|error| !is_as_listed || error.path != "currency")
@@ -65,7 +65,7 @@ impl PaymentReport<'_> {
 }
 
 impl Opening {
-    /// Settles a payment for `hold`, exactly once. If the report lists seats, no others are booked.
+    /// Settles a payment for `hold`, exactly once. If the payment lists seats, they must match the hold's.
     pub(crate) fn confirm(
         &self,
         now: Timestamp,

@@ -49,7 +49,7 @@ impl Settlements {
         })
     }
 
-    /// The refund or the booking that a payment led to, under whichever booking id it was first reported.
+    /// The booking or refund that a payment led to. It has the booking id of the payment's first report.
     pub(crate) fn payment_result(
         &self,
         hold: HoldId,

@@ -6,7 +6,7 @@ use usher_events::time::Timestamp;
 use crate::Opening;
 
 impl Opening {
-    /// When the last showing starts, or the opening closes if it has none.
+    /// The opening's end time: the start of its last showing or, without showings, its closing time.
     pub fn over_at(&self) -> Timestamp {
         self.lifecycle.over_at(self.inventory.last_showing_start())
     }
@@ -25,7 +25,7 @@ impl Opening {
 
     /// Whether the opening is archived at `now`.
     pub fn is_archived(&self, now: Timestamp) -> bool {
-        // Every command calls this, so scan the showings only if they could matter.
+        // Every command calls this, so do the cheap check first and scan the showings only if it passes.
         self.lifecycle.may_be_archived(now) && self.archived_from().is_some_and(|from| now >= from)
     }
 }

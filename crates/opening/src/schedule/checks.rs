@@ -140,8 +140,8 @@ pub(crate) fn check_beacon(
     Ok(())
 }
 
-/// Limits an opening's plans and their seats, which determine its memory use in the writer and the views at
-/// every start. The limits apply only to commands; replay accepts any size.
+/// Refuses too many plans or plan seats, because they determine an opening's memory use in the writer and the
+/// views. The limits apply only to commands; replay accepts any size.
 pub(crate) fn check_plan_limits(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
     check_count_limit(field, plans, "plans", MAX_PLANS)?;
     check_count_limit(field, seats, "seats in all its plans", MAX_TOTAL_PLAN_SEATS)

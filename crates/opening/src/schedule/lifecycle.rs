@@ -15,11 +15,11 @@ use super::checks::{check_poster, check_text, check_times, check_titles};
 use crate::draw::Draw;
 use crate::{CommandResult, Decision, Refusal};
 
-/// The state machine of an opening. Its times are in order, `opens_at` is fixed once the lobby has closed, and
-/// no command leaves the closed state.
+/// The state machine of an opening. It opens, drains and closes in that order, `opens_at` is fixed once the
+/// lobby has closed, and the closed state is final.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Lifecycle {
-    /// `None` until the opening exists.
+    /// The id of the command that scheduled the opening, or `None` until the opening exists.
     scheduled_by: Option<CommandId>,
     state: OpeningState,
     title: String,
@@ -29,7 +29,7 @@ pub(crate) struct Lifecycle {
     opens_at: Timestamp,
     drains_at: Option<Timestamp>,
     closes_at: Timestamp,
-    /// Valid only once the opening is closed.
+    /// When the opening closed. Meaningless until it is closed.
     closed_at: Timestamp,
 }
 
@@ -63,7 +63,7 @@ impl Lifecycle {
         if self.is_closed() { Err(Refusal::WrongState { state: self.state }) } else { Ok(()) }
     }
 
-    /// When the opening is over, given the start of its last showing, if it has any.
+    /// The opening's end time: the start of its last showing or, without showings, its closing time.
     pub(super) fn over_at(&self, last_showing_at: Option<Timestamp>) -> Timestamp {
         last_showing_at.unwrap_or(self.closes_at)
     }

@@ -44,13 +44,13 @@ pub struct ShowingPatch {
     /// The showing's id in the operator's own system; `Some(None)` removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub external_id: Option<Option<String>>,
-    /// Replaces the prices that override the plan's.
+    /// The showing's new price overrides, which replace all earlier ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prices: Option<Prices>,
 }
 
 impl ShowingPatch {
-    /// Applies everything but the plan.
+    /// Applies every field of the patch except `plan` to the showing `before`.
     fn apply(self, before: Showing) -> Showing {
         let starts_at = self.starts_at.unwrap_or(before.starts_at);
         let moved = |end: Timestamp| Timestamp(end.0.saturating_add(starts_at.ms_since(before.starts_at)));
@@ -116,7 +116,8 @@ impl Opening {
         !self.inventory.has_held_seats(at) && !self.bookings.has_booking_in(at)
     }
 
-    /// When blocked seats next go on sale. After the close only returned seats do, for the box office.
+    /// When blocked seats next go on sale. Once the opening has closed, only withheld seats are unblocked, so
+    /// that the box office can sell them.
     pub(crate) fn next_sale_start(&self) -> Option<SaleStart> {
         if self.lifecycle.is_closed() {
             self.returns.next_sale_start(&self.inventory)

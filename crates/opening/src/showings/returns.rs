@@ -22,13 +22,14 @@ const WITHHOLD_REASON: &str = "returned; on sale again after a random delay";
 /// on sale.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct ReturnedSeats {
-    /// The seats that the current event frees from visitors' holds, and how many it frees from all holds.
+    /// Per showing: the seats that the current event frees from visitors' holds, and the number that it frees
+    /// from all holds, including the venue's.
     #[serde(skip)]
     released: BTreeMap<ShowingIndex, (Vec<SeatIndex>, usize)>,
     /// The seats to withhold.
     #[serde(with = "crate::as_pairs")]
     pending: BTreeMap<ShowingIndex, Vec<SeatIndex>>,
-    /// The inventory's scheduled sales that are for returned seats.
+    /// The times at which withheld seats go on sale again, as scheduled in the inventory.
     scheduled: BTreeSet<SaleStart>,
 }
 
@@ -49,8 +50,8 @@ impl ReturnedSeats {
         let due = self.pending.first_key_value().zip(policy.return_within_s);
         let ((showing, seats), within_s) = due.ok_or(Refusal::NotDue)?;
         let hall = inventory.hall_of(*showing).ok_or(Refusal::NotDue)?;
-        // Wait for current visits to end. A partner who is already inside could otherwise poll until the
-        // seats are back.
+        // Start the random delay after all current visits end. Otherwise a partner who is already inside
+        // could poll until the seats are back.
         let from = queue.last_visit_end(policy.stay_for_s).map_or(now, |end| end.max(now));
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
         let withheld = SeatsBlocked {
@@ -71,8 +72,8 @@ impl ReturnedSeats {
 
     // --- applying events ---
 
-    /// Records seats freed by a hold of `owner`. The venue's own are never withheld, but they count when
-    /// deciding whether the showing was sold out.
+    /// Records the seats that a hold of `owner` freed. Seats from the venue's own holds are never withheld,
+    /// but they count when deciding whether the showing was sold out.
     pub(crate) fn record_released_seats(
         &mut self,
         showing: ShowingIndex,
@@ -92,8 +93,7 @@ impl ReturnedSeats {
         self.pending.entry(showing).or_default().extend(seats);
     }
 
-    /// Records that the inventory blocked seats. If `start` is set, they are returned seats that go on sale
-    /// again then.
+    /// Records that seats were blocked. If they are withheld seats, `start` is when they go on sale again.
     pub(super) fn record_blocked_seats(&mut self, start: Option<SaleStart>, inventory: &Inventory) {
         self.scheduled.retain(|start| inventory.is_sale_scheduled(start));
         self.scheduled.extend(start);

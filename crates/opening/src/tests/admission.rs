@@ -62,7 +62,7 @@ fn lowering_capacity_stops_admissions_but_ends_no_visit() {
 }
 
 #[test]
-fn admissions_above_4096_are_split_across_events() {
+fn admitting_more_than_4096_visitors_takes_several_events() {
     let mut crowd = given(open_events_with_policy(Policy { capacity: 10_000, ..policy() }));
     for number in 1..=5_000 {
         crowd.apply_event(joined_event(visitor_ticket(number), number));
@@ -92,7 +92,7 @@ fn queued_visitors_are_still_admitted_while_draining() {
 }
 
 #[test]
-fn a_visitor_alone_is_admitted_at_once() {
+fn the_only_waiting_visitor_is_admitted_immediately() {
     let queue = given(open_events()).and(joined_event(ANN, 1)).at(at_ms(5));
     assert!(queue.opening.due(at_ms(5)).is_some());
 }
@@ -112,7 +112,7 @@ fn manual_admission_event(
 }
 
 #[test]
-fn manual_admission_is_limited_by_free_slots_and_waiting_visitors() {
+fn manual_admission_is_limited_by_capacity_and_by_waiting_visitors() {
     let queue = given(four_queued_with(Policy { capacity: 3, ..policy() })).at(at(1));
     queue.when(admit_manually_command(1, 1)).then(manual_admission_event(at(1), &[(ANN, 1)]));
     queue

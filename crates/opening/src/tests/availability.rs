@@ -81,7 +81,7 @@ fn an_opening_without_showings_admits_up_to_its_capacity() {
 }
 
 #[test]
-fn admissions_follow_the_showings_and_seats_that_change_during_the_sale() {
+fn admissions_stop_and_resume_as_showings_and_seats_go_off_and_on_sale() {
     let mut queue = scenario_where_ann_holds(
         Schedule {
             policy: Policy { sold_until_s: 600, ..seven_seat_schedule().policy },

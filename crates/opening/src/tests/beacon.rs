@@ -110,7 +110,7 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
     let waiting = awaiting_beacon().at(at(3_600));
     assert!(waiting.opening.due(waiting.now).is_none());
     assert_eq!(waiting.opening.awaited_beacon(), Some(&beacon_at(60)));
-    // Neither a timer's draw without the round, nor the round without a precomputed draw, is accepted.
+    // The draw is refused both without the beacon round and without the precomputed order.
     let without = given([scheduled_event(), lobby_closed_event(&[])]);
     let Some(crate::DueTimer::Hash(job)) = without.opening.due(at(0)) else { panic!("a draw is due") };
     waiting.when(job.run(Some(DRAW_SEED))).then_refused(Refusal::NotDue);

@@ -44,7 +44,7 @@ pub(super) fn cinema_scenario(policy: Policy, names: &[&str]) -> Scenario {
     scenario_with_plan(policy, cinema_plan(), names)
 }
 
-/// Like `cinema_with`, but for any plan.
+/// Ann and Ben are inside the seat window, and Ben holds the given seats of `plan`.
 pub(super) fn scenario_with_plan(policy: Policy, plan: Plan, names: &[&str]) -> Scenario {
     let plans = [(plan_name("hall"), plan)].into();
     let mut events = open_events_with_schedule(Schedule { plans, policy, ..schedule() });
@@ -58,7 +58,7 @@ pub(super) fn scenario_with_plan(policy: Policy, plan: Plan, names: &[&str]) -> 
 
 #[test]
 fn best_seats_depend_on_which_side_the_stage_is() {
-    // Row A is at the top of the drawing: with the stage below, B is two thirds back.
+    // Row A is at the top of the drawing, so with the stage at the bottom, row B has the best seats.
     for (front, middle) in [
         (Front::Top, ["D5", "D6"]),
         (Front::Bottom, ["B5", "B6"]),
@@ -124,7 +124,7 @@ fn seats_across_an_aisle_are_not_adjacent() {
 }
 
 #[test]
-fn the_best_seats_leave_no_single_seat_unless_it_is_allowed() {
+fn best_seats_leave_no_isolated_seat_unless_the_request_allows_it() {
     cinema_with_free_seats(&["D1", "D2", "D3", "A1", "A2"])
         .when(hold_best(2))
         .then(held_by_ann(&["A1", "A2"]));
@@ -149,7 +149,7 @@ fn best_seats_are_split_across_adjacent_rows_only_if_allowed() {
 }
 
 #[test]
-fn best_seats_use_the_lowest_possible_relaxation_level() {
+fn best_seats_stay_adjacent_if_possible_even_when_a_split_is_allowed() {
     let some = cinema_with_free_seats(&["D1", "D2", "D3", "A1", "A2"]);
     some.when(hold_best_with(2, None, Relaxation::Split)).then(held_by_ann(&["A1", "A2"]));
 }

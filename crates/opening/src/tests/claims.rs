@@ -63,7 +63,7 @@ fn retrying_a_join_needs_no_claim() {
 }
 
 #[test]
-fn no_subject_is_recorded_if_anyone_may_join() {
+fn a_joiners_identity_is_not_recorded_if_anyone_may_join() {
     let third =
         VisitorJoined { at: at(0), ticket: visitor_ticket(5), number: Some(5), subject: None, source: None };
     given(four_queued()).when(join_as(visitor_ticket(5), KIM_SUBJECT)).then(third);

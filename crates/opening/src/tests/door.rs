@@ -1,4 +1,4 @@
-//! Check-ins, and replaced codes.
+//! Tests of check-ins and of replacing a booking's door code.
 
 use usher_events::event::Event;
 use usher_events::ids::{Actor, CheckInId};

@@ -40,7 +40,7 @@ fn the_lobby_closes_when_the_opening_opens_and_not_before() {
 }
 
 #[test]
-fn the_lobby_root_covers_the_remaining_tickets_in_ascending_order() {
+fn the_lobbys_merkle_root_is_sorted_and_omits_visitors_who_left() {
     let lobby = given(events_with_four_in_lobby()).and(left_event(at(-10), BEN)).at(at(0));
     let job = due_hash_job(&lobby);
     assert_eq!((job.len(), job.needs_seed()), (3, None));
@@ -49,20 +49,20 @@ fn the_lobby_root_covers_the_remaining_tickets_in_ascending_order() {
 }
 
 #[test]
-fn closing_the_lobby_with_a_stale_root_is_refused() {
+fn closing_the_lobby_with_a_stale_merkle_root_is_refused() {
     let lobby = given(events_with_four_in_lobby()).at(at(0));
     let stale = due_hash_job(&lobby).run(None);
     lobby.and(left_event(at(0), ANN)).when(stale).then_refused(Refusal::NotDue);
 }
 
 #[test]
-fn a_lobby_closes_once() {
+fn closing_the_lobby_a_second_time_is_refused() {
     let command = Command::CloseLobby { cohort_root: lobby_merkle_root(&LOBBY_TICKETS), count: 4 };
     given(events_until_lobby_closed()).when(command).then_refused(Refusal::NotDue);
 }
 
 #[test]
-fn the_draw_numbers_the_cohort_in_the_order_of_keyed_hashes() {
+fn the_draw_numbers_the_lobby_in_the_order_of_seeded_hashes() {
     let mut drawing = given(events_until_lobby_closed());
     let job = due_hash_job(&drawing);
     let needed = job.needs_seed().expect("a draw needs its seed");

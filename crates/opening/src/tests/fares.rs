@@ -187,7 +187,7 @@ fn a_refund_amount_is_unknown_if_a_swap_changed_the_total() {
 }
 
 #[test]
-fn a_hold_never_has_two_currencies() {
+fn mixing_two_currencies_in_one_hold_is_refused() {
     let mut sale = given(ann_and_ben_inside());
     let in_currency = |currency| {
         let price = json!({"amount": 2_000, "currency": currency});

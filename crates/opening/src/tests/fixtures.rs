@@ -121,7 +121,8 @@ pub(super) fn schedule() -> Schedule {
     }
 }
 
-/// The quicknet round published `seconds` after the opening opens. `seconds` must be a multiple of three.
+/// The round of the drand quicknet beacon that is published `seconds` after the opening opens. `seconds` must
+/// be a multiple of three.
 pub(super) fn beacon_at(seconds: i64) -> Beacon {
     let round = 35_732_212u64.saturating_add_signed(seconds / 3);
     Beacon { source: "drand-quicknet".to_owned(), round, round_at: at(seconds) }
@@ -179,7 +180,7 @@ pub(super) fn four_queued_with(policy: Policy) -> Vec<Event> {
     events
 }
 
-/// Ann, number 1, is inside the seat window since `at(1)`, until `at(601)`.
+/// Events after which Ann, number 1, is in the seat window from second 1 to second 601.
 pub(super) fn ann_inside() -> Vec<Event> {
     ann_inside_with(policy())
 }
@@ -190,7 +191,7 @@ pub(super) fn ann_inside_with(policy: Policy) -> Vec<Event> {
     events
 }
 
-/// Ann and Ben are inside since `at(1)`.
+/// Events after which Ann and Ben have been in the seat window since second 1.
 pub(super) fn ann_and_ben_inside() -> Vec<Event> {
     let mut events = four_queued();
     events.extend([
@@ -288,7 +289,7 @@ pub(super) fn released_hold(hold: u8, names: &[&str]) -> ReleasedHold {
     ReleasedHold { hold: hold_id(hold), showing: showing_id(EVENING_SHOWING), seats: seats(names) }
 }
 
-/// A five-minute hold in the evening showing, during a visit that lasts until `at(601)`.
+/// The event for a five-minute hold in the evening showing, during a visit that ends at second 601.
 pub(super) fn held_event(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> Event {
     SeatsHeld {
         at: now,
@@ -303,7 +304,7 @@ pub(super) fn held_event(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str
     .into()
 }
 
-/// A swap of a hold that was made at `at(2)` and so expires at `at(302)`.
+/// The event for a seat swap in a hold that expires at second 302.
 pub(super) fn swapped_event(
     now: Timestamp,
     hold: u8,
@@ -332,7 +333,7 @@ pub(super) fn hold_expired_event(now: Timestamp, hold: u8, ticket: Ticket, names
     HoldsExpired { at: now, holds: vec![ExpiredHold { ticket, released: released_hold(hold, names) }] }.into()
 }
 
-/// The full cancellation of booking `id`, which was paid with `p-1`.
+/// The event that fully cancels booking `id`, whose payment reference is `p-1`.
 pub(super) fn cancelled_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingCancelled {
     BookingCancelled {
         at: now,
@@ -348,7 +349,7 @@ pub(super) fn cancelled_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&
     }
 }
 
-/// Hold `id` of `ticket` became booking `id`, paid with `p-1`.
+/// The event that turns hold `id` into booking `id`, with the payment reference `p-1`.
 pub(super) fn booked_event(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> BookingConfirmed {
     BookingConfirmed {
         at: now,

@@ -1,4 +1,4 @@
-//! The four core commands, through the `cqrs-es` test framework.
+//! Tests of joining, admitting, holding and confirming through the `cqrs-es` test framework.
 
 use cqrs_es::test::{AggregateResultValidator, TestFramework};
 use usher_events::event::Event;
@@ -53,7 +53,7 @@ fn admission_takes_the_lowest_numbers_and_stops_at_capacity() {
 }
 
 #[test]
-fn a_free_seat_is_held_once() {
+fn a_seat_held_by_one_visitor_is_refused_to_another() {
     let anns = held_event(at(2), 1, ANN, &["A1"]);
     when(ann_and_ben_inside(), at(2), hold(1, ANN, &["A1"])).then_expect_events(single_event(anns.clone()));
     let bens = when([ann_and_ben_inside(), vec![anns]].concat(), at(3), hold(2, BEN, &["A1"]));

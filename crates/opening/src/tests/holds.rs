@@ -1,4 +1,4 @@
-//! Holding seats, extending, releasing, expiring.
+//! Tests of holding seats, and of extending, releasing and expiring holds.
 
 use usher_events::event::*;
 use usher_events::ids::{Actor, PaymentId, Ticket};
@@ -66,7 +66,7 @@ fn a_held_seat_is_still_free_in_another_showing() {
 }
 
 #[test]
-fn only_visitors_inside_hold_seats() {
+fn only_visitors_inside_the_seat_window_can_hold_seats() {
     let queue = given(four_queued()).and(admitted_event(at(1), &[(ANN, 1)]));
     let not_inside = |state| Refusal::NotInside { state };
     queue.when(hold(1, ANN, &["A1"])).then_refused(not_inside(TicketState::Admitted));
@@ -205,7 +205,7 @@ fn retrying_an_extension_does_not_extend_the_hold_again() {
 fn the_shop_can_extend_a_hold_within_the_visitors_extension_limit() {
     let shop = || Actor::Merchant("shop".into());
     let mut inside = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
-    // The shop does not send the owner's ticket.
+    // The shop does not know the owner's ticket, so the command carries a placeholder.
     let event = inside.when_by(shop(), extend(1, Ticket::HOUSE, 1)).then_accepted();
     assert!(
         matches!(&event, Event::HoldExtended(event) if event.ticket == ANN && event.expires_at == at(602))
@@ -280,7 +280,7 @@ fn a_released_holds_seats_are_free_again() {
 }
 
 #[test]
-fn a_booked_hold_is_not_released() {
+fn releasing_a_booked_hold_is_refused() {
     let done = given(ann_inside())
         .and(held_event(at(2), 1, ANN, &["A1"]))
         .and(booked_event(at(3), 1, ANN, &["A1"]).into());
@@ -296,7 +296,7 @@ fn another_visitors_hold_is_reported_as_unknown() {
 }
 
 #[test]
-fn live_holds_may_finish_after_the_close() {
+fn live_holds_can_be_released_extended_or_booked_after_the_opening_closes() {
     let inside = || given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(closed_event(at(3)));
     inside().when(release(1, ANN)).then_accepted();
     inside().when(extend(1, ANN, 1)).then_accepted();

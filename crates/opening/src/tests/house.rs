@@ -174,7 +174,7 @@ fn a_seat_with_a_sale_time_is_blocked_until_then() {
 }
 
 #[test]
-fn scheduled_seat_sales_survive_a_snapshot() {
+fn seats_go_on_sale_at_their_set_time_after_a_snapshot_is_restored() {
     let hall = hall_with_sale_times(100, 200);
     let snapshot = serde_json::to_string(&hall.opening).unwrap();
     let mut again = Scenario { opening: serde_json::from_str(&snapshot).unwrap(), ..hall }.at(at(100));
@@ -182,7 +182,7 @@ fn scheduled_seat_sales_survive_a_snapshot() {
 }
 
 #[test]
-fn overdue_seat_sales_start_immediately() {
+fn seats_whose_sale_time_has_passed_are_unblocked_immediately() {
     let mut hall = hall_with_sale_times(50, 50).at(at(60));
     assert_eq!(hall.run_due_timers(), [unblocked_event(60, &["A4", "B1"])]);
     assert_eq!(hall.run_due_timers(), []);
@@ -203,7 +203,7 @@ fn arena_scenario(opens_at: serde_json::Value) -> Scenario {
 }
 
 #[test]
-fn a_scheduled_sale_unblocks_at_most_4096_seats_per_event() {
+fn at_most_4096_seats_go_on_sale_per_event() {
     let when = at(100).to_rfc3339();
     let opens_at: serde_json::Map<_, _> = (0..9_000).map(|i| (format!("S{i}"), json!(when))).collect();
     let mut arena = arena_scenario(opens_at.into()).at(at(100));
@@ -219,7 +219,7 @@ fn a_scheduled_sale_unblocks_at_most_4096_seats_per_event() {
 }
 
 #[test]
-fn scheduled_seat_sales_do_not_start_after_the_close() {
+fn seats_with_a_later_sale_time_stay_blocked_once_the_opening_is_closed() {
     let mut over = hall_with_sale_times(100, 200).and(closed_event(at(10))).at(at(300));
     assert_eq!(over.run_due_timers(), []);
 }

@@ -20,7 +20,7 @@ fn retrying_an_accepted_command_has_no_second_effect() {
 }
 
 #[test]
-fn reusing_an_own_id_with_other_content_is_refused() {
+fn reusing_a_hold_id_for_different_seats_is_refused() {
     let inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     inside.when(hold(1, ANN, &["A2"])).then_refused(Refusal::IdReused);
 }
@@ -89,7 +89,7 @@ fn a_schedule_retry_ignores_server_supplied_fields() {
 }
 
 #[test]
-fn a_digest_depends_on_the_opening_the_command_and_its_fields() {
+fn a_command_digest_depends_on_the_opening_the_command_and_its_fields() {
     let other = OpeningId::new("second-night").unwrap();
     let mut digests = HashSet::new();
     for command in [
@@ -126,7 +126,7 @@ fn a_digest_depends_on_the_opening_the_command_and_its_fields() {
 }
 
 #[test]
-fn resource_commands_supply_their_ids_and_updates_need_an_idempotency_key() {
+fn creating_commands_use_the_resource_id_and_updates_need_an_idempotency_key() {
     let id = |command: &Command| command.own_id(&command.digest(&opening_id())).map(|id| id.0);
     assert_eq!(id(&hold(1, ANN, &["A1"])), Some(hold_id(1).0));
     assert_eq!(id(&extend(1, ANN, 2)), Some(extension_id(2).0));
@@ -196,7 +196,7 @@ fn using_a_timers_id_for_a_hold_does_not_block_the_timer() {
 }
 
 #[test]
-fn using_another_visitors_derived_id_does_not_block_their_command() {
+fn taking_another_visitors_predictable_command_id_does_not_block_them() {
     let mut queue = given(ann_and_ben_inside())
         .and(held_event(at(2), 1, ANN, &["A1"]))
         .and(booked_event(at(3), 1, ANN, &["A1"]).into())

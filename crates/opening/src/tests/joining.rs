@@ -99,7 +99,7 @@ fn nobody_joins_an_opening_that_drains_or_is_closed() {
 }
 
 #[test]
-fn joins_are_refused_while_max_tickets_are_live() {
+fn joins_are_refused_while_the_live_ticket_limit_is_reached() {
     let small = Schedule { policy: Policy { max_tickets: 2, ..policy() }, ..schedule() };
     let lobby =
         given([scheduled_event_from(small.clone()), joined_lobby_event(ANN), joined_lobby_event(BEN)]);

@@ -123,7 +123,7 @@ impl Scenario {
         self.decide(self.request(actor, command))
     }
 
-    /// Decides `command` with an `Idempotency-Key` or another id of the client.
+    /// Decides `command` with a client-chosen command id, such as an `Idempotency-Key`.
     fn when_with_id(&self, id: u128, command: Command) -> Outcome {
         let request = self.request(default_actor(&command), command);
         self.decide(Request { id: CommandId(Uuid::from_u128(id)), ..request })

@@ -1,4 +1,4 @@
-//! Presale, general sale, and joining again.
+//! Tests of presale and general sale phases, and of joining again.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -42,7 +42,7 @@ fn scenario_where_kim_booked(policy: Policy) -> Scenario {
 const ALREADY_SERVED_REFUSAL: Refusal = Refusal::AlreadyServed { state: TicketState::Done };
 
 #[test]
-fn a_presale_is_for_its_groups_until_the_next_phase_starts() {
+fn only_listed_groups_can_join_a_presale_until_the_next_phase_starts() {
     let sale = given(open_events_with_policy(presale_policy()));
     sale.when(join_as_kim(ANN, &["press"])).then_refused(Refusal::NotInGroup { retry_at: Some(at(100)) });
     sale.when(Command::Join { ticket: BEN }).then_refused(Refusal::ClaimNeeded);
@@ -70,7 +70,7 @@ fn a_persons_seat_limit_applies_across_phases() {
 }
 
 #[test]
-fn a_person_is_still_known_after_the_opening_stops_requiring_claims() {
+fn a_person_who_booked_cannot_rejoin_with_a_claim_once_claims_are_optional() {
     let mut sale = scenario_where_kim_booked(Policy { join: Join::Claim, ..policy() });
     sale.execute(change_policy(json!({"join": "anyone"})));
     sale.when(join_as_kim(BEN, &[])).then_refused(ALREADY_SERVED_REFUSAL);
@@ -107,7 +107,7 @@ fn a_customer_whose_showing_the_venue_cancelled_can_always_book_another() {
 }
 
 #[test]
-fn phases_are_in_the_future_and_in_order_and_groups_need_claims() {
+fn past_or_unordered_phases_and_groups_without_claims_are_refused() {
     let phase = |seconds| json!({"starts_at": at(seconds).to_rfc3339(), "join": "anyone"});
     for (patch, field) in [
         (json!({"phases": [phase(0)]}), "policy.phases[0].starts_at"),

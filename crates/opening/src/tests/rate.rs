@@ -45,7 +45,7 @@ fn a_fast_rate_admits_in_batches_a_tenth_of_a_second_apart() {
 }
 
 #[test]
-fn without_a_rate_only_the_capacity_limits() {
+fn without_an_admission_rate_all_visitors_up_to_capacity_are_admitted_at_once() {
     assert_eq!(run_admissions_until(&mut long_queue(None), at(1)), [(0, 3_000)]);
 }
 
@@ -61,7 +61,7 @@ fn admissions_over_a_minute_match_the_rate() {
 }
 
 #[test]
-fn a_timer_that_fires_late_catches_up_but_never_more_than_a_second() {
+fn a_late_admission_timer_catches_up_on_at_most_one_second_of_admissions() {
     let mut queue = long_queue(Some(600));
     run_admissions_until(&mut queue, at(1));
     queue.now = at_ms(1_450);
@@ -128,7 +128,8 @@ proptest! {
                 admitted += count;
                 let window_ms = end - start + 1_000;
                 let allowed = (window_ms * i64::from(per_minute)).div_euclid(60_000).max(1);
-                // One is always allowed where the window is shorter than the interval.
+                // At slow rates, allow one extra admission, because the measured period can be shorter than
+                // the interval between admissions.
                 let slack = if per_minute <= 66 { 1 } else { 0 };
                 prop_assert!(admitted as i64 <= allowed + slack, "{admitted} in {window_ms} ms");
             }

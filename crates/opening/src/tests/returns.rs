@@ -10,7 +10,7 @@ use crate::{Command, Schedule};
 
 const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 
-/// One hall. Ann holds these seats, Ben is inside until `at(601)`, and Cat and Dan wait.
+/// A sale in one hall: Ann holds the given seats, Ben is inside until second 601, and Cat and Dan wait.
 fn scenario_where_ann_holds(names: &[&str]) -> Scenario {
     let policy = Policy {
         max_seats: 7,
@@ -145,7 +145,7 @@ fn only_waiting_visitors_can_join_the_waitlist_and_only_when_sold_out() {
 }
 
 #[test]
-fn a_partner_cannot_extend_a_hold_and_swap_to_a_seat_that_returns_after_their_visit() {
+fn an_extended_hold_cannot_swap_to_a_returned_seat_after_the_visit_deadline() {
     let mut sale = scenario_where_ann_holds(&ALL_SEATS[..6])
         .and(booked_event(at(3), 1, ANN, &ALL_SEATS[..6]).into())
         .at(at(300));

@@ -1,4 +1,5 @@
-//! Scheduling, rescheduling, plans, showings, the policy, the message.
+//! Tests of scheduling and rescheduling an opening, and of changing its plans, showings, policy and
+//! announcement.
 
 use usher_events::event::*;
 use usher_events::plan::{Plan, SeatDetails, Showing};
@@ -218,7 +219,7 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
 }
 
 #[test]
-fn a_plan_or_showing_is_added_once() {
+fn reusing_a_plan_name_or_showing_id_for_other_content_is_refused() {
     let mut open = given(open_events());
     let add = || Command::AddPlan { name: plan_name("roof"), plan: Box::new(hall_plan()) };
     open.execute(add());

@@ -23,7 +23,7 @@ fn end_payment(hold: u8, payment: u8) -> Command {
     Command::EndPayment { hold: hold_id(hold), payment: payment_id(payment) }
 }
 
-/// Ann's hold of four seats expired at `at(302)`, and she holds two others until `at(603)`.
+/// Ann's hold of four seats expired at second 302, and she holds two other seats until second 603.
 fn ann_with_expired_and_live_hold() -> Scenario {
     let events = [
         held_event(at(2), 1, ANN, &ROW_A_SEATS),
@@ -38,7 +38,7 @@ fn late_booking(hold: u8, names: &[&str]) -> BookingConfirmed {
 }
 
 #[test]
-fn a_late_payment_books_and_a_later_one_over_the_seat_limit_is_refunded() {
+fn a_payment_is_refunded_if_a_late_booking_used_up_the_seat_limit() {
     let mut ann = ann_with_expired_and_live_hold();
     ann.when(confirm(1, 1, "p-1")).then(late_booking(1, &ROW_A_SEATS));
     ann.apply_event(late_booking(1, &ROW_A_SEATS).into());
@@ -153,7 +153,7 @@ fn a_hold_cannot_be_swapped_during_a_payment() {
 }
 
 #[test]
-fn a_payment_ends_with_its_hold() {
+fn a_payment_in_progress_ends_when_its_hold_expires() {
     let mut ann = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     ann.execute(start_payment(1, 1));
     let over = ann.and(hold_expired_event(at(302), 1, ANN, &["A1"]));

@@ -51,7 +51,7 @@ pub(super) fn rule_violations(rules: &[(&str, SeatRule)], alternative: Option<&[
     }
 }
 
-// --- no single seat ---------------------------------------------------------
+// --- the rule against isolated free seats ---
 
 #[test]
 fn a_hold_that_isolates_a_seat_is_refused_with_an_alternative() {
@@ -79,7 +79,7 @@ fn a_hold_may_isolate_a_seat_if_every_comparable_selection_would() {
 }
 
 #[test]
-fn without_the_rules_every_free_seat_may_be_held() {
+fn without_seat_rules_every_free_seat_may_be_held() {
     cinema_scenario(policy(), &[]).when(hold(1, ANN, &["D2", "D3"])).then_accepted();
     cinema_scenario(policy(), &[]).when(hold(1, ANN, &["E9"])).then_accepted();
     cinema_scenario(policy(), &[]).when(hold(1, ANN, &["E10"])).then_accepted();

@@ -10,12 +10,12 @@ use super::fixtures::*;
 use super::{CommandResult, Refusal, Scenario, at, at_ms, given};
 use crate::{SeatConflict, SeatProblem};
 
-/// Ann, inside, holds A1 and A2 since `at(2)`, until `at(302)`.
+/// Ann is in the seat window, and holds A1 and A2 from second 2 until second 302.
 fn ann_holding_two_seats() -> Scenario {
     given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1", "A2"]))
 }
 
-/// Ann's hold expired at `at(302)`.
+/// A scenario in which Ann's hold expired at second 302.
 fn anns_hold_expired() -> Scenario {
     ann_holding_two_seats().and(hold_expired_event(at(302), 1, ANN, &["A1", "A2"]))
 }
@@ -99,7 +99,7 @@ fn a_late_payment_books_while_every_seat_is_still_free() {
 }
 
 #[test]
-fn a_late_payment_of_a_visitor_who_is_gone_books_without_ending_a_visit() {
+fn a_late_payment_after_the_visit_books_and_leaves_the_ticket_spent() {
     let gone = anns_hold_expired().and(visit_ended_event(at(601), ANN, TicketState::Spent)).at(at(700));
     let booking =
         BookingConfirmed { late: true, visit_ended: false, ..booked_event(at(700), 1, ANN, &["A1", "A2"]) };
@@ -141,7 +141,7 @@ fn a_refund_is_final_though_the_seats_come_free_again() {
 }
 
 #[test]
-fn an_unknown_hold_is_not_settled() {
+fn a_payment_for_an_unknown_hold_is_refused() {
     ann_holding_two_seats().when(confirm(1, 9, "p-1")).then_refused(Refusal::UnknownHold);
 }
 
@@ -159,7 +159,7 @@ fn payments_are_settled_after_pause_and_close_and_the_end_of_the_visit() {
     done.when(cancel(1)).then_accepted();
 }
 
-// --- who confirms -----------------------------------------------------------
+// --- who may confirm a hold ---
 
 #[test]
 fn only_the_merchant_confirms_holds_in_a_paid_opening() {
@@ -211,7 +211,7 @@ fn a_late_unpaid_confirmation_is_subject_to_the_seat_limit() {
     four.when_by(Actor::Visitor(ANN), confirm(1, 1, "p-1")).then_accepted();
 }
 
-// --- what was paid for ------------------------------------------------------
+// --- payments that list their seats ---
 
 #[test]
 fn a_payment_for_seats_that_differ_from_the_holds_is_refunded() {
@@ -310,7 +310,7 @@ fn a_cancelled_bookings_reference_is_not_reused() {
 }
 
 #[test]
-fn a_cancelled_booking_is_not_booked_again_by_its_payment() {
+fn repeating_a_payment_report_does_not_restore_a_cancelled_booking() {
     let event = cancelled_event(at(4), 1, ANN, &["A1", "A2"]);
     let cancelled =
         ann_holding_two_seats().and(booked_event(at(3), 1, ANN, &["A1", "A2"]).into()).and(event.into());
@@ -320,12 +320,12 @@ fn a_cancelled_booking_is_not_booked_again_by_its_payment() {
 }
 
 #[test]
-fn an_unknown_booking_is_not_cancelled() {
+fn cancelling_an_unknown_booking_is_refused() {
     ann_holding_two_seats().when(cancel(1)).then_refused(Refusal::UnknownBooking);
 }
 
 #[test]
-fn with_books_again_a_visit_lasts_until_its_time_or_seat_limit() {
+fn if_policy_allows_a_visit_continues_after_booking_up_to_its_time_or_seat_limit() {
     let policy = Policy { books_again: true, ..policy() };
     let holding =
         |names: &[&str]| given(ann_inside_with(policy.clone())).and(held_event(at(2), 1, ANN, names));

@@ -1,4 +1,4 @@
-//! Payments with a deadline beyond the visit.
+//! Tests of slow payments, such as bank transfers, whose deadline is after the end of the visit.
 
 use serde_json::json;
 use usher_events::event::{Event, TicketState};
@@ -51,7 +51,7 @@ impl Scenario {
 }
 
 #[test]
-fn the_seats_stay_held_when_the_visitor_leaves_and_the_next_one_is_admitted() {
+fn a_slow_payment_keeps_its_seats_but_frees_capacity_when_the_visitor_leaves() {
     let mut sale = awaiting_bank_transfer();
     sale.execute(Command::LeaveWindow { ticket: ANN });
     assert_eq!(
@@ -94,7 +94,7 @@ fn only_the_shop_sets_a_payment_deadline_and_only_within_the_policys_limit() {
 }
 
 #[test]
-fn seats_that_wait_for_a_transfer_count_towards_the_limit() {
+fn seats_awaiting_a_bank_transfer_count_towards_the_seat_limit() {
     let refused = awaiting_bank_transfer().when(hold(2, ANN, &["A2", "A3", "A4", "B1"]));
     refused.then_refused(Refusal::TooManySeats { max_seats: 4, held: 1, booked: 0 });
 }

@@ -1,4 +1,4 @@
-//! The limit per source, and removals.
+//! Tests of the limit on tickets per source, and of operators removing tickets.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -39,7 +39,7 @@ fn remove_bot_tickets(signed_in: bool) -> Command {
 }
 
 #[test]
-fn a_source_over_its_limit_gets_a_place_behind_the_draw_up_to_the_later_limit() {
+fn a_source_at_its_lobby_limit_can_join_after_the_draw_up_to_a_higher_limit() {
     let mut lobby = lobby_at_source_limit();
     lobby
         .when(join_from(BOT_SOURCE, 3))
@@ -62,7 +62,7 @@ fn only_live_tickets_without_a_claim_count_towards_the_source_limit() {
 }
 
 #[test]
-fn a_claim_gets_one_place_even_if_claims_are_optional() {
+fn a_person_with_a_claim_gets_only_one_place_even_if_claims_are_optional() {
     let mut lobby = lobby_at_source_limit();
     lobby.execute(join_with_claim(BOT_SOURCE, 3));
     let again = lobby.execute(join_command(visitor_ticket(4), BOT_SOURCE, Some(Hash([3; 32]))));
@@ -109,7 +109,7 @@ fn removing_a_source_takes_it_out_of_the_draw_and_spares_people_with_claims() {
 }
 
 #[test]
-fn a_removal_releases_the_holds_and_renumbers_nobody() {
+fn removing_a_ticket_releases_its_holds_and_renumbers_nobody() {
     let mut queue = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     let reason = "script".to_owned();
     let visit =
@@ -122,7 +122,7 @@ fn a_removal_releases_the_holds_and_renumbers_nobody() {
 }
 
 #[test]
-fn the_report_lists_the_largest_sources_and_those_with_a_rule() {
+fn the_source_report_lists_the_largest_sources_and_blocked_ones() {
     let mut lobby = lobby_at_source_limit();
     for number in 10..40 {
         lobby.execute(join_from(Source([number; 8]), number.into()));

@@ -44,13 +44,13 @@ fn assert_transitions(command: &Command, kind: &str, from: &[OpeningState], alre
 }
 
 #[test]
-fn an_open_opening_is_paused_and_a_paused_one_resumed() {
+fn only_an_open_opening_can_be_paused_and_only_a_paused_one_resumed() {
     assert_transitions(&Command::Pause, "OpeningPaused", &[OpeningState::Open], OpeningState::Paused);
     assert_transitions(&Command::Resume, "OpeningResumed", &[OpeningState::Paused], OpeningState::Open);
 }
 
 #[test]
-fn an_open_or_paused_opening_is_drained() {
+fn only_an_open_or_paused_opening_can_be_drained() {
     let from = [OpeningState::Open, OpeningState::Paused];
     assert_transitions(&Command::Drain, "OpeningDrained", &from, OpeningState::Draining);
 }
@@ -61,7 +61,7 @@ fn an_opening_can_be_closed_from_every_state() {
 }
 
 #[test]
-fn each_state_is_entered_by_its_event() {
+fn each_lifecycle_event_puts_the_opening_into_the_matching_state() {
     for state in ALL_STATES {
         assert_eq!(opening_in_state(state).opening.state(), state);
     }

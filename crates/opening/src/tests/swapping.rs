@@ -1,4 +1,4 @@
-//! Swapping the seats of a hold for others.
+//! Tests of swapping a hold's seats for other seats.
 
 use usher_events::event::*;
 use usher_events::policy::Policy;
@@ -10,7 +10,7 @@ use super::seat_rules::rule_violations;
 use super::{Refusal, Scenario, at, given};
 use crate::{SeatConflict, SeatProblem, SeatRule};
 
-/// Ann holds A1 and A2 until `at(302)`, Ben is inside, too.
+/// Ann and Ben are in the seat window, and Ann holds A1 and A2 until second 302.
 fn ann_holding_two_seats() -> Scenario {
     given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1", "A2"]))
 }

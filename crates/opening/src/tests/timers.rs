@@ -34,7 +34,7 @@ fn the_open_timer_is_refused_unless_the_draw_has_just_been_held() {
 }
 
 #[test]
-fn after_an_outage_slots_are_freed_before_anyone_is_admitted() {
+fn after_an_outage_overdue_holds_and_visits_end_before_anyone_is_admitted() {
     let mut late = given(four_queued())
         .and(admitted_event(at(1), &[(ANN, 1), (BEN, 2)]))
         .and(entered_event(ANN, at(1)))
@@ -101,7 +101,7 @@ fn a_drained_opening_closes_when_nobody_is_left() {
 }
 
 #[test]
-fn live_holds_expire_after_the_close() {
+fn live_holds_still_expire_after_the_opening_closes() {
     let mut over = given(ann_inside()).and(held_event(at(2), 1, ANN, &["A1"])).and(closed_event(at(3)));
     assert_eq!(over.opening.next_due(over.now), Some(at(302)));
     over.now = at(601);
@@ -127,7 +127,7 @@ fn due_at_returns_the_deadline_of_each_timer_command() {
 }
 
 #[test]
-fn refusal_counts_are_recorded_unchanged() {
+fn the_refusal_count_event_carries_the_commands_counts_unchanged() {
     let by_reason = [("seats-taken".to_owned(), 3)].into();
     let by_seat =
         vec![SeatRefusals { showing: showing_id(EVENING_SHOWING), seat: seats(&["A1"]).remove(0), count: 3 }];

@@ -1,4 +1,4 @@
-//! Entering and leaving the seat window.
+//! Tests of entering and leaving the seat window.
 
 use usher_events::event::*;
 use usher_events::ids::Ticket;
@@ -59,7 +59,7 @@ fn entering_too_early_is_refused_with_the_queue_position() {
 }
 
 #[test]
-fn in_the_lobby_and_before_the_draw_there_is_no_position() {
+fn entering_before_the_draw_is_refused_without_a_queue_position() {
     let no_turn = |state, number| {
         let (position, serving_number) = (None, 0);
         Refusal::NotYourTurn { state, number, position, serving_number }
@@ -137,7 +137,7 @@ fn leaving_the_seat_window_is_refused_unless_inside() {
 }
 
 #[test]
-fn leaving_for_good_from_inside_releases_the_holds_and_frees_the_slot() {
+fn leaving_the_queue_while_inside_releases_the_holds_and_frees_capacity() {
     let inside = given(ann_and_ben_inside()).and(held_event(at(2), 1, ANN, &["A1"]));
     let released = vec![released_hold(1, &["A1"])];
     let event = VisitorLeft { at: at(2), ticket: ANN, state: TicketState::Left, released };
@@ -240,7 +240,7 @@ fn a_policy_change_does_not_move_visit_deadlines() {
 }
 
 #[test]
-fn more_visits_than_fit_into_one_event_end_in_several() {
+fn ending_more_than_4096_visits_takes_several_events() {
     let mut crowd = given(open_events_with_policy(Policy { capacity: 5_000, ..policy() }));
     for number in 1..=5_000 {
         crowd.apply_event(joined_event(visitor_ticket(number), number));

@@ -4,7 +4,7 @@ use usher_events::event::Event;
 use usher_events::ids::Ticket;
 use usher_opening::Command;
 
-/// Whether `command` requests a state, so that a retry takes effect again after that state changes.
+/// Whether `command` sets a state, so that a retry takes effect again if that state has since changed.
 pub(crate) fn is_state_setting(command: &Command) -> bool {
     matches!(
         command,

@@ -11,10 +11,10 @@ use crate::run_history;
 use crate::simulation::opening_id;
 use crate::steps::{self, Step};
 
-/// How many histories are searched for a place where a fault applies.
+/// How many random histories are searched for an event into which a fault can be injected.
 const MAX_HISTORIES_SEARCHED: usize = 40;
 
-/// One input of the rule checker.
+/// An event with its actor and wheelchair flag, as passed to the rule checker.
 #[derive(Debug, Clone)]
 pub(crate) struct CheckerInput {
     pub(crate) event: Event,
@@ -22,7 +22,7 @@ pub(crate) struct CheckerInput {
     pub(crate) has_wheelchair_user: bool,
 }
 
-/// A valid history without takeovers.
+/// Generates a valid history of events, without writer takeovers.
 fn valid_history(seed: u64) -> Vec<CheckerInput> {
     if seed.is_multiple_of(2) {
         let sale = if seed.is_multiple_of(4) { SaleKind::WithAntiAbuseRules } else { SaleKind::Plain };
@@ -35,7 +35,8 @@ fn valid_history(seed: u64) -> Vec<CheckerInput> {
     run_history(steps).unwrap().checker_inputs
 }
 
-/// `original` with `value` at a JSON pointer, if that is a readable event.
+/// Copies `original` with the field at the JSON `pointer` set to `value`. `None` if the result is not a valid
+/// event.
 fn with_field(original: &CheckerInput, pointer: &str, value: Value) -> Option<CheckerInput> {
     let mut body = json!(original.event);
     let (parent, name) = pointer.rsplit_once('/')?;
@@ -43,14 +44,15 @@ fn with_field(original: &CheckerInput, pointer: &str, value: Value) -> Option<Ch
         Value::Object(fields) => drop(fields.insert(name.to_owned(), value)),
         list => *list.get_mut(name.parse::<usize>().ok()?)? = value,
     }
-    // The type and version must come first.
+    // An event's JSON must begin with its type and version.
     body.as_object_mut()?.retain(|field, _| field != "type" && field != "v");
     let (kind, version) = (original.event.kind(), original.event.newest_version());
     let text = format!(r#"{{"type":"{kind}","v":{version},{}"#, &body.to_string()[1..]);
     Some(CheckerInput { event: serde_json::from_str(&text).ok()?, ..original.clone() })
 }
 
-/// The histories that `edit` makes of the event at `index`. `faults.txt` describes the edits.
+/// The faulty histories that result from applying `edit` to the event at `index`. `faults.txt` describes the
+/// edits.
 fn mutated_histories(history: &[CheckerInput], index: usize, edit: &str) -> Vec<Vec<CheckerInput>> {
     let original = &history[index];
     let field = |of: &CheckerInput, pointer: &str| json!(of.event).pointer(pointer).cloned();

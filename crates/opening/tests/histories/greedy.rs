@@ -24,17 +24,17 @@ use crate::steps::{DRAW_SEED, Step, time_at_s};
 
 /// The total number of actions in one simulated sale.
 const ACTIONS_PER_SALE: usize = 400;
-/// The number of final actions that follow the close of a protected sale.
+/// How many of a simulated sale's actions happen after it closes, if it has anti-abuse rules.
 const ACTIONS_AFTER_CLOSE: usize = 60;
 const SHOWING_IDS: [&str; 2] = ["evening", "matinee"];
 
-/// The kind of sale.
+/// The kind of sale to simulate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SaleKind {
-    /// Two people, and more seats than their limit.
+    /// A sale to two people, with more seats than they may book.
     Plain,
-    /// A presale and a general sale that sell out, with source limits, withheld returns, a waitlist, and staff
-    /// who step in.
+    /// A presale and a general sale that sell out, with source limits, withheld seats, a waitlist and staff
+    /// interventions.
     WithAntiAbuseRules,
 }
 

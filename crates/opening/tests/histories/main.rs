@@ -25,8 +25,8 @@ use crate::greedy::SaleKind;
 use crate::simulation::{HistoryEntry, Simulation, opening_id};
 use crate::steps::Step;
 
-/// Seeds that exceeded the limit of 4 seats when late payments were not counted: 16 seats with claims and
-/// several tickets, and 17 and 12 without claims.
+/// Random seeds that reproduce a fixed bug: late payments did not count against the limit of 4 seats, so one
+/// person got 16 seats (with claims and several tickets), or 17 and 12 (without claims).
 const REGRESSION_SEEDS: [u64; 3] = [876, 12_466, 6_679];
 
 thread_local! {
@@ -59,7 +59,7 @@ proptest! {
         let mut again = Opening::default();
         for happened in &life.history {
             match happened {
-                // Drop the precomputed numbering, which events read from the log do not have.
+                // Drop the draw's precomputed numbers, because events read from the log do not have them.
                 HistoryEntry::Event(fact) => again.fold(&EventEnvelope { numbering: None, ..fact.clone() }).unwrap(),
                 HistoryEntry::Takeover(at) => again.apply_takeover(*at),
             }

@@ -32,7 +32,7 @@ pub(crate) enum HistoryEntry {
 /// An opening with its full history and the rule checker's state.
 #[derive(Debug)]
 pub(crate) struct Simulation {
-    /// What the rule checker was given, except takeovers.
+    /// The events that were passed to the rule checker, in order. Takeovers are not included.
     pub(crate) checker_inputs: Vec<CheckerInput>,
     pub(crate) opening: Opening,
     pub(crate) history: Vec<HistoryEntry>,
@@ -43,7 +43,7 @@ pub(crate) struct Simulation {
     reserved_ids: HashMap<CommandId, (Hash, Option<Ticket>)>,
 }
 
-/// A step's decision and result.
+/// The decision and the command result of one simulation step.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StepOutcome {
     decision: Option<Result<Decision, Refusal>>,
@@ -224,7 +224,7 @@ impl Simulation {
         Some((Actor::Visitor(ticket), command))
     }
 
-    /// The predictable ids of future commands from timers and from another visitor.
+    /// The predictable ids of future commands from timers and from the visitor `ticket`.
     fn predictable_ids(&self, ticket: Ticket) -> Vec<CommandId> {
         use Command::*;
         let timers =
@@ -414,8 +414,8 @@ impl Simulation {
             rule!(decided != &Err(Refusal::IdInUse), "the id is nobody's, and was said to be in use");
             return Ok(());
         };
-        // Two exceptions: another visitor's hold is reported as unknown, and a settled payment is a retry
-        // under any booking id.
+        // Two cases are not refused as a reused id: another visitor's hold is reported as unknown, and a
+        // settled payment is a retry under any booking id.
         let hidden = matches!(decided, Err(Refusal::UnknownHold));
         let settled =
             matches!((&request.command, decided), (Command::Confirm { .. }, Ok(Decision::Repeated)));
@@ -426,7 +426,7 @@ impl Simulation {
             );
             return Ok(());
         }
-        // Claiming a derived id first must not block the command that derives it.
+        // A command with a derived id must not be blocked because someone else used that id first.
         if request.command.own_id(&request.digest) == Some(request.id)
             && !has_client_chosen_id(&request.command)
         {

@@ -45,7 +45,7 @@ pub(crate) enum Step {
     ReuseId(prop::sample::Index, Actor, Command),
     /// Presence tracking reports visitors as away or returned, possibly wrongly.
     PresenceChange(Command),
-    /// A hold claims an id that a timer or another visitor will use later.
+    /// A visitor creates a hold with a command id that a timer or another visitor will need later.
     ClaimPredictableId { ticket: Ticket, other: Ticket, seat: u8 },
 }
 
@@ -105,7 +105,8 @@ fn visitor_step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// A join from one of two sources or none, and half of the time as one of four people.
+/// Builds a join command. `pick` selects one of two sources or none and, half of the time, a claim for one of
+/// four people.
 pub(crate) fn join_command(ticket: Ticket, pick: u8) -> Command {
     let subject = pick.is_multiple_of(2).then_some(Hash([100 + pick / 2 % 4; 32]));
     let groups = subject.map(|_| vec![if pick < 200 { "fans" } else { "press" }.to_owned()]);
@@ -147,7 +148,8 @@ pub(crate) fn holding_actor(ticket: Ticket) -> Actor {
     if ticket == Ticket::HOUSE { Actor::Operator("desk".into()) } else { Actor::Visitor(ticket) }
 }
 
-/// The actor that the audit is told. The HTTP API, not the aggregate, keeps others from sending staff commands.
+/// The actor to report to the rule checker. Staff commands are attributed to an operator, because the HTTP
+/// API, not the aggregate, keeps others from sending them.
 pub(crate) fn audited_actor(request: &Request) -> String {
     use Command::*;
     let is_queueing =
@@ -487,7 +489,7 @@ fn announced_beacon() -> Beacon {
     Beacon { source: quicknet::SOURCE.to_owned(), round: BEACON_ROUND, round_at: time_at_s(60) }
 }
 
-/// Generates the value of the announced beacon round plus an offset from `off`.
+/// Generates a beacon value whose round is the announced one plus an offset in the range `off`.
 fn any_beacon_value(off: std::ops::Range<u64>) -> impl Strategy<Value = BeaconValue> {
     off.prop_map(|off| BeaconValue {
         source: quicknet::SOURCE.to_owned(),

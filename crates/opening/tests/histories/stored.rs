@@ -32,7 +32,7 @@ fn replay(happened: &[(Option<EventEnvelope>, Timestamp)]) -> Opening {
     opening
 }
 
-/// A small set of histories that together cover every event type and special case generated.
+/// A small set of generated histories that together cover every event type and special case that occurred.
 fn sample_openings() -> Vec<StoredOpening> {
     let (mut runner, mut counts, mut openings) = (TestRunner::deterministic(), BTreeMap::new(), Vec::new());
     let random = (0..256)

@@ -16,7 +16,7 @@ use super::AwsError;
 use crate::token::Token;
 use crate::trust;
 
-/// The timeouts for an AWS request including retries, and for a single attempt.
+/// The timeout for an AWS request, including its retries.
 const OPERATION_TIMEOUT: Duration = Duration::from_secs(10);
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -121,7 +121,7 @@ mod tests {
 
     #[test]
     fn the_reference_sigv4_implementation_matches_amazons_example() {
-        // https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html
+        // The example is from https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html
         let query = "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKIAIOSFODNN7EXAMPLE%2F20130524%2Fus-east-1\
                      %2Fs3%2Faws4_request&X-Amz-Date=20130524T000000Z&X-Amz-Expires=86400&X-Amz-SignedHeaders=host";
         let host = "examplebucket.s3.amazonaws.com";

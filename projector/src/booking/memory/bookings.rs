@@ -20,7 +20,7 @@ use super::shared_plans::{PlanCache, SharedPlan};
 use crate::memory_store::OpeningView;
 use crate::memory_store::cow_map::CowMap;
 
-/// The part of an opening's booking view that lists need, which stays in memory after eviction.
+/// An opening's showings and seat counts, which stay in memory when its bookings are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct BookingSummary {
     pub(super) showings: Vec<ShowingSummary>,
@@ -108,7 +108,7 @@ impl OpeningView for Bookings {
     }
 }
 
-/// Why a change does not fit the view.
+/// Why a change cannot be applied to the booking view.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ChangeError {
     #[error("{0} already exists")]

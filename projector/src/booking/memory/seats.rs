@@ -17,12 +17,12 @@ pub(super) struct ShowingSeats {
     states: Vec<SeatState>,
     /// The version in which each seat last changed, parallel to `states`.
     versions: Vec<u64>,
-    /// History entries and their seats, keyed by the version that they produced.
+    /// The seats' history entries, keyed by the seat map version that they produced.
     steps: CowMap<u64, Vec<(Vec<SeatId>, SeatHistoryEntry)>>,
 }
 
 impl ShowingSeats {
-    /// Applies `step` to `seats` in the current version, and updates `counts`.
+    /// Sets `seats` to the state in the history entry `step`, records that entry, and updates `counts`.
     pub(super) fn set_states(
         &mut self,
         hall: &Hall,

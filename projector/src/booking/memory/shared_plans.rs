@@ -32,7 +32,8 @@ fn content_hash(plan: &Plan) -> Hash {
     Hash(Sha256::digest(text).into())
 }
 
-/// The plans of all booking views, by content hash. A plan stays in memory while a resident opening uses it.
+/// The plans of all booking views, by content hash. A plan stays in memory while an opening that is not
+/// evicted uses it.
 #[derive(Debug, Default)]
 pub(crate) struct PlanCache(Mutex<HashMap<Hash, PlanCacheEntry>>);
 
@@ -73,7 +74,7 @@ impl PlanCache {
         Ok(self.intern(plan))
     }
 
-    /// Writes a plan to `spill_file`, unless it has already been spilled.
+    /// Writes a plan to `spill_file` on disk, unless it was written before.
     pub(super) fn spill(&self, shared_plan: &SharedPlan, spill_file: &SpillFile) -> Result<(), SpillError> {
         let is_spilled = |entry: &PlanCacheEntry| entry.spill_handle.is_some();
         if self.entries().get(&shared_plan.content_hash).is_some_and(is_spilled) {
@@ -98,7 +99,7 @@ impl PlanCache {
         Ok(copy.extent())
     }
 
-    /// Records where the plan with hash `key` is spilled, unless a location is already known.
+    /// Records where on disk the plan with hash `key` is stored, unless a location is already known.
     pub(super) fn set_spill_handle(&self, key: Hash, handle: SpillHandle) {
         self.entries().entry(key).or_default().spill_handle.get_or_insert(handle);
     }

@@ -266,7 +266,7 @@ impl BookingReader for PostgresBookings {
         partition: Partition,
         showings: &[ShowingId],
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        // The limit makes Postgres look up each showing, even while it has no statistics of a new opening.
+        // `LIMIT 1` makes Postgres look up each showing by index, even without statistics for a new opening.
         let query = with_checkpoint!(
             "SELECT true AS found, counted.* FROM UNNEST($3::text[]) AS asked (id), LATERAL (
                  SELECT showing, free, held, booked, blocked FROM showings WHERE opening = $2 AND showing = id LIMIT 1

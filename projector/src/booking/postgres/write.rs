@@ -246,8 +246,8 @@ async fn edit_bookings(
               AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former)
          WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
     );
-    // Store the counts only for per-seat check-ins. A 0.2.0 projector may still add whole-booking check-ins
-    // without updating them.
+    // Store a booking's check-in counts only if it has per-seat check-ins, because a 0.2.0 projector may add
+    // whole-booking check-ins without updating the counts.
     let if_by_seat = |count: fn(&BookingView) -> usize| {
         column_values(&rows, |(_, booking)| {
             booking

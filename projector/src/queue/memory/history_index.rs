@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 
 use super::packed::{read_blocks, write_blocks};
 
-/// Clones share every chunk that is not modified afterwards.
+/// The number of history links per chunk. Clones of the index share all unmodified chunks.
 const LINKS_PER_CHUNK: usize = 4_096;
 /// Size of a packed link: a log offset and the id of the previous link.
 const LINK_BYTES: usize = 8 + 4;
@@ -30,7 +30,8 @@ impl HistoryIndex {
         self.0.len().saturating_sub(1) * LINKS_PER_CHUNK + last
     }
 
-    /// Appends a link to `offset` after link `previous` (0 for none), and returns its id, counted from 1.
+    /// Adds the event at `offset` to the list whose newest link is `previous` (0 for an empty list). Returns
+    /// the new link's id, counted from 1.
     pub(super) fn add(&mut self, offset: Offset, previous: u32) -> u32 {
         if self.0.last().is_none_or(|chunk| chunk.len() == LINKS_PER_CHUNK) {
             self.0.push(Arc::new(Vec::with_capacity(if self.0.is_empty() { 16 } else { LINKS_PER_CHUNK })));

@@ -38,7 +38,7 @@ impl Serialize for ByteBlock<'_> {
     }
 }
 
-/// Writes each chunk as a block, in which `pack` appends each item's record.
+/// Serialises each of `chunks` as one byte string, to which `pack` appends each item's encoding.
 pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
     chunks: impl ExactSizeIterator<Item = &'a [T]>,
     pack: impl Fn(&T, &mut Vec<u8>),
@@ -53,7 +53,7 @@ pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
     blocks.end()
 }
 
-/// Reads blocks with records of `N` bytes.
+/// Reads the byte strings written by `write_blocks`, and splits them into records of `N` bytes.
 pub(super) fn read_blocks<'de, const N: usize, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Vec<&'de [[u8; N]]>, D::Error> {

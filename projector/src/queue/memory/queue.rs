@@ -25,16 +25,16 @@ use crate::store::{Deadline, PositionedEvent};
 /// The stored state of one queue ticket.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TicketEntry {
-    /// For a drawn ticket, this remains `Lobby` until its next change.
+    /// The ticket's state. After the draw, it remains `Lobby` until the ticket's next change.
     pub(super) state: TicketState,
     /// The queue number, or 0 for none. Drawn numbers are stored here before they are published.
     pub(super) number: u32,
     pub(super) deadline: Deadline,
-    /// The link to the ticket's latest history event.
+    /// The id of the `HistoryIndex` entry for the ticket's latest event.
     pub(super) history_head: u32,
 }
 
-/// The part of an opening's queue view that lists need, which stays in memory after eviction.
+/// An opening's status and hall changes, which stay in memory when its tickets are evicted.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct QueueSummary {
     pub(super) status: OpeningStatus,
@@ -55,7 +55,7 @@ pub(super) struct Queue {
     moved_from: CowMap<Ticket, Ticket>,
     moved_to: CowMap<Ticket, Ticket>,
     trail: HistoryIndex,
-    /// The link to the latest event that affected all waiting visitors.
+    /// The id of the `HistoryIndex` entry for the latest event that affected all waiting visitors.
     told_all: u32,
     pub(super) tally: FunnelTracker,
 }
@@ -145,7 +145,7 @@ impl Queue {
         }
         located.event.tickets(|ticket| {
             let Some(entry) = tickets.get_mut(ticket) else { return };
-            // An event may name a ticket twice.
+            // Record the event only once, even if it names the ticket twice.
             if trail.offsets_from(entry.history_head).next() != Some(located.offset) {
                 entry.history_head = trail.add(located.offset, entry.history_head);
             }
@@ -311,7 +311,7 @@ pub(super) struct DrawInput {
 impl DrawInput {
     pub(super) fn order(&self) -> Arc<[Ticket]> {
         let indices = drawn_indices(&self.seed, &self.cohort_root, self.randomness.as_ref(), &self.cohort);
-        // Collected in place: converting a vector would hold the order twice, at the peak of memory use.
+        // Collect straight into the `Arc`: going through a vector would double the peak memory use.
         indices.into_iter().map(|at| self.cohort[at as usize]).collect()
     }
 }

@@ -26,7 +26,7 @@ use crate::store::{Checkpoint, StoreError, ViewError};
 
 /// How often to look for openings to archive.
 const ARCHIVE_INTERVAL: Duration = Duration::from_secs(10);
-/// Maximum delay between archive passes after repeated failures, each of which may have read much of the log.
+/// The backoff after failed archive passes, each of which may have read much of the log.
 const ARCHIVE_RETRY_BACKOFF: Backoff = Backoff::new(ARCHIVE_INTERVAL, Duration::from_secs(80));
 
 #[derive(Debug, thiserror::Error)]
@@ -92,7 +92,7 @@ impl RedisQueues {
         partition: Partition,
         log_end: &mut Option<Offset>,
     ) -> Result<(), ArchiveError> {
-        // The projection itself reports that Redis or the log is down.
+        // Ignore read errors here, because the projection already reports that Redis or the log is down.
         let Ok(position) = self.read_position(partition).await else { return Ok(()) };
         let closed = self.closed_openings(partition).await?;
         if closed.is_empty() {

@@ -12,8 +12,7 @@ use usher_log::record::Offset;
 use super::super::{BUCKET_MS, BUCKETS, HallChangeScope, QueueChange, StatusPatch, TicketChange};
 use crate::store::{Deadline, PositionedEvent};
 
-/// A group with this many ticket changes takes no more events, so that its script never blocks Redis for
-/// long.
+/// The most ticket changes to collect for one script call, so that it never blocks Redis for long.
 const MAX_TICKETS_PER_GROUP: usize = 1_024;
 
 /// How long join and admission rate buckets are retained, in milliseconds.
@@ -66,7 +65,8 @@ pub(super) fn status_field(
     Ok((name, serde_json::to_string(value)?))
 }
 
-/// The ordinary changes of consecutive events of one opening, which one script call applies.
+/// The changes of one opening's consecutive events, which one Redis script call applies. Closing the lobby
+/// and the draw are written separately.
 #[derive(Debug)]
 pub(super) struct ChangeGroup<'a> {
     /// The group's events, in order; never empty.
@@ -77,7 +77,7 @@ pub(super) struct ChangeGroup<'a> {
     pub(super) packed_ticket_changes: Vec<u8>,
     /// The status changes, as script arguments.
     pub(super) status_arguments: Vec<String>,
-    /// The number of joins, by rate bucket.
+    /// The number of joins per 10-second interval, keyed by its start.
     pub(super) joins_by_bucket: BTreeMap<i64, u32>,
     ticket_change_count: usize,
     /// The joining tickets, or `None` once the group has any other kind of ticket change.

@@ -24,7 +24,7 @@ const ABSENT_NUMBERS_PER_SCRIPT: usize = 1_000;
 /// Maximum number of tickets written or read in one Redis command.
 const TICKETS_PER_CHUNK: usize = 32_768;
 
-/// Why a large change was abandoned: Redis has a different position, or the store failed.
+/// Why writing a lobby close or draw was abandoned: Redis is at another position, or failed.
 enum LargeChangeError {
     PositionMismatch(Offset),
     Failed(StoreError),
@@ -36,7 +36,7 @@ impl From<StoreError> for LargeChangeError {
     }
 }
 
-/// The opening, event and position to which a large change applies.
+/// The opening, event and expected log position of a lobby close or draw that is being written.
 struct LargeChangeContext<'a> {
     opening: &'a OpeningId,
     event: &'a PositionedEvent,
@@ -74,7 +74,7 @@ impl RedisQueues {
         }
     }
 
-    /// Writes the cohort list, then publishes that the lobby has closed.
+    /// Writes the list of tickets that take part in the draw, then publishes that the lobby has closed.
     async fn close_lobby(
         &self,
         context: &LargeChangeContext<'_>,
@@ -137,8 +137,8 @@ impl RedisQueues {
         Ok(self.run_change_script(context.opening, &group, context.expected_position).await?)
     }
 
-    /// Reports a poison event only if the position is unchanged. Otherwise the inconsistency may come from
-    /// another projector's progress between reads.
+    /// Reports the event as impossible to apply, unless the opening's position in Redis has changed. In that
+    /// case, another projector's progress between two reads may explain the inconsistency.
     async fn poison_or_position_mismatch(
         &self,
         context: &LargeChangeContext<'_>,
@@ -188,7 +188,7 @@ impl RedisQueues {
         }
     }
 
-    /// Writes data that is not visible to readers yet.
+    /// Writes `bytes` to `key` in chunks. Readers ignore the key until the change is published.
     async fn write_in_chunks(
         &self,
         context: &LargeChangeContext<'_>,

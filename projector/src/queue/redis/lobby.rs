@@ -14,7 +14,7 @@ use super::encode;
 pub(super) struct Lobby {
     /// The tickets in join order.
     pub(super) tickets: Vec<Ticket>,
-    /// Each ticket's state letter, by lobby index. A missing or zero byte means unchanged since the join.
+    /// Each ticket's state as one letter, in join order. A missing or zero byte means still in the lobby.
     pub(super) states: Vec<u8>,
 }
 

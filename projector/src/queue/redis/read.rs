@@ -16,7 +16,7 @@ use super::checkpoint::parse_checkpoint;
 use super::{RedisQueues, encode, view_error};
 use crate::store::{AsOf, Checkpoint, Takeover, ViewError};
 
-/// Counts keyed by the start of their rate bucket.
+/// Join or admission counts, keyed by the start of their 10-second interval.
 type CountsByTimeBucket = BTreeMap<i64, u32>;
 
 pub(super) fn corrupt_view_error(what: &str) -> ViewError {
@@ -64,7 +64,7 @@ impl RedisQueues {
         let mut connection = self.connection.clone();
         let response: Result<(CheckpointFields, T), RedisError> = pipeline.query_async(&mut connection).await;
         let ((position, checkpoint), value) = match response {
-            // A restarted server has lost its script cache.
+            // Load the script and retry, because a restarted Redis server has lost its script cache.
             Err(error) if is_unknown_script(&error) => {
                 invocation.load_async(&mut connection).await.map_err(view_error)?;
                 pipeline.query_async(&mut connection).await.map_err(view_error)?

@@ -58,7 +58,7 @@ impl RedisQueues {
         if self.run_opening_operation("delete", opening, tag).await? {
             let mut connection = self.connection.clone();
             let () = connection.srem(self.openings_key(), opening.as_str()).await?;
-            // Another projector may have rebuilt the opening since it was deleted.
+            // List the opening again if another projector has rebuilt it since it was deleted.
             if connection.exists(self.keys(opening).status).await? {
                 let () = connection.sadd(self.openings_key(), opening.as_str()).await?;
             }

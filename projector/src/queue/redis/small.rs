@@ -1,4 +1,4 @@
-//! Applies ordinary changes, grouping many events into one script call.
+//! Applies queue changes other than the lobby close and the draw, many events per script call.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -17,10 +17,11 @@ use crate::store::{PositionedEvent, StoreError};
 /// The join script's response when it cannot apply the joins, so that the general script must.
 const JOIN_SCRIPT_FALLBACK_RESPONSE: &str = "MIXED";
 
-/// Two groups are in flight, so that the next is built and sent while Redis applies the current one.
+/// The number of concurrent script calls per opening: the next is sent while Redis runs the current one.
 const MAX_GROUPS_IN_FLIGHT: usize = 2;
 
-/// Takes the next group from the front of `events`; `None` if they are empty or start with a large change.
+/// Takes as many `events` from the front as one script call can apply; `None` if there are none, or the first
+/// is a lobby close or draw.
 fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGroup<'a>>, StoreError> {
     let mut group: Option<ChangeGroup<'a>> = None;
     while let Some((located, rest)) = events.split_first() {
@@ -44,7 +45,7 @@ fn next_group<'a>(events: &mut &[&'a PositionedEvent]) -> Result<Option<ChangeGr
     Ok(group)
 }
 
-/// Takes the large change from the front of `events`, if there is one.
+/// Takes the lobby close or draw from the front of `events`, if there is one.
 fn next_lobby_close_or_draw<'a>(
     events: &mut &[&'a PositionedEvent],
 ) -> Option<(&'a PositionedEvent, QueueChange)> {
@@ -77,7 +78,7 @@ impl RedisQueues {
                     position = new_position;
                     continue;
                 }
-                // The group may have reached Redis before the one that it follows.
+                // A script call may have overtaken its predecessor, so report the furthest known position.
                 Some(ApplyOutcome::PositionMismatch(stored)) => {
                     return Ok(ApplyOutcome::PositionMismatch(stored.max(position)));
                 }
@@ -93,7 +94,7 @@ impl RedisQueues {
         }
     }
 
-    /// Applies a group. If it contains a poison event, applies the events one at a time up to that one.
+    /// Applies a group of events. If one cannot be applied, applies them one at a time up to that one.
     async fn apply_group(
         &self,
         opening: &OpeningId,
@@ -119,7 +120,7 @@ impl RedisQueues {
         }
     }
 
-    /// Runs the Lua script that applies a group.
+    /// Runs the Lua script that applies a group of events to an opening's queue view.
     pub(super) async fn run_change_script(
         &self,
         opening: &OpeningId,

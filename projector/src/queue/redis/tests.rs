@@ -87,7 +87,7 @@ impl Drop for RedisFixture {
     }
 }
 
-/// Applies further events in batches of `size`.
+/// Applies `events` after the store's checkpoint, in batches of `size`.
 async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) {
     for events in events.chunks(size) {
         let follows = store.recover(PARTITION).await.unwrap();
@@ -115,7 +115,7 @@ async fn current_openings(queues: &dyn QueueReader) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn current_openings_and_hall_changes_match_the_in_memory_view() {
+async fn redis_reports_the_same_unclosed_openings_and_hall_changes_as_the_in_memory_view() {
     let history = [
         ("premiere", scheduled_event()),
         ("encore", scheduled_event()),
@@ -158,7 +158,7 @@ async fn delete_keys_missing_in_older_views(queues: &RedisQueues, openings: &[&s
 }
 
 #[tokio::test]
-async fn missing_current_set_is_scanned_by_readers_and_rebuilt_on_recovery() {
+async fn without_the_set_of_unclosed_openings_readers_scan_and_recovery_rebuilds_it() {
     let fixture = RedisFixture::new();
     let queues = fixture.queues();
     let history =

@@ -23,7 +23,7 @@ impl QueueLease {
         self.pending_count > 0 && is_free && self.due_at <= now
     }
 
-    /// Removes the first message from the pending count, and extends the lease.
+    /// Decrements the count of pending messages, and extends the lease.
     pub(super) fn finish_message(&mut self, lease: Duration) {
         self.pending_count = self.pending_count.saturating_sub(1);
         self.leased_until = Instant::now() + lease;

@@ -154,7 +154,7 @@ pub(super) async fn save_checkpoint(
     upsert.bind(PROJECTION_NAME).bind(partition.cast_signed()).execute(connection).await.map(drop)
 }
 
-/// Frees the offsets from `batch.to` onwards for new events.
+/// Turns messages at or after `batch.to` into dead letters, so that new events can reuse their offsets.
 async fn rewind_messages(
     connection: &mut PgConnection,
     batch: &Batch,

@@ -296,7 +296,7 @@ async fn house_holds_are_not_counted_as_visitors_in_the_funnel() {
 }
 
 #[tokio::test]
-async fn as_of_time_includes_a_final_takeover_for_any_batch_size() {
+async fn as_of_time_advances_to_a_trailing_writer_takeover_for_any_batch_size() {
     let mut history = to_history(events_until_ann_holds());
     history.push(LogEntry::Takeover(at(200)));
     let mut newest = Vec::new();

@@ -1,4 +1,4 @@
-//! History and analytics fall behind during a stampede, and catch up afterwards.
+//! Tests that the history and analytics views pause under peak load, and catch up afterwards.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,8 +19,8 @@ use crate::support::harness::{TempLog, WAIT, start_projections, wait_until_caugh
 use crate::support::history::{PARTITION, records};
 use crate::support::servers::{PostgresDatabase, RedisFixture};
 
-/// A log whose end runs ahead by 10,000 records a second during a stampede, so that the
-/// test does not depend on how fast this machine can write them.
+/// A log that simulates peak load by reporting an end offset that grows by 10,000 records a second, so that
+/// the test does not depend on this machine's write speed.
 struct PeakLoadLog {
     disk_log: TempLog,
     created_at: Instant,
@@ -45,7 +45,7 @@ impl Log for PeakLoadLog {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn only_history_and_analytics_are_deferred_under_peak_load_and_catch_up_after() {
+async fn only_history_and_analytics_pause_under_peak_load_and_then_catch_up() {
     let (redis, database) = (RedisFixture::new(), PostgresDatabase::new().await);
     let records = records(&every_event().0);
     let (before, during) = records.split_at(10);

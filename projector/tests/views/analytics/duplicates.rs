@@ -1,4 +1,5 @@
-//! History and analytics insert without `ON CONFLICT`, and must still accept a row that exists.
+//! Tests that the history and analytics views tolerate duplicate rows, although they insert without
+//! `ON CONFLICT`.
 
 use usher_events::event::VisitorJoined;
 use usher_projector::analytics::PostgresAnalytics;

@@ -1,4 +1,4 @@
-//! What analysts read of an evening whose every number is known by hand: see
+//! Checks the analytics views and exports against the hand-computed figures of the sample opening in
 //! `crates/testing/src/small_sale.rs`.
 
 use serde_json::{Value, json};
@@ -201,7 +201,7 @@ async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
     database.remove().await;
 }
 
-/// Compares each table with its view, and returns the views' rows.
+/// Asserts that each exported table equals its analytics view, and returns the views' rows.
 pub(crate) async fn assert_export_matches_views(
     database: &PostgresDatabase,
     tables: impl IntoIterator<Item = Table<'_>>,

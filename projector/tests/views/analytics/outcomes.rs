@@ -117,7 +117,7 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
         // An export's `as_of` is that of the opening's last event.
         facts.truncate(facts.iter().rposition(|fact| matches!(fact, LogEntry::Event(..))).unwrap() + 1);
         let log = records(&facts);
-        // Each history replaces the one before, as when a projection is reset.
+        // Delete the checkpoints, so that each random history replaces the previous one in the views.
         sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
         project_analytics(&database, &log, random.random_range(10..300)).await;
         let recorded = export_source(&log);
@@ -137,7 +137,8 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
     database.remove().await;
 }
 
-/// Columns that some random history must set, or the comparison would prove little.
+/// Columns that must be non-zero in at least one random history, so that the comparison of exports with views
+/// covers them.
 const REQUIRED_COLUMNS: [&str; 7] =
     ["amount", "paid_at", "undone_at", "no_shows", "withheld", "held", "house_booked"];
 const REQUIRED_VALUES: [&str; 14] = [

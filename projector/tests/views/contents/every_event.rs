@@ -1,4 +1,4 @@
-//! A history with every type of event, in every store.
+//! Tests that all stores agree on a history that contains every event type.
 
 use std::collections::BTreeMap;
 

@@ -66,7 +66,8 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
     skipping.remove().await;
 }
 
-/// Validates a takeover and a join that `change` has altered, for a view that ignores joins.
+/// Validates a log of one takeover and one join record, as a view that ignores joins would. `change` modifies
+/// the join record first.
 fn validate_altered_join(change: impl FnOnce(&mut StoredRecord)) -> ValidatedBatch {
     let mut records = records(&to_history([joined(ANN, None)]));
     change(&mut records[1]);
@@ -100,7 +101,7 @@ fn an_event_caused_by_an_operator_is_never_skipped() {
 }
 
 #[test]
-fn ignored_events_are_fenced_like_any_other() {
+fn ignored_event_from_a_fenced_writer_is_still_reported_as_void() {
     let join = || joined(ANN, None);
     let records = records(&[
         LogEntry::Event(opening(), join()),

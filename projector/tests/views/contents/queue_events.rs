@@ -32,7 +32,7 @@ async fn a_join_before_the_opening_is_in_the_lobby_without_number_or_position() 
 }
 
 #[tokio::test]
-async fn draw_assigns_numbers_in_drawn_order_and_positions_are_hidden_until_then() {
+async fn positions_are_hidden_until_the_draw_assigns_numbers_in_drawn_order() {
     let cohort = [ANN, BEN, CAT];
     let (order, draw) = drawn(&cohort);
     let late = visitor(9);

@@ -9,7 +9,7 @@ use usher_events::ids::{Hash, Ticket};
 
 use crate::support::fixtures::*;
 
-/// More visitors than the view numbers in one chunk.
+/// Enough visitors that the view must assign their queue numbers in several chunks.
 const VISITOR_COUNT: u32 = 20_000;
 
 fn hashed_ticket(kind: u8, i: u32) -> Ticket {
@@ -24,7 +24,7 @@ fn moved_event(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState
     TicketMoved { at: at(seconds), from, to, number, state, subject: Hash([9; 32]) }.into()
 }
 
-/// Independently numbers the published cohort in the order of SHA-256(seed, root, ticket).
+/// Recomputes the lobby's queue numbers by sorting its tickets by SHA-256(seed, root, ticket).
 fn recompute_numbers(seed: &Hash, root: &Hash, cohort: &[Ticket]) -> HashMap<Ticket, u32> {
     let key = |ticket: &Ticket| -> [u8; 32] {
         Sha256::new().chain_update(seed.0).chain_update(root.0).chain_update(ticket.0).finalize().into()

@@ -139,7 +139,7 @@ async fn a_booking_sells_the_seats_settles_the_payment_and_may_end_the_visit() {
 }
 
 #[tokio::test]
-async fn cancelling_frees_seats_and_cancelling_the_last_cancels_the_booking() {
+async fn cancelled_seats_are_freed_and_a_booking_with_no_seats_left_is_cancelled() {
     let cancelled = |freed: &[&str], remaining: &[&str]| -> Event {
         BookingCancelled {
             at: at(110),

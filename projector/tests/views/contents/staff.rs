@@ -1,4 +1,4 @@
-//! Operators' changes to halls and bookings, and their queries of the views.
+//! Tests of operators' changes to halls and bookings, and of their queries of the views.
 
 use serde_json::json;
 use usher_events::event::*;
@@ -27,8 +27,8 @@ fn matinee_showing() -> ShowingId {
     ShowingId::new("matinee").unwrap()
 }
 
-/// Events for when Ann has only seat A3 and the house holds C1. The evening showing gains a row D, to which
-/// she moves, and the matinee is reset with two rows.
+/// Returns staff events that add row D to the evening showing, move Ann there and reset the matinee to two
+/// rows. They assume that Ann has booked only seat A3 and the house holds C1.
 pub(crate) fn staff_events() -> Vec<Event> {
     let (mut larger, mut smaller, at) = (hall(), hall(), at(115));
     let row =
@@ -204,7 +204,7 @@ async fn analytics_seat_counts_are_correct_after_hall_changes_and_a_booking_move
     let (facts, _) = every_event();
     let counts =
         views_after_history(&facts).await.bookings.counts(&opening(), PARTITION).await.unwrap().value;
-    // Of the evening's 15 seats, B4, D2 and A3 are blocked. Of the matinee's 8, B4 and A2 are.
+    // Blocked seats: B4, D2 and A3 of the evening showing's 15; B4 and A2 of the matinee's 8.
     let (free, booked, blocked) = (SeatState::Free, SeatState::Booked, SeatState::Blocked);
     assert_eq!(counts[&evening()], [(free, 10), (booked, 2), (blocked, 3)].into());
     assert_eq!(counts[&matinee_showing()], [(free, 6), (blocked, 2)].into());

@@ -34,7 +34,7 @@ pub(crate) fn test_runner(cases: u32) -> TestRunner {
     TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() })
 }
 
-/// A runner with a fixed seed, for tests that also assert that enough happened.
+/// Returns a proptest runner with a fixed seed, for tests that assert a minimum coverage.
 pub(crate) fn deterministic_runner(cases: u32) -> TestRunner {
     let config = Config { cases, failure_persistence: None, ..Config::default() };
     TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha))
@@ -189,7 +189,7 @@ async fn redis_matches_memory_when_a_lobby_ticket_is_transferred_back() {
     assert_redis_matches_memory(&to_history(events), &[1]).await;
 }
 
-/// The next group of joins is sent to Redis before it has responded to the previous one.
+/// Joins are pipelined: the next group is sent before Redis responds to the previous group.
 #[tokio::test]
 async fn pipelined_joins_are_applied_after_a_group_with_a_duplicate_join() {
     let crowd = (0..5_000).map(|number| joined(visitor(number), None));

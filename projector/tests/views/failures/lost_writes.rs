@@ -122,7 +122,7 @@ async fn opening_that_is_behind_its_partition_checkpoint_is_replayed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn lost_partition_checkpoint_does_not_apply_events_twice() {
+async fn events_are_not_applied_twice_when_the_partition_checkpoint_is_lost() {
     assert_recovers(|key| !key.contains("{premiere}") && !key.contains("{third}"), true).await;
 }
 
@@ -136,7 +136,7 @@ async fn emptied_redis_is_rebuilt_from_the_log() {
     let projections = start_projections(&log, stores.clone(), &Arc::default());
     wait_until_caught_up(&log, &stores).await;
     RedisDump(Vec::new()).restore(&fixture, |_| true);
-    // The idle projector notices, and reads the log again.
+    // The idle projector notices that Redis is empty, and reads the log again.
     wait_until_caught_up(&log, &stores).await;
     let questions = QuerySet::for_history(&facts);
     assert_same_results(

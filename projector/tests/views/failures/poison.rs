@@ -25,7 +25,7 @@ use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::servers::{PostgresDatabase, PostgresFixture, RedisFixture};
 
-/// The index at which the poison record is inserted into the history.
+/// The index in the history at which the poison record (one that cannot be applied) is inserted.
 const POISON_INDEX: usize = 20;
 const POISON_OFFSET: Offset = POISON_INDEX as Offset + 1;
 
@@ -229,7 +229,7 @@ async fn unknown_event_halts_only_this_process_and_stores_no_halt() {
     database.remove().await;
 }
 
-/// Build a9d1706 stores a halt when it reads an unknown event.
+/// Older builds, such as commit a9d1706, persist a halt when they read an unknown event.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn projection_halted_on_unknown_event_resumes_after_upgrade() {
     let (facts, _) = every_event();

@@ -119,7 +119,7 @@ async fn views_are_cleared_when_the_restored_partition_is_empty() {
 }
 
 #[tokio::test]
-async fn three_projectors_rebuild_views_after_the_restored_log_grew_past_them() {
+async fn three_projectors_rebuild_views_when_the_restored_log_outgrew_the_checkpoint() {
     let sold =
         [joined(BEN, Some(1)), visitor_admitted(BEN, 1, 70), entered(BEN), held(BEN, hold_id(2), &["A3"])];
     let new = continued_after_restore(&records(&to_history(open_queue_with([]))), at(65), &to_history(sold));
@@ -133,7 +133,7 @@ async fn views_of_a_different_log_of_the_same_length_are_rebuilt() {
 }
 
 #[tokio::test]
-async fn a_copy_of_the_log_needs_no_rebuild_whatever_its_last_record_is() {
+async fn views_are_not_rebuilt_for_a_copy_of_the_log_ending_in_any_record_type() {
     let mut history = to_history(events_until_ann_holds());
     let deployment = Deployment::built_from(&records(&history)).await;
     let before = deployment.view_generations().await;
@@ -185,7 +185,7 @@ async fn halt_is_cleared_when_its_record_is_not_in_the_restored_log() {
 }
 
 #[tokio::test]
-async fn halted_rebuild_stays_marked_and_completes_after_the_record_is_skipped() {
+async fn rebuild_halted_by_a_bad_record_completes_only_after_it_is_skipped() {
     let deployment = Deployment::built_from(&records(&to_history(events_until_ann_holds()))).await;
     let new = continued_after_restore(
         &[],
@@ -211,7 +211,7 @@ async fn halted_rebuild_stays_marked_and_completes_after_the_record_is_skipped()
 }
 
 #[tokio::test]
-async fn a_late_projector_neither_marks_nor_clears_a_rebuilt_view() {
+async fn projector_with_a_stale_checkpoint_cannot_restart_a_finished_rebuild() {
     let history = to_history(events_until_ann_holds());
     let stale =
         validate_records(PARTITION, Checkpoint::default(), &continued_after_restore(&[], at(0), &history))

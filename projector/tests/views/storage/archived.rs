@@ -31,7 +31,8 @@ fn shift_timestamps(value: &mut Value, by_ms: i64) {
     }
 }
 
-/// A sale that began `days_ago` and closed `closed_after_days`. Its showings are on its second day.
+/// Returns the history of an opening that began `days_ago` days ago and closed `closed_after_days` days
+/// later. Its showings are on its second day.
 fn sale_history(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<LogEntry> {
     let (cohort, late, moved) = ([ANN, BEN, CAT], Ticket([4; 32]), Ticket([5; 32]));
     let mut events = vec![opening_scheduled()];
@@ -75,7 +76,8 @@ struct Deployment {
 }
 
 impl Deployment {
-    /// Fills the views as a release without archiving would, then archives. Only `premiere` is old enough.
+    /// Fills the views without archiving, as an older release would, and then runs the archiver. Only the
+    /// opening `premiere` is old enough to be archived.
     async fn with_archived_opening() -> Self {
         let facts = [
             sale_history("shown-late", 180, 0),

@@ -17,8 +17,11 @@ use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
 use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::{Choice, generate_history};
 
-/// Random choices, the index at which the openings close, batch sizes, and per batch the idle minutes and
-/// whether to query.
+/// The inputs of one eviction test case:
+/// * the choices that generate the history
+/// * the index at which the openings close
+/// * the batch sizes
+/// * for each batch, the idle minutes that follow it and whether to query the views
 type EvictionCase = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
 
 /// The number of eviction passes before a reloaded opening is evicted again.
@@ -36,7 +39,7 @@ impl EvictionFixture {
         Self { views, spill_file: SpillFile::temporary(directory.path()).unwrap(), _directory: directory }
     }
 
-    /// Runs one eviction pass for each of `minutes`.
+    /// Simulates `minutes` idle minutes by running one eviction pass per minute.
     fn evict(&self, minutes: usize) {
         for _ in 0..minutes {
             self.views.queues.evict(&self.spill_file).unwrap();

@@ -1,4 +1,4 @@
-//! Data that earlier releases stored in Postgres, after `usher migrate`.
+//! Tests that data stored in Postgres by earlier releases is still correct after `usher migrate`.
 
 use sqlx::AssertSqlSafe;
 use usher_events::event::Event;
@@ -15,7 +15,7 @@ use crate::support::queries::{QuerySet, assert_same_results};
 use crate::support::random_history::generate_history;
 use crate::support::servers::PostgresFixture;
 
-/// The last migration under which each seat of each showing had a row.
+/// The last migration whose schema stores a row for every seat of every showing.
 const LAST_ROW_PER_SEAT_MIGRATION: i64 = 7;
 
 /// Builds the old schema with one row per seat, filled from `facts`.
@@ -115,7 +115,7 @@ async fn old_projectors_seat_writes_fail_with_a_retryable_error() {
     ] {
         let error = sqlx::query(statement).execute(&fixture.pool).await.unwrap_err();
         let code = error.as_database_error().unwrap().code().unwrap();
-        // The old projector would treat SQLSTATE classes 22 and 23 as poison and halt.
+        // The error must not be in SQLSTATE class 22 or 23, which would halt the old release's projector.
         assert_eq!(code, "55000", "{error}");
     }
     fixture.remove().await;

@@ -43,7 +43,7 @@ impl SnapshotFixture {
         (Self { log: Arc::clone(log), directory: directory.to_owned(), views }, start_positions)
     }
 
-    /// Applies those of `records` that the views do not have yet.
+    /// Applies the records that the views have not applied yet.
     async fn apply_new_records(&self, records: &[StoredRecord]) {
         for store in [&self.views.queues as &dyn Store, &self.views.bookings] {
             let checkpoint = store.checkpoint(PARTITION).await.unwrap();

@@ -140,7 +140,7 @@ pub(crate) struct MemoryViews {
     pub(crate) bookings: MemoryBookings,
 }
 
-/// Returns in-memory views that have applied `facts`.
+/// Returns in-memory views that have applied the given history.
 pub(crate) async fn views_after_history(facts: &[LogEntry]) -> MemoryViews {
     let views = MemoryViews { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) };
     apply_history(&views.queues, facts, 100).await;

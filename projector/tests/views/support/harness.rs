@@ -107,7 +107,7 @@ impl LogReader for ThrottledReader {
 /// The injected outcome of one call to `apply`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CallOutcome {
-    /// The call succeeds.
+    /// The store applies the batch and responds normally.
     Success,
     /// The request never reaches the store.
     RequestLost,

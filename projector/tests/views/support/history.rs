@@ -20,7 +20,7 @@ pub(crate) enum LogEntry {
     Event(OpeningId, Event),
     /// A writer's takeover.
     Takeover(Timestamp),
-    /// A void (fenced-off) record. The next valid record needs a takeover.
+    /// A record from a fenced-off writer, which views must ignore. Valid records resume after a takeover.
     Void(OpeningId, Event),
     /// A valid record that cannot be decoded.
     Garbage(OpeningId),
@@ -36,7 +36,7 @@ pub(crate) fn records(facts: &[LogEntry]) -> Vec<StoredRecord> {
     builder.records
 }
 
-/// A log that was restored up to `backup` and then continued by new writers with `facts`.
+/// Returns the records of `backup`, followed by a writer takeover and the given history.
 pub(crate) fn continued_after_restore(
     backup: &[StoredRecord],
     since: Timestamp,

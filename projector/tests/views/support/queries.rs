@@ -29,7 +29,7 @@ struct OpeningIds {
 pub(crate) struct QuerySet(BTreeMap<OpeningId, OpeningIds>);
 
 impl QuerySet {
-    /// Collects every id in `facts`, plus some that do not exist.
+    /// Collects every id in the history, plus some ids that do not exist.
     pub(crate) fn for_history(facts: &[LogEntry]) -> Self {
         let mut queries = Self::default();
         for fact in facts {

@@ -21,7 +21,8 @@ use crate::support::history::LogEntry;
 const DRAW_SEED: Hash = Hash([7; 32]);
 const START_TIME: Timestamp = Timestamp(1_800_000_000_000);
 
-/// One random choice: the action, the visitor, a variant, and the seconds that pass first.
+/// The random input for one step of a generated history: which action, which visitor, which variant of the
+/// action, and the seconds to wait before it.
 pub(crate) type Choice = (u8, u8, u8, u8);
 
 /// Returns the events that two openings produce for `choices`.
@@ -295,7 +296,7 @@ impl HistoryGenerator {
         self.submit_command(at, Actor::Operator("op".into()), command);
     }
 
-    /// Sends a presence command about a visitor, if they have joined.
+    /// Marks a visitor as away or returned, using `command`. Does nothing if they have not joined.
     fn presence_command(&mut self, at: usize, ticket: Ticket, command: impl Fn(Vec<u32>) -> Command) {
         if let Some(index) = self.openings[at].1.queue().index_of(&ticket) {
             self.submit_command(at, Actor::Timer("presence"), command(vec![index]));

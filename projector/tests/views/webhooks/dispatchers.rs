@@ -150,7 +150,7 @@ fn expected_ids() -> [Vec<String>; 2] {
     [ids("premiere", [8, 9, 10]), ids("matinee", [18, 19, 20])]
 }
 
-/// Groups ids by opening, dropping consecutive repeats and the suffix that distinguishes logs.
+/// Groups webhook ids by opening, dropping consecutive repeats and each id's hash suffix.
 fn group_ids_by_opening(ids: &[String]) -> [Vec<String>; 2] {
     let place = |id: &String| id.rsplit_once('-').unwrap().0.to_owned();
     ["premiere", "matinee"].map(|opening| {
@@ -392,7 +392,7 @@ async fn status_410_suspends_delivery_without_loss_when_stop_when_gone_is_set() 
     let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..fast_retry_policy() };
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
     WAIT.until("the first webhook", async || !shop.received().is_empty()).await;
-    // Control: dispatchers without `stop_when_gone` start later, get the same 410, and deliver everything.
+    // For comparison, dispatchers without `stop_when_gone` get the same 410 and deliver everything.
     for control in deliver_via_each_outbox(gone_once, RetryPolicy { stop_when_gone: false, ..policy }).await {
         assert_eq!(group_ids_by_opening(&control.accepted()), expected_ids());
     }
@@ -421,7 +421,7 @@ async fn webhook_waits_for_the_booking_view_and_includes_seat_labels() {
     let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..fast_retry_policy() };
     let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
     let running = tokio::spawn(dispatcher.with_seat_names(&names).run(stop.clone()));
-    // Control: the dispatcher leases both openings together, and the view learns only of the first.
+    // Give the booking view only the first opening, so that only the second one's webhooks must wait.
     let facts = history_with_two_openings();
     apply_history(&bookings, &facts[..facts.len() / 2], 100).await;
     WAIT.until("the first opening's webhooks", async || {

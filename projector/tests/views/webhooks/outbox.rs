@@ -93,7 +93,7 @@ async fn pending_ids(outbox: &dyn Outbox) -> Vec<String> {
     messages.into_iter().map(|message| message.id).collect()
 }
 
-/// Strips the suffix that distinguishes logs from a message id.
+/// Strips the hash suffix from a webhook id, leaving the opening, offset and index.
 fn id_without_suffix(id: &str) -> &str {
     id.rsplit_once('-').unwrap().0
 }

@@ -28,7 +28,8 @@ fn future_time(second: u32) -> usher_events::time::Timestamp {
     at(2_000_000_000 + second)
 }
 
-/// Returns one hold event per second given. Its seat is named after that second, to identify its webhook.
+/// Returns one hold event for each timestamp in `seconds`. Each holds a seat named after its timestamp, so
+/// that tests can identify its webhook.
 fn hold_events(seconds: &[u32]) -> Vec<LogEntry> {
     to_history(seconds.iter().map(|second| {
         let Event::SeatsHeld(event) = held(ANN, hold_id((*second).into()), &[&second.to_string()]) else {
@@ -54,7 +55,7 @@ async fn project_into_outbox(outbox: &Arc<dyn Outbox>, records: &[StoredRecord])
     projections.stop().await;
 }
 
-/// Delivers up to `limit` webhooks, and returns the seconds that identify them.
+/// Delivers up to `limit` webhooks, and returns each one's event time in seconds, which identifies it.
 async fn deliver_webhooks(outbox: &Arc<dyn Outbox>, limit: usize) -> Vec<u32> {
     let mut delivered = Vec::new();
     for queue in outbox.take("shop", 9, LEASE_DURATION).await.unwrap() {
@@ -141,7 +142,7 @@ async fn history_restored_under_a_running_projector_is_not_sent_again() {
 }
 
 #[tokio::test]
-async fn the_old_history_of_a_different_log_is_not_sent() {
+async fn after_switching_logs_only_the_new_logs_later_events_are_sent() {
     let other = records(
         &[hold_events(&[1, 2]), vec![LogEntry::Takeover(future_time(20))], hold_events(&[21])].concat(),
     );

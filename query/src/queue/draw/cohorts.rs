@@ -1,4 +1,5 @@
-//! Caches cohorts with their Merkle trees, because a million visitors may request their proofs.
+//! Caches cohorts (the tickets of closed lobbies) with their Merkle trees, because a million visitors may
+//! request their proofs.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -10,9 +11,10 @@ use usher_http::problem::Problem;
 
 use super::tree::MerkleTree;
 
-/// Maximum total number of tickets in the cached cohorts. A larger cohort is cached alone.
+/// Maximum total number of lobby tickets in the cache. A lobby that exceeds it is cached alone.
 const MAX_CACHED_TICKETS: usize = 4_000_000;
-/// A read outlives its request and blocks other builds, so it needs a timeout of its own.
+/// Timeout for reading a lobby's tickets from the view. The read continues after its request ends, and blocks
+/// other reads, so the request's timeout is not enough.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The Merkle root of the cohort, and that of the drawn order once the draw is held.
@@ -110,7 +112,7 @@ struct CachedCohort {
 /// A least-recently-used cache of cohorts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct CohortCache {
-    /// Ordered from least to most recently used.
+    /// The cached cohorts, from least to most recently used.
     entries: Arc<Mutex<Vec<CachedCohort>>>,
     build_lock: Arc<tokio::sync::Mutex<()>>,
 }
@@ -172,7 +174,7 @@ impl CohortCache {
 
     fn insert(&self, entry: CachedCohort) {
         let mut entries = self.entries.lock();
-        // A cohort with its drawn order replaces the opening's entry from before the draw.
+        // Drop the opening's previous entry, which was cached before the draw.
         entries.retain(|other| other.opening != entry.opening);
         entries.push(entry);
         while entries.len() > 1

@@ -28,7 +28,7 @@ pub(crate) struct BookingList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// `booked` or `cancelled`
+    /// Filter by state: `booked` or `cancelled`
     #[param(value_type = Option<String>)]
     state: Option<BookingState>,
     /// Filter by payment reference
@@ -37,7 +37,7 @@ pub(crate) struct BookingList {
     /// Filter by booking reference, as typed by a user
     #[param(value_type = Option<String>)]
     reference: Option<ReferenceParam>,
-    /// `yes`, `no`, or `twice`
+    /// Filter by whether the booking was checked in: `yes`, `no` or `twice`
     #[param(value_type = Option<String>)]
     checked_in: Option<CheckInFilter>,
 }
@@ -50,7 +50,7 @@ pub(crate) struct ListedBooking {
     /// Human-readable booking reference.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
-    /// booked or cancelled.
+    /// The booking's state: booked or cancelled.
     #[schema(value_type = String, example = "booked")]
     state: BookingState,
     #[serde(flatten)]
@@ -62,13 +62,13 @@ pub(crate) struct ListedBooking {
     ticket: Ticket,
     /// Whether the payment arrived after the hold expired.
     late: bool,
-    /// Null if the view predates this field.
+    /// When the booking was made. Null if an older release stored it without the time.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     booked_at: Option<Timestamp>,
-    /// A seat in more than one entry was checked in twice.
+    /// The booking's check-ins. A seat that appears in more than one was checked in twice.
     check_ins: Vec<CheckInDocument>,
-    /// References from before its code was replaced, if any. Doors must refuse them.
+    /// The booking's earlier references, if its door code was replaced. Doors must refuse them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false, example = json!(["C4R-7TWE"]))]
     former_references: Vec<String>,
@@ -108,7 +108,7 @@ pub(crate) struct CheckInDocument {
     at: Timestamp,
     #[schema(example = "door-1")]
     door: String,
-    /// Its id, with which it can be undone. Missing if the view predates this field.
+    /// The check-in's id, which is needed to undo it. Missing if an older release stored it without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<uuid::Uuid>)]
     check_in: Option<CheckInId>,

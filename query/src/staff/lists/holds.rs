@@ -27,7 +27,7 @@ pub(crate) struct HoldList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// `live`, `released`, `expired` or `booked`
+    /// Filter by state: `live`, `released`, `expired` or `booked`
     #[param(value_type = Option<String>)]
     state: Option<HoldState>,
 }
@@ -37,7 +37,7 @@ pub(crate) struct HoldList {
 pub(crate) struct ListedHold {
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
-    /// live, released, expired or booked.
+    /// The hold's state: live, released, expired or booked.
     #[schema(value_type = String, example = "live")]
     state: HoldState,
     /// The owner's queue ticket; all zeros for the house.
@@ -48,11 +48,11 @@ pub(crate) struct ListedHold {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
-    /// Present while a slow payment keeps the hold beyond the visit.
+    /// The payment deadline. Present only while a slow payment keeps the hold alive beyond the visit.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
     pay_by: Option<Timestamp>,
-    /// The resulting booking.
+    /// The booking that the hold became; null if it was not booked.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
 }

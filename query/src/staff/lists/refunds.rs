@@ -26,7 +26,7 @@ pub(crate) struct RefundList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// `due` or `paid`
+    /// Filter by state: `due` or `paid`
     #[param(value_type = Option<String>)]
     state: Option<RefundState>,
     /// Filter by payment reference
@@ -40,10 +40,11 @@ pub(crate) struct ListedRefund {
     /// Refund id, used to mark it as paid.
     #[schema(value_type = String, example = "528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10.0")]
     refund: RefundId,
-    /// due or paid.
+    /// The refund's state: due or paid.
     #[schema(value_type = String, example = "due")]
     state: RefundState,
-    /// `cancelled`, or the reason why the payment booked nothing, as in problem `refund-due`.
+    /// Why the refund is owed: `cancelled`, or the reason why a payment could not be booked, as in the
+    /// `refund-due` error.
     #[schema(example = "seats-taken")]
     reason: String,
     /// Booking id, or the id of the failed booking request.
@@ -59,11 +60,11 @@ pub(crate) struct ListedRefund {
     payment_reference: PaymentReference,
     #[serde(flatten)]
     seated: PricedSeats,
-    /// Null if the view predates this field.
+    /// When the refund became due. Null if an older release stored it without the time.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     due_at: Option<Timestamp>,
-    /// When it was marked as paid.
+    /// When the refund was marked as paid; null while it is due.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     paid_at: Option<Timestamp>,

@@ -99,7 +99,7 @@ endpoint! {
 }
 
 endpoint! {
-    /// List an opening's visitors. A place that another ticket took over is listed once.
+    /// List an opening's visitors. A visitor whose place was transferred to a new ticket is listed once.
     visitors(VisitorList), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = authorize_opening_read;
     /// A page of visitors.
     VisitorsDocument(ListedVisitor, Ticket)

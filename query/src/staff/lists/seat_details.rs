@@ -50,7 +50,8 @@ impl PricedSeats {
     }
 }
 
-/// Extracts a row's showing, seats and fares, and its plan if the showing has changed plan since.
+/// A function that returns a row's showing, seats and fares, plus the original seating plan if the showing
+/// has since been given another.
 type SeatExtractor<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
 
 impl QueryState {

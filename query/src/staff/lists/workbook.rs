@@ -12,7 +12,7 @@ use super::{EXPORT_PAGE_SIZE, StaffList, next_cursor};
 use crate::staff::spreadsheet::DecimalSeparator;
 use crate::state::{QueryState, view_unavailable};
 
-/// A workbook cannot be streamed, so all of its rows must fit in memory.
+/// The maximum number of rows in a workbook, which cannot be streamed and must fit in memory.
 const MAX_ROWS: usize = 200_000;
 /// The columns that are written as numbers rather than text.
 const NUMERIC_COLUMNS: [&str; 2] = ["amount", "check_ins"];

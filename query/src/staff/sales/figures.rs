@@ -10,32 +10,34 @@ use usher_events::states::SeatState;
 use usher_projector::booking::{GuestCounts, NamedHall, SeatView};
 use utoipa::ToSchema;
 
-/// Seat counts by state. Every seat is free, kept, held, booked or blocked.
+/// Seat counts by state, and revenue. Every seat is free, kept (reserved for the house), held, booked or
+/// blocked.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub(super) struct Figures {
-    /// On sale.
+    /// Number of free seats that are on sale.
     #[schema(example = 58)]
     free: u64,
-    /// Free, but reserved for the house.
+    /// Number of free seats that are reserved for the house.
     #[schema(example = 4)]
     kept: u64,
     #[schema(example = 22)]
     held: u64,
-    /// Booked by visitors or by the house.
+    /// Number of seats booked by visitors or by the house.
     #[schema(example = 236)]
     booked: u64,
-    /// Includes the otherwise free seats of cancelled showings.
+    /// Number of blocked seats, including the otherwise free seats of cancelled showings.
     #[schema(example = 2)]
     blocked: u64,
-    /// Booked by visitors.
+    /// Number of seats booked by visitors.
     #[schema(example = 234)]
     sold: u64,
-    /// Total of the seats booked by visitors, by currency: the amounts that the shop stated, or else their prices.
+    /// Revenue from visitors' bookings, by currency: the amounts that the shop reported as paid, or else the
+    /// seats' prices.
     revenue: Vec<Money>,
-    /// Booked by staff.
+    /// Number of seats booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
-    /// Total of the seats booked by staff, by currency.
+    /// Total value of the seats booked by staff, by currency.
     house_value: Vec<Money>,
 }
 
@@ -77,7 +79,7 @@ impl Figures {
 /// The seats of one price category.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 pub(super) struct CategoryFigures {
-    /// Empty if the plan specifies no category.
+    /// The price category's name; empty for seats that have no category in the plan.
     #[schema(example = "Prime")]
     category: String,
     #[serde(flatten)]
@@ -129,7 +131,7 @@ pub(super) struct DoorFigures {
     /// Number of bookings, excluding cancelled ones.
     #[schema(example = 104)]
     bookings: u64,
-    /// Number of those bookings with a seat that is checked in.
+    /// Number of bookings with at least one seat checked in, excluding cancelled bookings.
     #[schema(example = 100)]
     checked_in: u64,
     /// Number of seats that are checked in.

@@ -14,7 +14,7 @@ use super::is_json_subset;
 use super::staff::{call_api, json_string, send_opening_command};
 
 pub(super) const OPENING_ID: &str = "fares";
-/// The file with this opening's extract.
+/// The name of the file that `usher audit extract` writes for this opening.
 pub(super) const EXTRACT_FILE: &str = "extract.usher";
 const BLOCKED_BOT_ADDRESS: &str = "203.0.113.7";
 
@@ -26,7 +26,7 @@ pub(super) struct RecordedFormat3 {
     code: String,
     receipt: String,
     as_of: String,
-    /// Query responses, by path below the opening.
+    /// Recorded query responses, each with its path relative to the opening's URL.
     responses: Vec<(String, Value)>,
 }
 
@@ -134,7 +134,7 @@ pub(super) async fn record_scenario(doors: &ApiClient) -> RecordedFormat3 {
     ] {
         send_as_operator(doors, &route, body).await;
     }
-    // The house seat goes to the waitlist.
+    // The house seat that was just released lets the waitlisted visitor enter.
     assert_eq!(waitlisted.enter(doors).await.status, 201);
     let late =
         json!({"title": "Late", "starts_at": "2100-02-02T20:00:00Z", "plan": "larger", "venue": "Jamsil"});
@@ -183,7 +183,8 @@ impl RecordedFormat3 {
         assert_eq!(refused.body["type"], "urn:usher:problem:source-blocked", "{refused:?}");
     }
 
-    /// The extract passes the audit and verifies the receipt, without any settings.
+    /// Asserts that the opening's exported log passes the audit and verifies the receipt, without any
+    /// settings.
     pub(super) async fn check_extract(&self, extract: &Path) {
         let receipt = tempfile::NamedTempFile::new().unwrap();
         fs::write(&receipt, &self.receipt).unwrap();

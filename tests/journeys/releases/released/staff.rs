@@ -31,7 +31,7 @@ pub(super) struct RecordedStaff {
     receipt: String,
     pass_key: Value,
     as_of: String,
-    /// Query responses, by path below the opening.
+    /// Recorded query responses, each with its path relative to the opening's URL.
     responses: Vec<(String, Value)>,
 }
 
@@ -48,7 +48,7 @@ pub(super) async fn call_api(doors: &ApiClient, route: &str, key: &str, body: Op
     response.json().await.unwrap()
 }
 
-/// Like `call`, but the path is relative to the opening.
+/// Like `call_api`, but the path is relative to the opening's URL.
 pub(super) async fn send_opening_command(
     doors: &ApiClient,
     route: &str,

@@ -16,7 +16,7 @@ pub(super) struct FigureSources {
     pub(super) holds: Value,
     pub(super) refunds: Value,
     pub(super) audit: Value,
-    /// The rows of each of [`TABLES`].
+    /// The exported rows of each of [`ANALYTICS_TABLES`].
     pub(super) exports: Vec<Vec<Value>>,
     pub(super) sql: Option<Vec<Vec<Value>>>,
     pub(super) webhooks: Vec<(String, Value)>,

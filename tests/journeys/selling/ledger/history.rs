@@ -54,16 +54,16 @@ struct TrackedHold {
 pub(super) struct RandomSale {
     pub(super) api: OpeningApi,
     rng: StdRng,
-    /// Odd seeds have ticket types, changed prices and stated amounts.
+    /// Whether the sale has ticket types, price changes and explicit paid amounts. True for odd seeds.
     has_fares: bool,
-    /// Whether visitors may confirm, without paying.
+    /// Whether visitors may confirm their holds without paying.
     is_free: bool,
     holds: Vec<TrackedHold>,
     bookings: Vec<(Value, String)>,
     check_ins: Vec<Uuid>,
     /// The amounts that the shop and the box office collected, by payment reference.
     pub(super) payments_taken: BTreeMap<String, u64>,
-    /// The `refund-due` problems that were returned.
+    /// The `refund-due` error responses that booking attempts received.
     pub(super) refund_problems: Vec<Value>,
     pub(super) accepted_commands: BTreeSet<&'static str>,
     pub(super) final_log_position: String,
@@ -161,8 +161,8 @@ impl RandomSale {
         assert_eq!(status, 201, "{body}");
     }
 
-    /// Creates expired holds to pay for late, some after their showing changes hall. No timer is due after
-    /// this.
+    /// Creates holds and lets them expire, so that they can be paid late, some after their showing has moved
+    /// to another hall. No later hold expires during the sale.
     async fn let_holds_expire(&mut self) {
         for (showing, seat) in
             [("spare", "B2"), ("spare", "C3"), ("early", "B3"), ("late", "A1"), ("late", "C5")]

@@ -23,7 +23,7 @@ use super::{
 const MAX_PARTITIONS: u32 = 1_024;
 const BATCH_RECORDS: usize = 1_024;
 const BATCH_BYTES: usize = 4 * 1024 * 1024;
-/// The value of a placeholder: an event that belongs to no opening and changes nothing.
+/// The event that stands in for an omitted record. It belongs to no opening and changes nothing.
 const PLACEHOLDER_EVENT_JSON: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
 
 /// An error in reading an extract.
@@ -136,7 +136,7 @@ pub struct ExtractSource {
     extract: Extract,
     /// The omitted records for which placeholders have yet to be produced.
     pending_omitted_run: OmittedRun,
-    /// The offset after the last item.
+    /// The log offset after the last record or omitted run read from the extract.
     next_offset: Offset,
     has_ended: bool,
 }
@@ -179,7 +179,7 @@ impl ExtractSource {
         let invalid = || ReadErrorCause::Damaged("a run of omitted records is invalid");
         let (&[offset, tenure, n, count], []) = content.as_chunks::<8>() else { return Err(invalid()) };
         let [offset, tenure, n, count] = [offset, tenure, n, count].map(u64::from_be_bytes);
-        // A record with `n` = 0 is a takeover, which is never omitted.
+        // A record whose fencing counter is 0 is a writer's takeover, which an extract never omits.
         if n == 0 || !(1..=MAX_OMITTED_RUN_RECORDS).contains(&count) || n.checked_add(count - 1).is_none() {
             return Err(invalid());
         }

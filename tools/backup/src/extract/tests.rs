@@ -46,8 +46,8 @@ fn opening_record(opening: &str, offset: Offset, (tenure, n): (u64, u64), seq: u
     stored
 }
 
-/// Returns a partition with a failover, void records of both openings, and an offset taken by a Kafka control
-/// record.
+/// Returns a partition with a failover, records of both openings that fencing rejects, and an offset taken by
+/// a Kafka control record.
 fn sample_partition() -> Vec<StoredRecord> {
     let second = tenure_id(20, 7);
     vec![
@@ -62,7 +62,8 @@ fn sample_partition() -> Vec<StoredRecord> {
         opening_record("theirs", 8, (second, 1), 3),
         opening_record("theirs", 10, (second, 2), 4),
         opening_record("ours", 11, (second, 3), 2),
-        // Adjacent records that must not share a run: first with different tenures, then with a gap in `n`.
+        // Adjacent omitted records that must not be merged into one run: first with different tenures, then
+        // with a gap in the fencing counter.
         opening_record("theirs", 12, (second, 4), 5),
         opening_record("theirs", 13, (7, 5), 5),
         takeover_record(14, 30),
@@ -141,7 +142,7 @@ async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before
 }
 
 #[tokio::test]
-async fn long_runs_of_omitted_records_are_compact_and_still_produce_chunks() {
+async fn long_runs_of_omitted_records_are_written_as_several_small_chunks() {
     let (last, other) = (2 * MAX_OMITTED_RUN_RECORDS + 20, opening_record("theirs", 0, (7, 0), 0));
     let mut log = vec![takeover_record(0, 7)];
     for offset in 1..last {

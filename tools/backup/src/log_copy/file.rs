@@ -24,14 +24,14 @@ pub(super) const BACKUP_FORMAT: u32 = 2;
 pub(super) struct Manifest {
     pub(super) format: u32,
     pub(super) partitions: u32,
-    /// The partition ends of the backup that this one continues. It is empty in a full backup.
+    /// Where each partition ends in the earlier backup that this one continues. Empty in a full backup.
     pub(super) base: BTreeMap<Partition, PartitionTip>,
 }
 
 /// The result of scanning a log file from start to end.
 #[derive(Default)]
 pub(super) struct FileScan {
-    /// The newest trailer. The live log of `serve` has none.
+    /// The keys and other state in the file's newest trailer record. The live log of `serve` has no trailer.
     pub(super) trailer: Option<BackupState>,
     /// The position at which each partition begins in this file.
     pub(super) partition_starts: BTreeMap<Partition, PartitionTip>,

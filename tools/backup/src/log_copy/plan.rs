@@ -17,15 +17,15 @@ pub(super) struct CopyPlan {
     pub(super) from: CopyEndpoint,
     pub(super) to: CopyEndpoint,
     pub(super) manifest: Manifest,
-    /// The tally of the destination before the copy.
+    /// A summary of the destination's records before the copy.
     pub(super) tally_before_copy: Tally,
-    /// The tally that the destination must have after the copy.
+    /// The summary of records that the destination must match after the copy.
     pub(super) expected: Tally,
     /// The offsets up to which the source is copied.
     pub(super) source_end_offsets: EndOffsets,
-    /// The source's state, merged with the destination's.
+    /// The source's keys and webhook outbox, merged with the destination's.
     pub(super) state: BackupState,
-    /// Whether the outbox in `state` is to be written to a deployment.
+    /// Whether the copy must write the webhook outbox in `state` to the destination deployment.
     pub(super) restores_outbox: bool,
 }
 
@@ -33,8 +33,8 @@ impl CopyPlan {
     pub(super) async fn new(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
         let (mut from, mut to) =
             (CopyEndpoint::new(config, &options.from)?, CopyEndpoint::new(config, &options.to)?);
-        // The outbox is read before the log, from which later messages are derived. The keys are
-        // read after it, so that every event has its key.
+        // Read the webhook outbox before the log, because later webhooks can be derived from the log. Read
+        // the keys after the log, so that every copied event has its key.
         let mut state = BackupState::default();
         from.read_state(&mut state, |kind| kind == StateKind::Outbox).await?;
         from.scan_file(options.up_to_tear)?;
@@ -43,7 +43,8 @@ impl CopyPlan {
 
         to.ensure_unlocked()?;
         if !to.is_missing_or_empty_file() {
-            // Tolerate a damaged end, because this run discards a write that a crash interrupted.
+            // Tolerate damage at the destination's end: it is a write that a crash interrupted, which this
+            // run discards.
             to.scan_file(true)?;
         }
         if let LogStorage::Cluster(cluster) = &to.storage {
@@ -91,8 +92,8 @@ impl CopyPlan {
         }
         let logged: KeyRegister = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
         state.register.add(logged.changes());
-        // Merge the earlier backup's keys, so that the newest file has every key, even one lost since. A full
-        // backup that is appended to does the same.
+        // Merge the earlier backup's keys, so that the newest file has every key, even one that the source
+        // has lost since.
         state.merge(&earlier_keys)?;
         state.merge(&existing).map_err(|error| match error {
             Error::Conflict(key) if options.state_only => Error::Regenerated(key),
@@ -118,7 +119,8 @@ impl CopyPlan {
     }
 }
 
-/// Returns the tally and the keys of the copy that `--since` names, or empty ones without that option.
+/// Returns the record summary and keys of the earlier backup that `--since` names, or empty values without
+/// that option.
 async fn read_since_backup(
     config: &Config,
     options: &CopyOptions,
@@ -136,7 +138,7 @@ async fn read_since_backup(
     Ok((Tally { partitions, ..tally }, keys))
 }
 
-/// Returns the tally that results from continuing `before` with the source's records.
+/// Returns the record summary that the destination, now at `before`, must have after the copy.
 async fn expected_tally(
     from: &CopyEndpoint,
     ends: &EndOffsets,

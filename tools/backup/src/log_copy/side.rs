@@ -23,7 +23,7 @@ pub(super) type EndOffsets = BTreeMap<Partition, Offset>;
 pub(super) struct CopyEndpoint {
     pub(super) location: Location,
     pub(super) storage: LogStorage,
-    /// The result of scanning the file. It is empty for a topic, and until [`CopyEndpoint::inspect`] is
+    /// The result of scanning the file. It is empty for a topic, and until [`CopyEndpoint::scan_file`] is
     /// called.
     pub(super) file: FileScan,
 }
@@ -85,7 +85,8 @@ impl CopyEndpoint {
         }
     }
 
-    /// Reads the `wanted` kinds of a deployment's state, or all of a backup's.
+    /// Reads the state outside the log, such as keys: the `wanted` kinds from a deployment, or everything
+    /// from a backup.
     pub(super) async fn read_state(
         &self,
         state: &mut BackupState,
@@ -98,7 +99,7 @@ impl CopyEndpoint {
         Ok(())
     }
 
-    /// Opens a reader at the last record in `tally`, which is read again for comparison.
+    /// Opens a reader at the last record that `tally` covers, so that this record is read again and compared.
     pub(super) fn reader_after(&self, tally: &Tally) -> Result<RecordReader, Error> {
         let partitions = 0..self.partitions().unwrap_or(0);
         Ok(RecordReader::new(
@@ -107,13 +108,14 @@ impl CopyEndpoint {
         )?)
     }
 
-    /// Returns the partitions' end offsets: current ones for Kafka, and those at inspection for a file.
+    /// Returns the partitions' end offsets: the current ones for Kafka, and those found by the scan for a
+    /// file.
     pub(super) async fn end_offsets(&self) -> Result<EndOffsets, Error> {
         let LogStorage::Cluster(cluster) = &self.storage else { return Ok(self.file.end_offsets.clone()) };
         Ok(cluster.ends().await?)
     }
 
-    /// Adds this log's records before `ends` to `tally`.
+    /// Adds this log's records before the offsets `ends` to the record summary `tally`.
     pub(super) async fn continue_tally(&self, mut tally: Tally, ends: &EndOffsets) -> Result<Tally, Error> {
         if ends.values().any(|end| *end > 0) {
             let mut source = self.bounded_source(&tally, ends)?;
@@ -122,7 +124,7 @@ impl CopyEndpoint {
         Ok(tally)
     }
 
-    /// Tallies the whole log.
+    /// Reads the whole log and returns a summary of its records.
     pub(super) async fn tally(&self) -> Result<Tally, Error> {
         self.continue_tally(
             Tally { tips: self.file.partition_starts.clone(), ..Tally::default() },

@@ -1,4 +1,4 @@
-//! Reads and restores each item of [`STATE`]: the state that the log cannot rebuild.
+//! Reads and restores the keys and webhook outbox, which the log cannot rebuild ([`STATE_ITEMS`]).
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -72,7 +72,7 @@ impl StateStore<'_> {
 pub(super) struct BackupState {
     /// Generated keys by file name.
     pub(super) keys: BTreeMap<String, String>,
-    /// Subject keys by opening; `None` if destroyed.
+    /// Each opening's key for pseudonymising claim subjects, or `None` if the key was destroyed.
     pub(super) subjects: BTreeMap<OpeningId, Option<String>>,
     pub(super) webhooks: Option<OutboxContents>,
     #[serde(rename = "staff")]
@@ -81,7 +81,7 @@ pub(super) struct BackupState {
 }
 
 impl BackupState {
-    /// Reads the items of the `wanted` kinds.
+    /// Reads the stored keys or webhook outbox whose kinds are `wanted` into this state.
     pub(super) async fn read(
         &mut self,
         home: StateStore<'_>,
@@ -186,8 +186,8 @@ impl BackupState {
         files.into_iter().filter_map(|(file, purpose)| Some((purpose, public(file)?))).collect()
     }
 
-    /// Adds whatever only `older` has, so that a copy never loses a key or undoes a removal. Fails if the two
-    /// differ in a key that events depend on.
+    /// Adds the keys and outbox that only the `older` state has, so that a copy never loses a key or undoes a
+    /// removal. Fails if the two states differ in a key that events depend on.
     pub(super) fn merge(&mut self, older: &Self) -> Result<(), Error> {
         if self
             .keys
@@ -229,8 +229,8 @@ impl BackupState {
         })
     }
 
-    /// Returns whether the state has anything beyond the `logged` key changes, which only a database can
-    /// store.
+    /// Returns whether restoring this state needs a database, because it holds more than the key changes
+    /// `logged` in the log.
     pub(super) fn needs_database(&self, logged: &KeyRegister) -> bool {
         self.subjects.values().any(Option::is_some)
             || self.webhooks.is_some()

@@ -67,9 +67,9 @@ fn role_of_heading(heading: &str) -> Option<ColumnRole> {
     HEADINGS.iter().find(|(_, known)| is_in_word_list(&term, known)).map(|(role, _)| *role)
 }
 
-/// Scores how likely a row is to be a seat list's heading; 0 means that it is not. Grids have rows named `X`
-/// and `Y`, a `Row` above their row names, and cells like `Floor`. So a heading must have no numbers, and
-/// either a seat column or two different known terms.
+/// Scores how likely a row is to be a seat list's heading; 0 means that it is not. A heading must have no
+/// numbers, and either a seat column or two different known terms. One term is not enough, because grids also
+/// contain cells such as `Row`, `Floor`, `X` and `Y`.
 fn heading_score(row: &Row) -> usize {
     let cells = || row.non_empty_cells().take(SAMPLE_ROWS).filter(|cell| cell.len() < 100);
     let mut roles: Vec<ColumnRole> =
@@ -95,7 +95,7 @@ pub(super) struct SeatListColumns<'a> {
     /// The index of the first row of seats.
     pub(super) first_seat_row_index: usize,
     first_seat_row: &'a Row,
-    /// The column index of each role. `None` means that the user has ruled the role out.
+    /// The column index of each role, such as row or seat. `None` means that the user chose no column for it.
     column_by_role: BTreeMap<ColumnRole, Option<usize>>,
 }
 
@@ -266,8 +266,8 @@ impl<'a> SeatListColumns<'a> {
     }
 }
 
-/// Returns the index of the first seat row, and the heading row. Without known headings, that is the row
-/// above the first one with numbers.
+/// Returns the index of the first seat row, and the heading row. If no row has known headings, the heading is
+/// the row above the first one with numbers.
 fn start(rows: &[Row]) -> Option<(usize, Option<&Row>)> {
     let sample = || rows.iter().take(SAMPLE_ROWS).enumerate();
     if let Some((at, head)) =

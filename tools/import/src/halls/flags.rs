@@ -32,14 +32,15 @@ impl FlagColumn {
         let other = if role == ColumnRole::Blocked { ColumnRole::Wheelchair } else { ColumnRole::Blocked };
         let (own, beside) = (marks(role), marks(other));
         let (cross, circle) = if columns.is_korean(role) {
-            // In Korean, X means no, but as the only mark among empty cells it may be a tick.
+            // In a Korean column, `X` means no. But if it is the only symbol among empty cells, it may be a
+            // tick that means yes.
             let may_tick = (own.contains("") || has(&own, NO_WORDS))
                 && !has(&own, CIRCLE_MARKS)
                 && !has(&own, YES_WORDS);
             ((!may_tick).then_some(false), Some(true))
         } else {
-            // A mark means yes only if it distinguishes some seats from others and the column has no other
-            // word for yes.
+            // `X` or `O` means yes only if it distinguishes some seats from others and the column has no
+            // other word for yes.
             let ticks = own.len() > 1 && !has(&own, YES_WORDS);
             let has_circles = has(&own, CIRCLE_MARKS) || has(&beside, CIRCLE_MARKS);
             let cross = ticks && !has_circles && !(columns.is_korean(other) && beside.contains("x"));

@@ -12,7 +12,7 @@ use crate::sheet::Row;
 
 const STAGE_WORDS: &str = "stage screen bühne leinwand 무대 스크린";
 const GAP_WORDS: &str = "- _ . aisle gang 통로";
-/// Marks that some people use for seats and others for gaps.
+/// Grid cell symbols that some people use for seats and others for gaps.
 const AMBIGUOUS_MARKS: &str = "x × 0";
 
 /// Reads the table as a grid. Returns `None` if it is not one.
@@ -27,7 +27,7 @@ pub(super) fn read(rows: &[Row]) -> Option<Result<ParsedSeats, ImportError>> {
         grid.add_row(row)?;
     }
     let ParsedSeats { entries, errors: faults, .. } = &grid.parsed;
-    // With no more seats than unreadable cells, this is a seat list, which has one seat per line.
+    // If at least as many cells are unreadable as are seats, the table is a seat list and not a grid.
     if entries.len() <= faults.len() {
         return None;
     }
@@ -132,7 +132,8 @@ impl<'a> GridParser<'a> {
     }
 }
 
-/// Returns whether the cells are a heading of seat numbers, with nothing or a title above the row names.
+/// Returns whether the cells form a grid's heading of seat numbers. The corner above the row names may be
+/// empty or a title.
 fn is_seat_number_heading(cells: &[(usize, &str)]) -> bool {
     let corner = cells
         .first()

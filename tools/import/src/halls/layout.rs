@@ -71,7 +71,8 @@ fn build_zone(members: &[SeatWithId<'_>]) -> Zone {
 fn normalize_spacing(zones: &mut [Zone]) {
     let mut gaps = Vec::new();
     for row in zones.iter_mut().flat_map(|zone| &mut zone.rows) {
-        // `Plan::new` sorts by position where that is clearly better, but keeps the order around a table.
+        // Order the seats by number, which suits seats around a table. `Plan::new` reorders them by position
+        // where that is clearly better.
         row.seats.sort_by_key(|seat| parse_whole_number(&seat.seat_number));
         let mut places = Vec::from_iter(row.seats.iter().map(|seat| seat.position));
         places.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
@@ -100,8 +101,8 @@ fn odd_even_sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
     sides.iter().all(is_side).then_some(sides)
 }
 
-/// Rejects a row such as `1 3 5 2 4 6` without positions. Mirrored sides (`5 3 1 2 4 6`) must be in the
-/// hall's order, but these may merely have been sorted.
+/// Rejects a row without coordinates that lists odd and then even numbers, such as `1 3 5 2 4 6`, because
+/// that may be a sort order and not the physical order. A mirrored row (`5 3 1 2 4 6`) is accepted.
 pub(super) fn check_seat_order(entries: &[SeatEntry], ids: &[SeatId]) -> Result<(), ImportError> {
     let members = Vec::from_iter(entries.iter().zip(ids).filter(|(entry, _)| entry.position.is_none()));
     let sections = group_by(&members, |entry| &entry.section);

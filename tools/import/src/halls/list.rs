@@ -23,7 +23,7 @@ const KIND_WORDS: [(SeatKind, &str); 4] = [
 ];
 const BLOCKED_WORDS: &str = "blocked notforsale gesperrt 판매불가 판매안함";
 const ORDINARY_SEAT_WORDS: &str = "standard normal regular ordinary seat 일반 일반석";
-/// Larger coordinates are mistakes, and would overflow when scaled.
+/// The limit on a seat coordinate's magnitude. Larger values are mistakes, and would overflow when scaled.
 const MAX_COORDINATE: f64 = 1e9;
 
 pub(super) fn read(rows: &[Row], columns: &SeatListColumns<'_>) -> Result<ParsedSeats, ImportError> {
@@ -63,8 +63,8 @@ fn is_subtotal(row: &Row, columns: &SeatListColumns<'_>) -> bool {
     says_total(ColumnRole::Row) || says_total(ColumnRole::Seat)
 }
 
-/// Returns whether a line is a total or a footnote. A lone row name, or a line with another separator, is an
-/// incomplete seat instead.
+/// Returns whether a table line is a total or a footnote. A line with only a row name, or with the wrong
+/// separator, counts as an incomplete seat instead.
 fn is_total_or_footnote(row: &Row) -> bool {
     let first = row.non_empty_cells().next().unwrap_or("");
     let is_sentence = first.split_whitespace().count() > 2 && !first.contains([';', '\t', '|']);

@@ -15,15 +15,16 @@ fn name_pattern(name: &str) -> (bool, bool, bool) {
     (is_word, name.is_ascii(), name.contains(|c: char| c.is_ascii_digit()))
 }
 
-/// Finds likely totals in any language: a lone line whose row is named unlike the others, or that has a
-/// section to itself.
+/// Finds lines that are probably totals, in any language: the only line of a row whose name is unlike the
+/// other rows', or the only line of a section.
 pub(super) fn suspected_totals(entries: &[SeatEntry]) -> impl Iterator<Item = ImportError> {
     let runs = || entries.chunk_by(|a, b| a.section == b.section && a.row == b.row);
     let rows = || runs().filter(|run| run.len() > 1).map(|run| &run[0]);
     let forms: HashSet<_> = rows().map(|entry| name_pattern(&entry.row)).collect();
     let mut sizes = HashMap::<&str, usize>::new();
     entries.iter().for_each(|entry| *sizes.entry(&entry.section).or_default() += 1);
-    // `forms` is empty if the list is sorted by seat number, where no two lines of a row are adjacent.
+    // No row name patterns are known if the list is sorted by seat number, because then no two lines of a row
+    // are adjacent. Report nothing in that case.
     let is_misfit = move |entry: &&SeatEntry| {
         !forms.is_empty()
             && entry.number != "1"
@@ -58,8 +59,8 @@ fn leading_seat_count_cell<'a>(
     (own as usize == others && (own.abs_diff(second) > 2 || (is_apart && turns))).then_some(end)
 }
 
-/// Finds likely obstacles in a grid of categories: words that never fill a block or half a row, and are not
-/// `stated` as categories.
+/// Finds words in a grid of categories that probably name obstacles, such as pillars: those that never fill a
+/// block or half a row, and are not among the explicit categories `stated`.
 pub(super) fn suspected_obstacles(entries: &[SeatEntry], stated: &HashSet<String>) -> Vec<ImportError> {
     let mut settled = stated.clone();
     for line in entries.chunk_by(|a, b| a.line == b.line) {

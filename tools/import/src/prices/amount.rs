@@ -44,7 +44,7 @@ pub(super) fn split_amount(cell: &str) -> Result<(&str, &str, &str), ImportError
     if fits { Ok((before, &cell[first..=last], after)) } else { Err(not_an_amount_error(cell)) }
 }
 
-/// Whether a cell looks like an amount in any currency, unlike a date or a range.
+/// Returns whether a cell looks like an amount in any currency, and not like a date or a range.
 pub(super) fn is_amount(cell: &str) -> bool {
     let is_of_number =
         |c: char| c.is_ascii_digit() || c == ',' || c == '.' || THOUSANDS_SEPARATORS.contains(&c);
@@ -56,7 +56,7 @@ pub(super) fn is_blank(cell: &str) -> bool {
     cell.chars().all(|c| "-‐–—―−－".contains(c))
 }
 
-/// Returns the currency codes that a sign or a code may stand for.
+/// Returns the ISO codes that a currency symbol, name or code may stand for.
 pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     let sign = sign.to_uppercase();
     let codes = match sign.as_str() {
@@ -73,8 +73,8 @@ pub(super) fn currency_codes(sign: &str) -> Vec<String> {
     codes.split_whitespace().map(str::to_owned).collect()
 }
 
-/// Returns the one currency that fits all `stated` signs, or `fallback` if they leave a choice that includes
-/// it.
+/// Returns the one currency that fits all the `stated` currency symbols. If several fit, returns `fallback`
+/// if it is among them.
 pub(super) fn resolve_currency(stated: &[&str], fallback: Option<&str>) -> Result<String, ImportError> {
     let stated: Vec<&str> = stated.iter().copied().filter(|sign| !sign.is_empty()).collect();
     let mut fitting = stated.first().copied().or(fallback).map(currency_codes).unwrap_or_default();

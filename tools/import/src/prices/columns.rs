@@ -183,8 +183,8 @@ impl<'a> PriceLayout<'a> {
         }
         seats.append(&mut found);
         if seats.is_empty() {
-            // No cell matches a name in the plan. Take the likeliest column, so that each row reports an
-            // error.
+            // No cell matches a category or seat in the plan. Use the likeliest name column anyway, so that
+            // each row reports an error.
             let likely = [
                 with(&[ColumnRole::Category, ColumnRole::CategoryOrSeat]),
                 with(&[ColumnRole::TicketType, ColumnRole::Unknown]),
@@ -217,7 +217,8 @@ impl<'a> PriceLayout<'a> {
             _ => false,
         });
         if found.is_empty() {
-            // No cell is a valid amount. Take the likely columns, so that each row reports an error.
+            // No cell is a valid amount. Use the likeliest price columns anyway, so that each row reports an
+            // error.
             found = columns_where(&|column| {
                 matches!(column.role, ColumnRole::Unknown | ColumnRole::TicketTypePrice)
                     && !column.cells.is_empty()
@@ -265,7 +266,7 @@ impl<'a> PriceLayout<'a> {
         self.ambiguity_error(MappingField::PriceColumns, error, found).at_line(row.line)
     }
 
-    /// Finds the ticket type column. A heading `Type` may also mean the type of seat, so the cells are
+    /// Finds the ticket type column. A heading `TicketType` may also mean the type of seat, so the cells are
     /// considered too.
     fn find_ticket_type_column(&self) -> Option<&'a Column<'a>> {
         let mut seen = HashSet::new();
@@ -288,7 +289,7 @@ impl<'a> PriceLayout<'a> {
         cells.find(|(name, _)| !name.is_empty()).unwrap_or(("", ColumnRole::CategoryOrSeat))
     }
 
-    /// Returns the ticket type of each price column, or an empty list for a single column that names none.
+    /// Returns the ticket type of each price column, or an empty list if the headings name no ticket types.
     pub(super) fn column_ticket_types(&self) -> Result<Vec<String>, ImportError> {
         if self.ticket_type_column.is_some()
             || matches!(self.price_columns[..], [one] if one.role != ColumnRole::TicketTypePrice)
@@ -331,8 +332,8 @@ impl<'a> PriceLayout<'a> {
         signs
     }
 
-    /// Returns the `chosen` unit, or else major units. Fails if none was chosen and the table mentions a
-    /// unit.
+    /// Returns the amount unit that the user chose, or else major units such as euros. Fails if none was
+    /// chosen but the table mentions a unit such as cents.
     pub(super) fn unit(&self, chosen: Option<Unit>) -> Result<Unit, ImportError> {
         let headed: Vec<_> =
             self.price_columns.iter().filter_map(|column| unit::unit_in_heading(column.heading)).collect();
@@ -357,7 +358,7 @@ impl<'a> PriceLayout<'a> {
         let Some(((likely, text), line)) = mentions.next() else { return Ok(Unit::Major) };
         let likely =
             likely.ok_or_else(|| ImportError::new(Cause::UnsupportedUnit, &[&text]).at_line(line))?;
-        // Offer both units for `x100`, which may mean multiplied or divided by 100.
+        // `x100` may mean that amounts were multiplied or divided by 100, so offer both cents and hundreds.
         let units = [Some(likely), (text == "100").then_some(Unit::Minor), Some(Unit::Major)];
         let candidates = units.into_iter().flatten().map(Unit::name_and_example).map(|(value, label)| {
             MappingCandidate { field: MappingField::Unit, value: value.to_owned(), label: label.to_owned() }

@@ -7,15 +7,15 @@ use super::{amount, normalize_name};
 pub(super) enum ColumnRole {
     Category,
     Seat,
-    /// Names that may be categories or seats.
+    /// A column of names that may be categories or seats.
     CategoryOrSeat,
     Price,
-    /// The prices of one ticket type.
+    /// A column with the prices of one ticket type.
     TicketTypePrice,
-    /// Names of ticket types.
+    /// A column of ticket type names.
     TicketType,
     Currency,
-    /// Numbers that are not prices.
+    /// A column of numbers that are not prices, such as counts or ids.
     OtherNumber,
     Note,
     Unknown,
@@ -97,7 +97,8 @@ pub(super) fn heading_role(cell: &str) -> ColumnRole {
     if let Some(role) = exact_role(cell) {
         return role;
     }
-    // The last noun decides: `Price category` holds categories, `Category price per seat` holds prices.
+    // A heading's last noun decides its role: `Price category` holds categories, and
+    // `Category price per seat` holds prices.
     let mut nouns = words(split_at_bracket(cell).0);
     let end = nouns.iter().position(|word| is_in_word_list(word, "per pro for with without incl excl inkl"));
     nouns.truncate(end.unwrap_or(nouns.len()));
@@ -121,7 +122,7 @@ pub(super) fn heading_role(cell: &str) -> ColumnRole {
     }
 }
 
-/// Whether a heading says that its column has prices, unlike `Remaining`, `Discount amount` and `Price (%)`.
+/// Returns whether a heading marks a price column. `Remaining`, `Discount amount` and `Price (%)` do not.
 pub(super) fn is_price_heading(cell: &str) -> bool {
     let outer = words(split_at_bracket(cell).0);
     let is_ticket =
@@ -167,8 +168,8 @@ pub(super) fn ticket_type_name(cell: &str) -> String {
     }
 }
 
-/// Returns the known ticket types that `cell` names, or none if it has other words, as `Adult weekend` and
-/// `Youth discount` do.
+/// Returns the known ticket type words in `cell`. Returns none if the cell also has unrelated words, as in
+/// `Adult weekend` or `Youth discount`.
 pub(super) fn ticket_type_words(cell: &str) -> Vec<String> {
     let name = ticket_type_name(cell);
     let (outer, inner) = split_at_bracket(&name);

@@ -63,7 +63,7 @@ impl PriceReader<'_> {
     }
 }
 
-/// The state of reading one table.
+/// Parses the rows of one price table, and collects the prices and errors.
 struct RowParser<'a> {
     reader: &'a PriceReader<'a>,
     table: &'a PriceTable,
@@ -124,7 +124,7 @@ impl RowParser<'_> {
         Ok(self.previous_target.insert(found).clone())
     }
 
-    /// The index of the ticket type that the row names, or 0.
+    /// Returns the index of the ticket type that the row names, or 0 for the default type.
     fn row_ticket_type_index(&mut self, row: &Row, target: &PriceTarget) -> Result<usize, ImportError> {
         let Some(column) = self.layout.ticket_type_column else { return Ok(0) };
         let (name, types) = (row.cell(column.index), &mut self.parsed_prices.ticket_types);

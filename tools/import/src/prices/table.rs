@@ -64,8 +64,8 @@ impl Row {
         labels.peek().is_some_and(is_total) && !labels.any(|label| names.contains_name(label))
     }
 
-    /// Returns whether the row is a footnote. A price with a misspelt name or another separator does not
-    /// count as one.
+    /// Returns whether the row is a footnote. A price row with a misspelt name or the wrong separator is not
+    /// one.
     fn is_footnote(&self, names: &PlanNames) -> bool {
         let first = self.non_empty_cells().next().unwrap_or("");
         let is_marked = first.starts_with(FOOTNOTE_MARKS);
@@ -157,8 +157,8 @@ impl PriceTable {
 fn find_first_price_row(rows: &[Row], names: &PlanNames) -> (usize, bool) {
     let above = rows.iter().take(SAMPLE_ROWS).take_while(|row| !row.is_price_row(names)).count();
     let last = |is: fn(&Row, &PlanNames) -> bool| rows[..above].iter().rposition(|row| is(row, names));
-    // A first price with a misspelt name must not be taken for a title: it has an amount, or is below the
-    // heading.
+    // Do not mistake a first price row with a misspelt name for a title. A row with an amount, or below the
+    // heading, counts as a price row.
     let first = rows
         .iter()
         .position(|row| row.names_category_or_seat(names) || row.has_amount())

@@ -150,7 +150,7 @@ fn ticket_types_are_read_from_columns_or_rows_with_the_first_as_the_default() {
 }
 
 #[test]
-fn a_table_replaces_the_plans_ticket_types_but_keeps_what_it_does_not_name() {
+fn a_price_table_replaces_ticket_types_but_keeps_prices_of_unlisted_categories() {
     let euros = json!({"amount": 100, "currency": "EUR"});
     let both = json!({"Prime": euros, "B": euros});
     let details = json!({"category_prices": both, "ticket_types": [
@@ -243,7 +243,7 @@ fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
 }
 
 #[test]
-fn a_lone_column_of_numbers_is_a_price_only_if_its_heading_or_the_user_says_so() {
+fn a_numeric_column_with_a_non_price_heading_is_used_only_if_the_user_chooses_it() {
     let chosen = TableMapping { price_columns: vec!["2".to_owned()], ..TableMapping::default() };
     for heading in ["잔여", "할인율(%)", "할인금액", "Discount %", "Tax amount", "Price (%)", "unit_amount"]
     {
@@ -291,7 +291,7 @@ fn ambiguous_price_columns_are_listed_as_candidates_and_can_be_chosen() {
 }
 
 #[test]
-fn rows_that_cannot_be_read_are_never_skipped() {
+fn unreadable_price_rows_are_reported_as_errors_and_not_skipped() {
     for (table, start) in [
         ("category;adult;youth\nPrime;-;4", "line 2: category `Prime` needs a price for `adult`"),
         (

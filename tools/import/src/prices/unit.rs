@@ -48,7 +48,8 @@ impl Unit {
     }
 }
 
-/// A unit (`None` if it is unsupported) and the text that suggests it.
+/// A price table's mention of an amount unit: the unit (`None` if unsupported), and the text that suggests
+/// it.
 pub(super) type UnitMention = (Option<Unit>, String);
 
 const UNIT_WORDS: [(Option<Unit>, &str); 4] = [
@@ -62,7 +63,8 @@ const CJK_POWERS_OF_TEN: &str = "십백천만억十百千万萬億";
 /// Suffixes that turn the preceding numerals into a unit, as in `천원` (thousand won).
 const UNIT_SUFFIXES: [&str; 8] = ["원", "엔", "円", "元", "圓", "단위", "won", "krw"];
 
-/// Finds a unit in a heading, where every multiplier is one: `Price (1,000 won)`.
+/// Finds an amount unit in a column heading. There, any power of ten counts as a unit, as in
+/// `Price (1,000 won)`.
 pub(super) fn unit_in_heading(text: &str) -> Option<UnitMention> {
     let multiplier = |number: &str| {
         let unit = match number.replace([',', '.'], "").as_str() {

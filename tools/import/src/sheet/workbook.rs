@@ -82,7 +82,8 @@ fn check_archive(bytes: &[u8]) -> Result<(), ImportError> {
         {
             return Err(workbook_too_large_error());
         }
-        // calamine copies a relationship's target for each sheet. The part that lists them can have any name.
+        // Limit the memory that the xlsx reader calamine needs to copy a relationship path for each sheet.
+        // The archive part that lists the sheets can have any name, so check every part.
         sheets = sheets.max(count_sheet_elements(&content));
         links = links.max(if name.ends_with(".rels") { size } else { 0 });
         if sheets * links > MAX_PATH_COPY_BYTES {

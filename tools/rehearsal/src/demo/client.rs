@@ -15,7 +15,8 @@ use crate::connections::{MAX_RESPONSE_BYTES, RESPONSE_TIMEOUT, build_http_reques
 use crate::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome};
 use crate::request_factory::basic_request;
 
-/// 198.18.0.0/15 is reserved for benchmarks (RFC 2544), so no real visitor comes from it.
+/// The simulated visitors' IP range, 198.18.0.0/15. It is reserved for benchmarks (RFC 2544), so no real
+/// visitor comes from it.
 const SIMULATED_IP_RANGE_START: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 0);
 const SIMULATED_IP_RANGE_SIZE: u32 = 1 << 17;
 

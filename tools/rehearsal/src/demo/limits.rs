@@ -13,8 +13,8 @@ use crate::tally::QueueGauges;
 pub const ADMISSIONS_PER_MINUTE: u32 = 180;
 /// Maximum queue length, which is 20 seconds of admissions.
 const MAX_QUEUE_LENGTH: u32 = ADMISSIONS_PER_MINUTE / 3;
-/// Maximum number of visitors queueing or in the seat window. It is below the capacity of 200, so that a
-/// person never waits for a slot, even while the visitors of an earlier process time out.
+/// Maximum number of visitors queueing or in the seat window. It is below the window's capacity of 200, so
+/// that a real person never finds the window full, even while an earlier process's visitors time out.
 const MAX_PRESENT_VISITORS: u32 = 180;
 /// Maximum number of tickets over the opening's lifetime, which bounds its log and memory across restarts.
 const MAX_TOTAL_TICKETS: u32 = 20_000;
@@ -86,19 +86,19 @@ pub(super) fn arrival_count(status: &Status, idle: Duration, rng: &mut SeededRng
         .saturating_sub(status.queue_length())
         .min(MAX_PRESENT_VISITORS.saturating_sub(status.present_count()))
         .min(MAX_TOTAL_TICKETS.saturating_sub(total));
-    // Refill a short queue quickly, so that after an idle period it is back by the time the person presses
-    // the join button.
+    // Refill a short queue quickly, so that after an idle period there is a queue again by the time a real
+    // person presses the join button.
     let is_rush = status.state != OpeningState::Scheduled && status.queue_length() < MAX_QUEUE_LENGTH * 2 / 3;
     let wanted = if is_rush { rng.between(10, 20) } else { rng.between(1, 5) };
     wanted.min(room.into())
 }
 
-/// Whether a simulated visitor may hold `seats` more in a hall.
+/// Returns whether a simulated visitor may hold `seats` seats and still leave enough of the hall free.
 pub(super) fn may_hold_seats(hall: Occupancy, seats: usize) -> bool {
     hall.free.saturating_sub(seats) * 100 >= hall.total * MIN_FREE_PERCENT
 }
 
-/// Whether a simulated buyer should cancel.
+/// Returns whether the hall is so full that a simulated buyer should cancel a booking.
 pub(super) fn needs_cancellation(hall: Occupancy) -> bool {
     hall.free * 100 < hall.total * CANCEL_BELOW_FREE_PERCENT
 }
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn arrivals_stop_at_every_limit() {
+    fn demo_arrivals_are_capped_by_the_queue_presence_ticket_and_idle_limits() {
         use OpeningState::{Draining, Open, Scheduled};
         let none = QueueGauges::default();
         for (state, tickets, idle_s, expected) in [
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_draining_opening_is_over_once_its_queue_is_served() {
+    fn the_demo_ends_once_a_draining_opening_has_served_its_queue() {
         let draining = |waiting| {
             status(OpeningState::Draining, QueueGauges { waiting, away: 1, ..QueueGauges::default() })
         };

@@ -216,8 +216,8 @@ fn to_f64(count: u64) -> f64 {
     count as f64
 }
 
-/// Reduces the statistics to at most `MAX_LINE_POINTS` buckets, each with its last gauges, mean rates and
-/// worst latencies.
+/// Reduces the per-second statistics to at most `MAX_LINE_POINTS` buckets, each with its last queue and seat
+/// counts, mean rates and worst latencies.
 fn downsample(seconds: &[SecondStats]) -> Vec<SecondStats> {
     let every = seconds.len().div_ceil(MAX_LINE_POINTS).max(1);
     let one = |bucket: &[SecondStats]| {

@@ -1,4 +1,4 @@
-//! Compares what the bot and the signed-in fans got with what the other fans got.
+//! Compares the tickets and seats that the simulated bot, signed-in visitors and anonymous visitors got.
 
 use std::collections::BTreeMap;
 
@@ -11,8 +11,8 @@ use crate::options::Options;
 /// The tickets and seats that each visitor group got. It is computed from responses, so it needs no log.
 #[derive(Debug, Serialize)]
 pub(crate) struct GroupResults {
-    /// How many of the first queue numbers could take all seats: the number of seats divided by the limit per
-    /// person.
+    /// The number of leading queue places that suffice to book every seat: the seat count divided by the
+    /// limit per person.
     pub(super) first_numbers: u32,
     pub(super) groups: BTreeMap<VisitorGroup, GroupResult>,
 }

@@ -179,7 +179,7 @@ fn ledger_with(acknowledgements: impl IntoIterator<Item = (u32, Acknowledgement)
 }
 
 fn acknowledged_seats() -> Box<[Box<str>]> {
-    // The order differs from the log's on purpose, because it must not matter.
+    // The seats are in a different order than in the log on purpose, because order must not matter.
     Box::from([Box::from("G8"), Box::from("G7")])
 }
 
@@ -316,7 +316,7 @@ fn inconsistent_responses_count_as_violations() {
 }
 
 #[test]
-fn violations_beyond_the_storage_limits_count_under_their_own_rule() {
+fn violations_too_numerous_to_store_are_still_counted_under_the_right_rule() {
     let mut ledger = ResponseLedger::default();
     let kind = crate::request::RequestKind::Hold;
     for _ in 0..1_500 {

@@ -17,7 +17,7 @@ pub(crate) enum VisitorOutcome {
     NoShow,
     /// The visitor's admission, visit or hold expired.
     Spent,
-    /// The payment became a refund.
+    /// The visitor's payment did not become a booking, and is due for a refund.
     Refunded,
     /// The opening refused the visitor, or was closed.
     TurnedAway,

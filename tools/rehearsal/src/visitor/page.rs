@@ -16,7 +16,7 @@ const SCHEDULED_REQUEST_KINDS: [RequestKind; 6] = [
 ];
 /// Visitors up to this many places behind the serving number request their place without delay.
 const FRONT_GROUP_SIZE: u32 = 2_000;
-/// The rate, in visitors per millisecond, at which those further back request their place.
+/// How many visitors behind the front group request their place per millisecond, which staggers the load.
 const BACK_REQUESTS_PER_MS: u32 = 2;
 
 /// A lobby visitor's progress in learning their queue number.
@@ -60,8 +60,8 @@ impl Default for PageState {
             opening_state: None,
             serving_number: 0,
             poll_after_ms: 5_000,
-            // The waiting room page assumes this value for releases before 0.4.0, whose status lacks the
-            // field.
+            // The waiting room page uses this default with releases before 0.4.0, whose status has no
+            // `poll_within_ms`.
             poll_within_ms: 50_000,
         }
     }
@@ -103,7 +103,8 @@ impl PageState {
             .into()
     }
 
-    /// Schedules the first request for the number, or brings it forward if the queue has moved.
+    /// Schedules the request for the visitor's queue number from their estimated rank, or brings it forward
+    /// if the queue has moved.
     pub(super) fn schedule_place_request_from_rank(&mut self) {
         if let RankState::Estimated { at, lowest } = self.rank_state {
             self.schedule_no_later_than(RequestKind::Place, at + self.stagger_delay_ms(lowest));

@@ -29,7 +29,7 @@ fn basic_plan() -> VisitorPlan {
     }
 }
 
-/// Drives one visitor with a ledger and a simulated clock.
+/// Drives one simulated visitor with a fake clock, and records the responses that they get.
 struct VisitorHarness {
     visitor: Visitor,
     ledger: ResponseLedger,
@@ -165,7 +165,7 @@ fn problem_document(kind: &str) -> Value {
 }
 
 #[test]
-fn a_visitor_joins_on_schedule_and_queries_its_place_after_the_joins_position() {
+fn a_visitor_joins_on_schedule_and_queries_their_place_as_of_the_join() {
     let mut harness = VisitorHarness::new(VisitorPlan { arrives_at_ms: 900, ..basic_plan() });
     assert_eq!(harness.next_action(), NextAction::SleepUntil(900));
     assert_eq!(harness.next_request(), RequestKind::Join);
@@ -221,7 +221,7 @@ fn the_status_is_polled_at_the_interval_that_the_server_sets() {
 }
 
 #[test]
-fn the_place_is_polled_periodically_and_when_the_serving_number_reaches_it() {
+fn a_visitor_polls_their_place_periodically_and_when_their_number_is_served() {
     let mut harness = VisitorHarness::queueing(basic_plan());
     assert_eq!(harness.next_request_besides_status(3), RequestKind::Place);
     assert!((100_000..=125_000).contains(&harness.now), "{}", harness.now);

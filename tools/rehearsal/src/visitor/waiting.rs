@@ -11,13 +11,13 @@ use crate::ledger::{Acknowledgement, Inconsistency, ResponseLedger, WaitEstimate
 use crate::plan::Absence;
 use crate::request::{RequestKind, ResponseData};
 
-/// The interval used after a refused heartbeat, and when a response specifies none.
+/// The heartbeat and polling interval after a refused heartbeat, or when a response specifies none.
 const DEFAULT_POLL_INTERVAL_MS: u64 = 5_000;
-/// The receipt is requested within this time of learning the number.
+/// Maximum delay between a visitor learning their queue number and requesting the receipt.
 const MAX_RECEIPT_REQUEST_DELAY_MS: u64 = 60_000;
 
 impl Visitor {
-    /// Whether the next request for the draw is the one from which the rank is estimated.
+    /// Returns whether the visitor is fetching the published draw in order to estimate their rank.
     pub(crate) fn needs_rank(&self) -> bool {
         self.page.rank_state == RankState::FetchingDraw
     }

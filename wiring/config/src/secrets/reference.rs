@@ -53,7 +53,8 @@ const AWS_FIELD: &str = "aws_secret";
 const KEY_FIELD: &str = "key";
 
 impl SecretReference {
-    /// Whether `value` is a secret reference. No real setting is a table with these keys.
+    /// Whether `value` is a secret reference: a table with a `file` or `aws_secret` key, which no ordinary
+    /// setting has.
     pub fn is_reference(value: &Value) -> bool {
         value.as_dict().is_some_and(|table| table.contains_key(FILE_FIELD) || table.contains_key(AWS_FIELD))
     }

@@ -13,11 +13,11 @@ use usher_reach::rotation::{RotationListener, RotationTrigger};
 use super::{SecretContents, SecretFetcher, contents_equal};
 use crate::Config;
 
-/// Differs from the module path because operators' log filters match on it.
+/// The target of log messages. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_config::secrets::keeper";
 
-/// The interval and number of refetches after a server rejects a secret. Several are needed because a
-/// rotation changes the server's password first.
+/// The interval between refetches after a server rejects a secret. Several are needed, because a rotation
+/// changes the server's password before the stored secret.
 const REFETCH_INTERVAL: Duration = Duration::from_secs(1);
 const MAX_REFETCHES: u32 = 5;
 /// The pause after a requested refresh that found no new secret.

@@ -12,11 +12,11 @@ use usher_reach::fetch::Fetcher;
 use usher_reach::rotation::Rotating;
 use usher_reach::token::{self, ClientCredentials};
 
-/// The minimum time between two token requests, and the maximum backoff after a failure.
+/// The minimum time between two token requests.
 const MIN_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 const RETRY_BACKOFF: Backoff = Backoff::new(MIN_REFRESH_INTERVAL, Duration::from_secs(30));
-/// The fraction of a token's lifetime after which it is replaced. Kafka clients request a new one at four
-/// fifths.
+/// The fraction of a token's lifetime after which it is replaced. This is below 0.8, where Kafka clients ask
+/// for a new token.
 const REFRESH_AT_LIFETIME_FRACTION: f64 = 0.6;
 
 /// The source of Kafka login tokens.

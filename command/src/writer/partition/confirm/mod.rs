@@ -24,8 +24,8 @@ impl<T> Partition<T> {
         self.pipeline.len()
     }
 
-    /// Sends the records decided so far as one batch. Adds a heartbeat if a reply waits for a record that does not
-    /// exist yet.
+    /// Sends the records decided so far to the log as one batch. Adds a writer heartbeat record if a reply
+    /// needs a later record to prove ownership.
     pub(super) fn flush(&mut self) {
         if self.is_serving() && self.replies.last_awaited_record() > self.tenure.sent() {
             self.append_heartbeat();
@@ -48,8 +48,8 @@ impl<T> Partition<T> {
     /// Handles the delivery reports of appended records.
     pub fn on_delivery_reports(&mut self, reports: Vec<AppendReport>, now: Timestamp, random: u64) {
         let was_over = !self.tenure.is_active();
-        // Read the epoch before applying the reports: if one ends the tenure, the records confirmed before it
-        // still count.
+        // Read the tenure's epoch first: if a delivery report ends the tenure, the records confirmed before
+        // that report must still be applied.
         let epoch = self.tenure.epoch();
         let mut confirmed = self.tenure.confirmed();
         for report in reports {

@@ -1,4 +1,4 @@
-//! This writer's records between the decision and the confirmation.
+//! Tracks the records that this writer has decided but the log has not yet confirmed.
 
 use std::collections::VecDeque;
 
@@ -8,8 +8,8 @@ use usher_events::time::Timestamp;
 use usher_log::record::Record;
 use usher_opening::EventEnvelope;
 
-/// How long after it was sent a confirmed record counts as proof of ownership for refusals. This is well below the time
-/// after which another instance takes over from a silent one.
+/// For this many milliseconds after it was sent, a confirmed record proves ownership, so that the writer may
+/// refuse commands. Another instance waits much longer before it takes over from a silent owner.
 const OWNERSHIP_PROOF_MS: i64 = 1_000;
 
 /// What a record changes in the confirmed state once it is durable.
@@ -23,10 +23,11 @@ pub(crate) enum RecordEffect {
     Keys(Box<(Event, Box<str>)>),
 }
 
-/// The unconfirmed records of the current tenure. Each has one effect, and effects leave in record order.
+/// The unconfirmed records of the current tenure, each with the state change to apply when it is confirmed.
+/// They are confirmed in order.
 #[derive(Debug, Default)]
 pub(crate) struct RecordPipeline {
-    /// Records that the driver has not taken yet.
+    /// Records that have not yet been handed over for appending to the log.
     unsent_records: Vec<Record>,
     /// The effect and send time of every unconfirmed record, including the unsent ones.
     in_flight: VecDeque<(RecordEffect, Timestamp)>,

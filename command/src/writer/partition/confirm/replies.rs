@@ -21,9 +21,9 @@ pub(crate) enum CommandOutcome {
 
 #[derive(Debug)]
 struct PendingReply<T> {
-    /// The tenure's records up to this one must be confirmed first.
+    /// The sequence number, within the tenure, of the record that must be confirmed before replying.
     awaited_record: u64,
-    /// The outcome describes the state after this record of the tenure.
+    /// The sequence number, within the tenure, of the last record that the outcome reflects.
     as_of_record: u64,
     submitted: Box<SubmittedCommand<T>>,
     outcome: CommandOutcome,
@@ -57,7 +57,7 @@ impl<T> PendingReplies<T> {
         });
     }
 
-    /// The highest record that a reply waits for.
+    /// The highest record sequence number that a pending reply waits for, or 0 if none is pending.
     pub(super) fn last_awaited_record(&self) -> u64 {
         self.pending.back().map_or(0, |pending| pending.awaited_record)
     }
@@ -66,7 +66,8 @@ impl<T> PendingReplies<T> {
         self.pending.len()
     }
 
-    /// Takes the next reply that needs no record after `confirmed`. `epoch` is the offset of the tenure's takeover.
+    /// Takes the oldest reply if the record that it waits for is at most `confirmed`. `epoch` is the offset
+    /// of the tenure's takeover.
     pub(super) fn release(
         &mut self,
         confirmed: u64,

@@ -11,8 +11,8 @@ use crate::writer::{ByPriority, Priority, SubmittedCommand};
 
 type CommandQueue<T> = VecDeque<Box<SubmittedCommand<T>>>;
 
-/// A partition's undecided commands: first in, first out within each priority. A command that is parked for a hash job
-/// returns ahead of later ones.
+/// A partition's undecided commands: first in, first out within each priority. A command that had to wait for
+/// a hash job goes back to the front.
 #[derive(Debug)]
 pub(crate) struct Backlog<T> {
     /// Commands that wait for the writer to catch up, take over or have capacity.
@@ -23,8 +23,8 @@ pub(crate) struct Backlog<T> {
 
 #[derive(Debug)]
 struct RunningHashJob<T> {
-    /// Whether the job closes the lobby. If so, all of the opening's commands are parked, because they would
-    /// change the lobby. During the draw, only commands that draw are parked.
+    /// Whether the job hashes the lobby in order to close it. If so, all of the opening's commands wait,
+    /// because they would change the lobby. Otherwise only commands that perform the draw wait.
     closes_lobby: bool,
     parked_commands: CommandQueue<T>,
 }
@@ -67,7 +67,8 @@ impl<T> Backlog<T> {
         }
     }
 
-    /// Gives the hashes in `result` to the parked commands and unparks them. Returns false if `opening` has no job.
+    /// Adds the hashes in `result` to the commands that waited for them, and requeues those at the front.
+    /// Returns false if `opening` has no hash job.
     pub(crate) fn finish_hashing(&mut self, opening: &OpeningId, result: &Command) -> bool {
         let Some(job) = self.hash_jobs.remove(opening) else { return false };
         for mut submitted in job.parked_commands.into_iter().rev() {
@@ -77,12 +78,14 @@ impl<T> Backlog<T> {
         true
     }
 
-    /// Abandons the hash jobs at the end of a tenure. The `unconfirmed` commands go first, then the parked ones.
+    /// Abandons the hash jobs and requeues all commands when a tenure ends. The `unconfirmed` commands go
+    /// first, then those that waited for hashes.
     pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<SubmittedCommand<T>>>) {
         let parked = std::mem::take(&mut self.hash_jobs).into_values().flat_map(|job| job.parked_commands);
         let ByPriority { high, low } = std::mem::take(&mut self.ready_commands);
         for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
-            // Discard the hashes, because the lobby may change before it is closed again.
+            // Discard the command's lobby hashes, because the lobby may change before the next tenure closes
+            // it.
             submitted.request.command.drop_hashes();
             self.push_back(submitted);
         }

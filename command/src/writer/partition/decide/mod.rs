@@ -1,4 +1,4 @@
-//! Deciding a command: the opening's due timers first, then the command, then its record.
+//! Decides a command: runs the opening's due timers, validates the command, and queues its record.
 
 mod backlog;
 mod refusals;
@@ -48,8 +48,8 @@ impl<T> Partition<T> {
         self.decide_backlog(now);
     }
 
-    /// Decides a command from presence: visitors of `opening` went away or returned. If no event results, presence
-    /// reports them again.
+    /// Decides a command that reports that visitors of `opening` went away or returned. If no event results,
+    /// the presence thread reports them again.
     pub fn on_presence_notice(&mut self, opening: &OpeningId, command: Command, now: Timestamp) {
         self.now = now;
         if !self.is_deciding()
@@ -93,8 +93,8 @@ impl<T> Partition<T> {
         if matches!(submitted.request.command, Command::AskWhenOver)
             && let Some(evicted) = self.confirmed_state.evicted.get(&submitted.opening)
         {
-            // Key expiry queries every opening's end time hourly, so respond without reloading an evicted
-            // opening.
+            // The task that expires subject keys asks for every opening's end time hourly, so respond without
+            // reloading an evicted opening.
             let resource = Box::new(CommandResult::Over { over_at: evicted.over_at });
             let (sent, outcome) = (self.tenure.sent(), CommandOutcome::Done { created: false, resource });
             return self.replies.push(sent + 1, sent, submitted, outcome);
@@ -147,9 +147,11 @@ impl<T> Partition<T> {
         self.working_set.has_copy(opening) || self.confirmed_state.has_opening(opening)
     }
 
-    /// The record that a refusal must wait for: the last one in flight, or one more without a recent proof of
-    /// ownership. Otherwise a process that was paused could use stale state to refuse what another instance has
-    /// granted since. A retiring owner expects a takeover at any moment, so it always waits for one more.
+    /// Returns the sequence number of the record that must be confirmed before a refusal is sent.
+    ///
+    /// That is the last record in flight, or the next one if ownership has not been proven recently.
+    /// Otherwise a paused process could use stale state to refuse what another instance has granted since. An
+    /// owner that is handing over expects a takeover at any moment, so it always waits for the next record.
     fn refusal_barrier(&self, now: Timestamp) -> u64 {
         let sent = self.tenure.sent();
         if self.takeover_state.is_retiring() || !self.pipeline.proves_ownership(now) {
@@ -164,7 +166,7 @@ impl<T> Partition<T> {
         CommandOutcome::Done { created, resource: Box::new(resource) }
     }
 
-    /// The opening after all decisions so far, confirmed or not.
+    /// Returns the state of `opening` after all events decided so far, including unconfirmed ones.
     pub(super) fn working_copy(&mut self, opening: &OpeningId) -> &mut OpeningWithChainHead {
         self.working_set.working_copy(opening, &self.confirmed_state)
     }
@@ -185,7 +187,8 @@ impl<T> Partition<T> {
             error!(target: DECIDE, %opening, %fault, "an event cannot be encoded");
             AppendFailure::Failed
         })?;
-        // A record that the log rejects would end this tenure, and the retry would end the next.
+        // Refuse an oversized record here: the log would reject it, which ends the tenure, and each retry
+        // would end another.
         let max_bytes = self.config.max_record_bytes.load(Ordering::Relaxed);
         if value.len() > max_bytes {
             return Err(AppendFailure::TooLarge { max_bytes });
@@ -209,7 +212,8 @@ impl<T> Partition<T> {
         let fact =
             EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
         let (seq, chain) = (headers.seq, headers.chain);
-        // Clone before the fold: an atomic reference count update waits for all earlier memory writes.
+        // Clone the id before applying the event: the clone's atomic reference count update would otherwise
+        // wait for all of the event's memory writes.
         let (key, id) = (Some(opening.clone()), opening.clone());
         if let Err(fault) = chained.fold(&fact, seq, chain) {
             error!(target: DECIDE, %opening, %fault, event = fact.event.kind(), "cannot apply a decided event");

@@ -11,7 +11,7 @@ use usher_opening::{Command, Refusal};
 /// The maximum number of seats that one refusal count event lists.
 const MAX_COUNTED_SEATS: usize = 1_000;
 
-/// Refusals that have not been recorded yet.
+/// Counts of the refusals that have not been recorded in the log yet, by opening.
 #[derive(Debug, Default)]
 pub(crate) struct RefusalCounts {
     by_opening: HashMap<OpeningId, RefusalTally>,
@@ -42,13 +42,14 @@ impl RefusalCounts {
         }
     }
 
-    /// When the oldest tally will be `interval_ms` old.
+    /// The time at which the oldest unrecorded refusal counts will be `interval_ms` old.
     pub(crate) fn next_due_at(&self, interval_ms: i64) -> Timestamp {
         let since = self.by_opening.values().map(|tally| tally.started_at).min();
         since.map_or(Timestamp::MAX, |since| Timestamp(since.0 + interval_ms))
     }
 
-    /// Removes one tally that started at or before `cutoff`, and returns the command that records it.
+    /// Removes one opening's refusal counts, if counting began at or before `cutoff`, and returns the command
+    /// that records them.
     pub(crate) fn take(&mut self, cutoff: Timestamp) -> Option<(OpeningId, Command)> {
         let (opening, tally) = self.by_opening.extract_if(|_, tally| tally.started_at <= cutoff).next()?;
         let mut by_seat: Vec<SeatRefusals> = tally

@@ -15,7 +15,8 @@ use crate::writer::OpeningWithChainHead;
 
 /// How long after its last event a closed opening may be evicted. Most late payments have finished by then.
 const EVICT_AFTER_IDLE_MS: i64 = 60_000;
-/// How many tickets and seats are evicted between commands. The last opening of a pass may exceed it.
+/// The number of tickets and seats after which an eviction pass stops, so that commands can run. The last
+/// opening evicted may exceed it.
 const MAX_EVICTED_ITEMS_PER_PASS: usize = 20_000;
 
 impl<T> Partition<T> {
@@ -61,8 +62,8 @@ impl<T> Partition<T> {
         self.working_set.copy_count()
     }
 
-    /// Reloads a command's opening if it is evicted. Returns `None` if that failed, and the command was requeued to
-    /// wait for the replay.
+    /// Reloads a command's opening if it is evicted. If that fails, requeues the command until the log has
+    /// been replayed, and returns `None`.
     pub(super) fn reload_for_command(
         &mut self,
         submitted: Box<SubmittedCommand<T>>,

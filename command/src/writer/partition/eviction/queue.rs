@@ -16,7 +16,7 @@ pub(crate) struct EvictionQueue {
     scanned_at: Timestamp,
     candidates: Vec<OpeningId>,
     reloaded_at: HashMap<OpeningId, Timestamp>,
-    /// The latest eviction failed, typically on a full disk.
+    /// Whether the latest eviction failed, typically because the disk is full.
     is_failing: bool,
 }
 

@@ -32,7 +32,7 @@ impl<T> Partition<T> {
         self.replay.next_read_offset(&self.confirmed_state)
     }
 
-    /// Whether the driver should be reading the log for this partition.
+    /// Whether the log should be read for this partition.
     pub fn is_following(&self) -> bool {
         self.outputs.is_following()
     }
@@ -49,7 +49,8 @@ impl<T> Partition<T> {
         self.replay.is_caught_up(&self.confirmed_state)
     }
 
-    /// The offset of the draw whose hashes the follower is waiting for, if any. The driver limits reading meanwhile.
+    /// The offset of the draw record whose hash job the follower is waiting for, if any. The writer thread
+    /// limits read-ahead during that time.
     pub fn pending_draw_offset(&self) -> Option<Offset> {
         self.replay.pending_draw_offset()
     }
@@ -86,7 +87,8 @@ impl<T> Partition<T> {
                 None => self.fold_next(None, now, random),
             }
         }
-        // Serve only after the whole batch: records after this instance's takeover mean that another has written since.
+        // Start serving only once every queued record is folded: a record after this instance's takeover
+        // means that another instance has written since.
         if self.replay.is_drained() {
             self.serve_if_ready(now);
             self.announce_owner();
@@ -131,7 +133,7 @@ impl<T> Partition<T> {
     fn large_draw_job(&self, stored: &StoredRecord) -> Option<HashRequest> {
         let opening = stored.record.key.as_ref()?;
         let chained = self.confirmed_state.openings.get(opening)?;
-        // Checking the prefix avoids decoding every record.
+        // Check the record's JSON prefix for `DrawHeld`, to avoid decoding every record.
         if chained.opening.to_be_drawn() <= self.config.hash_inline
             || !stored.record.value.starts_with(br#"{"type":"DrawHeld""#)
         {

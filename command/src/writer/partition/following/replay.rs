@@ -6,17 +6,18 @@ use usher_log::record::{Offset, StoredRecord};
 
 use crate::writer::{DecodedRecord, PartitionState};
 
-/// Queues records between reading and folding. It accepts none after a gap, or on top of an unverified snapshot.
+/// The queue of records that were read from the log but not yet folded. It accepts no records after a gap in
+/// offsets, or while the loaded snapshot is unverified.
 #[derive(Debug, Default)]
 pub(crate) struct Replay {
     unfolded_records: VecDeque<DecodedRecord>,
-    /// The first unfolded record is a draw that is being hashed on another thread.
+    /// Whether the first queued record is a draw that is being hashed on another thread.
     is_awaiting_hashes: bool,
-    /// The position to reach before the first takeover.
+    /// The log position that the follower must reach before it may take the partition over.
     target_offset: Offset,
-    /// The state comes from a snapshot that has not been verified against the log yet.
+    /// Whether the state comes from a snapshot that has not been verified against the log yet.
     has_unverified_snapshot: bool,
-    /// A record could not be read or folded. This is permanent.
+    /// Whether replay has stopped permanently, because a record could not be read or folded.
     is_halted: bool,
 }
 
@@ -82,7 +83,7 @@ impl Replay {
 
     /// Queues `batch` for folding. Returns whether it was accepted.
     pub(super) fn enqueue(&mut self, batch: Vec<DecodedRecord>, state: &PartitionState) -> bool {
-        // A batch that was requested before a restart would leave a gap.
+        // Reject a batch that leaves a gap in offsets, as one requested before the replay restarted does.
         let next = self.unfolded_records.back().map_or(state.position, |last| last.stored.offset + 1);
         if self.has_unverified_snapshot || batch.first().is_some_and(|first| first.stored.offset > next) {
             return false;
@@ -98,7 +99,8 @@ impl Replay {
         self.unfolded_records.front().filter(|_| !self.is_awaiting_hashes).map(|first| &first.stored)
     }
 
-    /// Holds the next record back until [`Self::pop`].
+    /// Marks the next record as waiting for its hash job, so that [`Self::peek`] hides it until
+    /// [`Self::pop`].
     pub(super) fn await_hashes(&mut self) {
         self.is_awaiting_hashes = true;
     }

@@ -10,9 +10,9 @@ use crate::writer::start;
 /// The shortest and longest backoff between two takeovers.
 const TAKEOVER_BACKOFF: Backoff =
     Backoff::new(Duration::from_millis(50), Duration::from_secs(5)).with_jitter(1.0, 1.5);
-/// An instance whose takeover is younger than this is assumed to be alive.
+/// Another instance is assumed to be alive if it took over less than this many milliseconds ago.
 const RECENT_TAKEOVER_MS: i64 = 5_000;
-/// How long another instance's recent takeover is left uncontested.
+/// How long to wait before taking a partition back from an instance that took it over recently.
 const TAKE_BACK_AFTER_MS: i64 = 1_000;
 
 /// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as
@@ -20,7 +20,8 @@ const TAKE_BACK_AFTER_MS: i64 = 1_000;
 #[derive(Debug)]
 pub(crate) struct TakeoverState {
     is_wanted: bool,
-    /// Keep deciding until another instance takes over, but start no new takeover.
+    /// Whether this instance is handing over: it decides commands until another instance takes over, but
+    /// starts no new takeover.
     is_retiring: bool,
     /// When the latest takeover record was sent.
     attempted_at: Timestamp,
@@ -61,7 +62,7 @@ impl TakeoverState {
         (self.is_wanted && !self.is_retiring).then_some(self.next_attempt_at)
     }
 
-    /// Starts a takeover and returns its random number, which is never 0.
+    /// Starts a takeover attempt and returns the random id for its tenure, which is never 0.
     pub(super) fn start_attempt(&mut self, now: Timestamp, random: u64) -> u64 {
         self.attempted_at = now;
         self.back_off(now, random);
@@ -69,7 +70,7 @@ impl TakeoverState {
         (random ^ now.0.cast_unsigned().rotate_left(20)).max(1)
     }
 
-    /// Delays the next attempt, in case this one fails.
+    /// Delays the next takeover attempt, in case the current one fails.
     pub(super) fn back_off(&mut self, now: Timestamp, random: u64) {
         self.next_attempt_at =
             now + TAKEOVER_BACKOFF.jittered(self.failure_count, (random % 1_000) as f64 / 1_000.0);

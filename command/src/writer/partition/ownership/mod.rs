@@ -31,8 +31,8 @@ impl<T> Partition<T> {
         self.decide_backlog(now);
     }
 
-    /// Keeps deciding until another instance takes the partition over, so that no command waits meanwhile, and
-    /// starts no further takeover.
+    /// Begins a handover: this instance starts no further takeover, but keeps deciding commands until another
+    /// takes the partition over, so that none has to wait.
     pub fn retire(&mut self) {
         self.takeover_state.set_retiring(true);
         self.announce_owner();
@@ -59,8 +59,8 @@ impl<T> Partition<T> {
         }
     }
 
-    /// Whether new commands are decided. A writer that gives the partition up only finishes what is in flight, because
-    /// it would otherwise never become idle.
+    /// Whether this writer decides new commands. A writer that is releasing the partition only finishes those
+    /// in flight, because it would otherwise never become idle.
     pub(super) fn is_deciding(&self) -> bool {
         self.takeover_state.is_wanted() && self.is_serving()
     }
@@ -126,7 +126,8 @@ impl<T> Partition<T> {
         self.confirmed_state.takeover.as_ref().filter(|takeover| takeover.drew != self.tenure.nonce())
     }
 
-    /// Starts serving if this instance's takeover is the last folded record and the clocks agree.
+    /// Starts serving if this instance's takeover is the last folded record and its clock is close enough to
+    /// the log's.
     pub(super) fn serve_if_ready(&mut self, now: Timestamp) {
         if !self.tenure.on_folded(self.confirmed_state.position, &self.confirmed_state.cursor) {
             return;

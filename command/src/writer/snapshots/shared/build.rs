@@ -17,13 +17,14 @@ use super::{
 use crate::writer::config::LogLocation;
 use crate::writer::state::PartitionState;
 
-/// How long a broker may be unavailable, e.g. while it restarts.
+/// How long to keep retrying a log read while a broker is unavailable, e.g. during its restart.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
 impl SharedSnapshots {
-    /// Gives each partition a recent shared snapshot of this version. It only reads the log, and ignores the events
-    /// in `pass_over`. Finished partitions are kept if it fails or is interrupted.
+    /// Builds and uploads a snapshot for each partition that lacks a recent one of this snapshot version.
+    /// Only reads the log, and skips the records in `pass_over`. Finished partitions are kept if the build
+    /// fails or is interrupted.
     pub async fn build(&self, pass_over: &BTreeSet<LogLocation>) -> Result<()> {
         let listed = store::list_snapshots(&self.database).await?;
         self.prune().await?;
@@ -52,7 +53,7 @@ impl SharedSnapshots {
             info!(partition, "the shared snapshot is up to date");
             return Ok(());
         }
-        // A directory for each partition, so that the disk need not hold all of them at once.
+        // Use a temporary directory per partition, so that the disk need not hold all snapshots at once.
         self.local_snapshots.create_directory().map_err(SpillError::File)?;
         let directory = tempfile::tempdir_in(&self.local_snapshots.directory).map_err(SpillError::File)?;
         let local = Snapshots::in_directory(directory.path().to_owned())

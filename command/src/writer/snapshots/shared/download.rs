@@ -15,7 +15,8 @@ use super::{
     snapshot_version, with_timeout,
 };
 
-/// How long a slow database may delay startup. An unresponsive one times out much sooner.
+/// How long downloading all snapshots may delay startup. A database that does not respond at all times out
+/// much sooner.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of chunks per partition that wait to be written to disk.
 const MAX_BUFFERED_CHUNKS: usize = 8;
@@ -56,7 +57,7 @@ impl SharedSnapshots {
     }
 
     async fn download_if_useful(&self, partition: PartitionId, head: SnapshotHead) -> Result<()> {
-        // The writer verifies its snapshot too, so an unreachable log is no reason to start without one.
+        // If the log is unreachable, assume that the snapshot matches it: the writer verifies it again later.
         if let Some(local) = self.read_local(partition).await?.map(|local| local.head)
             && self.is_recent(local, head.position)
             && self.is_in_log(partition, local).await.unwrap_or(true)
@@ -77,7 +78,8 @@ impl SharedSnapshots {
         });
         let streamed = store::stream_chunks(&self.database, partition, sender).await;
         let written = writing.await?;
-        // An interrupted download also looks damaged, so its own error comes first.
+        // Report a download error before a write error, because an interrupted download also looks like a
+        // damaged snapshot.
         streamed?;
         written?;
         info!(partition, position = head.position, "downloaded a snapshot");
@@ -85,7 +87,7 @@ impl SharedSnapshots {
     }
 }
 
-/// Returns the head of the partition's snapshot for this snapshot version.
+/// Returns the end position of the partition's stored snapshot that has the current snapshot version.
 fn find_current_version(listed: &[StoredSnapshot], partition: PartitionId) -> Option<SnapshotHead> {
     let needed = snapshot_version();
     let (ours, others): (Vec<_>, Vec<_>) =

@@ -98,8 +98,9 @@ pub(super) async fn invalidate(database: &Database, partition: PartitionId) -> R
     with_timeout("Postgres", RESPONSE_TIMEOUT, async { Ok(query.execute(database).await.map(drop)?) }).await
 }
 
-/// Marks this version as in use, and deletes the versions that no instance has run for a week. Until then they serve
-/// a rolling upgrade or a rollback. Snapshots that are being uploaded are left alone.
+/// Marks the current snapshot version as in use, and deletes the versions that no instance has used for a
+/// week. The delay allows for a rolling upgrade or a rollback. Snapshots that are being uploaded are left
+/// alone.
 pub(super) async fn prune_old_versions(database: &Database) -> Result<()> {
     let mut transaction = begin(database).await?;
     for statement in [
@@ -121,8 +122,8 @@ pub(super) struct SnapshotUpload {
 }
 
 impl SnapshotUpload {
-    /// Starts an upload once other uploads of this snapshot have finished, and returns the stored snapshot's
-    /// head.
+    /// Starts an upload once other uploads of this snapshot have finished. Also returns where the currently
+    /// stored snapshot ends in the log.
     pub(super) async fn begin(
         database: &Database,
         partition: PartitionId,

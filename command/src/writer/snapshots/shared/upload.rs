@@ -1,4 +1,4 @@
-//! Copies local snapshots to Postgres. Only the parts that it lacks are sent.
+//! Copies local snapshots to Postgres, sending only the openings and halls that it lacks.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -15,7 +15,7 @@ use super::{INDEX_PART_NAME, LocalSnapshot, Result, SharedSnapshots, SnapshotInd
 /// How often the directory is checked for new snapshots.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const RETRY_INTERVAL: Duration = Duration::from_secs(60);
-/// How often unchanged snapshots are compared too, in case the database has lost them.
+/// How often all local snapshots are checked against the database, in case it has lost any.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(3_600);
 /// How long one partition's upload may take, including the wait for another instance's.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(1_800);
@@ -99,8 +99,9 @@ impl SharedSnapshots {
     }
 }
 
-/// Names each part after what determines its content, and returns an index of these names. A hash of the bytes would
-/// not do, because each process encodes hash maps in a different order.
+/// Gives each part of a snapshot (an opening or a hall) a name that changes whenever its content does, and
+/// returns an index of these names. A hash of the bytes would not work, because each process encodes hash
+/// maps in a different order.
 fn name_parts(index: SnapshotIndex) -> Result<(Packed, Vec<(String, Extent)>), SpillError> {
     let mut parts = Vec::new();
     let mut named = SnapshotIndex { state: index.state, openings: Vec::new(), halls: Vec::new() };

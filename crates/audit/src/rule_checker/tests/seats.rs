@@ -7,7 +7,7 @@ use uuid::Uuid;
 use super::*;
 use crate::rule_checker::DeadlineKind;
 
-// Seat ownership.
+// Tests of seat ownership.
 
 fn hold_id(id: u128) -> HoldId {
     HoldId(Uuid::from_u128(id))
@@ -32,7 +32,8 @@ fn two_visitors_inside() -> Vec<Event> {
     ]
 }
 
-/// Returns the violations in `events`, which follow Ann and Ben entering. Offsets are relative to that point.
+/// Checks `events` after the visitors Ann and Ben have entered, and returns the violations, with offsets
+/// counted from there.
 fn violations_after_entry(events: impl IntoIterator<Item = Event>) -> Vec<(u64, ViolationKind)> {
     let first = two_visitors_inside().len() as u64;
     violations_in(followed_by(two_visitors_inside(), events))
@@ -165,7 +166,7 @@ fn only_visitors_inside_and_the_box_office_may_hold_seats() {
     assert_eq!(violations_in([held_by(Ticket::HOUSE, 1, &["G7"])]), []);
 }
 
-// Payments and refunds.
+// Tests of payments and refunds.
 
 fn refund_due_event(id: u128, name: &str, reason: RefundReason) -> Event {
     let (booking, hold, payment_reference) =
@@ -216,7 +217,7 @@ fn settling_a_payment_twice_or_refunding_for_a_false_reason_is_a_violation() {
     assert_eq!(violations_after_entry(untrue), [(3, refused)]);
 }
 
-// Deadlines.
+// Tests of deadlines.
 
 fn delayed_by(mut event: Event, seconds: u32) -> Event {
     let at = NOW.plus_s(seconds);
@@ -272,7 +273,7 @@ fn a_writer_takeover_extends_deadlines_by_thirty_seconds() {
     }
 }
 
-// The seat limit per person.
+// Tests of the seat limit per person.
 
 fn max_seats_changed_event(max_seats: u32) -> Event {
     let policy = Policy { max_seats, ..Policy::default() };

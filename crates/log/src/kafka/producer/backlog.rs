@@ -1,4 +1,5 @@
-//! One partition's unreported records: the batch that librdkafka holds, and those queued behind it.
+//! One partition's records whose append outcome is not yet reported: the batch that librdkafka holds, and the
+//! records queued behind it.
 //!
 //! This module does no I/O and reads no clock.
 
@@ -13,7 +14,8 @@ use crate::record::{Offset, Record};
 use crate::tenure::FencingToken;
 use crate::{AppendError, AppendReport, Partition, ReportSink};
 
-/// A batch fits into one request: librdkafka's `batch.size` is 1,000,000 bytes. A single record may exceed it.
+/// The maximum batch size, chosen to fit into one request (librdkafka's `batch.size` is 1,000,000 bytes). A
+/// batch of a single record may exceed it.
 const MAX_BATCH_BYTES: usize = 900_000;
 /// An upper bound for a record's key, framing and header fields other than the actor.
 const RECORD_OVERHEAD_BYTES: usize = 256;
@@ -34,7 +36,8 @@ impl Message {
     }
 }
 
-/// Reports, grouped by sink. They are collected under a lock and delivered after it is released.
+/// Append reports, grouped by their recipient. They are collected under a lock and delivered after it is
+/// released.
 #[derive(Default)]
 #[must_use = "every record must be reported"]
 pub(in crate::kafka) struct PendingReports(Vec<(ReportSink, Vec<AppendReport>)>);
@@ -124,8 +127,9 @@ impl Backlog {
         }
     }
 
-    /// Passes the next batch to `send`, unless librdkafka still holds a part of the last one. `send` also gets each
-    /// record's index for [`Self::settle`]. A record that it refuses takes the rest of its burst with it.
+    /// Passes the next batch to `send`, unless librdkafka still holds part of the previous one. `send` also
+    /// gets each record's index for [`Self::record_outcome`]. If it refuses a record, the remaining records
+    /// of the same append fail too.
     pub(super) fn dispatch(
         &mut self,
         reports: &mut PendingReports,
@@ -196,7 +200,7 @@ impl Backlog {
         }
     }
 
-    /// Reports the batch in order, up to the first record that may still wait for its outcome.
+    /// Reports the batch's outcomes in order, stopping at the first record that is still pending.
     fn report_batch(&mut self, is_expired: impl Fn(Instant) -> bool, reports: &mut PendingReports) {
         while let Some(sent) = self.batch.get_mut(self.reported_count) {
             let outcome = match sent.outcome.take() {
@@ -232,7 +236,7 @@ mod tests {
 
     const TIMEOUT: Duration = Duration::from_secs(6);
 
-    /// A backlog whose records are identified by their rank. Times are seconds from the start.
+    /// A test backlog whose records are identified by sequence number. Times are seconds from the start.
     struct Fixture {
         backlog: Backlog,
         reports: PendingReports,
@@ -296,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn the_next_batch_is_sent_when_all_of_the_last_is_acknowledged() {
+    fn the_next_batch_is_sent_only_after_the_previous_batch_is_acknowledged() {
         let mut log = Fixture::new();
         log.append(0, 1..3);
         assert_eq!(log.dispatch(), [1, 2]);
@@ -310,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_batch_is_one_request_or_one_record() {
+    fn a_batch_stays_within_the_size_limit_unless_it_is_a_single_record() {
         let mut log = Fixture::new();
         log.append_sized(0, 1..4, MAX_BATCH_BYTES / 3);
         log.append_sized(0, 4..5, 2 * MAX_BATCH_BYTES);
@@ -322,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn time_in_the_queue_counts_against_the_timeout_and_a_late_outcome_is_not_reported_again() {
+    fn a_record_times_out_including_its_queue_time_and_is_reported_only_once() {
         let mut log = Fixture::new();
         log.append(0, 1..2);
         log.dispatch();
@@ -354,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refused_record_ends_its_own_burst_only() {
+    fn a_refused_record_fails_the_rest_of_its_append_but_not_later_appends() {
         let mut log = Fixture::new();
         log.append(0, 1..4);
         log.append(0, 4..5);

@@ -22,10 +22,10 @@ use crate::{Partition, ReadError};
 /// How often client events are handled and idle streams closed.
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
 
-/// At least one record, or why there is none.
+/// The response to a read request: at least one record, or an error.
 pub(super) type Response = Result<Vec<StoredRecord>, ReadError>;
 
-/// Asks for the records from `offset` on.
+/// A reader's request for the records from `offset` on.
 pub(super) struct Request {
     pub(super) offset: Offset,
     /// When the reader was created. It gets no records fetched earlier, because a projection creates a new
@@ -52,7 +52,7 @@ impl DispatcherHandle {
 
     pub(super) fn send(&self, partition: Partition, request: Request) {
         if let Some(DispatcherThread { requests, thread }) = &self.0 {
-            // If the thread has ended, the reader sees its reply dropped.
+            // If the dispatcher thread has ended, the reader notices because its reply channel closes.
             drop(requests.send((partition, request)));
             thread.thread().unpark();
         }
@@ -74,7 +74,7 @@ impl Drop for DispatcherHandle {
 #[derive(Default)]
 struct PendingRequests {
     requests: Vec<Request>,
-    /// The partition is known to reach this offset, so the tail stream will eventually get there.
+    /// An offset that the partition is known to reach, so the consumer at its end will get there too.
     known_end_offset: Offset,
 }
 
@@ -85,7 +85,7 @@ impl PendingRequests {
         }
     }
 
-    /// Responds to requests from the fetcher's window, first pulling new records into it if `pull` is set.
+    /// Responds to requests from the fetcher's cache, first adding newly received records if `pull` is set.
     fn respond_from(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
         let pulled = if pull { fetcher.pull_records(partition) } else { Ok(()) };
         let Some(stream) = fetcher.stream(partition) else { return };
@@ -109,9 +109,9 @@ impl PendingRequests {
 }
 
 struct Dispatcher {
-    /// Long-polls the ends of partitions, and waits for no reader.
+    /// The consumer that long-polls the ends of partitions. It never waits for a slow reader.
     tail_fetcher: Fetcher,
-    /// Fetches on demand from any offset. Readers of one partition take turns.
+    /// The consumer for lagging readers, which fetches from any offset. A partition's readers take turns.
     catch_up_fetcher: Fetcher,
 }
 
@@ -178,7 +178,7 @@ impl Dispatcher {
         }
     }
 
-    /// The offset of the oldest request that the tail stream will not answer.
+    /// The offset of the oldest request that the consumer at the partition's end will not serve.
     fn next_catch_up_offset(&mut self, partition: Partition, waiting: &PendingRequests) -> Option<Offset> {
         let tail = self.tail_fetcher.stream(partition).map(|stream| stream.window.end());
         let is_coming =
@@ -186,7 +186,7 @@ impl Dispatcher {
         waiting.requests.iter().map(|request| request.offset).find(|offset| !is_coming(offset))
     }
 
-    /// Hands the readers that have reached `end` over to the tail stream.
+    /// Moves the readers that have caught up to `end` over to the consumer that follows new records.
     fn move_readers_to_tail(
         &mut self,
         partition: Partition,

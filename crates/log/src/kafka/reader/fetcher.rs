@@ -20,21 +20,21 @@ use crate::{Partition, ReadError};
 
 /// A stream that no reader has used for this long is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
-/// With a zero timeout, a poll would return after one log line.
+/// The timeout for polling client events. With zero, a poll would return after one log line.
 const EVENT_POLL_TIMEOUT: Duration = Duration::from_micros(50);
-/// The most client errors that are handled at once.
+/// The maximum number of client errors handled in one maintenance pass.
 const MAX_EVENTS_PER_MAINTENANCE: usize = 256;
 
-/// One assigned partition.
+/// The stream of records from one partition that is assigned to the consumer.
 pub(super) struct PartitionStream {
     queue: PartitionQueue<BrokerHealth>,
     pub(super) window: RecordWindow,
-    /// Whether the window reaches the end of the partition. Needs `enable.partition.eof`.
+    /// Whether the fetched records reach the end of the partition. Needs `enable.partition.eof`.
     pub(super) is_at_end: bool,
     pub(super) last_used_at: Instant,
 }
 
-/// Why a stream cannot continue after the end of its window.
+/// Why a partition's stream cannot continue after the records fetched so far.
 pub(super) enum StreamError {
     Kafka(KafkaError),
     /// The next record is valid, but this build cannot decode it.
@@ -44,11 +44,11 @@ pub(super) enum StreamError {
 /// What to do about an error.
 #[derive(Debug, PartialEq, Eq)]
 enum RecoveryAction {
-    /// Nothing: librdkafka continues by itself.
+    /// Ignore the error, because librdkafka recovers by itself.
     Ignore,
     /// Report the error to readers while librdkafka reconnects.
     WaitForReconnect,
-    /// Read the same offset with a new consumer. This one might skip it.
+    /// Retry the same offset with a new consumer, because the current consumer might skip it.
     Reconnect,
     /// Fail permanently, because the offset does not exist.
     FailPermanently,
@@ -57,7 +57,7 @@ enum RecoveryAction {
 fn remedy(error: &KafkaError) -> RecoveryAction {
     use RDKafkaErrorCode as Code;
     match error.rdkafka_error_code() {
-        // Fetching needs no group.
+        // A group authorization error is harmless, because fetching needs no consumer group.
         Some(Code::BrokerTransportFailure | Code::Resolve | Code::GroupAuthorizationFailed) => {
             RecoveryAction::Ignore
         }
@@ -73,7 +73,7 @@ fn retryable_error(error: impl std::fmt::Display) -> ReadError {
     ReadError::Retryable(error.to_string())
 }
 
-/// Connects when the first stream is opened, and stays connected.
+/// A Kafka consumer with one record stream per partition. It connects when the first stream opens.
 pub(super) struct Fetcher {
     config: Arc<KafkaConfig>,
     settings: ClientConfig,
@@ -134,7 +134,7 @@ impl Fetcher {
             last_used_at: Instant::now(),
         };
         self.streams.insert(partition, stream);
-        // There is no callback while leftovers of the previous stream are in the queue.
+        // Wake this thread now: the queue's callback does not fire while it holds the old stream's records.
         std::thread::current().unpark();
         Ok(())
     }
@@ -146,7 +146,7 @@ impl Fetcher {
         let mut list = TopicPartitionList::new();
         list.add_partition(&self.config.topic, kafka_partition(partition));
         let unassigned = consumer.incremental_unassign(&list);
-        // Frees what was prefetched, which is outdated now.
+        // Polling frees the prefetched records, which are now outdated.
         drop(stream.queue.poll(Duration::ZERO));
         drop(stream);
         if let Err(error) = unassigned {
@@ -162,7 +162,7 @@ impl Fetcher {
         }
     }
 
-    /// Moves received records into the partition's window, without waiting.
+    /// Moves received records into the partition's cache, without waiting.
     pub(super) fn pull_records(&mut self, partition: Partition) -> Result<(), StreamError> {
         let Some(PartitionStream { queue, window, is_at_end: at_end, .. }) = self.streams.get_mut(&partition)
         else {
@@ -185,7 +185,7 @@ impl Fetcher {
                 Some(Err(error)) => return Err(StreamError::Kafka(error)),
             }
         }
-        // There may be more, after the other partitions have had their turn.
+        // More records may be waiting, so run again after the other partitions have been served.
         std::thread::current().unpark();
         Ok(())
     }
@@ -213,8 +213,8 @@ impl Fetcher {
         ReadError::Retryable(text)
     }
 
-    /// Closes idle streams and handles the client's events. An error concerns every
-    /// partition; a consumer that nobody is using reports none.
+    /// Closes idle streams and handles the client's events. A returned error applies to every partition. A
+    /// consumer without open streams returns no error.
     pub(super) fn maintain(&mut self) -> Result<(), ReadError> {
         let idle = self.streams.iter().filter(|(_, stream)| stream.last_used_at.elapsed() > IDLE_TIMEOUT);
         for partition in idle.map(|(partition, _)| *partition).collect::<Vec<_>>() {

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use crate::record::{Offset, StoredRecord};
 
-/// The size of a window, and of a response. One record may exceed it.
+/// The size limit for a partition's cached records and for one response. One record may exceed it.
 pub(super) const MAX_WINDOW_BYTES: usize = 2 * 1024 * 1024;
 
 /// A cache of all records with offsets in `start..end`.
@@ -62,7 +62,7 @@ impl RecordWindow {
         self.records_from(offset).map(|(stored, _)| stored).take_while(has_room).cloned().collect()
     }
 
-    /// Evicts the oldest records until the rest fit.
+    /// Evicts the oldest records until the cache is within its size limit.
     pub(super) fn evict_oldest(&mut self) {
         while self.total_bytes > MAX_WINDOW_BYTES
             && let Some((oldest, _)) = self.records.pop_front()

@@ -52,8 +52,8 @@ impl FaultyDisk {
         self.0.lock().unwrap().successes_until_failure = Some(succeeding);
     }
 
-    /// The possible contents after a crash: everything written, only what was synced, or that plus
-    /// alternating unsynced sectors.
+    /// The disk's possible contents after a crash: all written data, only the synced data, or the synced data
+    /// plus every second unsynced sector.
     pub(crate) fn crash_states(&self) -> [Self; 4] {
         const SECTOR_BYTES: usize = 512;
         let state = self.0.lock().unwrap();

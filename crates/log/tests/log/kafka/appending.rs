@@ -113,7 +113,7 @@ async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_t
 
 #[tokio::test]
 async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
-    // An append that blocked on a full queue would get space after this timeout, and so would refuse nothing.
+    // If appends blocked on a full queue, this timeout would free space and the test would see no refusal.
     let (log, mut reports) = (unreachable_log(5 * TIMEOUT), ReportCollector::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
     let refused = reports.wait_for_reports(50_000).await;
@@ -122,7 +122,7 @@ async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
 }
 
 #[tokio::test]
-async fn a_log_that_is_dropped_still_reports_what_was_in_flight() {
+async fn dropping_the_log_reports_its_in_flight_records_as_failed() {
     let (log, mut reports) = (unreachable_log(TIMEOUT), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     tokio::task::spawn_blocking(move || drop(log)).await.unwrap();

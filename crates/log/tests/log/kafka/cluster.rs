@@ -16,7 +16,7 @@ static CLUSTER_LOCK: Mutex<()> = Mutex::const_new(());
 /// The shared single-broker stack. It lives while a test uses it or waits for it.
 static SINGLE_BROKER_STACK: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::new(Weak::new());
 
-/// Exclusive use of running brokers.
+/// A running Kafka cluster that one test has exclusive use of.
 pub(crate) struct Cluster {
     stack: Arc<Stack>,
     brokers: String,
@@ -24,7 +24,7 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// One broker that tests use in turn. It is restarted if the previous test killed it.
+    /// Takes the single-broker cluster that tests use in turn, restarting it if a test killed it.
     pub(crate) async fn with_single_broker() -> Self {
         let stack = {
             let mut single = SINGLE_BROKER_STACK.lock().unwrap();
@@ -35,7 +35,7 @@ impl Cluster {
         Self::start(stack, "1").await
     }
 
-    /// Three new brokers.
+    /// Starts a new cluster of three brokers.
     pub(crate) async fn with_three_brokers() -> Self {
         Self::start(Arc::new(Stack::empty()), "3").await
     }

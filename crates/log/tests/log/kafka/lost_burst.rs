@@ -23,8 +23,8 @@ const BURST_INTERVAL: Duration = Duration::from_millis(2);
 #[ignore = "a trial: needs three brokers"]
 async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     let cluster = Cluster::with_three_brokers().await;
-    // The timeout must exceed the election time, so that records sent just before the first timeout survive
-    // to be stored.
+    // The message timeout must exceed the leader election time, so that records sent just before the first
+    // one times out are still stored.
     let config = KafkaConfig { message_timeout: Duration::from_secs(12), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 71);
@@ -102,7 +102,7 @@ struct Writer {
     log: Arc<dyn Log>,
     reports: ReportCollector,
     tenure_state: TenureState,
-    /// The takeover's nonce. `epoch` is its offset.
+    /// The nonce of this writer's takeover record.
     nonce: u64,
     takeover_offset: Offset,
     reported_count: u64,

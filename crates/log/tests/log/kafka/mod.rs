@@ -1,4 +1,4 @@
-//! The log in Kafka, on a real broker: `compose/stack run -- cargo test`.
+//! Tests of the Kafka log against a real broker. Run them with `compose/stack run -- cargo test`.
 
 mod appending;
 mod cluster;

@@ -72,7 +72,7 @@ async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: a long outage"]
-async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
+async fn during_a_broker_outage_a_member_keeps_its_partitions_and_can_still_leave() {
     let cluster = Cluster::with_single_broker().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
@@ -94,7 +94,7 @@ async fn during_an_outage_the_assignment_persists_and_leaving_does_not_hang() {
     drop(tokio::time::timeout(TIMEOUT, halved).await.expect("contact is found again").unwrap());
 
     cluster.kill_broker(1);
-    // The broker stays down, so a member that waited for it would never finish.
+    // The broker stays down, so leaving the group would hang if it waited for the broker.
     let left = tokio::task::spawn_blocking(|| drop((member, other)));
     tokio::time::timeout(TIMEOUT, left).await.expect("leaving does not wait for the broker").unwrap();
 }
@@ -130,7 +130,7 @@ async fn a_topic_on_three_brokers_requires_two_in_sync_replicas() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "a trial: needs three brokers"]
-async fn the_end_of_a_partition_is_found_at_its_new_leader() {
+async fn the_end_offset_is_fetched_from_the_new_leader_after_the_old_one_dies() {
     let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();

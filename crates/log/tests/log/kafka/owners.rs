@@ -92,7 +92,7 @@ async fn a_killed_members_partitions_are_reassigned() {
 }
 
 #[tokio::test]
-async fn the_group_commits_nothing_however_much_is_appended() {
+async fn the_writers_consumer_group_never_commits_an_offset() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let member = OwnerGroup::join(&config(&topics)).unwrap();
@@ -194,7 +194,7 @@ impl MemberProcess {
     }
 }
 
-/// Not a real test: this is the entry point of [`OtherProcess`].
+/// Not a real test: this is the entry point of the child process that [`MemberProcess`] starts.
 #[tokio::test]
 async fn a_member_in_another_process() {
     let Ok(member) = std::env::var(MEMBER_ENV_VAR) else { return };

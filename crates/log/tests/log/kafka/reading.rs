@@ -13,7 +13,7 @@ use usher_log::tenure::{Cursor, Verdict, tenure_id};
 use super::test_topics::{ReportCollector, TIMEOUT, TestTopics, brokers, read_at_least, record};
 
 #[tokio::test]
-async fn a_reader_starts_in_the_middle() {
+async fn a_reader_started_mid_partition_returns_records_from_that_offset() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
@@ -29,7 +29,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.wait_for_offsets(1).await;
     let mut reader = log.read(0, log.end(0).await.unwrap());
-    // The first call connects. Each call is cancelled, as `select!` would do.
+    // The first read connects. Each read is then cancelled, as `select!` would do.
     for _ in 0..3 {
         let waited = tokio::time::timeout(Duration::from_millis(300), reader.next()).await;
         assert!(waited.is_err(), "{waited:?}");
@@ -39,7 +39,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
 }
 
 #[tokio::test]
-async fn a_dropped_future_loses_no_record() {
+async fn cancelling_a_read_loses_no_record() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     let mut reader = log.read(0, 0);
@@ -81,7 +81,7 @@ async fn a_records_append_time_comes_from_the_broker() {
 }
 
 #[tokio::test]
-async fn a_foreign_record_is_void_and_readers_continue() {
+async fn a_record_that_usher_did_not_write_is_void_and_readers_continue() {
     let topics = TestTopics::new(1).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     log.append(0, vec![record(8, 0), record(8, 1)], &reports.sink);
@@ -156,7 +156,7 @@ fn voluntary_context_switches() -> u64 {
 }
 
 #[tokio::test]
-async fn the_end_is_the_offset_after_the_last_record() {
+async fn a_partitions_end_is_the_offset_after_its_last_record() {
     let topics = TestTopics::new(2).await;
     let (log, mut reports) = (topics.log(), ReportCollector::new());
     assert_eq!(log.end(1).await, Ok(0));

@@ -26,7 +26,7 @@ async fn expect_offsets(reader: &mut dyn LogReader, offsets: Range<u64>) {
 }
 
 #[tokio::test]
-async fn a_stalled_reader_blocks_nobody_and_later_misses_nothing() {
+async fn a_stalled_reader_does_not_block_others_and_later_gets_every_record() {
     let topics = TestTopics::new(1).await;
     let log = topics.log();
     let (mut stalled, mut active) = (log.read(0, 0), log.read(0, 0));
@@ -89,7 +89,7 @@ async fn a_reader_beyond_the_end_fails_without_affecting_others() {
 }
 
 #[tokio::test]
-async fn concurrent_end_offset_lookups_are_all_current() {
+async fn concurrent_lookups_all_return_the_latest_end_offset() {
     let topics = TestTopics::new(3).await;
     let log = topics.log();
     for n in 0..5 {

@@ -98,13 +98,13 @@ impl ReportCollector {
         std::iter::from_fn(|| self.report_receiver.try_recv().ok()).flatten().collect()
     }
 
-    /// Whether no report is waiting.
+    /// Whether all received append reports have been consumed.
     pub(crate) fn is_drained(&mut self) -> bool {
         self.report_receiver.try_recv().is_err()
     }
 }
 
-/// A record of `tenure` with sequence number `n`. It has a takeover's token if `n` is 0.
+/// A test record of `tenure` with sequence number `n`. With `n` = 0, readers treat it as a takeover.
 pub(crate) fn record(tenure: u64, n: u64) -> Record {
     let id = Uuid::from_u128(u128::from(tenure) << 64 | u128::from(n));
     Record {

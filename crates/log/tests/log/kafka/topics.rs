@@ -36,14 +36,14 @@ async fn checking_a_missing_topic_reports_it_and_does_not_create_it() {
 }
 
 #[tokio::test]
-async fn another_number_of_partitions_than_configured_is_refused() {
+async fn a_topic_whose_partition_count_differs_from_the_config_is_refused() {
     let topics = TestTopics::new(3).await;
     let config = KafkaConfig { partitions: 4, ..topics.config.clone() };
     assert_eq!(fatal_problems(&config).await, [(Setting::Partitions, "4".to_owned(), "3".to_owned())]);
 }
 
 #[tokio::test]
-async fn each_setting_that_could_lose_records_is_refused_by_name() {
+async fn the_topic_check_rejects_and_names_each_setting_that_could_lose_records() {
     let largest = format!("at least {MIN_MESSAGE_BYTES}");
     for (setting, expected, actual) in [
         (Setting::CleanupPolicy, "delete", "compact"),
@@ -84,7 +84,7 @@ async fn records_are_readable_with_every_broker_compression_type() {
 }
 
 #[tokio::test]
-async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
+async fn a_topic_with_an_8_mib_limit_accepts_a_batch_with_a_maximum_size_record() {
     let topics = topic_with_settings(&[("max.message.bytes", "8388608")]).await;
     assert_eq!(repair_topic(&topics.config).await.unwrap(), []);
     let limit = ensure_topics(&topics.config).await.unwrap().max_record_bytes();

@@ -49,7 +49,7 @@ fn confirmed_records_stay_valid_under_any_order_of_three_takeovers() {
 }
 
 #[test]
-fn responses_without_an_event_reflect_a_real_log_state() {
+fn responses_to_read_only_commands_reflect_a_state_that_the_log_really_had() {
     check_all_states(
         Bounds { max_takeovers: 2, max_records: 2, max_faults: 1, max_read_commands: 1 },
         250_000,

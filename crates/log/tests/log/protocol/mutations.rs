@@ -44,11 +44,11 @@ fn assert_rule_is_needed(rule: &str, bounds: Bounds, broken: &'static str, disab
     panic!("without `{rule}` it is still so: {broken}");
 }
 
-/// Deeper than any path in these models.
+/// A search depth limit that exceeds the longest path in these models.
 const MAX_SEARCH_DEPTH: usize = 50;
 
 #[test]
-fn using_the_node_name_as_tenure_id_admits_stale_records() {
+fn using_the_node_name_as_tenure_id_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
         "a node's name is no tenure",
         model_bounds(2, 2, 1, 0),
@@ -61,7 +61,7 @@ fn using_the_node_name_as_tenure_id_admits_stale_records() {
 }
 
 #[test]
-fn a_tenure_id_without_the_takeover_offset_admits_stale_records() {
+fn a_tenure_id_without_the_takeover_offset_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
         "a record names its takeover's place",
         model_bounds(2, 1, 1, 0),
@@ -73,7 +73,7 @@ fn a_tenure_id_without_the_takeover_offset_admits_stale_records() {
 }
 
 #[test]
-fn disabling_reader_fencing_admits_stale_records() {
+fn disabling_reader_fencing_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
         "some records are void",
         model_bounds(2, 1, 0, 0),
@@ -85,7 +85,7 @@ fn disabling_reader_fencing_admits_stale_records() {
 }
 
 #[test]
-fn readers_must_void_records_of_another_tenure() {
+fn readers_must_ignore_records_from_a_superseded_tenure() {
     assert_rule_is_needed(
         "records of another tenure are void",
         model_bounds(2, 2, 1, 0),
@@ -97,7 +97,7 @@ fn readers_must_void_records_of_another_tenure() {
 }
 
 #[test]
-fn readers_must_void_records_after_a_gap() {
+fn readers_must_ignore_records_after_a_gap_in_sequence_numbers() {
     assert_rule_is_needed(
         "records out of their rank are void",
         model_bounds(1, 2, 1, 0),
@@ -109,7 +109,7 @@ fn readers_must_void_records_after_a_gap() {
 }
 
 #[test]
-fn a_void_record_must_close_the_tenure() {
+fn an_invalid_record_must_end_the_current_tenure() {
     assert_rule_is_needed(
         "a void record closes the tenure",
         model_bounds(2, 1, 0, 0),
@@ -121,7 +121,7 @@ fn a_void_record_must_close_the_tenure() {
 }
 
 #[test]
-fn failover_is_impossible_unless_a_takeover_ends_an_intact_tenure() {
+fn failover_requires_that_a_takeover_can_end_another_writers_tenure() {
     let mut protocol = Protocol::with_bounds(model_bounds(2, 1, 0, 0));
     let possible =
         |protocol: Protocol| protocol.checker().spawn_dfs().join().discovery(FAILOVER_IS_POSSIBLE).is_some();
@@ -131,7 +131,7 @@ fn failover_is_impossible_unless_a_takeover_ends_an_intact_tenure() {
 }
 
 #[test]
-fn a_writer_must_fold_up_to_its_takeover_before_it_serves() {
+fn a_writer_must_replay_the_log_up_to_its_takeover_before_serving() {
     assert_rule_is_needed("fold first", model_bounds(2, 1, 0, 0), SERVES_AFTER_FULL_REPLAY, |protocol| {
         protocol.writer_rules.fold_first = false
     });
@@ -150,7 +150,7 @@ fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
 }
 
 #[test]
-fn a_writer_must_not_confirm_over_a_gap() {
+fn a_writer_must_confirm_a_record_only_after_all_earlier_records() {
     assert_rule_is_needed(
         "every earlier one is confirmed",
         model_bounds(2, 2, 1, 0),
@@ -215,8 +215,8 @@ fn a_forwarder_must_not_resend_a_refused_command() {
     );
 }
 
-/// The same takeover at two offsets starts two tenures, so safety does not depend on using a new nonce after
-/// an unknown outcome.
+/// A takeover record stored at two offsets starts two separate tenures. So after an unknown append outcome,
+/// it is safe to resend it with the same nonce.
 #[test]
 fn resending_a_takeover_violates_no_invariant() {
     let mut protocol = Protocol::with_bounds(model_bounds(2, 1, 1, 0));

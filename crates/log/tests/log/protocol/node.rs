@@ -1,4 +1,4 @@
-//! One modelled node, which drives the production code as the writer's thread does.
+//! One writer node in the model, which drives the production fencing code as a real writer does.
 
 use std::collections::VecDeque;
 
@@ -23,9 +23,9 @@ pub(crate) struct PendingRead {
 pub(crate) struct ReadResponse {
     /// Whether the response is a success rather than a refusal.
     pub(crate) is_success: bool,
-    /// The state that the response was read from.
+    /// The last record in the state that the response was computed from.
     pub(crate) last_record_seen: LastRecordId,
-    /// Whether that state was the log's actual state at some time since the request.
+    /// Whether the response's state matched the log's actual state at some time since the request.
     pub(crate) was_current: bool,
 }
 
@@ -35,13 +35,13 @@ pub(crate) struct Node {
     pub(crate) tenure_state: TenureState,
     /// The node's view of the durable, valid records.
     pub(crate) confirmed_reader: Reader,
-    /// The next offset to fold.
+    /// The next log offset that the node will replay.
     pub(crate) next_offset: Offset,
     /// The last record that the node's decisions build on, while it serves.
     pub(crate) last_decided_record: LastRecordId,
     /// Records sent to the log but not yet stored, in order.
     pub(crate) in_flight: VecDeque<ModelRecord>,
-    /// Reports that have not reached the node yet, unordered.
+    /// Append reports that have not reached the node yet. They may arrive in any order.
     pub(crate) queued_reports: Vec<(ModelRecord, Result<Offset, ()>)>,
     pub(crate) pending_read: Option<PendingRead>,
     /// Whether the node's last takeover had an unknown outcome.
@@ -80,7 +80,7 @@ impl Node {
         });
     }
 
-    /// Decides a command, whose record builds on all earlier ones.
+    /// Accepts a command and sends its record, which depends on all of the node's earlier records.
     pub(crate) fn decide(&mut self) {
         let stamp = self.tenure_state.next_token().expect("it serves");
         let epoch = self.tenure_state.epoch().expect("it serves");
@@ -105,7 +105,7 @@ impl Node {
         self.tenure_state.is_active() && own
     }
 
-    /// Prepares a response without an event, to be sent once it is safe.
+    /// Prepares the response to a read-only command. It is sent once the records it needs are confirmed.
     pub(crate) fn start_read(&mut self, protocol: &Protocol, positive: bool, log_is_at: LastRecordId) {
         let driver = protocol.driver_rules;
         let in_flight = if driver.responses_wait_for_confirmation { self.tenure_state.sent() } else { 0 };

@@ -133,7 +133,7 @@ fn writer_is_never_stuck(_: &Protocol, world: &World) -> bool {
     })
 }
 
-// --- reachability properties ---
+// Properties that at least one state of the model must satisfy.
 
 fn two_nodes_confirmed_records(_: &Protocol, world: &World) -> bool {
     let mut nodes = world.confirmations.iter().map(|promise| promise.node);

@@ -42,7 +42,7 @@ pub(crate) struct StoredModelRecord {
 
 impl Hash for StoredModelRecord {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The other fields are derived from the entries.
+        // Hash only the record, because the other fields are derived from the log's records.
         self.entry.hash(state);
     }
 }
@@ -69,7 +69,7 @@ impl Reader {
     pub(crate) fn read(&mut self, protocol: &Protocol, offset: Offset, entry: ModelRecord) -> Verdict {
         let ModelRecord { mut tenure, sequence: n, takeover_offset: epoch, .. } = entry;
         if !protocol.driver_rules.tenure_includes_offset && n > 0 {
-            // Under this mutation, a record carries only its takeover's nonce, without the offset.
+            // With this rule disabled, a record carries only its takeover's nonce, without the offset.
             tenure = tenure_id(tenure - epoch, self.takeover_offset);
         }
         let verdict = self.cursor.advance(offset, FencingToken { tenure, n });
@@ -98,11 +98,11 @@ pub(crate) struct Bounds {
 /// How a takeover attempt chooses its nonce.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NonceStrategy {
-    /// A nonce that was never used.
+    /// Use a fresh nonce for every takeover attempt.
     AlwaysFresh,
-    /// The node's id.
+    /// Use the node's id as the nonce.
     NodeName,
-    /// The previous nonce, if that takeover's outcome is unknown.
+    /// Reuse the previous nonce if the previous takeover's outcome is unknown.
     ReuseIfUnknown,
 }
 
@@ -166,7 +166,7 @@ pub(crate) struct Confirmation {
 pub(crate) struct World {
     pub(crate) log: Vec<StoredModelRecord>,
     pub(crate) nodes: Vec<Node>,
-    /// Records that were reported or abandoned, but may still be stored.
+    /// Records that may still be stored, although they were already reported or their node restarted.
     pub(crate) delayed_records: Vec<ModelRecord>,
     pub(crate) confirmations: BTreeSet<Confirmation>,
     pub(crate) read_responses: Vec<ReadResponse>,
@@ -304,9 +304,9 @@ impl Protocol {
         // Reports for an ended tenure have no effect, so their variations are skipped.
         if node.awaits_report_for(first) {
             steps.push(Step::StoresUnacknowledged(i));
-            // librdkafka reports a duplicate batch at offsets -1, 0, 1 and so on, and the adapter turns -1
-            // into an unknown outcome. A takeover may share a batch with records of earlier tenures; other
-            // records only with their predecessors.
+            // Model a misreported offset. librdkafka reports a duplicate batch at offsets -1, 0, 1 and so on,
+            // and the adapter turns -1 into an unknown outcome. A takeover may share a batch with records of
+            // earlier tenures; any other record only with earlier records of its own tenure.
             let in_batch = first.sequence.checked_sub(1).unwrap_or(2);
             let elsewhere = in_batch.min(world.log.len() as Offset);
             steps.extend((0..elsewhere).map(|offset| Step::StoresMisreported(i, offset)));

@@ -30,15 +30,15 @@ impl ReplayedQueue {
             _ => {}
         }
         match self.queues.apply(&Batch { follows: self.queues.checkpoint(0).await?, ..batch }).await {
-            // The Redis view is past this record, so an operator must have skipped it.
+            // Skip an event that cannot be applied: the Redis view is past it, so an operator skipped it too.
             Err(StoreError::Poison { .. }) => Ok(()),
             applied => applied,
         }
     }
 }
 
-/// Returns the checkpoint before the record at `hint` if that schedules the opening, and otherwise the log's
-/// start.
+/// Returns the checkpoint from which to replay an opening: just before offset `hint` if the opening was
+/// scheduled there, and otherwise the log's start.
 async fn replay_start(
     log: &dyn Log,
     partition: Partition,
@@ -76,7 +76,7 @@ impl RedisQueues {
         let last = checkpoints.max_by_key(|checkpoint| checkpoint.position).unwrap_or_default();
         let _one_partition_at_a_time = archive.replay_lock.lock().await;
         if !checkpoint_matches_log(log, partition, last).await? {
-            // The projection is about to rebuild this view.
+            // The view was built from another log and is about to be rebuilt, so do not archive it.
             return Ok(());
         }
         let mut at = replay_start(log, partition, first, *hint).await?;

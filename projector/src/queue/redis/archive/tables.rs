@@ -1,5 +1,7 @@
-//! Archived queues in Postgres. Readers pass the `source` checkpoint stored in Redis. While that archive is
-//! missing they get an error, never "no such ticket".
+//! Stores closed openings' queues in Postgres.
+//!
+//! Readers identify an archive by the `source` checkpoint stored in Redis. While that archive is missing they
+//! get an error, never "no such ticket".
 
 use std::collections::HashMap;
 use std::convert::identity;
@@ -31,7 +33,7 @@ pub(crate) struct Archive {
     pub(super) replay_lock: Arc<tokio::sync::Mutex<()>>,
 }
 
-/// One of a draw's two ticket lists: the sorted cohort or the drawn order.
+/// One of a draw's two ticket lists: sorted by ticket, or in drawn order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DrawList {
     Cohort,
@@ -202,7 +204,8 @@ impl Archive {
         Ok(tickets.iter().map(|ticket| found.get(ticket).copied()).collect())
     }
 
-    /// See [`QueueReader::nth_waiting`].
+    /// Returns the number of the archived waiting ticket with `skip` others ahead; see
+    /// [`QueueReader::nth_waiting`].
     pub(crate) async fn nth_waiting(
         &self,
         opening: &OpeningId,
