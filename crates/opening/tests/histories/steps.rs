@@ -1,14 +1,14 @@
 //! Generators of random steps: elapsed time, writer takeovers, and commands from every kind of actor.
 
 use proptest::prelude::*;
-use serde_json::{Value, json};
+use serde_json::json;
 use usher_events::draw::commitment;
 use usher_events::event::{Beacon, BeaconValue, SourceRule};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, ExtensionId, Hash, HoldId, PaymentReference, PlanName, SeatId, ShowingId,
     Source, Ticket,
 };
-use usher_events::plan::{Plan, Showing};
+use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_opening::quicknet;
 use usher_opening::{
@@ -16,6 +16,7 @@ use usher_opening::{
 };
 use uuid::Uuid;
 
+use crate::plans::{any_plan, any_plan_name, any_plan_with_seat_count};
 use crate::policies::{any_policy, any_policy_patch};
 
 /// The start time of every history.
@@ -401,45 +402,6 @@ fn any_showing_change() -> impl Strategy<Value = Command> {
     (any_showing_id(), starts_at, cancelled).prop_map(|(showing, starts_at, cancelled)| {
         let patch = ShowingPatch { starts_at, cancelled, ..ShowingPatch::default() };
         Command::ChangeShowing { showing, patch }
-    })
-}
-
-fn any_plan_name() -> impl Strategy<Value = PlanName> {
-    prop_oneof![2 => Just("hall"), 2 => Just("mirrored"), 1 => Just("roof")]
-        .prop_map(|name| PlanName::new(name).unwrap())
-}
-
-/// Generates a plan of six seats, the last possibly blocked, or an invalid plan that is empty or has a
-/// duplicate seat.
-fn any_plan() -> impl Strategy<Value = Plan> {
-    any_plan_with_seat_count(prop_oneof![8 => Just(6), 1 => Just(0), 1 => Just(7)])
-}
-
-fn any_plan_with_seat_count(count: impl Strategy<Value = usize>) -> impl Strategy<Value = Plan> {
-    (count, any::<bool>(), prop::option::weighted(0.3, special_seat_details())).prop_map(
-        |(count, blocked, special)| {
-            let seats: Vec<Value> =
-                (0..count).map(|i| json!({"seat_guid": format!("A{}", i % 6 + 1)})).collect();
-            let mut details = special.filter(|_| count == 6).unwrap_or_else(|| json!({}));
-            if blocked && count == 6 {
-                details["blocked"] = json!({"A6": "a pillar"});
-            }
-            serde_json::from_value(json!({
-                "seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]},
-                "details": details,
-            }))
-            .unwrap()
-        },
-    )
-}
-
-/// Generates seat details with special seat kinds and one seat that goes on sale later.
-fn special_seat_details() -> impl Strategy<Value = Value> {
-    let kind = prop_oneof![Just("wheelchair"), Just("companion"), Just("house"), Just("restricted_view")];
-    let kinds = prop::collection::btree_map((1..=6_u8).prop_map(|i| format!("A{i}")), kind, 0..4);
-    (kinds, 1..=5_u8, 0..600_i64).prop_map(|(kinds, later, opens_at)| {
-        let later = format!("A{later}");
-        json!({"kinds": kinds, "opens_at": {later: time_at_s(opens_at).to_rfc3339()}})
     })
 }
 
