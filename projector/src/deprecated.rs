@@ -8,7 +8,7 @@ pub mod lanes {
 #[deprecated(note = "renamed to `StaffAction`")]
 pub type Operated = crate::booking::StaffAction;
 
-#[deprecated(note = "renamed to `STAFF_ACTIONS_SHOWN`")]
+#[deprecated(note = "renamed to `MAX_STAFF_ACTIONS`")]
 pub const OPERATED_SHOWN: usize = crate::booking::MAX_STAFF_ACTIONS;
 
 #[deprecated(note = "renamed to `OpeningFunnel`")]

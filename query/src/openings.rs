@@ -131,7 +131,7 @@ async fn list_openings(
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = StatusDocument<'static>),
+        (status = 200, description = "The current state", body = StatusDocument<'static>),
         (status = 304, description = "Not modified"),
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )

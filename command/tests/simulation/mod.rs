@@ -4,9 +4,9 @@
 //! A failing seed is printed; `USHER_STACK_SEED=n cargo test -p usher-command --test command simulation::`
 //! replays it exactly.
 //!
-//! To show that the simulation finds bugs, some tests disable one of the writer's safeguards. `cargo test -p
-//! usher-command --test command simulation_detects -- --nocapture` prints the seed and the violation for
-//! each.
+//! To show that the simulation finds bugs, some tests disable one of the writer's safeguards.
+//! `cargo test -p usher-command --test command simulation_detects -- --nocapture` prints the seed and the
+//! violation for each.
 
 #![allow(clippy::print_stdout)]
 

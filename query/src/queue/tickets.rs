@@ -97,7 +97,7 @@ fn poll_interval_ms(view: &TicketView) -> u32 {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = TicketDocument<'static>),
+        (status = 200, description = "The current state", body = TicketDocument<'static>),
         (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]

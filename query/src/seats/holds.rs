@@ -67,7 +67,7 @@ struct HoldDocument {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = HoldDocument),
+        (status = 200, description = "The current state", body = HoldDocument),
         (status = 404, description = "Problem `not-found`: no such hold is visible to the caller at `as_of`")
     )
 )]
@@ -187,7 +187,7 @@ impl<'de> Deserialize<'de> for BookingKey {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = BookingDocument),
+        (status = 200, description = "The current state", body = BookingDocument),
         (status = 404, description = "Problem `not-found`: no such booking is visible to the caller at `as_of`")
     )
 )]

@@ -94,7 +94,7 @@ struct FlowDocument {
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "A receipt for the current state", body = FlowDocument),
+        (status = 200, description = "The current state", body = FlowDocument),
         (status = 403, description = "Problem `forbidden`"),
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )

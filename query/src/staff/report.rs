@@ -106,7 +106,7 @@ struct OpeningReport<'a> {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = OpeningReport<'static>),
+        (status = 200, description = "The current state", body = OpeningReport<'static>),
         (status = 403, description = "Problem `forbidden`"),
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )

@@ -89,7 +89,7 @@ impl Sales {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = Sales),
+        (status = 200, description = "The current state", body = Sales),
         (status = 403, description = "Problem `forbidden`"),
         (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )

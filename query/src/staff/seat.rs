@@ -98,7 +98,7 @@ struct StaffSeatDocument {
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "A receipt for the current state", body = StaffSeatDocument),
+        (status = 200, description = "The current state", body = StaffSeatDocument),
         (status = 403, description = "Problem `forbidden`"),
         (status = 404, description = "Problem `not-found`: no such showing or seat at `as_of`")
     )
