@@ -559,7 +559,8 @@ export interface paths {
         post?: never;
         /**
          * Report that a payment has failed permanently.
-         * @description After its last slow payment, a hold has its former deadline again. It expires at once if the visit has ended.
+         * @description When a hold's last payment with `pay_by` fails, the hold returns to its former deadline. It expires at
+         *     once if the visit has ended.
          */
         delete: operations["end"];
         options?: never;
@@ -822,9 +823,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Report the largest sources.
-         * @description Sources are recorded while the policy has `max_per_source`. This changes nothing. It is a POST because the
-         *     opening's writer answers it.
+         * Report the sources with the most tickets.
+         * @description Sources are recorded while the policy has `max_per_source`. The request changes nothing. It is a POST
+         *     because the opening's writer answers it.
          */
         post: operations["report_sources"];
         delete?: never;
@@ -929,7 +930,8 @@ export interface paths {
         post?: never;
         /**
          * Leave the seat window and release active holds.
-         * @description A site can end the visit with the visitor's pass or its merchant key, which frees the slot at once.
+         * @description A site can end the visit with the visitor's pass or its merchant key, which makes room for another visitor
+         *     at once.
          */
         delete: operations["leave_window"];
         options?: never;
@@ -1100,7 +1102,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List an opening's visitors. A place that another ticket took over is listed once. */
+        /** List an opening's visitors. A visitor whose place was transferred to a new ticket is listed once. */
         get: operations["visitors"];
         put?: never;
         post?: never;
@@ -1191,7 +1193,7 @@ export interface paths {
         /** Get the responding instance's request rate, errors, latency and health problems. */
         get: operations["vitals"];
         put?: never;
-        /** Get the same figures by POST, which a load balancer routes to a `command` instance. Changes nothing. */
+        /** Get an instance's health figures by POST, which a load balancer routes to `command`. Changes nothing. */
         post: operations["vitals_of_commands"];
         delete?: never;
         options?: never;
@@ -1424,7 +1426,7 @@ export interface components {
             /** @description The visitor's queue ticket. */
             ticket: string;
         };
-        /** @description The hall of the seats in a webhook. */
+        /** @description The showing and labels of the seats that a webhook is about. */
         AboutSeats: {
             /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
             places?: components["schemas"]["Place"][] | null;
@@ -1482,7 +1484,7 @@ export interface components {
         AdmissionBody: {
             /**
              * Format: int32
-             * @description 1 to 4,096.
+             * @description Number of visitors, from 1 to 4,096.
              * @example 50
              */
             count: number;
@@ -1500,24 +1502,24 @@ export interface components {
         /** @description The public randomness beacon that the draw waits for. */
         BeaconDocument: {
             /**
-             * @description SHA-256 of the signature, used as input to the draw.
+             * @description SHA-256 of the beacon's signature, used as input to the draw.
              * @example null
              */
             randomness: string | null;
             /**
              * Format: int64
-             * @description The only round that the draw accepts.
+             * @description The number of the beacon round whose randomness the draw must use.
              * @example 15750000
              */
             round: number;
             /**
              * Format: date-time
-             * @description When the round is published.
+             * @description When the beacon publishes the round that the draw uses.
              * @example 2026-03-01T11:00:09Z
              */
             round_at: string;
             /**
-             * @description The round's verified signature, in hexadecimal.
+             * @description The verified signature of the beacon's round, in hexadecimal.
              * @example null
              */
             signature: string | null;
@@ -1545,7 +1547,7 @@ export interface components {
              */
             relax?: string;
             /**
-             * @description One ticket type for each seat. If omitted, all get the first type.
+             * @description One ticket type for each seat. If omitted, all seats get the showing's first type.
              * @example []
              */
             ticket_types?: string[] | null;
@@ -1595,7 +1597,7 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description booked or cancelled.
+             * @description The booking's state: booked or cancelled.
              * @example booked
              */
             state: string;
@@ -1604,12 +1606,12 @@ export interface components {
         BookingBody: {
             /**
              * Format: uuid
-             * @description Hold id.
+             * @description Id of the hold to book.
              */
             hold: string;
             /**
-             * @description The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use these
-             *     amounts, or else the hold's prices. It also serves as `seats`.
+             * @description The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use
+             *     these amounts, or else the hold's prices. If it is given, `seats` can be omitted.
              * @example {}
              */
             paid?: {
@@ -1699,7 +1701,7 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description booked or cancelled.
+             * @description The booking's state: booked or cancelled.
              * @example booked
              */
             state: string;
@@ -1708,9 +1710,9 @@ export interface components {
             /** @description The seats that were given up. */
             left: string[];
             payment_reference: string;
-            /** @description All current seats. */
+            /** @description All seats of the booking after the move. */
             seats: string[];
-            /** @description The seats that replace them. */
+            /** @description The seats that the booking gained in the move. */
             taken: string[];
         };
         /** @description A webhook whose `type` is `booking.moved`. */
@@ -1733,7 +1735,7 @@ export interface components {
              */
             total?: number | null;
         };
-        /** @description Counts for one time bucket. */
+        /** @description The numbers of joins and admissions in one time bucket. */
         BucketDocument: {
             /**
              * Format: int32
@@ -1760,13 +1762,13 @@ export interface components {
             at: string;
             /**
              * Format: uuid
-             * @description Its id, with which it can be undone. Missing if the view predates this field.
+             * @description The check-in's id, which is needed to undo it. Missing if an older release stored it without one.
              */
             check_in?: string | null;
             /** @example door-1 */
             door: string;
             /**
-             * @description The seats that came in; empty for the whole booking.
+             * @description The seats that were checked in; empty for the whole booking.
              * @example [
              *       "G7"
              *     ]
@@ -1776,7 +1778,7 @@ export interface components {
         /** @description The seats of one price category. */
         CategoryFigures: components["schemas"]["Figures"] & {
             /**
-             * @description Empty if the plan specifies no category.
+             * @description The price category's name; empty for seats that have no category in the plan.
              * @example Prime
              */
             category: string;
@@ -1790,33 +1792,33 @@ export interface components {
             at: string;
             /**
              * Format: uuid
-             * @description Its id, with which it can be undone.
+             * @description The check-in's id, which is needed to undo it.
              */
             check_in: string;
             /** @example North */
             door: string;
             /**
-             * @description The seats that came in; empty for the whole booking.
+             * @description The seats that were checked in; empty for the whole booking.
              * @example [
              *       "G7"
              *     ]
              */
             seats: string[];
         };
-        /** @description The booking to check in, and the door. */
+        /** @description A check-in request: the booking whose guests are arriving, and the door that they use. */
         CheckInBody: {
             /**
              * Format: date-time
              * @description When an offline door checked the guests in.
              */
             at?: string | null;
-            /** @description The ticket's signed code. */
+            /** @description The admission ticket's signed door code. */
             code?: string | null;
             /** @description Door name. Defaults to the API key's name. It is stored permanently in the log: omit personal data. */
             door?: string | null;
             /** @description Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference. */
             reference?: string | null;
-            /** @description The seats whose guests are arriving, by `seat_guid`. If omitted, all that are not checked in yet. */
+            /** @description The seats whose guests are arriving, by `seat_guid`. Defaults to all seats not yet checked in. */
             seats?: string[] | null;
             /** @description The showing that this door admits to. If omitted, any showing is accepted. */
             showing?: string | null;
@@ -1849,7 +1851,7 @@ export interface components {
         /** @description A door code that was saved or sent to another device. */
         CodeBody: {
             /**
-             * @description The code, exactly as issued.
+             * @description The door code, exactly as issued.
              * @example eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...
              */
             code: string;
@@ -1939,7 +1941,7 @@ export interface components {
             bookings: number;
             /**
              * Format: int64
-             * @description Number of those bookings with a seat that is checked in.
+             * @description Number of bookings with at least one seat checked in, excluding cancelled bookings.
              * @example 100
              */
             checked_in: number;
@@ -1968,13 +1970,13 @@ export interface components {
             as_of: string;
             beacon: components["schemas"]["BeaconDocument"] | null;
             /**
-             * @description RFC 6962 Merkle root of the cohort in ascending order.
+             * @description RFC 6962 Merkle root of the cohort (the lobby's tickets) in ascending order.
              * @example null
              */
             cohort_root: string | null;
             /**
              * Format: int32
-             * @description Number of tickets in the cohort.
+             * @description Number of tickets in the draw.
              * @example null
              */
             count: number | null;
@@ -1984,7 +1986,7 @@ export interface components {
              */
             draw_key_id: string;
             /**
-             * @description Merkle root of the cohort in drawn order.
+             * @description Merkle root of the lobby's tickets in drawn order.
              * @example null
              */
             order_root: string | null;
@@ -2031,7 +2033,7 @@ export interface components {
         Estimate: {
             /**
              * Format: int32
-             * @description Admissions in that period.
+             * @description Number of admissions during the measurement period.
              * @example 2950
              */
             admitted: number;
@@ -2043,7 +2045,7 @@ export interface components {
             basis: string;
             /**
              * Format: double
-             * @description Upper bound of the rate; null if unbounded.
+             * @description Upper bound of the admissions per minute; null if unbounded.
              * @example 635.7
              */
             fastest_per_minute: number | null;
@@ -2061,49 +2063,52 @@ export interface components {
             per_minute: number;
             /**
              * Format: double
-             * @description Lower bound of the rate, given the measured variation.
+             * @description Lower bound of the admissions per minute, given the measured variation.
              * @example 585
              */
             slowest_per_minute: number;
         };
-        /** @description An estimate with bounds. */
+        /** @description An estimated admission time, with its earliest and latest bounds. */
         Eta: {
             /**
              * Format: date-time
-             * @description Earliest estimate, given the variation in that rate.
+             * @description Earliest likely admission time, given the variation in the admission rate.
              * @example 2026-03-01T11:18:30Z
              */
             early: string;
             /**
              * Format: date-time
-             * @description Estimate at the admission rate of the last few minutes.
+             * @description Expected admission time, at the admission rate of the last few minutes.
              * @example 2026-03-01T11:20:00Z
              */
             expected: string;
             /**
              * Format: date-time
-             * @description Latest estimate. Capped at the opening's closing time, unless the expected time is later.
+             * @description Latest likely admission time. Capped at the opening's closing time, unless the expected time is later.
              * @example 2026-03-01T11:22:10Z
              */
             late: string;
         };
-        /** @description Seat counts by state. Every seat is free, kept, held, booked or blocked. */
+        /**
+         * @description Seat counts by state, and revenue. Every seat is free, kept (reserved for the house), held, booked or
+         *     blocked.
+         */
         Figures: {
             /**
              * Format: int64
-             * @description Includes the otherwise free seats of cancelled showings.
+             * @description Number of blocked seats, including the otherwise free seats of cancelled showings.
              * @example 2
              */
             blocked: number;
             /**
              * Format: int64
-             * @description Booked by visitors or by the house.
+             * @description Number of seats booked by visitors or by the house.
              * @example 236
              */
             booked: number;
             /**
              * Format: int64
-             * @description On sale.
+             * @description Number of free seats that are on sale.
              * @example 58
              */
             free: number;
@@ -2114,23 +2119,26 @@ export interface components {
             held: number;
             /**
              * Format: int64
-             * @description Booked by staff.
+             * @description Number of seats booked by staff.
              * @example 2
              */
             house_booked: number;
-            /** @description The same for the seats booked by staff. */
+            /** @description Total value of the seats booked by staff, by currency. */
             house_value: components["schemas"]["Price"][];
             /**
              * Format: int64
-             * @description Free, but reserved for the house.
+             * @description Number of free seats that are reserved for the house.
              * @example 4
              */
             kept: number;
-            /** @description Total of the seats booked by visitors, by currency: the amounts that the shop stated, or else their prices. */
+            /**
+             * @description Revenue from visitors' bookings, by currency: the amounts that the shop reported as paid, or else the
+             *     seats' prices.
+             */
             revenue: components["schemas"]["Price"][];
             /**
              * Format: int64
-             * @description Booked by visitors.
+             * @description Number of seats booked by visitors.
              * @example 234
              */
             sold: number;
@@ -2144,7 +2152,7 @@ export interface components {
             kind: components["schemas"]["FileFaultKind"];
             /** @description Line number in the table, from 1. */
             line?: number | null;
-            /** @description Path within the plan. */
+            /** @description The error's location in the plan's JSON, such as `zones[0].rows[0]`. */
             path?: string | null;
             problem: string;
             /** @description Possible interpretations of an ambiguous amount. */
@@ -2158,7 +2166,7 @@ export interface components {
          */
         FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "no-prices" | "transposed" | "second-table" | "no-name" | "no-type" | "too-many-types" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value";
         /**
-         * @description Error type.
+         * @description The kind of error in a plan file or price table.
          * @enum {string}
          */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet";
@@ -2178,7 +2186,10 @@ export interface components {
              * @example 10
              */
             bucket_s: number;
-            /** @description The last five minutes, oldest first. The last bucket is incomplete. */
+            /**
+             * @description Joins and admissions per bucket over the last five minutes, oldest first. The last bucket is
+             *     incomplete.
+             */
             buckets: components["schemas"]["BucketDocument"][];
             /**
              * Format: int32
@@ -2200,7 +2211,7 @@ export interface components {
             missed: number;
             watched: components["schemas"]["WatchedDocument"] | null;
         };
-        /** @description Number of queue places that reached each stage, as in `funnel_v1`. */
+        /** @description Number of visitors who reached each stage, as in the analytics view `funnel_v1`. */
         Funnel: {
             /**
              * Format: int64
@@ -2209,7 +2220,7 @@ export interface components {
             admitted: number;
             /**
              * Format: int64
-             * @description Includes bookings that were later cancelled.
+             * @description Number of visitors who booked, even if the booking was later cancelled.
              * @example 457
              */
             booked: number;
@@ -2264,7 +2275,7 @@ export interface components {
             /** @example K7M-4QXA */
             reference: string | null;
             /**
-             * @description The current seats. After a move, they differ from those on the admission ticket.
+             * @description The booking's current seats. After a move, they differ from those on the admission ticket.
              * @example [
              *       "G7",
              *       "G8"
@@ -2319,7 +2330,8 @@ export interface components {
             /** @example 3.1042 */
             as_of?: string | null;
             /**
-             * @description here, gone, unknown-ticket, unknown-opening, elsewhere or no-secret.
+             * @description The heartbeat's outcome: here (recorded), gone, unknown-ticket, unknown-opening, elsewhere or
+             *     no-secret.
              * @example here
              */
             heard: string;
@@ -2364,7 +2376,7 @@ export interface components {
         /** @description A batch of heartbeats. */
         Heartbeats: {
             /**
-             * @description At most 256.
+             * @description The heartbeats; at most 256.
              * @example [
              *       {
              *         "opening": "concert-2026",
@@ -2374,7 +2386,10 @@ export interface components {
              */
             heartbeats: components["schemas"]["Heartbeat"][];
         };
-        /** @description Joins were rate limited because they share the address of a suspected proxy. See `limits.trusted_proxies`. */
+        /**
+         * @description A suspected proxy whose clients' joins were rate limited because they share its address. See
+         *     `limits.trusted_proxies`.
+         */
         HidingProxy: {
             address: string;
             /** Format: int64 */
@@ -2386,7 +2401,7 @@ export interface components {
             as_of: string;
             /**
              * Format: int32
-             * @description Number of tickets in the draw, which received the first numbers. Null before the draw.
+             * @description Number of tickets in the draw; these received the lowest queue numbers. Null before the draw.
              * @example 8000
              */
             drawn: number | null;
@@ -2418,7 +2433,7 @@ export interface components {
             expires_at: string;
             /**
              * Format: uuid
-             * @description Id of the requested extension, if any.
+             * @description Id of the hold extension that this request asked for, if any.
              */
             extension?: string | null;
             /**
@@ -2431,7 +2446,7 @@ export interface components {
             hold: string;
             /**
              * Format: date-time
-             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @description The deadline of a slow payment, such as a bank transfer, that keeps the hold beyond the visit.
              * @example 2026-03-02T11:00:00Z
              */
             pay_by?: string | null;
@@ -2464,7 +2479,7 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description live, released, expired or booked.
+             * @description The hold's state: live, released, expired or booked.
              * @example live
              */
             state: string;
@@ -2481,12 +2496,12 @@ export interface components {
              */
             seats?: string[] | null;
             /**
-             * @description Showing id.
+             * @description Id of the showing in which to hold seats.
              * @example gangnam-1-1900
              */
             showing: string;
             /**
-             * @description Ticket types by `seat_guid`, if the showing has any. Other seats get the first type.
+             * @description Ticket types by `seat_guid`, if the showing has any. Unlisted seats get the showing's first type.
              * @example {}
              */
             ticket_types?: {
@@ -2514,7 +2529,7 @@ export interface components {
             hold: string;
             /**
              * Format: date-time
-             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @description The payment deadline. Present only while a slow payment keeps the hold alive beyond the visit.
              * @example 2026-03-02T11:00:00Z
              */
             pay_by?: string | null;
@@ -2530,7 +2545,7 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description live, released, expired or booked.
+             * @description The hold's state: live, released, expired or booked.
              * @example live
              */
             state: string;
@@ -2545,7 +2560,7 @@ export interface components {
         HoldExtendedData: components["schemas"]["AboutHold"] & {
             /**
              * Format: date-time
-             * @description The new deadline. After a slow payment has ended, it can be earlier than before.
+             * @description The hold's new deadline. After a slow payment has ended, it can be earlier than before.
              */
             expires_at: string;
         };
@@ -2575,7 +2590,7 @@ export interface components {
         };
         /** @description The parts of a hall's table that were not used. */
         IgnoredInHall: {
-            /** @description Column headings. */
+            /** @description Headings of the columns that were ignored. */
             columns: string[];
             /** @description Line numbers of titles, totals and footnotes. */
             lines: number[];
@@ -2601,12 +2616,13 @@ export interface components {
          */
         JoinBody: {
             /**
-             * @description An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
-             *     RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. It exempts from the limit per source.
+             * @description An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend
+             *     (EdDSA, ES256 or RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. A join with a
+             *     claim is exempt from the limit per source.
              */
             claim?: string | null;
         };
-        /** @description When, and by whose key. */
+        /** @description When a key was changed, and the name of the API key that changed it. */
         KeyAct: {
             /** Format: date-time */
             at: string;
@@ -2659,16 +2675,16 @@ export interface components {
         ListedBooking: components["schemas"]["Seated"] & {
             /**
              * Format: date-time
-             * @description Null if the view predates this field.
+             * @description When the booking was made. Null if an older release stored it without the time.
              * @example 2026-03-01T11:15:00Z
              */
             booked_at: string | null;
             /** Format: uuid */
             booking: string;
-            /** @description A seat in more than one entry was checked in twice. */
+            /** @description The booking's check-ins. A seat that appears in more than one was checked in twice. */
             check_ins: components["schemas"]["CameInDocument"][];
             /**
-             * @description References from before its code was replaced, if any. Doors must refuse them.
+             * @description The booking's earlier references, if its door code was replaced. Doors must refuse them.
              * @example [
              *       "C4R-7TWE"
              *     ]
@@ -2684,7 +2700,7 @@ export interface components {
              */
             reference: string | null;
             /**
-             * @description booked or cancelled.
+             * @description The booking's state: booked or cancelled.
              * @example booked
              */
             state: string;
@@ -2698,7 +2714,7 @@ export interface components {
         ListedHold: components["schemas"]["Seated"] & {
             /**
              * Format: uuid
-             * @description The resulting booking.
+             * @description The booking that the hold became; null if it was not booked.
              * @example null
              */
             booking: string | null;
@@ -2711,12 +2727,12 @@ export interface components {
             hold: string;
             /**
              * Format: date-time
-             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @description The payment deadline. Present only while a slow payment keeps the hold alive beyond the visit.
              * @example 2026-03-02T11:00:00Z
              */
             pay_by?: string | null;
             /**
-             * @description live, released, expired or booked.
+             * @description The hold's state: live, released, expired or booked.
              * @example live
              */
             state: string;
@@ -2735,20 +2751,21 @@ export interface components {
             booking: string;
             /**
              * Format: date-time
-             * @description Null if the view predates this field.
+             * @description When the refund became due. Null if an older release stored it without the time.
              * @example 2026-03-01T11:15:00Z
              */
             due_at: string | null;
             /**
              * Format: date-time
-             * @description When it was marked as paid.
+             * @description When the refund was marked as paid; null while it is due.
              * @example 2026-03-01T11:15:00Z
              */
             paid_at: string | null;
             /** @example payment-4711 */
             payment_reference: string;
             /**
-             * @description `cancelled`, or the reason why the payment booked nothing, as in problem `refund-due`.
+             * @description Why the refund is owed: `cancelled`, or the reason why a payment could not be booked, as in the
+             *     `refund-due` error.
              * @example seats-taken
              */
             reason: string;
@@ -2763,7 +2780,7 @@ export interface components {
              */
             refund: string;
             /**
-             * @description due or paid.
+             * @description The refund's state: due or paid.
              * @example due
              */
             state: string;
@@ -2794,16 +2811,16 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description A new key. */
+        /** @description A newly created API key. */
         MadeKeyDocument: {
-            /** @description Shown only once. Only its hash is stored. */
+            /** @description The API key itself. It is shown only once, because only its hash is stored. */
             key: string;
             name: string;
         };
         /** @description A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`. */
         MappingCandidate: {
             field: components["schemas"]["MappingField"];
-            /** @description The column's heading or first cell, or the unit's meaning. */
+            /** @description A description of the candidate: the column's heading or first cell, or the unit's meaning. */
             label: string;
             /** @description A sheet's name, a column's number from 1, a unit, or a `ROLE=COLUMN` to add to `plan_columns`. */
             value: string;
@@ -2830,7 +2847,8 @@ export interface components {
              */
             block?: string | null;
             /**
-             * @description All seats after the move: the same number, currently at the same prices. They inherit ticket types and amounts.
+             * @description The booking's complete list of seats after the move. There must be as many as before, currently at the
+             *     same prices. They inherit the old seats' ticket types and amounts.
              * @example [
              *       "G8",
              *       "G9"
@@ -2842,7 +2860,7 @@ export interface components {
         NamedBeacon: {
             /**
              * Format: int64
-             * @description The only round that the draw accepts.
+             * @description The number of the beacon round that the draw uses. No other round is accepted.
              * @example 26500000
              */
             round: number;
@@ -2853,7 +2871,7 @@ export interface components {
              */
             round_at: string;
             /**
-             * @description `drand-quicknet`.
+             * @description The beacon's name; only `drand-quicknet` is supported.
              * @example drand-quicknet
              */
             source: string;
@@ -2917,7 +2935,7 @@ export interface components {
              */
             poster?: string | null;
             /**
-             * @description scheduled, drawing, open, paused, draining or closed.
+             * @description The opening's state: scheduled, drawing, open, paused, draining or closed.
              * @example scheduled
              */
             state: string;
@@ -2939,14 +2957,14 @@ export interface components {
             as_of: string;
             funnel: components["schemas"]["Funnel"];
             refunds: components["schemas"]["RefundCounts"];
-            /** @description Most frequent first. Counts are written to the log about once a minute. */
+            /** @description Refused commands by reason, most frequent first. The counts are updated about once a minute. */
             refusals: components["schemas"]["RefusalCount"][];
-            /** @description By showing and minute. */
+            /** @description Seats booked and cancelled, by showing and minute. */
             sell_through: components["schemas"]["SoldMinute"][];
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
-        /** @description The matching openings. */
+        /** @description The openings that match a list request. */
         OpeningsDocument: {
             /** @example 3.1042_7.12 */
             as_of: string;
@@ -2964,7 +2982,7 @@ export interface components {
             as_of: string;
             /**
              * Format: date-time
-             * @description When it was first marked as paid.
+             * @description When the refund was first marked as paid.
              * @example 2026-03-02T09:41:00Z
              */
             paid_at: string;
@@ -2995,13 +3013,14 @@ export interface components {
             join: string;
             /**
              * Format: int32
-             * @description Replaces the policy's `max_seats`, which counts the seats of all phases. If null, the limit stays.
+             * @description The new value of the policy's `max_seats`, which counts seats across all phases. If null, the limit is
+             *     unchanged.
              * @example 4
              */
             max_seats?: number | null;
             /**
              * Format: date-time
-             * @description When it starts.
+             * @description When the phase starts.
              * @example 2026-03-02T11:00:00Z
              */
             starts_at: string;
@@ -3032,7 +3051,7 @@ export interface components {
             row: string;
             /** @description The plan's custom label for the row, e.g. for a table or a box. */
             row_label?: string | null;
-            /** @description The `seat_guid`. */
+            /** @description The seat's id: its `seat_guid` in the plan. */
             seat: string;
             /** @description The plan's custom label for the seat. */
             seat_label?: string | null;
@@ -3049,7 +3068,7 @@ export interface components {
             plan: string;
             /**
              * Format: int32
-             * @description Number of seats.
+             * @description Number of seats in the plan.
              * @example 320
              */
             seats: number;
@@ -3102,7 +3121,7 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description The unmodified files to validate. */
+        /** @description The seating plan and price files to validate, with options for reading them. */
         PlanCheckBody: {
             /**
              * @description Currency of the price table, if neither the table nor the plan specifies one.
@@ -3110,7 +3129,7 @@ export interface components {
              */
             currency?: string | null;
             decimal?: components["schemas"]["DecimalMark"] | null;
-            /** @description Name of a hall that is read from a table. */
+            /** @description The name to give the hall, if the plan is a CSV or xlsx table. */
             hall_name?: string | null;
             /** @description Column with the categories or seats: its heading, or its number from 1. */
             name_column?: string | null;
@@ -3120,7 +3139,10 @@ export interface components {
             plan_columns?: string[] | null;
             /** @description Sheet with the hall, in a workbook that has several. */
             plan_sheet?: string | null;
-            /** @description Columns with prices, by heading or number. Several are ticket types, and the first is the default. */
+            /**
+             * @description The columns with prices, by heading or number. If there are several, each is a ticket type, and the
+             *     first is the default.
+             */
             price_columns?: string[] | null;
             /** @description The price table (CSV or xlsx), base64-encoded. Amounts are in major units, unless `unit` is set. */
             prices?: string | null;
@@ -3134,7 +3156,7 @@ export interface components {
         PlanCheckDocument: {
             /** @description The first 1,000 errors; empty if the files are valid. */
             faults: components["schemas"]["FileFault"][];
-            /** @description What was not used of a hall that was read from a table. */
+            /** @description The lines and columns that were ignored, if the hall was read from a table. */
             ignored_in_hall: components["schemas"]["IgnoredInHall"];
             /** @description Line numbers of the price table's titles, totals and footnotes. */
             ignored_lines: number[];
@@ -3171,7 +3193,7 @@ export interface components {
             /** @example gangnam-1 */
             plan: string;
             /**
-             * @description In pretix's seating-plan format.
+             * @description The hall's layout, in the seating-plan format of the pretix ticket shop.
              * @example {
              *       "name": "Lumen Gangnam, hall 1",
              *       "zones": []
@@ -3180,7 +3202,7 @@ export interface components {
             seating: {
                 [key: string]: unknown;
             };
-            /** @description Whether the stage, the screen or the court is among the drawn areas. */
+            /** @description Whether the plan includes a shape for the stage, screen or court. */
             stage_drawn: boolean;
         };
         /** @description An opening's policy. */
@@ -3189,7 +3211,7 @@ export interface components {
             as_of: string;
             policy: components["schemas"]["RulesDocument"];
         };
-        /** @description When to send the next heartbeat. */
+        /** @description The response to a heartbeat, which says when to send the next one. */
         PresenceAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -3214,7 +3236,7 @@ export interface components {
              */
             amount: number;
             /**
-             * @description ISO 4217 code.
+             * @description The ISO 4217 currency code.
              * @example KRW
              */
             currency: string;
@@ -3226,7 +3248,7 @@ export interface components {
             price: components["schemas"]["Price"];
             /** @description The line's cells, as written in the file. */
             text: string;
-            /** @description Absent for a seat, and in a table without ticket types. */
+            /** @description The ticket type that the price is for. Absent for a seat's price, and in a table without ticket types. */
             ticket_type?: string | null;
         };
         /** @description What a price applies to. */
@@ -3252,7 +3274,7 @@ export interface components {
                 [key: string]: components["schemas"]["Price"];
             };
             /**
-             * @description Replaces the plan's ticket types, unless empty. The first is the default.
+             * @description Ticket types that replace the plan's, unless the list is empty. The first is the default.
              * @default []
              */
             ticket_types: components["schemas"]["TicketType"][];
@@ -3268,157 +3290,172 @@ export interface components {
          *     }
          */
         Problem: {
-            /** @description `view-behind`: the position that the view has not reached. */
+            /** @description In `view-behind` problems, the log position that the view has not reached. */
             after?: string | null;
-            /** @description `seats-taken`, `place-rule`: the nearest free seats of the same number, if any were found. */
+            /**
+             * @description In `seats-taken` and `place-rule` problems, the nearest free seats, as many as were requested, if any
+             *     were found.
+             */
             alternative?: string[] | null;
             amount?: components["schemas"]["Price"] | null;
             /** @description The log position at which the request was refused. */
             as_of?: string | null;
             /**
              * Format: date-time
-             * @description `already-in`: the time of the first check-in.
+             * @description In `already-in` problems, the time of the first check-in.
              */
             at?: string | null;
             /**
              * Format: int32
-             * @description `too-many-seats`: the number of seats that the visitor has booked.
+             * @description In `too-many-seats` problems, the number of seats that the visitor has booked.
              */
             booked?: number | null;
             /**
              * Format: uuid
-             * @description `refund-due`: the id under which the payment was settled.
+             * @description In `refund-due` problems, the booking id under which the payment was settled.
              */
             booking?: string | null;
             /**
              * Format: int32
-             * @description `no-such-choice`: the number of seats requested.
+             * @description In `no-such-choice` problems, the number of seats requested.
              */
             count?: number | null;
-            /** @description `already-in`: the door of the first check-in. */
+            /** @description In `already-in` problems, the door of the first check-in. */
             door?: string | null;
             /**
              * Format: date-time
-             * @description `hold-over`: when the hold expired; null if it was released.
+             * @description In `hold-over` problems, when the hold expired; null if it was released.
              */
             expired_at?: string | null;
-            /** @description `invalid`, `malformed`: the path of the field, or the name of the parameter or header. */
+            /**
+             * @description In `invalid` and `malformed` problems, the path of the invalid field, or the name of the parameter or
+             *     header.
+             */
             field?: string | null;
             /**
              * Format: int32
-             * @description `no-such-choice`: the number of free seats.
+             * @description In `no-such-choice` problems, the number of free seats.
              */
             free?: number | null;
             /**
              * Format: int32
-             * @description `nothing-to-admit`: the unused capacity.
+             * @description In `nothing-to-admit` problems, the seat window's unused capacity.
              */
             free_slots?: number | null;
             /**
              * Format: int32
-             * @description `too-many-seats`: the number of seats that the visitor holds.
+             * @description In `too-many-seats` problems, the number of seats that the visitor holds.
              */
             held?: number | null;
             /**
              * Format: uuid
-             * @description `refund-due`, `hold-over`, `hold-booked`, `payment-under-way`, `visitor-releases`: the hold's id.
+             * @description The hold's id, in `refund-due`, `hold-over`, `hold-booked`, `payment-under-way` and `visitor-releases`
+             *     problems.
              */
             hold?: string | null;
-            /** @description `too-many-joins`: the rate limit that was exceeded. */
+            /** @description In `too-many-joins` problems, the name of the rate limit that was exceeded. */
             limit?: string | null;
             /**
              * Format: int64
-             * @description `too-large`: the size limit, if known.
+             * @description In `too-large` problems, the size limit in bytes, if known.
              */
             max_bytes?: number | null;
             /**
              * Format: int32
-             * @description `too-many-choices`: the limit of seat selections per visit.
+             * @description In `too-many-choices` problems, the maximum number of seat selections per visit.
              */
             max_choices?: number | null;
             /**
              * Format: int32
-             * @description `no-more-extensions`: the limit per visitor.
+             * @description In `no-more-extensions` problems, the maximum number of hold extensions per visitor.
              */
             max_extensions?: number | null;
             /**
              * Format: int32
-             * @description `too-many-seats`: the limit per visitor.
+             * @description In `too-many-seats` problems, the maximum number of seats per visitor.
              */
             max_seats?: number | null;
             /**
              * Format: int32
-             * @description `full`, `too-many-tickets`, `source-limit`: the limit of queue tickets.
+             * @description In `full`, `too-many-tickets` and `source-limit` problems, the maximum number of queue tickets.
              */
             max_tickets?: number | null;
             /**
              * Format: int32
-             * @description `not-your-turn`: the rank in the queue; null in the lobby.
+             * @description In `not-your-turn` problems, the ticket's rank in the queue; null in the lobby.
              */
             number?: number | null;
             /**
              * Format: date-time
-             * @description `archived`: when the opening and its last showing were over.
+             * @description In `archived` problems, when the opening and its last showing were over.
              */
             over_at?: string | null;
-            /** @description `refund-due`: the payment to refund. */
+            /** @description In `refund-due` problems, the reference of the payment to refund. */
             payment_reference?: string | null;
-            /** @description `seats-taken`, `place-rule`: the labels of `seats` and `alternative`. */
+            /**
+             * @description In `seats-taken` and `place-rule` problems, the display labels of the seats in `seats` and
+             *     `alternative`.
+             */
             places?: components["schemas"]["Place"][] | null;
             /**
              * Format: int32
-             * @description `not-your-turn`: the current position in the queue; null in the lobby.
+             * @description In `not-your-turn` problems, the ticket's current position in the queue; null in the lobby.
              */
             position?: number | null;
             /**
              * Format: int32
-             * @description `nothing-to-admit`: the number of waiting visitors who are present.
+             * @description In `nothing-to-admit` problems, the number of waiting visitors who are present.
              */
             present?: number | null;
             /**
-             * @description `refund-due`: seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
-             *     `pass-refused`, `claim-refused`: why the token was rejected. `no-waitlist`: off, seats-left or not-waiting.
+             * @description In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
+             *     `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
+             *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`.
              */
             reason?: string | null;
-            /** @description `already-in`: the booking reference. */
+            /** @description In `already-in` problems, the reference of the booking that is already checked in. */
             reference?: string | null;
-            /** @description `refund-due`: the refund's id, as in the `refund.due` webhook and the list of refunds. */
+            /** @description In `refund-due` problems, the refund's id, as in the `refund.due` webhook and the list of refunds. */
             refund?: string | null;
             /**
              * Format: date-time
-             * @description `source-limit`: when a place behind the draw is available. `not-in-group`: when the next phase starts. Null
-             *     if there is none.
+             * @description In `source-limit` problems, when the visitor can join the queue behind the lobby's visitors. In
+             *     `not-in-group`, when the next phase starts. Null if there is no such time.
              */
             retry_at?: string | null;
-            /** @description `place-rule`: the first rule that was violated. */
+            /** @description In `place-rule` problems, the first seating rule that was violated. */
             rule?: string | null;
-            /** @description `hall-in-use`: a seat that the new plan does not preserve. */
+            /** @description In `hall-in-use` problems, a seat that the new plan does not preserve. */
             seat?: string | null;
-            /** @description `seats-taken`, `place-rule`: a `RefusedSeat` for each seat. `unknown-seats`: seat ids. */
+            /**
+             * @description In `seats-taken` and `place-rule` problems, a `RefusedSeat` for each refused seat. In `unknown-seats`,
+             *     the unknown seat ids.
+             */
             seats?: unknown[] | null;
             /**
              * Format: int32
-             * @description `not-your-turn`: the highest number admitted so far.
+             * @description In `not-your-turn` problems, the highest number admitted so far.
              */
             serving_number?: number | null;
-            /** @description Problems about a showing or its seats: the showing's id. */
+            /** @description In problems about a showing or its seats, the showing's id. */
             showing?: string | null;
             /**
-             * @description `wrong-state`: the opening's state. `not-your-turn`, `not-inside`, `gone`, `already-served`: the queue
-             *     ticket's state.
+             * @description In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
+             *     `already-served`, the queue ticket's state.
              */
             state?: string | null;
             /**
              * Format: int64
-             * @description `timed-out`: the time limit in seconds.
+             * @description In `timed-out` problems, the time limit in seconds.
              */
             timeout_s?: number | null;
             /**
              * Format: date-time
-             * @description `sale-over`, `too-late-to-hold`, `merchant-cancels`: the deadline that has passed, if there is one.
+             * @description In `sale-over`, `too-late-to-hold` and `merchant-cancels` problems, the deadline that has passed, if
+             *     there is one.
              */
             until?: string | null;
-            /** @description `no-such-choice`: a value of `best.relax` that would succeed, if any. */
+            /** @description In `no-such-choice` problems, a value of `best.relax` with which the request would succeed, if any. */
             would_do?: string | null;
         } & {
             /** @description Explanation of this occurrence. */
@@ -3438,20 +3475,21 @@ export interface components {
             /** @description `urn:usher:problem:` followed by a stable name. */
             type: string;
         };
-        /** @description A ticket's two inclusion proofs. */
+        /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
         ProofDocument: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description Proof of inclusion in the cohort. */
+            /** @description Proof that the ticket is in the cohort (the lobby's tickets). */
             cohort: components["schemas"]["InclusionDocument"];
             /**
-             * @description Number of tickets in the cohort.
+             * @description Number of tickets in the draw.
              * @example 8912
              */
             count: number;
             order: components["schemas"]["InclusionDocument"] | null;
             /**
-             * @description The ticket in the cohort. Differs from the requested ticket if that one took over its place.
+             * @description The ticket that took part in the draw. Differs from the requested ticket if its place was later
+             *     transferred to the requested one.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
@@ -3490,7 +3528,7 @@ export interface components {
         Rate: {
             /**
              * Format: int32
-             * @description Number of admissions in the last five minutes that had any.
+             * @description Number of admissions in the five minutes up to the most recent admission.
              * @example 2950
              */
             admitted_in_last_5_min: number;
@@ -3523,7 +3561,7 @@ export interface components {
             dead: components["schemas"]["WebhookDocument"][];
             /**
              * Format: int64
-             * @description Number of dead letters.
+             * @description Number of webhooks whose delivery was given up (dead letters).
              */
             dead_count: number;
             next?: components["schemas"]["WebhookDocument"] | null;
@@ -3566,13 +3604,16 @@ export interface components {
             payment_reference: string;
             /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
             places?: components["schemas"]["Place"][] | null;
-            /** @description seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats. */
+            /**
+             * @description Why the payment could not be booked: seats-taken, too-late, hold-released, already-booked, other-seats
+             *     or too-many-seats.
+             */
             reason: string;
             /** @description The refund's id, as in the `refund-due` problem and the list of refunds. */
             refund: string;
             /** @description The seats that were paid for. Can be omitted if the views were unavailable. */
             seats?: string[] | null;
-            /** @description Omitted if the views were unavailable. */
+            /** @description The showing's id. Omitted if the views were unavailable. */
             showing?: string | null;
         };
         /** @description A webhook whose `type` is `refund.due`. */
@@ -3604,7 +3645,7 @@ export interface components {
              */
             total?: number | null;
         };
-        /** @description Commands that were refused for one reason, as in `refusals_v1`. */
+        /** @description The number of commands refused for one reason, as in the analytics view `refusals_v1`. */
         RefusalCount: {
             /**
              * Format: int64
@@ -3612,21 +3653,24 @@ export interface components {
              */
             count: number;
             /**
-             * @description Problem type, without the URN prefix.
+             * @description The reason for the refusal: its problem type, without the URN prefix.
              * @example seats-taken
              */
             reason: string;
         };
         /** @description An element of `seats` in the problems `seats-taken` and `place-rule`. */
         RefusedSeat: {
-            /** @description `place-rule`: no_single_seat, wheelchair_kept, companion_with_wheelchair or house_kept. */
+            /**
+             * @description In `place-rule` problems, the violated seating rule: `no_single_seat`, `wheelchair_kept`,
+             *     `companion_with_wheelchair` or `house_kept`.
+             */
             rule?: string | null;
             /**
-             * @description The `seat_guid`.
+             * @description The seat's id: its `seat_guid` in the seating plan.
              * @example G7
              */
             seat: string;
-            /** @description `seats-taken`: held, booked, blocked or not_for_you. */
+            /** @description In `seats-taken` problems, why the seat is unavailable: `held`, `booked`, `blocked` or `not_for_you`. */
             why?: string | null;
         };
         /** @description Rehearsal parameters. */
@@ -3661,9 +3705,9 @@ export interface components {
              * @description When the lobby closes. Can be changed only until it has closed.
              */
             opens_at?: string;
-            /** @description HTTPS URL of the image that the pages show; null removes it. */
+            /** @description HTTPS URL of the poster image that visitors see; null removes it. */
             poster?: string | null;
-            /** @description Display title. */
+            /** @description The opening's new title, as shown to visitors. */
             title?: string;
             /** @description Replaces all translations of the title: `{}` removes them, and null leaves them unchanged. */
             titles?: {
@@ -3680,7 +3724,7 @@ export interface components {
          * @enum {string}
          */
         Role: "operator" | "merchant" | "box-office" | "door" | "reader";
-        /** @description A round as returned by drand's relays. */
+        /** @description One round of the randomness beacon, as returned by drand's relays. */
         Round: {
             /**
              * @description SHA-256 of the signature; optional.
@@ -3805,7 +3849,8 @@ export interface components {
              */
             enter_within_s: number;
             /**
-             * @description If not empty, a claim's `groups` must include one of these. Requires `join` to be `claim`.
+             * @description The groups that may join. If not empty, a claim's `groups` must include one of them. Requires `join`
+             *     to be `claim`.
              * @default []
              * @example []
              */
@@ -3855,8 +3900,8 @@ export interface components {
             max_per_source: number | null;
             /**
              * Format: int32
-             * @description A higher limit per source once the lobby has closed, so that visitors who share an address can join behind
-             *     the draw. If null, `max_per_source` still applies.
+             * @description A higher limit per source that applies once the lobby has closed, so that visitors who share an
+             *     address can still join after the draw. If null, `max_per_source` still applies.
              * @default null
              * @example 100
              */
@@ -3879,7 +3924,7 @@ export interface components {
             max_tickets: number;
             /**
              * Format: int32
-             * @description Admissions that a visitor can miss. After one more, the ticket is spent.
+             * @description How many admissions a visitor may let expire. After one more, the ticket is spent.
              * @default 1
              * @example 1
              */
@@ -3913,9 +3958,9 @@ export interface components {
             rejoin: boolean;
             /**
              * Format: int32
-             * @description Cancelled seats, and holds that end in a sold-out showing, stay off sale until the visits under way have
-             *     ended, and then for a random time of up to this many seconds. Requires `only_while_seats_last`. If null,
-             *     they go on sale at once.
+             * @description Maximum random delay, in seconds, before returned seats go on sale again. It applies to cancelled
+             *     seats and to holds that end in a sold-out showing, and starts once the visits under way have ended.
+             *     Requires `only_while_seats_last`. If null, the seats go on sale at once.
              * @default null
              * @example 600
              */
@@ -3955,7 +4000,7 @@ export interface components {
         Sales: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description In the order in which they were added. */
+            /** @description Each showing's sales, in the order in which the showings were added. */
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
@@ -3971,8 +4016,9 @@ export interface components {
              */
             closes_at: string;
             /**
-             * @description Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
-             *     hold), `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
+             * @description Seat details for each plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`,
+             *     which only an operator can hold), `blocked` seats with a reason, `opens_at` for later releases, prices
+             *     and `ticket_types`.
              * @example {
              *       "gangnam-1": {
              *         "blocked": {},
@@ -4072,12 +4118,12 @@ export interface components {
             policy?: {
                 [key: string]: unknown;
             };
-            /** @description HTTPS URL of the image that the pages show. */
+            /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
-            /** @description The showings. */
+            /** @description The showings that the opening sells seats for. */
             showings?: components["schemas"]["ShowingBody"][];
             /**
-             * @description Display title.
+             * @description The opening's title, as shown to visitors.
              * @example Northern Lights: the concert film
              */
             title: string;
@@ -4093,10 +4139,10 @@ export interface components {
         };
         /** @description Seats to put on sale or to block. */
         SeatChanges: {
-            /** @description Alternatively, seats to take off sale. They must be free. */
+            /** @description Free seats to take off sale. Cannot be combined with `free`. */
             block?: string[] | null;
             /**
-             * @description Blocked, house or later-release seats to put on sale immediately.
+             * @description Seats to put on sale immediately: blocked seats, house seats or seats due for a later release.
              * @example [
              *       "A1",
              *       "A2"
@@ -4130,12 +4176,12 @@ export interface components {
         /** @description A seat. */
         SeatDocument: {
             /**
-             * @description The `seat_guid`.
+             * @description The seat's id: its `seat_guid` in the plan.
              * @example G7
              */
             seat: string;
             /**
-             * @description free, held, booked or blocked.
+             * @description The seat's state: free, held, booked or blocked.
              * @example held
              */
             state: string;
@@ -4194,13 +4240,13 @@ export interface components {
         SeatsDocument: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description Omitted from a compact map. */
+            /** @description The seats with their states. Omitted from a compact map. */
             seats?: components["schemas"]["SeatDocument"][] | null;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
              * Format: int64
-             * @description Base version of the changes. Omitted from a full map.
+             * @description The seat map version after which changes are listed. Omitted from a full map.
              * @example 411
              */
             since?: number | null;
@@ -4212,7 +4258,7 @@ export interface components {
             states?: string | null;
             /**
              * Format: int64
-             * @description Change counter. Pass it as `?since=` to get later changes.
+             * @description The seat map's version, which increases with each change. Pass it as `?since=` to get later changes.
              * @example 417
              */
             version: number;
@@ -4248,7 +4294,7 @@ export interface components {
             region?: string | null;
             /**
              * Format: int32
-             * @description Number of seats.
+             * @description Number of seats in the showing.
              * @example 320
              */
             seats: number;
@@ -4273,11 +4319,11 @@ export interface components {
             /** @example Lumen Gangnam */
             venue?: string | null;
         };
-        /** @description A showing. */
+        /** @description A showing to include in a new opening. */
         ShowingBody: {
             /**
              * Format: date-time
-             * @description End time.
+             * @description When the showing ends.
              * @example null
              */
             ends_at?: string | null;
@@ -4304,7 +4350,7 @@ export interface components {
             showing: string;
             /**
              * Format: date-time
-             * @description Start time.
+             * @description When the showing starts.
              * @example 2026-03-02T10:00:00Z
              */
             starts_at: string;
@@ -4314,7 +4360,7 @@ export interface components {
              */
             time_zone?: string | null;
             /**
-             * @description Display title.
+             * @description The showing's title, as shown to visitors.
              * @example Lumen Gangnam, hall 1, 19:00
              */
             title: string;
@@ -4328,7 +4374,7 @@ export interface components {
                 [key: string]: string;
             };
             /**
-             * @description The cinema or theatre, by which visitors choose among many showings.
+             * @description The name of the cinema or theatre. Visitors use it to choose among many showings.
              * @example Lumen Gangnam
              */
             venue?: string | null;
@@ -4367,14 +4413,15 @@ export interface components {
             cancelled?: boolean;
             /**
              * Format: date-time
-             * @description End time; null removes it. If omitted, it moves with `starts_at`.
+             * @description The showing's end time; null removes it. If omitted, it moves with `starts_at`.
              */
             ends_at?: string | null;
             /** @description The performance's id in your own system; null removes it. */
             external_id?: string | null;
             /**
-             * @description Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
-             *     Otherwise it must keep every seat's label and price, and can add seats.
+             * @description The name of another of the opening's seating plans to switch to. If nothing is held and nothing was
+             *     ever booked, any plan is allowed. Otherwise it must keep every seat's label and price, and can add
+             *     seats.
              */
             plan?: string;
             prices?: components["schemas"]["Prices"] | null;
@@ -4382,13 +4429,13 @@ export interface components {
             region?: string | null;
             /**
              * Format: date-time
-             * @description Start time.
+             * @description The showing's new start time.
              * @example 2026-03-09T10:00:00Z
              */
             starts_at?: string;
             /** @description The venue's time zone; null if unknown. */
             time_zone?: string | null;
-            /** @description Display title. */
+            /** @description The showing's new title, as shown to visitors. */
             title?: string;
             /** @description Replaces all translations of the title: `{}` removes them, and null leaves them unchanged. */
             titles?: {
@@ -4400,7 +4447,7 @@ export interface components {
         /** @description A showing. */
         ShowingDocument: {
             /**
-             * @description Present only if the showing is cancelled.
+             * @description True if the showing is cancelled; otherwise omitted.
              * @example false
              */
             cancelled?: boolean;
@@ -4467,7 +4514,7 @@ export interface components {
         ShowingFields: {
             /**
              * Format: date-time
-             * @description End time.
+             * @description When the showing ends.
              * @example null
              */
             ends_at?: string | null;
@@ -4489,7 +4536,7 @@ export interface components {
             region?: string | null;
             /**
              * Format: date-time
-             * @description Start time.
+             * @description When the showing starts.
              * @example 2026-03-02T10:00:00Z
              */
             starts_at: string;
@@ -4499,7 +4546,7 @@ export interface components {
              */
             time_zone?: string | null;
             /**
-             * @description Display title.
+             * @description The showing's title, as shown to visitors.
              * @example Lumen Gangnam, hall 1, 19:00
              */
             title: string;
@@ -4513,7 +4560,7 @@ export interface components {
                 [key: string]: string;
             };
             /**
-             * @description The cinema or theatre, by which visitors choose among many showings.
+             * @description The name of the cinema or theatre. Visitors use it to choose among many showings.
              * @example Lumen Gangnam
              */
             venue?: string | null;
@@ -4522,7 +4569,7 @@ export interface components {
         ShowingSales: components["schemas"]["SalesTotal"] & {
             /** @description Whether the showing is cancelled. */
             cancelled: boolean;
-            /** @description Ordered by name. */
+            /** @description The showing's seat figures per price category, ordered by category name. */
             categories: components["schemas"]["CategoryFigures"][];
             /** @example gangnam-1-1900 */
             showing: string;
@@ -4555,7 +4602,8 @@ export interface components {
             };
             showings: components["schemas"]["ShowingDocument"][];
             /**
-             * @description Version of the list, as in the compact status. It changes when the list does.
+             * @description A hash of the list of showings, which changes whenever the list does. The compact status has the same
+             *     value in `showings_version`.
              * @example 3f1b6c0d9a27e854
              */
             showings_version: string;
@@ -4590,30 +4638,30 @@ export interface components {
         /** @description The tickets that came from one IPv4 address or IPv6 /64. */
         SourceFigures: {
             /**
-             * @description Not in reports.
+             * @description The log position that these figures reflect. Omitted in reports.
              * @example 3.1042
              */
             as_of?: string;
             /**
              * Format: int32
-             * @description Seats that its tickets hold. Only in reports.
+             * @description The number of seats that the source's tickets hold. Present only in source reports.
              * @example 8
              */
             held_seats?: number;
             /**
              * Format: int32
-             * @description Tickets that operators have removed.
+             * @description The number of the source's tickets that operators have removed.
              * @example 0
              */
             removed: number;
             /**
-             * @description limited, exempt or blocked.
+             * @description The rule for joins from this source: limited, exempt or blocked.
              * @example limited
              */
             rule: string;
             /**
              * Format: int32
-             * @description Live tickets with a claim.
+             * @description The source's active tickets that joined with a claim.
              * @example 2
              */
             signed_in: number;
@@ -4624,17 +4672,17 @@ export interface components {
             source: string;
             /**
              * Format: int32
-             * @description Live tickets without a claim. The limit counts these.
+             * @description The source's active tickets that joined without a claim. `max_per_source` limits this count.
              * @example 10
              */
             tickets: number;
         };
-        /** @description An opening's largest sources. */
+        /** @description A report of the sources that have the most tickets in an opening. */
         SourceReport: {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description The 20 with the most live tickets, then up to 20 others that are exempt or blocked.
+             * @description The 20 sources with the most active tickets, then up to 20 others that are exempt or blocked.
              * @example [
              *       {
              *         "held_seats": 8,
@@ -4649,20 +4697,20 @@ export interface components {
             sources: components["schemas"]["SourceFigures"][];
             /**
              * Format: int32
-             * @description Live tickets of all sources.
+             * @description The number of active tickets from all sources.
              * @example 6000
              */
             tickets: number;
         };
         /**
-         * @description A source's new rule.
+         * @description A request to limit, exempt or block a source.
          * @example {
          *       "rule": "exempt"
          *     }
          */
         SourceRuleBody: {
             /**
-             * @description How joins without a claim are treated that come from one source.
+             * @description How a source's joins without an entry claim are treated.
              * @enum {string}
              */
             rule: "limited" | "exempt" | "blocked";
@@ -4676,7 +4724,8 @@ export interface components {
             history: components["schemas"]["SeatStepDocument"][];
             hold: components["schemas"]["ListedHold"] | null;
             /**
-             * @description house, wheelchair, companion or restricted_view. Also null for a released house seat.
+             * @description The seat's kind: house, wheelchair, companion or restricted_view. Null for an ordinary seat, or a
+             *     house seat that was released for sale.
              * @example null
              */
             kind: string | null;
@@ -4690,12 +4739,12 @@ export interface components {
             showing: string;
             /**
              * Format: date-time
-             * @description Release time, until which the plan blocks the seat.
+             * @description When the seat goes on sale, if the plan blocks it until then.
              * @example 2026-03-01T11:15:00Z
              */
             sold_from: string | null;
             /**
-             * @description free, held, booked or blocked.
+             * @description The seat's state: free, held, booked or blocked.
              * @example blocked
              */
             state: string;
@@ -4718,7 +4767,7 @@ export interface components {
              */
             away: number;
             /**
-             * @description Present only if every showing is cancelled.
+             * @description True if every showing is cancelled; otherwise omitted.
              * @example false
              */
             cancelled?: boolean;
@@ -4783,8 +4832,8 @@ export interface components {
             poll_jitter: number;
             /**
              * Format: int32
-             * @description The longest gap between polls, in milliseconds, with which a visitor learns of their turn within half of the
-             *     policy's `enter_within_s`. Use it to limit backoff.
+             * @description The longest safe gap between polls, in milliseconds; use it to limit backoff. It ensures that an
+             *     admitted visitor finds out within half of the policy's `enter_within_s`.
              * @example 50000
              */
             poll_within_ms: number;
@@ -4802,14 +4851,14 @@ export interface components {
             rules: components["schemas"]["Rules"];
             seats: components["schemas"]["SeatCountsDocument"];
             /**
-             * @description Present only while the booking view is unavailable: `seats`, `sold_out` and the
-             *     showings are the last known ones, and `as_of` covers only the rest.
+             * @description True while the booking view is unavailable; otherwise omitted. `seats`, `sold_out` and the showings
+             *     then have their last known values, which may be older than `as_of`.
              * @example false
              */
             seats_stale?: boolean;
             /**
-             * @description Present only with `seats_stale`, if there are no last known values: `seats` is all
-             *     zeros, `sold_out` is false and no showings are listed. Do not display them.
+             * @description True if the booking view is unavailable and no earlier seat data is known; otherwise omitted. `seats`
+             *     is then all zeros, `sold_out` is false and no showings are listed, so do not display them.
              * @example false
              */
             seats_unknown?: boolean;
@@ -4826,7 +4875,7 @@ export interface components {
              * @example 1250
              */
             serving_number: number;
-            /** @description Empty in a compact status. The status of an opening with more than 500 showings is always compact. */
+            /** @description The opening's showings. Empty in a compact status, which is always used for more than 500 showings. */
             showings: components["schemas"]["ShowingDocument"][];
             /**
              * @description Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
@@ -4845,7 +4894,7 @@ export interface components {
              */
             spent: number;
             /**
-             * @description scheduled, drawing, open, paused, draining or closed.
+             * @description The opening's state: scheduled, drawing, open, paused, draining or closed.
              * @example open
              */
             state: string;
@@ -4877,13 +4926,14 @@ export interface components {
              */
             seats: string[];
             /**
-             * @description Ticket types by `seat_guid`. Other seats keep their type and price; new ones get the first type.
+             * @description Ticket types by `seat_guid`. Unlisted seats keep their type and price or, if newly held, get the
+             *     showing's first type.
              * @example {}
              */
             ticket_types?: {
                 [key: string]: string;
             } | null;
-            /** @description As for a new hold. */
+            /** @description Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them. */
             wheelchair?: boolean;
         };
         /** @description A queue ticket's current state. */
@@ -4897,7 +4947,7 @@ export interface components {
              */
             number: number | null;
             /**
-             * @description lobby, waiting, away, admitted, inside, done, left or spent.
+             * @description The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
              * @example waiting
              */
             state: string;
@@ -4955,7 +5005,7 @@ export interface components {
              */
             position: number | null;
             /**
-             * @description lobby, waiting, away, admitted, inside, done, left or spent.
+             * @description The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
              * @example waiting
              */
             state: string;
@@ -4964,12 +5014,15 @@ export interface components {
         };
         /** @description A kind of admission ticket, such as adult, youth or senior. */
         TicketType: {
-            /** @description The type is sold only in these categories. Empty for the first type, which has the standard prices. */
+            /**
+             * @description The ticket type's price in each category where it is sold. Empty for the first type, which has the
+             *     standard prices.
+             */
             category_prices?: {
                 [key: string]: components["schemas"]["Price"];
             };
             /**
-             * @description Identifies the type in requests, and is shown if there is no translation.
+             * @description The ticket type's name, which is used in requests and shown if there is no translation.
              * @example Youth
              */
             name: string;
@@ -4987,7 +5040,7 @@ export interface components {
             errors_per_s: number;
             /**
              * Format: double
-             * @description Exact length of the period in seconds.
+             * @description Exact length of the measured period, in seconds.
              */
             over_s: number;
             /**
@@ -5007,7 +5060,10 @@ export interface components {
              * @example 0
              */
             behind: number | null;
-            /** @description Present while `history` or `analytics` deliberately waits for a stampede to pass. It catches up afterwards. */
+            /**
+             * @description True while the `history` or `analytics` view is paused for peak load; otherwise omitted. The view
+             *     catches up afterwards.
+             */
             deferred?: boolean;
             /**
              * Format: int64
@@ -5033,7 +5089,10 @@ export interface components {
              * @example 2026-03-01T11:04:32.118Z
              */
             server_time: string;
-            /** @description By projection: `queue`, `booking`, and any others that are running. */
+            /**
+             * @description Each view's position and lag, keyed by projection: `queue`, `booking`, and any others that are
+             *     running.
+             */
             views: {
                 [key: string]: components["schemas"]["ViewDocument"];
             };
@@ -5042,7 +5101,7 @@ export interface components {
         VisitorAdmittedData: {
             /**
              * Format: date-time
-             * @description Deadline to enter.
+             * @description The deadline by which the visitor must enter the seat window.
              */
             enter_by: string;
             /** Format: int32 */
@@ -5083,7 +5142,7 @@ export interface components {
              * @description Instance id, stable until the process exits.
              */
             instance: string;
-            /** @description `serve`, `command`, `query` or `projector`. */
+            /** @description The instance's role: `serve`, `command`, `query` or `projector`. */
             role: string;
             /** Format: date-time */
             server_time: string;
@@ -5129,7 +5188,7 @@ export interface components {
             id: string;
             /**
              * Format: date-time
-             * @description When it was queued: the time of the event, or of the redrive.
+             * @description When the webhook was queued: the time of the event, or of the redrive.
              * @example 2026-03-01T11:02:00Z
              */
             since: string;
@@ -5141,12 +5200,12 @@ export interface components {
             /** @example application/json */
             datacontenttype: string;
             /**
-             * @description The same for every delivery attempt, and never reused. Deduplicate by it.
+             * @description The event's id: the same for every delivery attempt, and never reused. Deduplicate by it.
              * @example concert-1042-0-9f31c2aa
              */
             id: string;
             /**
-             * @description Increases within an opening when compared as a string.
+             * @description The event's order within its opening. It increases when compared as a string.
              * @example 00000000000000001042.0000
              */
             sequence: string;
@@ -5155,7 +5214,7 @@ export interface components {
             /** @example 1.0 */
             specversion: string;
             /**
-             * @description `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
+             * @description What the event is about: `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
              * @example bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10
              */
             subject: string;
@@ -5165,7 +5224,7 @@ export interface components {
              */
             time: string;
             /**
-             * @description Determines the schema of `data`. Ignore types that you do not know.
+             * @description The event type, which determines the schema of `data`. Ignore types that you do not know.
              * @example booking.confirmed
              */
             type: string;
@@ -5347,7 +5406,7 @@ export interface operations {
             query?: {
                 /**
                  * @deprecated
-                 * @description Has no effect: quiet intervals were removed in 0.4.0.
+                 * @description Deprecated and ignored since 0.4.0.
                  */
                 quiet?: boolean;
             };
@@ -5737,7 +5796,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6332,23 +6391,26 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description `booked` or `cancelled` */
+                /** @description Filter by state: `booked` or `cancelled` */
                 state?: string;
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Filter by booking reference, as typed by a user */
                 reference?: string;
-                /** @description `yes`, `no`, or `twice` */
+                /** @description Filter by whether the booking was checked in: `yes`, `no` or `twice` */
                 checked_in?: string;
                 /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` from the previous page */
+                /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
-                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
+                /**
+                 * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
+                 *     references and seat labels as text
+                 */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of` token: wait until the view reaches it */
+                /** @description An `as_of` token from an earlier response; the request waits until the view has reached it */
                 after?: string;
             };
             header?: never;
@@ -6433,7 +6495,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7907,7 +7969,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7972,17 +8034,20 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description `live`, `released`, `expired` or `booked` */
+                /** @description Filter by state: `live`, `released`, `expired` or `booked` */
                 state?: string;
                 /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` from the previous page */
+                /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
-                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
+                /**
+                 * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
+                 *     references and seat labels as text
+                 */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of` token: wait until the view reaches it */
+                /** @description An `as_of` token from an earlier response; the request waits until the view has reached it */
                 after?: string;
             };
             header?: never;
@@ -8066,7 +8131,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9423,19 +9488,22 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description `due` or `paid` */
+                /** @description Filter by state: `due` or `paid` */
                 state?: string;
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` from the previous page */
+                /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
-                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
+                /**
+                 * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
+                 *     references and seat labels as text
+                 */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of` token: wait until the view reaches it */
+                /** @description An `as_of` token from an earlier response; the request waits until the view has reached it */
                 after?: string;
             };
             header?: never;
@@ -9610,7 +9678,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9803,7 +9871,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10392,7 +10460,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10779,7 +10847,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A receipt for the current state */
+            /** @description The current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -11311,7 +11379,7 @@ export interface operations {
             query?: {
                 /**
                  * @deprecated
-                 * @description Has no effect: quiet intervals were removed in 0.4.0.
+                 * @description Deprecated and ignored since 0.4.0.
                  */
                 quiet?: boolean;
             };
@@ -11834,13 +11902,16 @@ export interface operations {
                 reached?: string;
                 /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` from the previous page */
+                /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
-                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
+                /**
+                 * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
+                 *     references and seat labels as text
+                 */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of` token: wait until the view reaches it */
+                /** @description An `as_of` token from an earlier response; the request waits until the view has reached it */
                 after?: string;
             };
             header?: never;
