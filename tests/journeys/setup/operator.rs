@@ -119,12 +119,13 @@ fn failed_startup_prints_the_reason_in_one_line() {
         ("USHER_PASS__KEYS", &pass),
     ];
     let late = [("USHER_KAFKA__BROKERS", "127.0.0.1:1"), ("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "9000")];
-    let cases: [StartupFailureCase<'_>; 12] = [
+    let cases: [StartupFailureCase<'_>; 13] = [
         (&["serve"], &[("USHER_HTTP__LISTEN", &taken)], "already in use"),
         (&["serve"], &[("USHER_LOG__PARTITION", "3")], "there is no setting `log.partition`"),
         (&["serve"], &[("USHER_LOG__PARTITIONS", "0")], "log.partitions: lower than 1"),
         (&["serve"], &[("USHER_AUTH__OPERATOR_KEY", "short")], "shorter than 32 characters"),
         (&["serve"], &[("USHER_TRACE__FILTER", "=a=")], "trace.filter"),
+        (&["serve"], &[("USHER_HTTP__ALLOWED_ORIGINS", r#"["shop.example"]"#)], "http.allowed_origins"),
         (&["--config", "nowhere.toml", "serve"], &[], "nowhere.toml"),
         (&["command"], &[], "USHER_KAFKA__BROKERS"),
         (&["command"], &[("USHER_KAFKA__BROKERS", "127.0.0.1:1")], "draw.keys"),

@@ -26,6 +26,8 @@ const TCP_USER_TIMEOUT_MS: u32 = 60_000;
 
 /// Binds the configured listen address, or else the role's `default_port` on loopback.
 pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, RoleError> {
+    // Refuse invalid origins now, because `serve` runs only after the role has started everything else.
+    cors(config)?;
     let configured = config.http.listen.trim();
     let address =
         if configured.is_empty() { format!("127.0.0.1:{default_port}") } else { configured.to_owned() };
@@ -36,6 +38,11 @@ pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, R
         Ok(listener)
     });
     listener.map_err(|error| RoleError::Setting(format!("http.listen: {address}: {error}")))
+}
+
+fn cors(config: &Config) -> Result<Cors, RoleError> {
+    Cors::new(&config.http.allowed_origins)
+        .map_err(|error| RoleError::Setting(format!("http.allowed_origins: {error}")))
 }
 
 /// The readiness, API gate and metrics that wrap a role's own routes.
@@ -58,8 +65,7 @@ pub async fn serve(
     let ServerLayers { readiness, gate, metrics } = layers;
     let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
     let timeout = Duration::from_secs(config.http.timeout_s);
-    let origins = Cors::new(&config.http.allowed_origins);
-    let origins = origins.map_err(|error| RoleError::Setting(format!("http.allowed_origins: {error}")))?;
+    let origins = cors(config)?;
     let router =
         server::with_middleware(routes.merge(server::operations(operations)), timeout, gate, &origins);
     info!(address = %listener.local_addr()?, "listening");
