@@ -279,7 +279,7 @@ impl TestCluster {
         }
     }
 
-    /// Ticks one node at the current time.
+    /// Lets one node's writer do its time-based work at the simulated time, and executes its outputs.
     pub(crate) fn tick(&mut self, node: usize) {
         let now = self.now;
         self.nodes[node].partition.tick(now, 7);

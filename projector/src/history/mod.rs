@@ -29,7 +29,7 @@ pub use funnel::{FunnelStage, OpeningFunnel};
 /// The maximum number of history entries returned for a visitor; the newest are returned.
 pub const MAX_HISTORY_ENTRIES: usize = 200;
 
-/// An event that affected one queue ticket, or all waiting visitors.
+/// One entry in a visitor's history: an event that affected their queue ticket, or everybody waiting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HistoryEntry {
     /// The event's offset in the log.

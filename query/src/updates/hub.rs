@@ -100,7 +100,7 @@ impl StreamHub {
         is_new.then(|| Arc::clone(&watched.change_signal))
     }
 
-    /// Returns the streams of `opening`.
+    /// Returns the server-sent event streams of `opening`, each with its topic.
     pub(super) fn streams(&self, opening: &OpeningId) -> Vec<(Topic, Arc<EventStream>)> {
         let watched = self.streams_by_opening.lock();
         let streams = watched.get(opening).into_iter().flat_map(|watched| &watched.streams);

@@ -42,7 +42,7 @@ pub struct CursorRules {
     pub tenure: bool,
     /// A record that skips or repeats a sequence number is void.
     pub rank: bool,
-    /// After a void record, all records are void until the next takeover.
+    /// Whether one rejected (void) record also invalidates all later ones, until a writer takes over.
     pub closes: bool,
 }
 
