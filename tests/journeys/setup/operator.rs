@@ -96,8 +96,10 @@ async fn stuck_client_does_not_block_shutdown() {
 
 /// Starts a role that must fail to start, and returns its stderr.
 fn stderr_of_failed_start(arguments: &[&str], environment: &[(&str, &str)]) -> String {
-    let output =
-        isolated_command(binary()).args(arguments).envs(environment.iter().copied()).output().unwrap();
+    // A process that starts after all must fail the test, not hang it: `timeout` then exits with 124.
+    let mut command = isolated_command("timeout");
+    command.args(["120", binary()]).args(arguments).envs(environment.iter().copied());
+    let output = command.output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{arguments:?} {environment:?}");
     String::from_utf8(output.stderr).unwrap()
 }
