@@ -8,6 +8,7 @@
 //! milliseconds, because the writer's waits leave the other core idle too briefly to trigger a migration.
 //! Pinning halves the p99 of joins at 512 connections.
 
+use std::cell::Cell;
 use std::io;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
@@ -25,6 +26,10 @@ const EVENT_INTERVAL: u32 = 200;
 /// The cost is that tasks overflowing from workers get priority too: with 9,000 subscribers, they delay new
 /// requests by about 0.2 s.
 const GLOBAL_QUEUE_INTERVAL: u32 = 1;
+
+thread_local! {
+    static HAS_PARKED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Returns a runtime builder with usher's scheduling settings.
 fn runtime_builder() -> Builder {
@@ -46,21 +51,29 @@ pub(crate) fn unpinned_runtime() -> io::Result<Runtime> {
 pub(crate) fn pinned_runtime() -> io::Result<Runtime> {
     let mut builder = runtime_builder();
     let Some(cores) = exclusive_cores() else { return builder.build() };
-    let workers = cores.len();
-    let (next, (started_tx, started)) = (AtomicUsize::new(0), mpsc::channel());
-    builder.worker_threads(workers).on_thread_start(move || {
-        // The first threads to start are the workers. Later threads may run on any core.
-        let worker_index = next.fetch_add(1, Ordering::Relaxed);
-        let allowed_cores = cores.get(worker_index).map_or(&cores[..], std::slice::from_ref);
-        let mut set = CpuSet::new();
-        allowed_cores.iter().for_each(|core| set.set(*core));
-        // If pinning is not permitted, only some speed is lost.
-        sched_setaffinity(None, &set).ok();
-        started_tx.send(()).ok();
+    let (workers, all_cores) = (cores.len(), cores.clone());
+    builder.worker_threads(workers).on_thread_start(move || restrict_thread_to(&all_cores));
+    // Only workers park. The order in which threads start does not identify the workers, because they and the
+    // threads for blocking tasks take their jobs from one queue.
+    let (next, (pinned_tx, pinned)) = (AtomicUsize::new(0), mpsc::channel());
+    builder.on_thread_park(move || {
+        if !HAS_PARKED.replace(true)
+            && let Some(core) = cores.get(next.fetch_add(1, Ordering::Relaxed))
+        {
+            restrict_thread_to(&[*core]);
+            pinned_tx.send(()).ok();
+        }
     });
     let runtime = builder.build()?;
-    started.iter().take(workers).for_each(drop);
+    pinned.iter().take(workers).for_each(drop);
     Ok(runtime)
+}
+
+fn restrict_thread_to(cores: &[usize]) {
+    let mut set = CpuSet::new();
+    cores.iter().for_each(|core| set.set(*core));
+    // If pinning is not permitted, only some speed is lost.
+    sched_setaffinity(None, &set).ok();
 }
 
 /// Returns the cores that this process may use, or `None` if it has only a CPU quota on them. Other processes
@@ -85,11 +98,11 @@ mod tests {
         let all = allowed_core_count();
         let worker_cores = if exclusive_cores().is_some() { 1 } else { all };
         pinned_runtime().unwrap().block_on(async {
-            assert_eq!(allowed_core_count(), all, "the thread that waits for all");
+            assert_eq!(allowed_core_count(), all, "the main thread");
             assert_eq!(tokio::spawn(async { allowed_core_count() }).await.unwrap(), worker_cores);
             let blocking =
                 tokio::spawn(async { tokio::task::spawn_blocking(allowed_core_count).await.unwrap() });
-            assert_eq!(blocking.await.unwrap(), all, "a thread that a worker starts for what blocks");
+            assert_eq!(blocking.await.unwrap(), all, "a blocking task that a worker spawned");
         });
     }
 }
