@@ -26,7 +26,7 @@ const TCP_USER_TIMEOUT_MS: u32 = 60_000;
 
 /// Binds the configured listen address, or else the role's `default_port` on loopback.
 pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, RoleError> {
-    // Refuse invalid origins now, because `serve` runs only after the role has started everything else.
+    // Refuse invalid origins before the role opens any file or connection.
     cors(config)?;
     let configured = config.http.listen.trim();
     let address =
@@ -53,6 +53,8 @@ pub struct ServerLayers {
 }
 
 /// Serves the role's routes until shutdown. The role reports unready as soon as shutdown begins.
+///
+/// An error triggers the shutdown, so that the rest of the role does not keep running without its API.
 pub async fn serve(
     config: &Config,
     listener: TcpListener,
@@ -61,6 +63,7 @@ pub async fn serve(
     layers: ServerLayers,
     shutdown: Shutdown,
 ) -> Result<(), RoleError> {
+    let _stop_on_return = shutdown.stop.clone().drop_guard();
     let openapi = with_api_info(openapi).to_json().map_err(|error| RoleError::Other(error.to_string()))?;
     let ServerLayers { readiness, gate, metrics } = layers;
     let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
@@ -133,6 +136,21 @@ mod tests {
         let connect = || std::net::TcpStream::connect_timeout(&address, Duration::from_millis(900));
         let connections: Result<Vec<_>, _> = std::iter::repeat_with(connect).take(300).collect();
         assert_eq!(connections.unwrap().len(), 300);
+    }
+
+    #[tokio::test]
+    async fn a_role_whose_server_fails_is_told_to_stop() {
+        let mut config = default_config();
+        config.http.listen = "127.0.0.1:0".to_owned();
+        let listener = listen(&config, 0).await.unwrap();
+        config.http.allowed_origins = vec!["not an origin".to_owned()];
+        let metrics = metrics_exporter_prometheus::PrometheusBuilder::new().build_recorder().handle();
+        let layers = ServerLayers { readiness: Readiness::default(), gate: ApiGate::new(true), metrics };
+        let shutdown = Shutdown { leaving: Default::default(), stop: Default::default() };
+        let stop = shutdown.stop.clone();
+        let served = serve(&config, listener, Router::new(), OpenApi::default(), layers, shutdown).await;
+        assert!(served.is_err());
+        assert!(stop.is_cancelled());
     }
 
     #[tokio::test]
