@@ -170,7 +170,7 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     let mut site = OperatorShell::new();
     let usher = site.start_serve().await;
     let mut following = site.spawn(&follow);
-    until("the first copy", async || following.output_file().contains("up to date")).await;
+    until("the first copy", async || following.output().contains("up to date")).await;
     site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
     following.stop().await;

@@ -93,7 +93,7 @@ impl Process {
     }
 
     /// Returns the process's standard output and standard error so far.
-    pub fn output_file(&self) -> String {
+    pub fn output(&self) -> String {
         std::fs::read_to_string(self.output_file.path()).unwrap_or_default()
     }
 
@@ -110,7 +110,7 @@ impl Process {
     /// Sends SIGTERM, and waits for exit code 0.
     pub async fn stop(&mut self) {
         self.signal("TERM");
-        assert_eq!(self.exited().await, Some(0), "{}", self.output_file());
+        assert_eq!(self.exited().await, Some(0), "{}", self.output());
     }
 
     /// Starts the process again on the same port, after it has exited.
@@ -149,7 +149,7 @@ impl Drop for Process {
                 "--- the log of {command_line:?} on port {} (load {}):\n{}",
                 self.port,
                 load.trim(),
-                self.output_file()
+                self.output()
             );
             if let Ok(Some(status)) = self.child.0.try_wait() {
                 println!("--- it had already exited with {status}");

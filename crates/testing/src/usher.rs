@@ -36,7 +36,7 @@ pub fn isolated_command(program: &str) -> Command {
 /// Runs a subcommand of the binary under test, which must exit with 0.
 pub async fn succeeds(arguments: &[&str], environment: &[(String, String)]) {
     let mut process = Process::start(arguments, environment);
-    assert_eq!(process.exited().await, Some(0), "{}", process.output_file());
+    assert_eq!(process.exited().await, Some(0), "{}", process.output());
 }
 
 impl Process {

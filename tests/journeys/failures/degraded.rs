@@ -137,9 +137,8 @@ async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting(
     deployment.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
     let roles = RoleProcesses::start(&deployment, 1).await;
     let warned = |setting: &str| {
-        [&roles.commands[0], &roles.projector, &roles.query].map(|role| {
-            role.output_file().lines().any(|line| line.contains("WARN") && line.contains(setting))
-        })
+        [&roles.commands[0], &roles.projector, &roles.query]
+            .map(|role| role.output().lines().any(|line| line.contains("WARN") && line.contains(setting)))
     };
     assert_eq!(warned("receipt.keys (USHER_RECEIPT__KEYS)"), [true, false, false]);
     assert_eq!(warned("webhooks.receivers"), [false, true, false]);

@@ -76,7 +76,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
     stack.call(&["service", "start", "postgres"]);
     wait_for_component_health(&roles.query, "postgres", true).await;
     let caught_up = client.query(&format!("?after={}", joined.as_of()), "").await;
-    assert_eq!(caught_up.status, 200, "{caught_up:?}: {}", roles.projector.output_file());
+    assert_eq!(caught_up.status, 200, "{caught_up:?}: {}", roles.projector.output());
 
     stack.call(&["service", "kill", "kafka-1"]);
     wait_for_component_health(&roles.commands[0], "kafka", false).await;
@@ -97,13 +97,13 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
         if response.status == 200 {
             break;
         }
-        assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.output_file());
+        assert!(started.elapsed() < DETECTION_TIMEOUT, "{response:?}: {}", roles.projector.output());
     }
     // Each outage is logged once per process, not by every partition or request.
     for (process, part) in
         [(&roles.query, "redis"), (&roles.query, "postgres"), (&roles.commands[0], "kafka")]
     {
-        let log = process.output_file();
+        let log = process.output();
         let count_lines =
             |what: &str| log.lines().filter(|line| line.contains(what) && line.contains(part)).count();
         let (away, reached) = (count_lines("cannot be reached; retrying"), count_lines("is reachable part"));
@@ -111,7 +111,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
         assert!((1..=3).contains(&away) && (2..=4).contains(&reached), "{part}: {log}");
     }
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
-        let log = process.output_file();
+        let log = process.output();
         let warnings = log.lines().filter(|line| line.contains(" WARN ") || line.contains(" ERROR ")).count();
         assert!(warnings < 40, "{warnings} warnings of three outages: {log}");
     }

@@ -59,7 +59,7 @@ async fn projector_exits_on_sigterm_while_its_database_is_stalled() {
     let (mut roles, _) = roles_with_stalled_database(&deployment, &proxy).await;
     roles.projector.signal("TERM");
     // The database never responds, so a projector that waited for it would not exit.
-    assert_eq!(roles.projector.exited().await, Some(0), "{}", roles.projector.output_file());
+    assert_eq!(roles.projector.exited().await, Some(0), "{}", roles.projector.output());
 }
 
 #[tokio::test]

@@ -85,9 +85,9 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
         assert!(message.contains("retention.ms is 604800000, expected -1"), "{message}");
         assert!(message.contains("`usher migrate --repair`"), "{message}");
         assert!(
-            role.output_file().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
+            role.output().lines().any(|line| line.contains("ERROR") && line.contains(&message)),
             "{}",
-            role.output_file()
+            role.output()
         );
     }
     let refused = join_once(&client).await;
@@ -95,7 +95,7 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     assert!(refused.retry_after.is_some(), "{refused:?}");
 
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.output_file());
+    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.output());
     succeeds(&["migrate", "--repair"], &deployment.environment).await;
     for role in [&roles.commands[0], &roles.projector] {
         role.ready().await;
@@ -118,12 +118,12 @@ async fn deleted_log_prefix_is_reported_and_blocks_commands_and_startup() {
     let expected_error = format!("the first 2 records of partition {partition} are gone");
     for role in [&roles.commands[0], &roles.projector] {
         let message = wait_for_component_error(role, "topic").await;
-        assert!(message.contains(&expected_error), "{message}: {}", role.output_file());
+        assert!(message.contains(&expected_error), "{message}: {}", role.output());
     }
     assert_eq!(join_once(&client).await.status, 503);
     for role in ["command", "projector"] {
         let mut late = Process::start(&[role], &deployment.environment);
-        assert_eq!(late.exited().await, Some(1), "{}", late.output_file());
-        assert!(late.output_file().contains(&expected_error), "{}", late.output_file());
+        assert_eq!(late.exited().await, Some(1), "{}", late.output());
+        assert!(late.output().contains(&expected_error), "{}", late.output());
     }
 }

@@ -19,7 +19,7 @@ async fn run_log_copy(environment: &Environment, from: &str, to: &str, more: &[&
     let words = [&["log", "copy", "--from", from, "--to", to], more].concat();
     let mut copying = Process::start(&words, environment);
     let code = copying.exited().await;
-    (copying.output_file(), code == Some(0))
+    (copying.output(), code == Some(0))
 }
 
 async fn copy_successfully(environment: &Environment, from: &str, to: &str) -> String {

@@ -148,7 +148,7 @@ impl OperatorShell {
         let usher = self.spawn("usher serve");
         usher.ready().await;
         // The server may generate an operator key only once: a restore must not cause a second one.
-        if let Some(key) = usher.output_file().split_whitespace().find(|word| word.starts_with("usher_op_")) {
+        if let Some(key) = usher.output().split_whitespace().find(|word| word.starts_with("usher_op_")) {
             assert_eq!(std::mem::replace(&mut self.operator_key, key.to_owned()), OPERATOR_KEY);
         }
         RunningUsher { processes: vec![usher], log_location: self.path("data").display().to_string() }

@@ -312,7 +312,7 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
     };
     let start = async |binary: &str, deployment: &Deployment| {
         let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
-        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output());
         let roles = ["command", "projector", "query"]
             .map(|role| Process::start_other(binary, &[role], &deployment.environment));
         for role in &roles {

@@ -65,7 +65,7 @@ async fn assert_new_connections_work(usher: &Process, doors: &ApiClient) {
 
 /// Waits until `usher` has logged `line`.
 async fn wait_for_log_line(usher: &Process, line: &str) {
-    until(line, async || usher.output_file().contains(line)).await;
+    until(line, async || usher.output().contains(line)).await;
 }
 
 #[tokio::test]
@@ -80,7 +80,7 @@ async fn event_streams_can_exceed_the_soft_open_file_limit() {
         pages.push(page);
     }
     assert_new_connections_work(&usher, &doors).await;
-    assert!(!usher.output_file().contains("WARN"), "{}", usher.output_file());
+    assert!(!usher.output().contains("WARN"), "{}", usher.output());
     usher.stop().await;
 }
 
@@ -119,7 +119,7 @@ async fn excess_connections_are_refused_immediately_while_others_are_served() {
 
     drop((pages, silent));
     wait_for_log_line(&usher, "accepting connections again").await;
-    assert_eq!(usher.output_file().matches("connection limit reached").count(), 1, "{}", usher.output_file());
+    assert_eq!(usher.output().matches("connection limit reached").count(), 1, "{}", usher.output());
     assert_eq!(usher.readiness().await.unwrap()["parts"]["connections"], Value::Null);
     let (_page, text) = open_event_stream(&usher, "event: status").await;
     assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");

@@ -118,7 +118,7 @@ async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
     deployment.configure(&[("USHER_POSTGRES__URL", url)]);
     proxy.stall_on(Some("unlucky"));
     let cut_off = Process::start(&["projector"], &deployment.environment);
-    until("it leaves the group", async || cut_off.output_file().contains("a projection is stalled")).await;
+    until("it leaves the group", async || cut_off.output().contains("a projection is stalled")).await;
     assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
 
     proxy.stall_on(None);

@@ -27,8 +27,8 @@ fn start_on_empty_disk(deployment: &Deployment, subcommand: &str) -> (Process, T
 
 async fn run_successfully(deployment: &Deployment, subcommand: &str) -> String {
     let (mut process, _disk) = start_on_empty_disk(deployment, subcommand);
-    assert_eq!(process.exited().await, Some(0), "{}", process.output_file());
-    process.output_file()
+    assert_eq!(process.exited().await, Some(0), "{}", process.output());
+    process.output()
 }
 
 fn api_client(command: &Process) -> ApiClient {
@@ -66,8 +66,8 @@ async fn an_instance_with_an_empty_disk_reads_only_the_records_after_the_shared_
 
     let (command, _disk) = start_on_empty_disk(&deployment, "command");
     assert_has_joined_visitors(&command, &visitors).await;
-    assert_eq!(command.output_file().matches("downloaded a snapshot").count(), PARTITIONS as usize);
-    assert!(!command.output_file().contains(REPLAY_LOG_LINE));
+    assert_eq!(command.output().matches("downloaded a snapshot").count(), PARTITIONS as usize);
+    assert!(!command.output().contains(REPLAY_LOG_LINE));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -93,11 +93,11 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
         api_client(&stopped).once(&stopped.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
     assert_eq!(refused.body["type"], "urn:usher:problem:starting");
     stopped.stop().await;
-    assert!(!stopped.output_file().contains("timed out"), "it did not wait for the download");
+    assert!(!stopped.output().contains("timed out"), "it did not wait for the download");
 
     assert_has_joined_visitors(&command, &visitors).await;
     for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAY_LOG_LINE] {
-        assert!(command.output_file().contains(expected), "{expected}");
+        assert!(command.output().contains(expected), "{expected}");
     }
 }
 
@@ -112,7 +112,7 @@ async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fai
     let [(mut builder, _disk), (command, _other_disk)] =
         ["snapshot", "command"].map(|it| start_on_empty_disk(&deployment, it));
     assert_has_joined_visitors(&command, &visitors).await;
-    assert!(command.output_file().contains("ignoring the shared snapshots"));
+    assert!(command.output().contains("ignoring the shared snapshots"));
     assert_eq!(builder.exited().await, Some(1));
-    assert!(builder.output_file().contains("check `postgres.url`"));
+    assert!(builder.output().contains("check `postgres.url`"));
 }

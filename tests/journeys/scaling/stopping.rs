@@ -46,10 +46,10 @@ async fn serves_during_shutdown_delay_and_ignores_a_duplicate_sigterm() {
     assert_eq!(response.headers()["connection"], "close", "the next request goes elsewhere");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     tokio::time::sleep(DUPLICATE_SIGNAL_WINDOW).await;
-    assert!(usher.is_running(), "{}", usher.output_file());
+    assert!(usher.is_running(), "{}", usher.output());
     // A later SIGTERM forces an immediate exit.
     usher.signal("TERM");
-    assert_eq!(usher.exited().await, Some(143), "{}", usher.output_file());
+    assert_eq!(usher.exited().await, Some(143), "{}", usher.output());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -59,7 +59,7 @@ async fn exits_after_the_delay_on_sigterm_and_immediately_on_sigint() {
         let dir = tempfile::tempdir().unwrap();
         let mut usher = serve_with_shutdown_delay(&dir, delay_s).await;
         usher.signal(signal);
-        assert_eq!(usher.exited().await, Some(0), "{}", usher.output_file());
+        assert_eq!(usher.exited().await, Some(0), "{}", usher.output());
     }
 }
 

@@ -60,7 +60,7 @@ async fn keys_rotate_at_runtime_and_old_ones_work_while_in_the_key_ring() {
     write_secret(secrets.path(), "passes", &pass_key_ring(&["b", "a"]));
     let begun = Instant::now();
     while signing_key_id(visitor.enter(&doors).await.body["pass"].as_str().unwrap()) != "b" {
-        assert!(begun.elapsed() < ROTATION_TIMEOUT, "{}", usher.output_file());
+        assert!(begun.elapsed() < ROTATION_TIMEOUT, "{}", usher.output());
     }
     let seat = json!({"showing": "evening", "seats": ["S1"]});
     let held = doors.command(Method::PUT, &format!("/holds/{}", Uuid::new_v4()), &early, Some(seat)).await;

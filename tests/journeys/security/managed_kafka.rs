@@ -80,8 +80,8 @@ async fn start_deny_by_default_broker() -> (Stack, Deployment) {
 /// Runs a subcommand to its end; returns its output.
 async fn run_expecting_exit_code(deployment: &Deployment, words: &[&str], code: i32) -> String {
     let mut process = Process::start(words, &deployment.environment);
-    assert_eq!(process.exited().await, Some(code), "{}", process.output_file());
-    process.output_file()
+    assert_eq!(process.exited().await, Some(code), "{}", process.output());
+    process.output()
 }
 
 fn assert_nothing_denied(output: &str) {
@@ -110,14 +110,14 @@ async fn usher_works_with_the_documented_kafka_acls_and_with_those_of_older_rele
     roles.api_client("gala").schedule_in(1_000, 4, 1).await;
     assert_join_is_projected(&roles.api_client("gala")).await;
     let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
-    until("the remedy is logged", async || roles.projector.output_file().contains(remedy)).await;
+    until("the remedy is logged", async || roles.projector.output().contains(remedy)).await;
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
     let fresh = RoleProcesses::start(&deployment, 1).await;
     wait_for_partition_counts(&[&roles.projector, &fresh.projector], &[2, 2]).await;
     assert_join_is_projected(&fresh.api_client("gala")).await;
-    assert_nothing_denied(&(fresh.commands[0].output_file() + &fresh.projector.output_file()));
+    assert_nothing_denied(&(fresh.commands[0].output() + &fresh.projector.output()));
     drop((roles, fresh));
 
     let dir = tempfile::tempdir().unwrap();

@@ -200,7 +200,7 @@ async fn rotating_server_passwords_under_load_loses_no_acknowledged_command() {
         acknowledged.len()
     );
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
-        let log = process.output_file();
+        let log = process.output();
         assert!(log.contains("rotated secrets"), "{log}");
         assert!(!["kafka-", "redis-", "postgres-"].iter().any(|secret| log.contains(secret)), "{log}");
     }
@@ -223,14 +223,14 @@ async fn a_secrets_manager_outage_keeps_cached_secrets_but_blocks_new_starts() {
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     drop(aws);
-    let logged = async || usher.output_file().contains("keeping the cached value");
+    let logged = async || usher.output().contains("keeping the cached value");
     Wait::up_to(WAIT_TIMEOUT).every_ms(100).until("the failed refresh", logged).await;
     usher.ready().await;
     let mut other = Process::start(&["query"], &environment);
     assert_eq!(other.exited().await, Some(1));
     assert!(
-        other.output_file().contains("a secret cannot be fetched: the secret `usher/operator`"),
+        other.output().contains("a secret cannot be fetched: the secret `usher/operator`"),
         "{}",
-        other.output_file()
+        other.output()
     );
 }

@@ -126,7 +126,7 @@ async fn deployment_with(stack: &Stack, settings: &EnvironmentSettings) -> Deplo
 async fn start_and_join(brokers: &Brokers, settings: &EnvironmentSettings) -> (Process, ApiClient) {
     let deployment = deployment_with(&brokers.stack, settings).await;
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.output_file());
+    assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.output());
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], command.url(), "journey");
@@ -149,7 +149,7 @@ async fn a_join_succeeds_with_every_kafka_authentication_method() {
     }
     tokio::time::sleep_until(expired.into()).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
-    by_token.output_file().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
+    by_token.output().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
     by_token.stop().await;
 }
 
@@ -190,11 +190,7 @@ async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
         };
         let why = Wait::up_to(DIAGNOSIS_TIMEOUT).every_ms(100).until(said, reported).await;
         println!("{:.1?}: {why}", begun.elapsed());
-        assert!(
-            !command.output_file().contains("wrong\""),
-            "a password is never told: {}",
-            command.output_file()
-        );
+        assert!(!command.output().contains("wrong\""), "a password is never told: {}", command.output());
     }
 }
 
@@ -277,6 +273,6 @@ async fn a_full_purchase_works_with_tls_to_kafka_redis_and_postgres() {
     let roles = RoleProcesses::start(&deployment, 1).await;
     assert_full_purchase_flow(&roles.api_client("journey")).await;
     for process in [&roles.projector, &roles.query] {
-        assert!(!process.output_file().contains("ERROR"), "{}", process.output_file());
+        assert!(!process.output().contains("ERROR"), "{}", process.output());
     }
 }

@@ -110,7 +110,7 @@ async fn receipts_and_checkpoints_detect_a_tampered_log() {
     let mut watching = Process::start(&watch, &environment(&dir));
     until("a checkpoint", async || published.join("checkpoint").exists()).await;
     watching.signal("TERM");
-    assert_eq!(watching.exited().await, Some(0), "{}", watching.output_file());
+    assert_eq!(watching.exited().await, Some(0), "{}", watching.output());
     let receipts_file = dir.path().join("receipts.txt");
     std::fs::write(&receipts_file, format!("{}\n", fetch_receipt(&doors, &first).await)).unwrap();
     usher.stop().await;
@@ -202,12 +202,12 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
         counted.then_some(()).ok_or(printed)
     })
     .await;
-    assert!(watching.output_file().contains("A RULE WAS BROKEN"), "{}", watching.output_file());
+    assert!(watching.output().contains("A RULE WAS BROKEN"), "{}", watching.output());
     let printed = metrics(honest.url()).await.unwrap();
     assert_eq!(broken(&printed, "seats"), Some(0), "an honest log breaks none: {printed}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
         watching.signal("TERM");
-        assert_eq!(watching.exited().await, Some(code), "{}", watching.output_file());
+        assert_eq!(watching.exited().await, Some(code), "{}", watching.output());
     }
     let (code, printed) = run_audit(&tampered_log, "check").await;
     assert!(code == 1 && printed.starts_with("A RULE WAS BROKEN"), "{printed}");

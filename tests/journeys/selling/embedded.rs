@@ -38,9 +38,9 @@ async fn a_full_purchase_works_in_a_single_process() {
     assert_eq!(sample.query("", "").await.body["seats"]["free"], 974);
     usher.stop().await;
     assert!(
-        usher.output_file().contains("stopped: every acknowledged command is in the log"),
+        usher.output().contains("stopped: every acknowledged command is in the log"),
         "{}",
-        usher.output_file()
+        usher.output()
     );
 }
 
@@ -109,7 +109,7 @@ async fn data_files_are_private_even_in_a_previously_readable_directory() {
         for made in ["log.usher", "webhooks.redb", "draw.key", "pass.key", "operator.sha256"] {
             assert!(data.join(made).exists(), "{made}");
         }
-        assert_eq!(paths_accessible_to_others(&data), [""; 0], "{}", usher.output_file());
+        assert_eq!(paths_accessible_to_others(&data), [""; 0], "{}", usher.output());
         usher.stop().await;
         // Simulate the permissions that an older usher left under the default umask.
         for (path, mode) in [("", 0o755), ("log.usher", 0o644), ("webhooks.redb", 0o644)] {
@@ -126,7 +126,7 @@ async fn a_second_process_on_the_same_data_directory_exits_with_an_error() {
     first.ready().await;
     let mut second = Process::start(&["serve"], &environment(&dir));
     assert_eq!(second.exited().await, Some(1));
-    let output = second.output_file();
+    let output = second.output();
     assert!(output.contains("another process has") && output.lines().count() == 1, "{output}");
     let doors = ApiClient::new(vec![first.url()], first.url(), "journey");
     let hold = format!("/holds/{}", Uuid::new_v4());
@@ -208,8 +208,8 @@ async fn a_full_disk_logs_one_error_and_exits_without_losing_acknowledged_data()
             _ => break,
         }
     }
-    assert_eq!(usher.exited().await, Some(1), "{}", usher.output_file());
-    let log = usher.output_file();
+    assert_eq!(usher.exited().await, Some(1), "{}", usher.output());
+    let log = usher.output();
     let errors: Vec<&str> = log.lines().filter(|line| line.contains("ERROR")).collect();
     assert!(matches!(errors[..], [one] if one.contains("the log's storage failed")), "{log}");
 
@@ -249,7 +249,7 @@ async fn booking_a_swapped_hold_without_listing_its_seats_logs_a_warning() {
         let paid = json!({ "hold": hold, "payment_reference": format!("paid-{hold}") });
         let booked = doors.command(Method::PUT, &format!("/bookings/{booking}"), merchant, Some(paid)).await;
         assert_eq!(booked.status, 201, "{booked:?}");
-        let warned = usher.output_file().contains("after a seat swap");
-        assert_eq!(warned, other.is_some(), "{}", usher.output_file());
+        let warned = usher.output().contains("after a seat swap");
+        assert_eq!(warned, other.is_some(), "{}", usher.output());
     }
 }

@@ -91,7 +91,7 @@ async fn rehearse_and_kill_owner(
     let written = dir.path().join("rehearsal.json").exists().then(|| failure_summary(&read_report(&dir)));
     let written = written.as_deref().unwrap_or("no report was written");
     let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
-    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.output_file());
+    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.output());
     (read_report(&dir), killed)
 }
 
@@ -223,15 +223,15 @@ async fn a_rehearsal_needs_the_log_for_a_verdict_and_an_operator_key_to_start() 
         ["--visitors", "20", "--over", "4", "--visit", "1", "--no-show", "0", "--no-pay", "0", "--away", "0"];
     let arguments = [&["rehearse", "--url", &url][..], &small[..]].concat();
     let mut played = Process::start(&arguments, &[key]);
-    assert_eq!(played.exited().await, Some(3), "{}", played.output_file());
+    assert_eq!(played.exited().await, Some(3), "{}", played.output());
     assert!(
-        played.output_file().contains("Verdict: NOT GIVEN, as the log cannot be reached"),
+        played.output().contains("Verdict: NOT GIVEN, as the log cannot be reached"),
         "{}",
-        played.output_file()
+        played.output()
     );
     let mut refused = Process::start(&arguments, &[]);
     assert_eq!(refused.exited().await, Some(2));
-    assert!(refused.output_file().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.output_file());
+    assert!(refused.output().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.output());
 }
 
 /// Waits until at least `min_entered` visitors have entered the seat window, and returns the count.
@@ -243,7 +243,7 @@ async fn wait_for_entries(doors: &ApiClient, rehearsal: &mut Process, min_entere
         assert!(
             entered >= min_entered || rehearsal.is_running(),
             "it ended too early: {}",
-            rehearsal.output_file()
+            rehearsal.output()
         );
         if entered >= min_entered { Ok(entered) } else { Err(status) }
     };

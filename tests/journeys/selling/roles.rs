@@ -27,9 +27,9 @@ async fn assert_query_rejects_wrong_partition_count(deployment: &Deployment) {
     let mut environment = deployment.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
-    assert_eq!(query.exited().await, Some(1), "{}", query.output_file());
+    assert_eq!(query.exited().await, Some(1), "{}", query.output());
     let expected_error = "built from a log with 4 partitions, but 5 are configured";
-    assert!(query.output_file().contains(expected_error), "{}", query.output_file());
+    assert!(query.output().contains(expected_error), "{}", query.output());
 }
 
 /// A proxy routes every `GET` to `query`, so its OpenAPI document must also describe the command routes.

@@ -126,7 +126,7 @@ async fn key_actions_are_attributed_and_revocation_survives_a_log_copy() {
         }
         let listed = &send_expecting(200, &usher, &chief, "GET keys", NO_BODY).await["keys"][1];
         assert_eq!([&listed["made"]["by"], &listed["withdrawn"]["by"]], ["operator", "operator-1"]);
-        assert!(listed.get("sha256").is_none() && !usher.output_file().contains(&till));
+        assert!(listed.get("sha256").is_none() && !usher.output().contains(&till));
     }
 }
 

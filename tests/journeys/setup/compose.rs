@@ -63,7 +63,7 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
         Process::start(&arguments, &settings(name))
     };
     let mut migrate = start("migrate");
-    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
+    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output());
     let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
     let mut caddyfile = read_compose_file("Caddyfile");
     for (name, role) in &roles {

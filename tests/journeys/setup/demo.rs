@@ -26,18 +26,12 @@ impl DemoProcess {
     /// Waits for the demo's summary, and returns the value after `label`.
     async fn printed_value(&mut self, label: &str) -> String {
         let started = async || {
-            let started = self.0.output_file().contains("Ctrl-C stops");
+            let started = self.0.output().contains("Ctrl-C stops");
             assert!(started || self.0.is_running(), "the demo did not start");
             started
         };
         Wait::up_to(START_TIMEOUT).every_ms(100).until("the demo to start", started).await;
-        self.0
-            .output_file()
-            .lines()
-            .find_map(|line| line.trim().strip_prefix(label))
-            .unwrap()
-            .trim()
-            .to_owned()
+        self.0.output().lines().find_map(|line| line.trim().strip_prefix(label)).unwrap().trim().to_owned()
     }
 
     /// Returns the process ids of the roles and servers.
@@ -46,7 +40,7 @@ impl DemoProcess {
             &format!(". {}; $USHER_STACK status", self.printed_value("settings").await),
             &[],
         );
-        let listed = self.0.output_file() + &servers;
+        let listed = self.0.output() + &servers;
         listed.lines().filter_map(|line| Some(line.split_once(", process ")?.1.to_owned())).collect()
     }
 
@@ -116,7 +110,7 @@ async fn demo_reports_a_crashed_role_and_stops_everything_else() {
     let (processes, projector) = (demo.process_ids().await, demo.printed_value("projector").await);
     send_signal(projector.rsplit(' ').next().unwrap(), "KILL");
     assert_eq!(demo.0.exited().await, Some(1));
-    assert!(demo.0.output_file().contains("projector exited with code 137"));
+    assert!(demo.0.output().contains("projector exited with code 137"));
     demo.assert_cleaned_up(port, &processes).await;
 }
 
@@ -126,5 +120,5 @@ async fn demo_reports_a_port_in_use_before_starting_anything() {
     let port = taken.local_addr().unwrap().port();
     let mut demo = DemoProcess::start(port, &[]);
     assert_eq!(demo.0.exited().await, Some(1));
-    assert!(demo.0.output_file().starts_with(&format!("demo: port {port} is in use")));
+    assert!(demo.0.output().starts_with(&format!("demo: port {port} is in use")));
 }

@@ -25,7 +25,7 @@ async fn redis_eviction_policy_is_reported_with_a_remedy_until_it_is_fixed() {
         message.contains("allkeys-lru") && message.contains("`CONFIG SET maxmemory-policy noeviction`"),
         "{message}"
     );
-    assert!(projector.output_file().contains(&message), "{}", projector.output_file());
+    assert!(projector.output().contains(&message), "{}", projector.output());
     projector.ready().await;
     redis.execute(&["CONFIG", "SET", "maxmemory-policy", "noeviction"]);
     wait_for_component_health(&projector, "redis-memory", true).await;
@@ -43,7 +43,7 @@ async fn sharded_redis_cluster_is_reported_with_a_remedy() {
         message.contains("a cluster of 2 shards") && message.contains("set redis.url to a server"),
         "{message}"
     );
-    assert!(projector.output_file().contains(&message), "{}", projector.output_file());
+    assert!(projector.output().contains(&message), "{}", projector.output());
 }
 
 #[tokio::test]
@@ -53,8 +53,8 @@ async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
     let database = deployment.setting("USHER_POSTGRES__URL").rsplit_once('/').unwrap().1.to_owned();
     deployment.configure(&[("USHER_POSTGRES__URL", pooler.url(&database))]);
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_ne!(migrate.exited().await, Some(0), "{}", migrate.output_file());
-    assert!(migrate.output_file().contains("`pool_mode = session`"), "{}", migrate.output_file());
+    assert_ne!(migrate.exited().await, Some(0), "{}", migrate.output());
+    assert!(migrate.output().contains("`pool_mode = session`"), "{}", migrate.output());
 
     pooler.change_mode("transaction", "session");
     succeeds(&["migrate"], &deployment.environment).await;
@@ -67,7 +67,7 @@ async fn transaction_pooler_fails_migration_and_makes_running_roles_unready() {
         let message = wait_for_component_error(role, "postgres-pooler").await;
         assert!(message.contains("`pool_mode = session`"), "{message}");
         assert_eq!(role.readiness().await.unwrap()["ready"], false, "{message}");
-        assert!(role.output_file().contains(&message), "{}", role.output_file());
+        assert!(role.output().contains(&message), "{}", role.output());
     }
     pooler.change_mode("transaction", "session");
     for role in &roles {

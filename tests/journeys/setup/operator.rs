@@ -74,7 +74,7 @@ async fn shutdown_finishes_in_flight_requests_and_refuses_new_connections() {
     drop(in_flight.read_to_string(&mut response));
     assert!(response.starts_with("HTTP/1.1 503") && response.contains("view-behind"), "{response}");
     assert_eq!(usher.exited().await, Some(0));
-    let log = usher.output_file();
+    let log = usher.output();
     for line in log.lines() {
         serde_json::from_str::<serde_json::Value>(line).expect("every line of the log is JSON");
     }

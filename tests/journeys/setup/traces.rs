@@ -105,7 +105,7 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     );
 
     let line = format!("trace_id={}", command.simple());
-    assert!(roles.commands[0].output_file().contains(&line), "log lines name the trace");
+    assert!(roles.commands[0].output().contains(&line), "log lines name the trace");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -156,7 +156,6 @@ async fn an_unreachable_trace_collector_does_not_block_commands_or_shutdown() {
     let api = roles.api_client("premiere-2026");
     api.schedule(40, 10).await;
     assert_eq!(Visitor::new().join(&api).await.status, 201);
-    until("the failed export", async || roles.commands[0].output_file().contains("trace export failed"))
-        .await;
+    until("the failed export", async || roles.commands[0].output().contains("trace export failed")).await;
     roles.commands[0].stop().await;
 }

@@ -32,7 +32,7 @@ impl RoleProcesses {
     /// Migrates, starts the roles from `binary`, and waits until they are ready.
     pub(crate) async fn start_binary(binary: &str, deployment: &Deployment, commands: usize) -> Self {
         let mut migrate = Process::start_other(binary, &["migrate"], &deployment.environment);
-        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output_file());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.output());
         let start = |role: &str| Process::start_other(binary, &[role], &deployment.environment);
         let commands: Vec<Process> = (0..commands).map(|_| start("command")).collect();
         let (projector, query) = (start("projector"), start("query"));
