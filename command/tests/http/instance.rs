@@ -5,10 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::http::header;
-use http_body_util::BodyExt;
 use secrecy::SecretString;
-use serde_json::Value;
 use tempfile::TempDir;
 use tower::ServiceExt;
 use usher_command::claims::Claims;
@@ -195,13 +192,11 @@ impl Drop for Instance {
 
 /// Reads a response, parses its JSON body and checks its content type.
 pub(crate) async fn read_response(response: axum::response::Response) -> TestResponse {
-    let (head, body) = response.into_parts();
-    let bytes = body.collect().await.unwrap().to_bytes();
-    let body = serde_json::from_slice(&bytes).unwrap_or(Value::Null);
-    let kind = head.headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
-    let expected = if head.status.is_success() { "application/json" } else { "application/problem+json" };
-    assert_eq!(kind, Some(expected), "{} {body}", head.status);
-    TestResponse { status: head.status.as_u16(), headers: head.headers, body }
+    let is_success = response.status().is_success();
+    let response = TestResponse::read(response).await;
+    let expected = if is_success { "application/json" } else { "application/problem+json" };
+    assert_eq!(response.header("content-type"), expected, "{} {}", response.status, response.body);
+    response
 }
 
 pub(crate) const POLLING_WAIT: Wait = Wait::DEFAULT.every_ms(2);

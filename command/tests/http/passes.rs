@@ -12,7 +12,7 @@ use crate::http::fixtures::{
     CONCERT_PATH, confirm_hold, enter, extend_hold, hold, join, leave_window, release_hold,
 };
 use crate::http::instance::{Instance, pass_keys};
-use crate::http::requests::{MERCHANT_KEY, TestRequest, Visitor, delete, put, test_id, visitor};
+use crate::http::requests::{MERCHANT_KEY, TestRequest, Visitor, delete, get, put, test_id, visitor};
 
 fn with_pass(call: TestRequest, pass: &str) -> TestRequest {
     call.bearer(pass)
@@ -50,7 +50,7 @@ async fn entering_returns_a_pass_that_describes_the_visit() {
 #[tokio::test]
 async fn the_pass_keys_are_public_and_cacheable() {
     let instance = Instance::new().await;
-    let call = TestRequest { method: axum::http::Method::GET, ..put("/.well-known/jwks.json") };
+    let call = get("/.well-known/jwks.json");
     let response = instance.router.clone().oneshot(call.to_http_request()).await.unwrap();
     assert_eq!(response.status(), 200);
     assert_eq!(response.headers()[header::CACHE_CONTROL], "public, max-age=300");

@@ -1,22 +1,18 @@
 //! Tests of receipts, a visitor's signed proof of their place in the queue.
 
-use axum::http::Method;
 use serde_json::{Value, json};
 use usher_http::receipt::Receipt;
 
 use crate::http::fixtures::{CONCERT_PATH, join};
 use crate::http::instance::Instance;
-use crate::http::requests::{TestRequest, put, visitor};
+use crate::http::requests::{TestRequest, get, post, visitor};
 
 pub(crate) fn receipt_request(ticket: &str) -> TestRequest {
-    TestRequest {
-        method: Method::POST,
-        ..put(format!("{CONCERT_PATH}/tickets/{ticket}/receipt")).json(&json!({}))
-    }
+    post(format!("{CONCERT_PATH}/tickets/{ticket}/receipt")).json(&json!({}))
 }
 
 async fn fetch_receipt_keys(instance: &Instance) -> Value {
-    let call = TestRequest { method: Method::GET, ..put("/.well-known/usher-receipts.json") };
+    let call = get("/.well-known/usher-receipts.json");
     instance.send(&call).await.expect_status(200)
 }
 
@@ -68,7 +64,7 @@ async fn a_receipt_requires_an_existing_ticket_and_its_own_secret() {
 #[tokio::test]
 async fn receipt_keys_differ_from_pass_keys() {
     let instance = Instance::new().await;
-    let call = TestRequest { method: Method::GET, ..put("/.well-known/jwks.json") };
+    let call = get("/.well-known/jwks.json");
     let passes = instance.send(&call).await.expect_status(200);
     assert_ne!(fetch_receipt_keys(&instance).await["keys"][0]["x"], passes["keys"][0]["x"]);
 }

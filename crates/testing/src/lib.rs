@@ -2,7 +2,8 @@
 //!
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
 //! runs the binary and `client.rs` calls its API. `stack.rs` and `servers.rs` provide real servers, and
-//! `tcp_proxy.rs` injects network faults. `events.rs`, `sale.rs` and `small_sale.rs` are fixtures.
+//! `tcp_proxy.rs` injects network faults. `router.rs` calls a router without a socket. `events.rs`,
+//! `simulated_sale.rs` and `small_sale.rs` are fixtures.
 //!
 //! Helpers panic on failure, which fails the calling test.
 
@@ -12,6 +13,8 @@
 mod client;
 pub mod events;
 mod process;
+#[cfg(feature = "router")]
+pub mod router;
 #[cfg(feature = "servers")]
 mod servers;
 #[cfg(feature = "sale")]

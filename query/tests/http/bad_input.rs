@@ -75,8 +75,7 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/policy?after=x"), "after"),
         ("/v1/console?all=1".to_owned(), "all"),
     ] {
-        let problem =
-            world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect_problem(400, "malformed");
+        let problem = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_problem(400, "malformed");
         assert_eq!(problem["field"], field, "{path}: {problem}");
     }
 }

@@ -19,7 +19,7 @@ async fn status_is_byte_identical_and_returns_304_for_a_matching_etag() {
     let tag = first.header("etag").to_owned();
     assert!(tag.starts_with("W/\""), "{tag}");
     for matching in [tag.clone(), tag[2..].to_owned(), format!("\"other\", {tag}"), "*".to_owned()] {
-        let response = world.send(&get(PREMIERE_PATH).with_header("if-none-match", &matching)).await;
+        let response = world.send(&get(PREMIERE_PATH).header("if-none-match", &matching)).await;
         assert_eq!((response.status, response.raw_body.len()), (304, 0), "{matching}");
         assert_eq!(
             (response.header("etag"), response.header("cache-control")),
@@ -27,9 +27,9 @@ async fn status_is_byte_identical_and_returns_304_for_a_matching_etag() {
         );
     }
     for other in ["\"other\"", "W/\"other\"", &tag[3..tag.len() - 1]] {
-        world.send(&get(PREMIERE_PATH).with_header("if-none-match", other)).await.expect_status(200);
+        world.send(&get(PREMIERE_PATH).header("if-none-match", other)).await.expect_status(200);
     }
-    let two = get(PREMIERE_PATH).with_header("if-none-match", "\"other\"").with_header("if-none-match", &tag);
+    let two = get(PREMIERE_PATH).header("if-none-match", "\"other\"").append_header("if-none-match", &tag);
     assert_eq!(world.send(&two).await.status, 304, "the header may come twice");
 }
 
@@ -39,7 +39,7 @@ async fn status_etag_does_not_change_with_server_time() {
     for path in [PREMIERE_PATH, "/v1/openings"] {
         let first = world.send(&get(path)).await;
         until("a later clock", async || world.send(&get(path)).await.raw_body != first.raw_body).await;
-        let again = get(path).with_header("if-none-match", first.header("etag"));
+        let again = get(path).header("if-none-match", first.header("etag"));
         assert_eq!(world.send(&again).await.status, 304, "{path}");
     }
 }
@@ -49,7 +49,7 @@ async fn changed_status_has_a_new_etag() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let tag = world.send(&get(PREMIERE_PATH)).await.header("etag").to_owned();
     let as_of = world.apply_events("premiere", [joined(BEN, Some(2))]).await;
-    let call = get(format!("{PREMIERE_PATH}?after={as_of}")).with_header("if-none-match", &tag);
+    let call = get(format!("{PREMIERE_PATH}?after={as_of}")).header("if-none-match", &tag);
     assert_eq!(world.send(&call).await.expect_status(200)["waiting"], 1);
 }
 
@@ -67,11 +67,11 @@ async fn seats_plans_and_draws_return_304_despite_unrelated_events() {
     }
     let as_of = world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     for (path, tag) in paths.iter().zip(&tags) {
-        let call = get(format!("{path}?after={as_of}")).with_header("if-none-match", tag);
+        let call = get(format!("{path}?after={as_of}")).header("if-none-match", tag);
         assert_eq!(world.send(&call).await.status, 304, "{path}");
     }
     let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
-    let call = get(format!("{}?after={as_of}", paths[0])).with_header("if-none-match", &tags[0]);
+    let call = get(format!("{}?after={as_of}", paths[0])).header("if-none-match", &tags[0]);
     assert_eq!(world.send(&call).await.expect_status(200)["version"], 2);
 }
 
@@ -83,7 +83,7 @@ async fn cohort_is_cacheable_as_immutable() {
     let response = world.send(&get(&path)).await;
     assert!(response.header("cache-control").contains("immutable"));
     let tag = response.header("etag").to_owned();
-    assert_eq!(world.send(&get(&path).with_header("if-none-match", &tag)).await.status, 304);
+    assert_eq!(world.send(&get(&path).header("if-none-match", &tag)).await.status, 304);
 }
 
 #[tokio::test]

@@ -149,9 +149,8 @@ async fn a_status_lists_up_to_500_showings_and_is_compact_with_more() {
 #[tokio::test]
 async fn only_parameter_filters_showings_but_not_totals() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
-    let read = async |path: &str| {
-        world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await
-    };
+    let read =
+        async |path: &str| world.send(&get(format!("{PREMIERE_PATH}/{path}")).bearer(OPERATOR_KEY)).await;
     for route in ["showings?", "showings?seats_left=true&", "sales?", "report?"] {
         let all = read(route.trim_end_matches(['?', '&'])).await.expect_status(200);
         let some = read(&format!("{route}only=matinee,unknown")).await.expect_status(200);
@@ -184,7 +183,7 @@ async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() 
         let as_of = world.apply_events("premiere", [ShowingChanged { at: at(96), showing }.into()]).await;
         let free = world.get_after(PREMIERE_PATH, &as_of).await["seats"]["free"].clone();
         let sales = world
-            .send(&get(format!("{PREMIERE_PATH}/sales?after={as_of}")).with_bearer(OPERATOR_KEY))
+            .send(&get(format!("{PREMIERE_PATH}/sales?after={as_of}")).bearer(OPERATOR_KEY))
             .await
             .expect_status(200);
         assert_eq!(free, sales["total"]["free"]);

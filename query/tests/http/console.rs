@@ -13,12 +13,9 @@ async fn console_route_returns_the_keys_name_and_permissions() {
     let world = TestApp::new();
     let may = ["see", "guests", "sell", "check-in", "manage"];
     let expected = json!({"name": "theatre", "role": "operator", "may": may, "prefixes": ["play-"]});
-    assert_eq!(
-        world.send(&get("/v1/console").with_bearer(PLAYS_OPERATOR_KEY)).await.expect_status(200),
-        expected
-    );
+    assert_eq!(world.send(&get("/v1/console").bearer(PLAYS_OPERATOR_KEY)).await.expect_status(200), expected);
     world.send(&get("/v1/console")).await.expect_problem(401, "unauthorized");
-    world.send(&get("/v1/console").with_bearer(MERCHANT_KEY)).await.expect_problem(403, "forbidden");
+    world.send(&get("/v1/console").bearer(MERCHANT_KEY)).await.expect_problem(403, "forbidden");
 }
 
 #[tokio::test]
@@ -29,7 +26,7 @@ async fn staff_actions_are_visible_only_to_the_openings_operators() {
         .apply_operator_events("box-office", "premiere", &[opening_scheduled().into(), message.into()])
         .await;
     let path = format!("{PREMIERE_PATH}/acts?after={as_of}");
-    let actions = world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+    let actions = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_status(200);
     let newest = &actions["acts"][0];
     assert_eq!((&newest["who"], &newest["what"]), (&json!("box-office"), &json!("MessageChanged")));
     assert_eq!(
@@ -38,7 +35,7 @@ async fn staff_actions_are_visible_only_to_the_openings_operators() {
     );
     world.send(&get(&path)).await.expect_problem(401, "unauthorized");
     for other in [PLAYS_OPERATOR_KEY, MERCHANT_KEY, &visitor_secret_and_ticket('a').0] {
-        world.send(&get(&path).with_bearer(other)).await.expect_problem(403, "forbidden");
+        world.send(&get(&path).bearer(other)).await.expect_problem(403, "forbidden");
     }
 }
 
@@ -48,7 +45,7 @@ async fn each_views_lag_is_measured_against_the_end_of_the_log() {
     world.apply_to_queue_view("premiere", &[joined(ANN, None), joined(BEN, None)]).await;
     world.grow_log("premiere", 5);
     let response =
-        world.send(&get(format!("{PREMIERE_PATH}/views")).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+        world.send(&get(format!("{PREMIERE_PATH}/views")).bearer(OPERATOR_KEY)).await.expect_status(200);
     let behind = |view: &str| (&response["views"][view]["position"], &response["views"][view]["behind"]);
     assert_eq!(behind("queue"), (&json!(3), &json!(2)));
     assert_eq!(behind("booking"), (&json!(1), &json!(4)));
@@ -71,12 +68,12 @@ async fn flow_reports_total_joins_admissions_entries_and_misses() {
     let as_of =
         world.apply_events("premiere", rest.into_iter().chain([visitor_admitted(BEN, 2, at(97))])).await;
     let path = format!("{PREMIERE_PATH}/flow?after={as_of}");
-    let flow = world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+    let flow = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_status(200);
     let counts = ["joined", "admitted", "entered", "missed"].map(|name| flow[name].as_u64().unwrap());
     assert_eq!(counts, [3, 3, 1, 1], "who missed one and came back was admitted twice");
     world.send(&get(&path)).await.expect_problem(401, "unauthorized");
-    world.send(&get(&path).with_bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
-    let elsewhere = get("/v1/openings/nowhere/flow").with_bearer(OPERATOR_KEY);
+    world.send(&get(&path).bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
+    let elsewhere = get("/v1/openings/nowhere/flow").bearer(OPERATOR_KEY);
     world.send(&elsewhere).await.expect_problem(404, "not-found");
 }
 
@@ -93,7 +90,7 @@ async fn flow_statistics_have_buckets_for_only_the_last_five_minutes() {
     let events = [join(ANN, 3_600), join(BEN, 120), join(CAT, 120)].map(Event::from);
     let world = TestApp::with_events([opening_scheduled().into()].into_iter().chain(events)).await;
     let flow =
-        world.send(&get(format!("{PREMIERE_PATH}/flow")).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+        world.send(&get(format!("{PREMIERE_PATH}/flow")).bearer(OPERATOR_KEY)).await.expect_status(200);
     let buckets = flow["buckets"].as_array().unwrap();
     assert_eq!((buckets.len(), &flow["bucket_s"], &flow["joined"]), (30, &json!(10), &json!(3)));
     let recent_joins: u64 = buckets.iter().map(|bucket| bucket["joined"].as_u64().unwrap()).sum();
@@ -104,14 +101,14 @@ async fn flow_statistics_have_buckets_for_only_the_last_five_minutes() {
 async fn flow_statistics_include_a_sample_wait_estimate_unless_paused() {
     let world = TestApp::with_events(three_waiting_visitors()).await;
     let flow =
-        world.send(&get(format!("{PREMIERE_PATH}/flow")).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+        world.send(&get(format!("{PREMIERE_PATH}/flow")).bearer(OPERATOR_KEY)).await.expect_status(200);
     // At one admission a second, all three visitors are admitted within a minute, so the last is sampled.
     let watched = &flow["watched"];
     assert_eq!((&watched["number"], &watched["ahead"]), (&json!(3), &json!(2)));
     assert!(watched["eta"]["expected"].is_string(), "{watched}");
     let as_of = world.apply_events("premiere", [OpeningPaused { at: at(70) }.into()]).await;
     let paused = world
-        .send(&get(format!("{PREMIERE_PATH}/flow?after={as_of}")).with_bearer(OPERATOR_KEY))
+        .send(&get(format!("{PREMIERE_PATH}/flow?after={as_of}")).bearer(OPERATOR_KEY))
         .await
         .expect_status(200);
     assert_eq!(paused["watched"], json!(null), "nobody knows while nobody is admitted");
@@ -121,7 +118,7 @@ async fn flow_statistics_include_a_sample_wait_estimate_unless_paused() {
 async fn policy_route_includes_fields_with_default_values() {
     let world = TestApp::with_events([opening_scheduled().into()]).await;
     let path = format!("{PREMIERE_PATH}/policy");
-    let policy = world.send(&get(&path).with_bearer(OPERATOR_KEY)).await.expect_status(200)["policy"].clone();
+    let policy = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_status(200)["policy"].clone();
     assert_eq!((&policy["capacity"], &policy["admissions_per_minute"]), (&json!(4), &json!(60)));
     assert_eq!((&policy["no_single_seat"], &policy["join"]), (&json!(false), &json!("anyone")));
     assert_eq!(policy["wheelchair_until_s"], json!(null));

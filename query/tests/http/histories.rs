@@ -44,7 +44,7 @@ async fn history_lists_a_visitors_events_from_lobby_to_booking() {
         booking_confirmed(ann, hold_id(1), &["A1", "A2"]),
     ])
     .await;
-    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200);
+    let history = world.send(&get(history_path(ann)).bearer(&secret)).await.expect_status(200);
     assert_eq!((&history["number"], &history["drawn"]), (&json!(number), &json!(2)));
     assert_eq!(
         event_types(&history),
@@ -75,7 +75,7 @@ async fn history_excludes_other_visitors_events() {
     let events = [joined(BEN, Some(1)), joined(ann, Some(2)), visitor_admitted(BEN, 1, at(70)), entered(BEN)];
     let world = TestApp::with_events(open_queue_with(events)).await;
     assert_eq!(
-        event_types(&world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200)),
+        event_types(&world.send(&get(history_path(ann)).bearer(&secret)).await.expect_status(200)),
         ["VisitorJoined"]
     );
 }
@@ -91,7 +91,7 @@ async fn history_includes_events_from_before_a_ticket_transfer() {
         visitor_admitted(ann, 1, at(71)),
     ]))
     .await;
-    let history = world.send(&get(history_path(ann)).with_bearer(&secret)).await.expect_status(200);
+    let history = world.send(&get(history_path(ann)).bearer(&secret)).await.expect_status(200);
     assert_eq!(event_types(&history), ["VisitorJoined", "TicketMoved", "VisitorsAdmitted"]);
     assert_eq!(history["events"][1]["number"], 1);
 }
@@ -101,11 +101,11 @@ async fn history_is_readable_only_by_its_visitor_and_staff() {
     let (secret, ann) = visitor_secret_and_ticket('a');
     let world = TestApp::with_events(events_until_hold(ann)).await;
     for reader in [&*secret, MERCHANT_KEY, OPERATOR_KEY] {
-        world.send(&get(history_path(ann)).with_bearer(reader)).await.expect_status(200);
+        world.send(&get(history_path(ann)).bearer(reader)).await.expect_status(200);
     }
     world.send(&get(history_path(ann))).await.expect_problem(401, "unauthorized");
     for other in [&*visitor_secret_and_ticket('b').0, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY] {
-        world.send(&get(history_path(ann)).with_bearer(other)).await.expect_problem(403, "forbidden");
+        world.send(&get(history_path(ann)).bearer(other)).await.expect_problem(403, "forbidden");
     }
-    world.send(&get(history_path(BEN)).with_bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
+    world.send(&get(history_path(BEN)).bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
 }

@@ -37,10 +37,10 @@ async fn hold_route_returns_the_current_state() {
         "places": expected_seat_labels(&["A1", "A2"]),
         "expires_at": at(105).to_rfc3339(), "booking": null, "as_of": format!("{}.8", partition("premiere")),
     });
-    assert_eq!(world.send(&hold_request("premiere").with_bearer(&secret)).await.expect_status(200), expected);
+    assert_eq!(world.send(&hold_request("premiere").bearer(&secret)).await.expect_status(200), expected);
     world.apply_events("premiere", [hold_released(ticket, hold_id(1), &["A1", "A2"])]).await;
     assert_eq!(
-        world.send(&hold_request("premiere").with_bearer(&secret)).await.expect_status(200)["state"],
+        world.send(&hold_request("premiere").bearer(&secret)).await.expect_status(200)["state"],
         "released"
     );
 }
@@ -55,11 +55,8 @@ async fn booking_route_returns_the_current_state() {
         "seats": ["A1", "A2"], "places": expected_seat_labels(&["A1", "A2"]), "payment_reference": "pay-1", "reference": BOOKING_REFERENCE, "late": false,
         "as_of": format!("{}.9", partition("premiere")),
     });
-    assert_eq!(
-        world.send(&booking_request("premiere").with_bearer(&secret)).await.expect_status(200),
-        expected
-    );
-    let held = world.send(&hold_request("premiere").with_bearer(&secret)).await.expect_status(200);
+    assert_eq!(world.send(&booking_request("premiere").bearer(&secret)).await.expect_status(200), expected);
+    let held = world.send(&hold_request("premiere").bearer(&secret)).await.expect_status(200);
     assert_eq!((&held["state"], &held["booking"]), (&json!("booked"), &json!(booking_id(1))));
 }
 
@@ -68,24 +65,18 @@ async fn booking_is_found_by_its_reference_in_any_spelling() {
     let (secret, ticket) = visitor_secret_and_ticket('a');
     let world = TestApp::with_events(events_until_hold(ticket)).await;
     world.apply_events("premiere", [booking_confirmed(ticket, hold_id(1), &["A1", "A2"])]).await;
-    let by_id = world.send(&booking_request("premiere").with_bearer(&secret)).await.expect_status(200);
+    let by_id = world.send(&booking_request("premiere").bearer(&secret)).await.expect_status(200);
     let by_reference = |reference: &str| get(format!("/v1/openings/premiere/bookings/{reference}"));
     for reader in [&*secret, MERCHANT_KEY, OPERATOR_KEY] {
         for written in [BOOKING_REFERENCE, "4k9mqa4", "4K9%20MQA4"] {
-            assert_eq!(
-                world.send(&by_reference(written).with_bearer(reader)).await.expect_status(200),
-                by_id
-            );
+            assert_eq!(world.send(&by_reference(written).bearer(reader)).await.expect_status(200), by_id);
         }
     }
     world.send(&by_reference(BOOKING_REFERENCE)).await.expect_problem(404, "not-found");
     let (other, unknown_reference) =
         (visitor_secret_and_ticket('b').0, BookingReference::nth(&Hash::default(), 3).to_string());
-    world.send(&by_reference(BOOKING_REFERENCE).with_bearer(&other)).await.expect_problem(404, "not-found");
-    world
-        .send(&by_reference(&unknown_reference).with_bearer(OPERATOR_KEY))
-        .await
-        .expect_problem(404, "not-found");
+    world.send(&by_reference(BOOKING_REFERENCE).bearer(&other)).await.expect_problem(404, "not-found");
+    world.send(&by_reference(&unknown_reference).bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
 }
 
 #[tokio::test]
@@ -101,24 +92,24 @@ async fn booking_list_is_paginated_and_only_for_staff_and_the_merchant() {
         "check_ins": [],
     });
     for reader in [MERCHANT_KEY, OPERATOR_KEY] {
-        let page = world.send(&list("").with_bearer(reader)).await.expect_status(200);
+        let page = world.send(&list("").bearer(reader)).await.expect_status(200);
         assert_eq!((&page["bookings"], &page["next"]), (&json!([expected]), &json!(null)));
     }
     let page = world
-        .send(&list("?limit=1&showing=evening&state=booked").with_bearer(OPERATOR_KEY))
+        .send(&list("?limit=1&showing=evening&state=booked").bearer(OPERATOR_KEY))
         .await
         .expect_status(200);
     assert_eq!(page["next"], booking_id(1).to_string());
     for none in
         [format!("?cursor={}", booking_id(1)), "?state=cancelled".to_owned(), "?showing=dawn".to_owned()]
     {
-        let page = world.send(&list(&none).with_bearer(OPERATOR_KEY)).await.expect_status(200);
+        let page = world.send(&list(&none).bearer(OPERATOR_KEY)).await.expect_status(200);
         assert_eq!(page["bookings"], json!([]), "{none}");
     }
-    world.send(&list("?limit=1001").with_bearer(OPERATOR_KEY)).await.expect_problem(422, "invalid");
+    world.send(&list("?limit=1001").bearer(OPERATOR_KEY)).await.expect_problem(422, "invalid");
     world.send(&list("")).await.expect_problem(401, "unauthorized");
     for other in [&*secret, PLAYS_OPERATOR_KEY, WRITE_ONLY_KEY] {
-        world.send(&list("").with_bearer(other)).await.expect_problem(403, "forbidden");
+        world.send(&list("").bearer(other)).await.expect_problem(403, "forbidden");
     }
 }
 
@@ -131,7 +122,7 @@ async fn mistyped_booking_reference_returns_400_with_the_reason() {
         ("4K9-MQA0", "a reference like"),
         ("G7", "a reference like"),
     ] {
-        let call = get(format!("/v1/openings/premiere/bookings/{written}")).with_bearer(OPERATOR_KEY);
+        let call = get(format!("/v1/openings/premiere/bookings/{written}")).bearer(OPERATOR_KEY);
         let problem = world.send(&call).await.expect_problem(400, "malformed");
         assert!(problem["detail"].as_str().unwrap().contains(expected_detail), "{problem}");
     }
@@ -163,17 +154,17 @@ async fn holds_and_bookings_are_404_except_for_their_visitor_merchant_and_operat
     ] {
         for request in [hold_request(opening), booking_request(opening)] {
             for reader in &readers {
-                world.send(&request.clone().with_bearer(reader)).await.expect_status(200);
+                world.send(&request.clone().bearer(reader)).await.expect_status(200);
             }
             let anonymous_problem = world.send(&request).await.expect_problem(404, "not-found");
             for other in &others {
                 let problem =
-                    world.send(&request.clone().with_bearer(other)).await.expect_problem(404, "not-found");
+                    world.send(&request.clone().bearer(other)).await.expect_problem(404, "not-found");
                 assert_eq!(problem, anonymous_problem, "{other}");
             }
             // The 404 for another visitor's hold or booking is identical to that for an unknown id.
             let path = request.path.rsplit_once('/').unwrap().0;
-            let missing = get(format!("{path}/{}", hold_id(99))).with_bearer(&own);
+            let missing = get(format!("{path}/{}", hold_id(99))).bearer(&own);
             assert_eq!(world.send(&missing).await.expect_problem(404, "not-found"), anonymous_problem);
         }
     }
@@ -183,7 +174,7 @@ async fn holds_and_bookings_are_404_except_for_their_visitor_merchant_and_operat
 async fn unknown_credentials_return_401_whether_or_not_the_hold_exists() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for n in [1, 2] {
-        let call = get(format!("{PREMIERE_PATH}/holds/{}", hold_id(n))).with_bearer("nobody");
+        let call = get(format!("{PREMIERE_PATH}/holds/{}", hold_id(n))).bearer("nobody");
         let response = world.send(&call).await;
         assert_eq!(response.header("www-authenticate"), "Bearer");
         response.expect_problem(401, "unauthorized");

@@ -83,7 +83,7 @@ async fn full_and_compact_maps_have_different_etags() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let compact = format!("{SEATS_PATH}?compact=true");
     let (whole, short) = (world.send(&get(SEATS_PATH)).await, world.send(&get(&compact)).await);
-    let again = |tag: &str| get(&compact).with_header("if-none-match", tag);
+    let again = |tag: &str| get(&compact).header("if-none-match", tag);
     assert_eq!(world.send(&again(short.header("etag"))).await.status, 304);
     assert_eq!(world.send(&again(whole.header("etag"))).await.status, 200);
 }

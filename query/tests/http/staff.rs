@@ -13,12 +13,12 @@ use crate::requests::{DOOR_KEY, OPERATOR_KEY, PLAYS_OPERATOR_KEY, get};
 use crate::test_app::{PREMIERE_PATH, TestApp};
 
 async fn get_as_operator(world: &TestApp, path: &str) -> Value {
-    world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.expect_status(200)
+    world.send(&get(format!("{PREMIERE_PATH}/{path}")).bearer(OPERATOR_KEY)).await.expect_status(200)
 }
 
 /// Downloads a CSV export and returns its lines.
 async fn csv_lines(world: &TestApp, path: &str) -> Vec<String> {
-    let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).with_bearer(OPERATOR_KEY)).await.raw_body;
+    let bytes = world.send(&get(format!("{PREMIERE_PATH}/{path}")).bearer(OPERATOR_KEY)).await.raw_body;
     let units: Vec<u16> = bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
     let text = String::from_utf16(&units).unwrap();
     text.strip_prefix('\u{feff}').unwrap().lines().map(ToOwned::to_owned).collect()
@@ -196,7 +196,7 @@ async fn seat_route_returns_the_owner_block_reason_and_history() {
     for nowhere in
         [format!("{PREMIERE_PATH}/showings/evening/seats/Z9"), "/v1/openings/never/report".to_owned()]
     {
-        world.send(&get(nowhere).with_bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
+        world.send(&get(nowhere).bearer(OPERATOR_KEY)).await.expect_problem(404, "not-found");
     }
 }
 
@@ -235,12 +235,8 @@ async fn door_key_can_read_only_the_booking_list() {
     for path in ["bookings", "refunds", "holds", "visitors", "sales", "report", "showings/evening/seats/A1"] {
         let call = get(format!("{PREMIERE_PATH}/{path}"));
         world.send(&call).await.expect_problem(401, "unauthorized");
-        world.send(&call.clone().with_bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
-        world.send(&call.with_bearer(DOOR_KEY)).await.expect_status(if path == "bookings" {
-            200
-        } else {
-            403
-        });
+        world.send(&call.clone().bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
+        world.send(&call.bearer(DOOR_KEY)).await.expect_status(if path == "bookings" { 200 } else { 403 });
     }
 }
 

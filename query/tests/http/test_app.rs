@@ -7,7 +7,6 @@ use std::time::Duration;
 use axum::Router;
 use axum::http::header;
 use bytes::Bytes;
-use http_body_util::BodyExt;
 use secrecy::SecretString;
 use serde_json::Value as Json;
 use tokio_util::sync::CancellationToken;
@@ -216,11 +215,7 @@ impl TestApp {
     /// Sends a request, and validates the response against the OpenAPI document.
     pub(crate) async fn send(&self, request: &TestRequest) -> TestResponse {
         let response = self.router.clone().oneshot(request.to_http_request()).await.unwrap();
-        let (head, body) = response.into_parts();
-        let bytes = body.collect().await.unwrap().to_bytes();
-        let body = serde_json::from_slice(&bytes).unwrap_or(Json::Null);
-        let test_response =
-            TestResponse { status: head.status.as_u16(), headers: head.headers, raw_body: bytes, body };
+        let test_response = TestResponse::read(response).await;
         self.validate_against_openapi(request, &test_response);
         test_response
     }

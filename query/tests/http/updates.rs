@@ -137,8 +137,7 @@ async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
     advance_seconds(2).await;
     world.apply_events("premiere", [booking_confirmed(ANN, hold_id(2), &["A1", "A2"])]).await;
     advance_seconds(2).await;
-    let mut resumed =
-        world.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
+    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
     let (first, second) = (resumed.expect_event("seats").await, resumed.expect_event("seats").await);
     assert_eq!((&first.data["since"], &first.data["version"]), (&json!(1), &json!(3)));
     assert_eq!((&second.data["since"], &second.data["version"]), (&json!(3), &json!(4)));
@@ -155,8 +154,7 @@ async fn reconnecting_subscriber_gets_exactly_the_missed_events() {
     ]
     .into();
     assert_eq!(stayed[2].as_ref().unwrap(), &first);
-    let mut again =
-        world.subscribe(&evening_updates_request().with_header("last-event-id", &status.id)).await;
+    let mut again = world.subscribe(&evening_updates_request().header("last-event-id", &status.id)).await;
     world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     assert_eq!(again.expect_event("status").await.data["waiting"], 1);
 }
@@ -170,8 +168,7 @@ async fn subscriber_whose_missed_events_were_discarded_gets_a_reset() {
     for n in 0..150 {
         release_and_rehold_slowly(&world, n).await;
     }
-    let mut resumed =
-        world.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
+    let mut resumed = world.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
     resumed.expect_event("reset").await;
     resumed.expect_event("status").await;
     let begin = resumed.expect_event("seats").await;
@@ -196,7 +193,7 @@ async fn invalid_or_future_last_event_id_causes_a_reset() {
         (evening_updates_request(), "8-2"),
         (evening_updates_request(), "18446744073709551616-1"),
     ] {
-        let mut listener = world.subscribe(&call.with_header("last-event-id", id)).await;
+        let mut listener = world.subscribe(&call.header("last-event-id", id)).await;
         listener.expect_event("reset").await;
         listener.expect_event("status").await;
     }
@@ -211,7 +208,7 @@ async fn stream_can_be_resumed_on_another_instance() {
     let mut listener = one.subscribe(&evening_updates_request()).await;
     listener.expect_event("status").await;
     let last_id = listener.expect_event("seats").await.id;
-    let mut moved = other.subscribe(&evening_updates_request().with_header("last-event-id", &last_id)).await;
+    let mut moved = other.subscribe(&evening_updates_request().header("last-event-id", &last_id)).await;
     other.apply_events("premiere", [hold_released(ANN, hold_id(1), &["A1", "A2"])]).await;
     assert_eq!(moved.expect_event("seats").await.data["since"], 1);
 }
@@ -307,6 +304,6 @@ async fn stream_without_subscribers_is_dropped_and_recreated_on_demand() {
     world.subscribe(&evening_updates_request()).await.expect_event("status").await;
     advance_seconds(60).await;
     world.apply_events("premiere", [joined(BEN, Some(2)), OpeningPaused { at: at(99) }.into()]).await;
-    let mut listener = world.subscribe(&evening_updates_request().with_header("last-event-id", "8-1")).await;
+    let mut listener = world.subscribe(&evening_updates_request().header("last-event-id", "8-1")).await;
     assert_eq!(listener.expect_event("status").await.data["state"], "paused");
 }
