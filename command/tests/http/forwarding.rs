@@ -123,6 +123,7 @@ async fn the_owners_response_is_forwarded_unchanged() {
             response.headers.remove("retry-after").is_some().then(|| response.body["retry_after_s"].take());
             response.headers.remove("content-length");
             response.headers.remove("date");
+            response.raw_body.clear();
         }
         assert_eq!(direct, forwarded, "{call:?}");
     }

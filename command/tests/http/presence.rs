@@ -126,6 +126,7 @@ async fn a_heartbeat_gets_the_same_response_through_any_instance() {
         let (mut direct, mut forwarded) = (owner.send(&call).await, other.send(&call).await);
         for response in [&mut direct, &mut forwarded] {
             response.headers.clear();
+            response.raw_body.clear();
             response.body.as_object_mut().unwrap().remove("instance");
         }
         assert_eq!(direct, forwarded, "{call:?}");
