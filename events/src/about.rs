@@ -25,6 +25,8 @@ impl Event {
             Self::VisitorsReturned(event) => event.tickets.iter().for_each(each),
             Self::VisitorEntered(event) => each(&event.ticket),
             Self::VisitorWaitlisted(event) => each(&event.ticket),
+            Self::VisitorsRequeued(event) => event.tickets().for_each(each),
+            Self::TicketsAbandoned(event) => event.tickets.iter().for_each(each),
             Self::VisitsEnded(VisitsEnded { visits, .. })
             | Self::TicketsRemoved(TicketsRemoved { visits, .. }) => {
                 visits.iter().for_each(|visit| each(&visit.ticket));

@@ -11,7 +11,7 @@ use crate::policy::{Phase, Policy};
 
 /// The newest log format that this build reads; it also reads all earlier ones. Increment it when adding the
 /// first event or event version that the last release cannot read.
-pub const NEWEST: u32 = 3;
+pub const NEWEST: u32 = 4;
 
 /// The log formats that an event requires.
 struct FormatRequirements {
@@ -111,6 +111,7 @@ impl Event {
             | Self::VisitorWaitlisted(_)
             | Self::TicketsRemoved(_)
             | Self::SourceRuled(_) => since(3),
+            Self::GateChanged(_) | Self::VisitorsRequeued(_) | Self::TicketsAbandoned(_) => since(4),
             Self::MessageChanged(_)
             | Self::OpeningOpened(_)
             | Self::OpeningPaused(_)

@@ -14,6 +14,7 @@ macro_rules! setup_events {
             | $crate::event::Event::HouseSeatsReleased(_)
             | $crate::event::Event::PolicyChanged(_)
             | $crate::event::Event::MessageChanged(_)
+            | $crate::event::Event::GateChanged(_)
             | $crate::event::Event::OpeningOpened(_)
             | $crate::event::Event::OpeningPaused(_)
             | $crate::event::Event::OpeningResumed(_)
@@ -38,6 +39,8 @@ macro_rules! queue_events {
             | $crate::event::Event::VisitorEntered(_)
             | $crate::event::Event::VisitsEnded(_)
             | $crate::event::Event::VisitorWaitlisted(_)
+            | $crate::event::Event::VisitorsRequeued(_)
+            | $crate::event::Event::TicketsAbandoned(_)
             | $crate::event::Event::TicketsRemoved(_)
             | $crate::event::Event::SourceRuled(_)
     };

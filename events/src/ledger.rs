@@ -377,6 +377,7 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
         | Event::HallChanged(_)
         | Event::PolicyChanged(_)
         | Event::MessageChanged(_)
+        | Event::GateChanged(_)
         | Event::OpeningOpened(_)
         | Event::OpeningPaused(_)
         | Event::OpeningResumed(_)
@@ -392,6 +393,8 @@ pub(crate) fn for_each_entry<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>
         | Event::VisitorsReturned(_)
         | Event::VisitorEntered(_)
         | Event::VisitorWaitlisted(_)
+        | Event::VisitorsRequeued(_)
+        | Event::TicketsAbandoned(_)
         | Event::SourceRuled(_)
         | writer_events!() => {}
     }

@@ -184,6 +184,17 @@ pub struct MessageChanged {
     pub message: Option<String>,
 }
 
+/// How the gate in front of a site treats this opening changed. Both fields give the new state.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GateChanged {
+    /// When the writer decided this event.
+    pub at: Timestamp,
+    /// Whether the gate lets everybody through without queueing.
+    pub bypass: bool,
+    /// Whether the opening is replacing an older one. The gate then admits its visitors, and the timer does not.
+    pub rollover: bool,
+}
+
 /// The opening is open: admissions begin.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpeningOpened {

@@ -222,6 +222,38 @@ pub struct VisitorWaitlisted {
     pub ticket: Ticket,
 }
 
+/// Visitors who were admitted or inside returned to the queue without having held seats. They keep their
+/// numbers, and no miss is counted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VisitorsRequeued {
+    /// When the writer decided this event.
+    pub at: Timestamp,
+    /// The tickets that are waiting again, and need heartbeats.
+    pub waiting: Vec<Ticket>,
+    /// The tickets that are waiting again on the waitlist.
+    pub waitlisted: Vec<Ticket>,
+    /// Whether admissions skip these visitors until other seats are free.
+    pub skipped: bool,
+}
+
+impl VisitorsRequeued {
+    /// All tickets that are waiting again.
+    pub fn tickets(&self) -> impl Iterator<Item = &Ticket> {
+        self.waiting.iter().chain(&self.waitlisted)
+    }
+}
+
+/// Tickets whose visitors have long been away became spent, to make room under their source's limit.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TicketsAbandoned {
+    /// When the writer decided this event.
+    pub at: Timestamp,
+    /// The source that had reached its limit.
+    pub source: Source,
+    /// The spent tickets, longest away first.
+    pub tickets: Vec<Ticket>,
+}
+
 /// An operator removed queue tickets. Nobody else's number changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketsRemoved {

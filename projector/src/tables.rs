@@ -91,6 +91,7 @@ pub(crate) const FREQUENT_QUEUE_EVENTS: &[&str] = &[
     "AdmissionsExpired",
     "VisitorEntered",
     "VisitorWaitlisted",
+    "VisitorsRequeued",
 ];
 
 /// Timeout for writing one batch. A batch has at most a few thousand records and takes about a second, so

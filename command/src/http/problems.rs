@@ -39,7 +39,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         Refusal::SourceLimit { max_tickets, retry_at } => {
             problem.with("max_tickets", max_tickets).with("retry_at", retry_at.map(|at| at.to_rfc3339()))
         }
-        Refusal::NoWaitlist { reason } => problem.with("reason", reason),
+        Refusal::NoWaitlist { reason } | Refusal::CannotDecline { reason } => problem.with("reason", reason),
         Refusal::TooLarge { max_bytes } => problem.with("max_bytes", max_bytes),
         Refusal::NotYourTurn { state, number, position, serving_number } => problem
             .with("state", state)
@@ -140,6 +140,7 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
         Refusal::SourceBlocked => (StatusCode::FORBIDDEN, "This address is blocked"),
         Refusal::UnknownSource => (StatusCode::NOT_FOUND, "Source not found"),
         Refusal::NoWaitlist { .. } => (StatusCode::CONFLICT, "The waitlist is not available"),
+        Refusal::CannotDecline { .. } => (StatusCode::CONFLICT, "The admission cannot be declined"),
         Refusal::InsideElsewhere => (StatusCode::CONFLICT, "The person is inside with another ticket"),
         Refusal::AlreadyServed { .. } => (StatusCode::CONFLICT, "The person already had their turn"),
         Refusal::TooManyTickets { .. } => (StatusCode::CONFLICT, "The person has had too many tickets"),

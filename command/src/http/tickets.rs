@@ -26,6 +26,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
     OpenApiRouter::new()
         .routes(routes!(join, leave_queue))
         .routes(routes!(join_waitlist))
+        .routes(routes!(decline_admission))
         .routes(routes!(send_heartbeat))
         .routes(routes!(enter_seat_window, leave_seat_window))
 }
@@ -145,7 +146,8 @@ async fn leave_queue(
 /// Join the waitlist.
 ///
 /// While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
-/// webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter.
+/// webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
+/// is admitted or inside and finds no seats returns to their place on the waitlist.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/waitlist", tag = "queue",
     security(("visitor" = [])),
@@ -167,6 +169,31 @@ async fn join_waitlist(
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     state.decide(opening, None, actor, Command::JoinWaitlist { ticket }).await
+}
+
+/// Decline an admission, and keep the place in the queue.
+///
+/// Under `only_while_seats_last`, a visitor who is admitted or inside and has held no seats can wait for other ones.
+/// They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
+/// is free that was not free when they declined.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/tickets/{ticket}/admission", tag = "queue",
+    security(("visitor" = [])),
+    params(("opening" = String, Path), ("ticket" = String, Path)),
+    responses(
+        (status = 200, description = "Declined, now or earlier; returns the current ticket", body = TicketResponse),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
+        (status = 409, description = "Problem `cannot-decline` with a reason: off, not-admitted or held-seats; \
+            `wrong-state`"),
+        (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
+    )
+)]
+async fn decline_admission(
+    State(state): State<SharedState>,
+    Path((opening, ticket)): Path<(OpeningId, Ticket)>,
+    TicketOwner(actor): TicketOwner,
+) -> Result<Response, Problem> {
+    response::created_as_ok(state.decide(opening, None, actor, Command::Decline { ticket }).await)
 }
 
 /// Send a heartbeat.
@@ -277,7 +304,8 @@ async fn refuse_unless_inside(state: &CommandState, opening: &OpeningId, ticket:
 /// Leave the seat window and release active holds.
 ///
 /// A site can end the visit with the visitor's pass or its merchant key, which makes room for another visitor
-/// at once.
+/// at once. Under `only_while_seats_last`, a visitor who leaves a sold-out sale without having held seats is `waiting`
+/// again, with the same number.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", operation_id = "leave_window", tag = "queue",
     security(("visitor" = []), ("pass" = []), ("merchant" = [])),

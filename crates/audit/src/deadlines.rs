@@ -32,6 +32,16 @@ pub(crate) fn reserves_wheelchair_spaces(
     policy.wheelchair_until_s.map(|before_s| is_before_deadline(at, starts_at, -i128::from(before_s)))
 }
 
+/// When reserved wheelchair spaces go on general sale, if that is after `at`.
+pub(crate) fn wheelchair_release_after(
+    policy: &Policy,
+    starts_at: Timestamp,
+    at: Timestamp,
+) -> Option<Timestamp> {
+    let before_ms = i64::from(policy.wheelchair_until_s?) * 1_000;
+    Some(Timestamp(starts_at.0.saturating_sub(before_ms))).filter(|release| *release > at)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -84,6 +84,13 @@ pub enum TransitionCause {
     Waitlisted,
     /// An operator removed the ticket.
     Removed,
+    /// The visitor returned to the queue without seats: by declining them, or else because they ran out.
+    Requeued {
+        declined: bool,
+        waitlisted: bool,
+    },
+    /// The ticket ended after a long absence, to make room under its source's limit.
+    Abandoned,
 }
 
 /// A change to a visitor's queue ticket.
@@ -339,6 +346,18 @@ impl History {
                     None,
                 );
             }
+            Event::VisitorsRequeued(requeued) => {
+                for (tickets, waitlisted) in [(&requeued.waiting, false), (&requeued.waitlisted, true)] {
+                    let cause =
+                        TransitionCause::Requeued { declined: actor.starts_with("visitor:"), waitlisted };
+                    tickets
+                        .iter()
+                        .for_each(|it| self.record_transition(when, it, cause, TicketState::Waiting, None));
+                }
+            }
+            Event::TicketsAbandoned(abandoned) => abandoned.tickets.iter().for_each(|it| {
+                self.record_transition(when, it, TransitionCause::Abandoned, TicketState::Spent, None)
+            }),
             Event::TicketsRemoved(removed) => {
                 removed.visits.iter().for_each(|visit| {
                     self.record_transition(when, &visit.ticket, TransitionCause::Removed, visit.state, None)

@@ -16,6 +16,7 @@ mod joins;
 mod list;
 mod lobby;
 mod payments;
+mod requeue;
 mod returns;
 mod rule;
 mod sale;
@@ -138,12 +139,11 @@ struct WriterInfo {
     /// earlier writer's takeover time.
     taken_over_at: Timestamp,
     is_legacy_release: bool,
-    allows_heartbeat_pauses: bool,
+    is_before_0_4: bool,
 }
 
-/// Returns whether `version` is a release before 0.4.0, which could tell waiting pages to pause their
-/// heartbeats. Returns false if `version` is not three numbers.
-fn allows_heartbeat_pauses(version: &str) -> bool {
+/// Returns whether `version` is a release before 0.4.0. Returns false if it is not three numbers.
+fn is_before_0_4(version: &str) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
     matches!(numbers.as_deref(), Ok([0, ..4, _]))
 }
@@ -189,7 +189,7 @@ impl RuleChecker {
     pub fn set_writer_version(&mut self, partition: Partition, version: &str) {
         let writer = self.writers_by_partition.entry(partition).or_default();
         writer.is_legacy_release = version == LEGACY_VERSION;
-        writer.allows_heartbeat_pauses = allows_heartbeat_pauses(version);
+        writer.is_before_0_4 = is_before_0_4(version);
     }
 
     pub(crate) fn has_legacy_writer(&self, partition: Partition) -> bool {

@@ -128,6 +128,8 @@ pub enum Command {
     ChangePolicy { patch: serde_json::Value },
     /// Sets or clears the announcement to all visitors.
     SetMessage { message: Option<String> },
+    /// Changes how the gate treats the opening. `None` leaves a flag as it is.
+    ChangeGate { bypass: Option<bool>, rollover: Option<bool> },
     /// Pauses admissions.
     Pause,
     /// Resumes admissions.
@@ -157,6 +159,8 @@ pub enum Command {
     },
     /// Joins the waitlist, which keeps the visitor present without heartbeats.
     JoinWaitlist { ticket: Ticket },
+    /// Declines an admission. The visitor keeps their number, and is skipped until other seats are free.
+    Decline { ticket: Ticket },
     /// Removes a queue ticket.
     Remove { ticket: Ticket, reason: String },
     /// Removes a source's queue tickets that have no entry claim, or all of them if `signed_in` is set.
@@ -294,6 +298,10 @@ pub enum Command {
     GoAway { indexes: Vec<u32> },
     /// Timer: marks visitors who were away as waiting again, because they sent a heartbeat.
     Return { indexes: Vec<u32> },
+    /// Timer: returns visitors to the queue whose turn is over, if they found no seats.
+    Requeue,
+    /// Timer: ends abandoned tickets, to make room for a join from a source that is at its limit.
+    EndAbandoned { source: Source },
     /// Timer: starts draining at `drains_at`.
     DrainOnTime,
     /// Timer: closes the opening at `closes_at`, or when a draining opening is empty.

@@ -53,6 +53,7 @@ pub use joining::{Joiner, Pseudonyms, presence};
 pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
 pub use refusal::{Refusal, RestrictedSeat, SeatConflict, SeatProblem};
 pub use resource::CommandResult;
+pub use schedule::GateFlags;
 pub use showings::ShowingPatch;
 pub use timers::DueTimer;
 
@@ -70,7 +71,7 @@ use showings::ReturnedSeats;
 
 /// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
 /// ignored.
-pub const VERSION: u32 = 8;
+pub const VERSION: u32 = 9;
 
 /// The maximum number of items, such as tickets or seats, that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -150,6 +151,11 @@ impl Opening {
         &self.policy
     }
 
+    /// How the gate in front of a site treats this opening.
+    pub fn gate(&self) -> GateFlags {
+        self.lifecycle.gate()
+    }
+
     /// Decides `request`, which yields an event, no change or a refusal.
     pub fn decide(&self, request: &Request) -> Result<Decision, Refusal> {
         // Refusals are still counted once the opening is archived.
@@ -197,6 +203,9 @@ impl Opening {
             Command::UnblockSeats { showing, seats } => self.inventory.unblock(now, showing, seats),
             Command::ChangePolicy { patch } => self.change_policy(now, patch),
             Command::SetMessage { message } => self.lifecycle.set_message(now, message.as_ref()),
+            Command::ChangeGate { bypass, rollover } => {
+                Ok(self.lifecycle.change_gate(now, *bypass, *rollover))
+            }
             Command::Pause => self.lifecycle.pause(now),
             Command::Resume => self.lifecycle.resume(now),
             Command::Drain => self.lifecycle.drain(now),
@@ -208,6 +217,7 @@ impl Opening {
             Command::JoinAs { ticket, subject } => self.join(now, *ticket, &Joiner::person(*subject)),
             Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
             Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
+            Command::Decline { ticket } => self.decline(now, *ticket),
             Command::Remove { ticket, reason } => self.remove_ticket(now, *ticket, reason),
             Command::RemoveSource { source, signed_in, reason } => {
                 self.remove_source(now, *source, *signed_in, reason)
@@ -215,7 +225,7 @@ impl Opening {
             Command::RuleSource { source, rule } => self.queue.sources().set_rule(now, *source, *rule),
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
-            Command::LeaveWindow { ticket } => self.leave_window(now, *ticket),
+            Command::LeaveWindow { ticket } => self.leave_window(now, &request.actor, *ticket),
             Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
             Command::AskTicket { ticket } => self.check_ticket_live(ticket),
             Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
@@ -283,6 +293,7 @@ impl Opening {
     /// Applies an event. After an error the opening may be partly updated, and must be discarded.
     pub fn fold(&mut self, envelope: &EventEnvelope) -> Result<(), ApplyError> {
         self.commands.record(envelope, &self.queue);
+        self.end_expired_skips(envelope.event.at());
         match &*envelope.event {
             Event::OpeningScheduled(event) => self.apply_scheduled(envelope.command_id, event)?,
             Event::OpeningRescheduled(event) => self.lifecycle.apply_rescheduled(event),
@@ -293,6 +304,7 @@ impl Opening {
             Event::HouseSeatsReleased(event) => self.inventory.house_seats_released(event, &self.policy)?,
             Event::PolicyChanged(event) => self.apply_policy_changed(event),
             Event::MessageChanged(event) => self.lifecycle.apply_message_changed(event),
+            Event::GateChanged(event) => self.lifecycle.apply_gate_changed(event),
             Event::OpeningOpened(OpeningOpened { at }) | Event::OpeningResumed(OpeningResumed { at }) => {
                 self.apply_admissions_started(OpeningState::Open, *at);
             }
@@ -315,10 +327,8 @@ impl Opening {
             Event::LobbyClosed(event) => self.lobby_closed(event),
             Event::DrawHeld(event) => self.draw_held(event, envelope.numbering.as_deref()),
             Event::VisitorsAdmitted(event) => self.apply_admitted(event)?,
-            Event::AdmissionsExpired(event) => {
-                self.queue.apply_missed_admissions(&event.away, &event.spent)?
-            }
-            Event::VisitorsWentAway(event) => self.queue.apply_went_away(&event.tickets)?,
+            Event::AdmissionsExpired(event) => self.queue.apply_missed_admissions(event)?,
+            Event::VisitorsWentAway(event) => self.queue.apply_went_away(event)?,
             Event::VisitorsReturned(event) => self.queue.apply_returned(&event.tickets)?,
             Event::VisitorEntered(event) => self.apply_entered(event)?,
             Event::VisitsEnded(event) => {
@@ -327,6 +337,8 @@ impl Opening {
                 }
             }
             Event::VisitorWaitlisted(event) => self.queue.apply_waitlisted(&event.ticket)?,
+            Event::VisitorsRequeued(event) => self.apply_requeued(event)?,
+            Event::TicketsAbandoned(event) => self.queue.apply_spent(&event.tickets)?,
             Event::TicketsRemoved(event) => self.apply_tickets_removed(event)?,
             Event::SourceRuled(event) => self.queue.apply_source_rule(event),
             Event::SeatsBlocked(event) => self.apply_seats_blocked(event)?,
@@ -357,6 +369,7 @@ impl Opening {
             | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
+        self.update_offers(&envelope.event);
         self.returns.update_pending(
             envelope.event.at(),
             &self.inventory,

@@ -110,6 +110,10 @@ pub enum Refusal {
     UnknownSource,
     #[error("only a waiting visitor can join the waitlist, if the policy has one and no seat is left")]
     NoWaitlist { reason: &'static str },
+    #[error(
+        "only a visitor who is admitted or inside and has held no seats can decline, under `only_while_seats_last`"
+    )]
+    CannotDecline { reason: &'static str },
     #[error("the person is in the seat window with another ticket")]
     InsideElsewhere,
     #[error("the person had their turn in this opening")]
@@ -197,6 +201,7 @@ impl Refusal {
             Self::SourceBlocked => "source-blocked",
             Self::UnknownSource => "unknown-source",
             Self::NoWaitlist { .. } => "no-waitlist",
+            Self::CannotDecline { .. } => "cannot-decline",
             Self::InsideElsewhere => "inside-elsewhere",
             Self::AlreadyServed { .. } => "already-served",
             Self::TooManyTickets { .. } => "too-many-tickets",

@@ -234,6 +234,7 @@ impl Opening {
             | Command::JoinAs { ticket, .. }
             | Command::JoinWith { ticket, .. }
             | Command::JoinWaitlist { ticket }
+            | Command::Decline { ticket }
             | Command::Remove { ticket, .. }
             | Command::Leave { ticket } => {
                 let (state, number) = self.queue.ticket(ticket)?;

@@ -3,10 +3,14 @@
 use usher_events::event::{
     OpeningClosed, OpeningDrained, OpeningOpened, RefusalsCounted, TAKEOVER_GRACE_S, TicketState,
 };
+use usher_events::formats;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 use super::{Command, Decision, HashJob, Opening, Refusal};
+
+/// The event format that introduced `VisitorsRequeued`.
+const REQUEUE_FORMAT: u32 = 4;
 
 /// The kinds of timer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,6 +24,7 @@ enum TimerKind {
     PutSeatsOnSale,
     ExpireHolds,
     CancelBooking,
+    Requeue,
     ExpireAdmissions,
     EndVisits,
     CloseOpening,
@@ -45,7 +50,16 @@ impl Opening {
 
     /// The first timer that is due at `now`, if one is.
     pub fn due(&self, now: Timestamp) -> Option<DueTimer> {
-        let (timer, _) = self.timer_due_times(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
+        self.due_in_format(now, formats::NEWEST)
+    }
+
+    /// Like [`Self::due`], for a writer that may use event formats only up to `format`. Until it can requeue
+    /// visitors, their turns expire as usual, so that an upgrade never stops the timers that follow.
+    pub fn due_in_format(&self, now: Timestamp, format: u32) -> Option<DueTimer> {
+        let is_usable = |timer: TimerKind| timer != TimerKind::Requeue || format >= REQUEUE_FORMAT;
+        let (timer, _) = self
+            .timer_due_times(now)
+            .find(|(timer, at)| is_usable(*timer) && at.is_some_and(|at| at <= now))?;
         Some(match timer {
             TimerKind::WithholdSeats => DueTimer::Random(|random| Command::WithholdSeats { random }),
             TimerKind::StartPhase => DueTimer::Decide(Command::StartPhase),
@@ -61,6 +75,7 @@ impl Opening {
             TimerKind::CancelBooking => {
                 DueTimer::Decide(Command::CallOff { booking: self.bookings.next_to_cancel()? })
             }
+            TimerKind::Requeue => DueTimer::Decide(Command::Requeue),
             TimerKind::ExpireAdmissions => DueTimer::Decide(Command::ExpireAdmissions),
             TimerKind::EndVisits => DueTimer::Decide(Command::EndVisits),
             TimerKind::CloseOpening => DueTimer::Decide(Command::CloseOnTime),
@@ -102,6 +117,7 @@ impl Opening {
             (TimerKind::PutSeatsOnSale, self.next_sale_start().map(|(time, _)| time)),
             (TimerKind::ExpireHolds, self.holds.next_expiry()),
             (TimerKind::CancelBooking, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
+            (TimerKind::Requeue, self.turns_without_seats(now).next().map(|_| now)),
             (TimerKind::ExpireAdmissions, self.queue.next_admission_expiry()),
             (TimerKind::EndVisits, self.queue.next_visit_end()),
             (TimerKind::CloseOpening, self.close_due_at()),
@@ -133,6 +149,8 @@ impl Opening {
             }
             Command::StartPhase => self.start_phase(now),
             Command::AdmitNext => self.admit_next(now),
+            Command::Requeue => self.requeue_expired_turns(now),
+            Command::EndAbandoned { source } => self.end_abandoned(now, *source),
             Command::ExpireAdmissions => self.expire_admissions(now),
             Command::EndVisits => self.end_visits(now),
             Command::OpenSeats => self.put_due_seats_on_sale(now),

@@ -169,6 +169,8 @@ fn listed_item_count(event: &Event) -> usize {
         Event::AdmissionsExpired(event) => event.away.len() + event.spent.len(),
         Event::VisitorsWentAway(event) => event.tickets.len(),
         Event::VisitorsReturned(event) => event.tickets.len(),
+        Event::VisitorsRequeued(event) => event.tickets().count(),
+        Event::TicketsAbandoned(event) => event.tickets.len(),
         Event::VisitsEnded(event) => event.visits.iter().map(of_visit).sum(),
         Event::TicketsRemoved(event) => event.visits.iter().map(of_visit).sum(),
         Event::VisitorLeft(event) => event.released.iter().map(of_hold).sum(),

@@ -57,6 +57,10 @@ fn status_changes(event: &Event) -> Vec<(Ticket, &'static str)> {
         Event::VisitorsWentAway(event) => all(&event.tickets, "away"),
         Event::VisitorsReturned(event) => all(&event.tickets, "waiting"),
         Event::VisitorWaitlisted(event) => vec![(event.ticket, "waitlisted")],
+        Event::VisitorsRequeued(event) => {
+            [all(&event.waiting, "waiting"), all(&event.waitlisted, "waitlisted")].concat()
+        }
+        Event::TicketsAbandoned(event) => all(&event.tickets, "away"),
         Event::VisitorsAdmitted(event) => event.admitted.iter().map(|one| (one.ticket, "admitted")).collect(),
         Event::AdmissionsExpired(event) => [all(&event.away, "missed"), all(&event.spent, "missed")].concat(),
         Event::VisitorEntered(event) => vec![(event.ticket, "inside")],

@@ -123,6 +123,7 @@ fn opening_changes(event: &Event) -> Vec<(&'static str, Value)> {
         Event::HallChanged(event) => vec![("HallChanged", json!(event.showing))],
         Event::OpeningRescheduled(event) => vec![("OpeningRescheduled", json!(event))],
         Event::PolicyChanged(event) => vec![("PolicyChanged", json!(event))],
+        Event::GateChanged(event) => vec![("GateChanged", json!(event))],
         Event::OpeningOpened(_)
         | Event::OpeningPaused(_)
         | Event::OpeningResumed(_)

@@ -127,6 +127,7 @@ impl Change {
             Event::OpeningRescheduled(_)
             | Event::PolicyChanged(_)
             | Event::MessageChanged(_)
+            | Event::GateChanged(_)
             | Event::OpeningOpened(_)
             | Event::OpeningPaused(_)
             | Event::OpeningResumed(_)

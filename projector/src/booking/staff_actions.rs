@@ -47,6 +47,11 @@ fn describe_event(event: &Event) -> String {
     match event {
         Event::PolicyChanged(event) => describe_policy_change(event),
         Event::MessageChanged(event) => event.message.clone().unwrap_or_default(),
+        Event::GateChanged(event) => {
+            let flags = [(event.bypass, "bypass"), (event.rollover, "rollover")];
+            let set: Vec<_> = flags.into_iter().filter_map(|(is_set, name)| is_set.then_some(name)).collect();
+            if set.is_empty() { "queue".to_owned() } else { set.join(", ") }
+        }
         Event::OpeningRescheduled(event) => {
             let drains = event.drains_at.map(|at| format!(", drains {at}")).unwrap_or_default();
             format!("{}, opens {}{drains}, closes {}", event.title, event.opens_at, event.closes_at)

@@ -173,6 +173,12 @@ pub(crate) fn for_each_ticket_detail(event: &Event, mut visit_ticket: impl FnMut
                 );
             }
         }
+        Event::VisitorsRequeued(_) => {
+            event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Waiting)));
+        }
+        Event::TicketsAbandoned(_) => {
+            event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::with_state(TicketState::Spent)));
+        }
         Event::VisitorsWentAway(_) | Event::VisitorsReturned(_) | Event::VisitorWaitlisted(_) => {
             event.tickets(|ticket| visit_ticket(ticket, HistoryDetails::default()));
         }

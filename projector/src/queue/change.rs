@@ -196,6 +196,12 @@ impl QueueChange {
             Event::VisitorsReturned(event) => tickets(
                 event.tickets.iter().map(|ticket| ticket_change(*ticket, TicketState::Waiting)).collect(),
             ),
+            Event::VisitorsRequeued(event) => {
+                tickets(event.tickets().map(|ticket| ticket_change(*ticket, TicketState::Waiting)).collect())
+            }
+            Event::TicketsAbandoned(event) => tickets(
+                event.tickets.iter().map(|ticket| ticket_change(*ticket, TicketState::Spent)).collect(),
+            ),
             Event::VisitorEntered(event) => {
                 let deadline = Deadline { at: event.leave_by, given: offset };
                 let ticket = with_deadline(event.ticket, TicketState::Inside, deadline);
@@ -221,6 +227,7 @@ impl QueueChange {
             }
             Event::VisitorWaitlisted(_)
             | Event::SourceRuled(_)
+            | Event::GateChanged(_)
             | Event::PlanAdded(_)
             | Event::ShowingAdded(_)
             | Event::ShowingChanged(_)

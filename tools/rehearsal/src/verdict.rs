@@ -210,6 +210,8 @@ impl LogVerifier {
             | Event::VisitorsReturned(_)
             | Event::VisitsEnded(_)
             | Event::VisitorWaitlisted(_)
+            | Event::VisitorsRequeued(_)
+            | Event::TicketsAbandoned(_)
             | Event::TicketsRemoved(_)
             | Event::SourceRuled(_)
             | setup_events!()

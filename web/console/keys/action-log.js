@@ -22,6 +22,7 @@ const ACTION_LABELS = {
   DrawHeld: ["brought the draw's round", "추첨 난수 전달"],
   PolicyChanged: ["changed the rules", "규칙 변경"],
   MessageChanged: ["changed the message", "안내 변경"],
+  GateChanged: ["changed the gate", "게이트 변경"],
   VisitorsAdmitted: ["let people in by hand", "수동 입장"],
   TicketsRemoved: ["removed from the queue", "대기열에서 제외"],
   SourceRuled: ["changed a source's rule", "접속지 규칙 변경"],
@@ -59,6 +60,12 @@ function detailText(event, detail, zone) {
         localize(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`),
       )
       .replace(/^([0-9a-f]{12})[0-9a-f]{52}/, localize("queue ticket $1…", "대기표 $1…"));
+  }
+  if (event === "GateChanged") {
+    return detail
+      .replace("bypass", localize("everybody passes", "모두 통과"))
+      .replace("queue", localize("visitors queue", "대기열 적용"))
+      .replace("rollover", localize("replacing an older opening", "이전 오픈 대체 중"));
   }
   if (event === "SourceRuled") {
     /** @type {Record<string, string>} */

@@ -144,7 +144,7 @@ finding-broken = Broken
 finding-unknown = Could not be checked
 promise-draw = A draw decides the order of the lobby.
 promise-numbers = Later arrivals queue behind the lobby, in order of arrival.
-promise-order = Nobody is admitted ahead of a waiting visitor with a lower number.
+promise-order = Nobody is admitted ahead of a waiting visitor with a lower number, unless that visitor has passed up the free seats.
 promise-capacity = At most { $visitors } admitted or inside at once.
 promise-entry = Visitors enter and choose seats only after admission.
 promise-seats = No seat has two holders.
@@ -260,6 +260,7 @@ order-broken = No. The rules for the order were broken.
 order-chart = Queue number by time of admission
 order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as the queue reached that number. A visitor who overtook others would appear above the line of dots.
 order-late = The others came later: { $away } because the visitor was marked away, and { $missed } because the visitor had missed an earlier turn. Thin lines show the delay.
+order-requeued = Another { $requeued } went to visitors who had found no seats, or declined them, in an earlier turn.
 draw-question = Was the draw fair?
 draw-held = The order follows from the seed, the lobby and a public random value.
 draw-without-beacon = The order was computed correctly, but the organiser could have influenced it.
@@ -360,6 +361,9 @@ act-held = Held { $count } without queueing: { $seats }.
 act-swapped = { $held } The hold was later changed to { $count }: { $seats }.
 act-message = Posted a message to all visitors.
 act-message-removed = Removed the message.
+act-gate-bypassed = Set the gate to let everybody through without queueing.
+act-gate-queues = Set the gate to queue visitors.
+act-gate-rollover = This opening was replacing an older one, and shared its capacity.
 act-paused = Paused admissions.
 act-resumed = Resumed admissions.
 act-drained = Stopped new joins.
@@ -377,6 +381,7 @@ act-kind = { $kind ->
     [BookingMoved] move
     [BookingCancelled] cancellation
     [MessageChanged] message
+    [GateChanged] gate changed
     [OpeningPaused] paused
     [OpeningResumed] resumed
     [OpeningDrained] joins stopped

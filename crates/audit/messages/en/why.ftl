@@ -49,6 +49,9 @@ why-missed-last =
     }
 why-missed-closed = The admission lapsed. The sale had closed before the time to enter ran out.
 why-entered = Entered seat selection, and could choose until { $until }.
+why-declined = Declined the free seats and kept the place, to be admitted again when other seats are free.
+why-requeued = The seats ran out during this turn. The visitor kept the place, and no miss was counted.
+why-abandoned = The ticket ended after a long absence, because its address had reached the limit and somebody else there wanted to join.
 why-left = The visitor gave up the place.
 why-left-window = { $actor } ended the visit.
 why-visit-over = The time for choosing seats ran out.

@@ -129,7 +129,7 @@ finding-broken = 위반
 finding-unknown = 확인 불가
 promise-draw = 대기실의 순서는 추첨으로 정합니다.
 promise-numbers = 이후 도착한 사람은 도착 순서대로 뒤에 섭니다.
-promise-order = 앞 번호가 기다리는 동안 뒤 번호는 입장하지 않습니다.
+promise-order = 앞 번호가 기다리는 동안 뒤 번호는 입장하지 않습니다. 남은 좌석을 이미 사양한 방문자는 예외입니다.
 promise-capacity = 동시 입장 인원은 최대 { $visitors }입니다.
 promise-entry = 방문자는 입장 허가를 받아야 들어가서 좌석을 고를 수 있습니다.
 promise-seats = 한 좌석을 두 사람에게 배정하지 않습니다.
@@ -245,6 +245,7 @@ order-broken = 아니요. 입장 순서 규칙이 지켜지지 않았습니다.
 order-chart = 입장 허가 시각과 대기 번호
 order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in_turn }건은 차례가 되자마자 이루어졌습니다. 순서를 앞지른 사람이 있다면 점들이 이루는 선보다 위에 나타납니다.
 order-late = 나머지 중 { $away }건은 자리 비움으로 기록되어, { $missed }건은 앞선 차례를 놓쳐서 늦어졌습니다. 가는 선은 늦어진 시간입니다.
+order-requeued = 그 밖의 { $requeued }건은 앞선 차례에 좌석이 없었거나 좌석을 사양한 방문자의 입장입니다.
 draw-question = 추첨은 공정했나?
 draw-held = 순서는 시드, 대기실 명단, 공개 난수로 계산한 결과와 같습니다.
 draw-without-beacon = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.
@@ -344,6 +345,9 @@ act-held = 대기 없이 { $count }을 선점했습니다: { $seats }.
 act-swapped = { $held } 이후 { $count }으로 변경되었습니다: { $seats }.
 act-message = 모든 방문자에게 안내문을 게시했습니다.
 act-message-removed = 안내문을 내렸습니다.
+act-gate-bypassed = 모든 방문자가 대기 없이 통과하도록 게이트를 설정했습니다.
+act-gate-queues = 방문자가 대기열을 거치도록 게이트를 설정했습니다.
+act-gate-rollover = 이 오픈은 이전 오픈을 대체하는 중이어서 정원을 나누어 썼습니다.
 act-paused = 입장을 일시 중지했습니다.
 act-resumed = 입장을 재개했습니다.
 act-drained = 대기열 참여를 마감했습니다.
@@ -361,6 +365,7 @@ act-kind = { $kind ->
     [BookingMoved] 좌석 이동
     [BookingCancelled] 예매 취소
     [MessageChanged] 안내문
+    [GateChanged] 게이트 변경
     [OpeningPaused] 입장 중지
     [OpeningResumed] 입장 재개
     [OpeningDrained] 참여 마감

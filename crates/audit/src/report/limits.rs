@@ -53,12 +53,14 @@ pub(super) fn find_unprovable(
 ) -> Vec<Unprovable> {
     let steps =
         |kinds: [TransitionCause; 2]| history.steps.iter().filter(|step| kinds.contains(&step.how)).count();
+    let declines =
+        steps([false, true].map(|waitlisted| TransitionCause::Requeued { declined: true, waitlisted }));
     let ever = |has: fn(&Policy) -> bool| history.policies().any(|(_, policy)| has(policy));
     let counted = |count: usize| (count > 0, Some(count as u64));
     let all = [
         (UnprovableKind::Away, counted(steps([TransitionCause::FellSilent, TransitionCause::Missed]))),
         (UnprovableKind::Quiet, (checker.short_admissions() > 0, Some(checker.short_admissions()))),
-        (UnprovableKind::Left, counted(steps([TransitionCause::Left, TransitionCause::WentOut]))),
+        (UnprovableKind::Left, counted(steps([TransitionCause::Left, TransitionCause::WentOut]) + declines)),
         (UnprovableKind::Anonymous, (ever(|policy| policy.join != Join::Claim), None)),
         (UnprovableKind::Claims, (ever(|policy| policy.join == Join::Claim), None)),
         (

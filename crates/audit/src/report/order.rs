@@ -25,6 +25,8 @@ struct Admission {
     admitted_at: Timestamp,
     due_at: Timestamp,
     had_missed_turn: bool,
+    /// Whether the visitor's previous turn ended without seats.
+    was_requeued: bool,
 }
 
 #[allow(clippy::cast_precision_loss, reason = "millions")]
@@ -69,11 +71,13 @@ impl ReportPage<'_> {
 
     fn admissions(&self) -> Vec<Admission> {
         let mut missed = vec![false; self.history.visitors.len()];
+        let mut requeued = missed.clone();
         // A visitor's turn came when their queue number, or a greater one, was first admitted.
         let (mut admissions, mut reached): (Vec<Admission>, Vec<(u32, Timestamp)>) = (Vec::new(), Vec::new());
         for step in &self.history.steps {
             let visitor = step.visitor as usize;
             missed[visitor] |= step.how == TransitionCause::Missed;
+            requeued[visitor] |= matches!(step.how, TransitionCause::Requeued { .. });
             if step.how != TransitionCause::Admitted {
                 continue;
             }
@@ -87,7 +91,8 @@ impl ReportPage<'_> {
                 number,
                 admitted_at: at,
                 due_at: turn,
-                had_missed_turn: missed[visitor],
+                had_missed_turn: missed[visitor] && !requeued[visitor],
+                was_requeued: std::mem::take(&mut requeued[visitor]),
             });
         }
         admissions
@@ -122,6 +127,7 @@ impl ReportPage<'_> {
         };
         let later = admissions.iter().filter(late).count();
         let missed = admissions.iter().filter(late).filter(|admission| admission.had_missed_turn).count();
+        let requeued = admissions.iter().filter(late).filter(|admission| admission.was_requeued).count();
         self.section(
             "order",
             &self.rule_heading(Rule::Order),
@@ -130,7 +136,8 @@ impl ReportPage<'_> {
                     (t!(self, "order-text", all = admissions.len(), in_turn = admissions.len() - later))
                     // Explain late admissions by the visitors' absence only if the admission order rule held.
                     @if later > 0 && self.rule_holds(Rule::Order) {
-                        " " (t!(self, "order-late", away = later - missed, missed = missed))
+                        " " (t!(self, "order-late", away = later - missed - requeued, missed = missed))
+                        @if requeued > 0 { " " (t!(self, "order-requeued", requeued = requeued)) }
                     }
                 }
                 (self.scatter_plot("order-chart", &axis, (max_number, 470), shapes))

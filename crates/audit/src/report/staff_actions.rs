@@ -204,6 +204,11 @@ impl ReportPage<'_> {
                 text = event.message.as_deref();
                 t!(self, if text.is_some() { "act-message" } else { "act-message-removed" })
             }
+            Event::GateChanged(event) => {
+                let state = t!(self, if event.bypass { "act-gate-bypassed" } else { "act-gate-queues" });
+                let rollover = event.rollover.then(|| t!(self, "act-gate-rollover"));
+                Vec::from_iter([state].into_iter().chain(rollover)).join(" ")
+            }
             Event::OpeningPaused(_) => t!(self, "act-paused"),
             Event::OpeningResumed(_) => t!(self, "act-resumed"),
             Event::OpeningDrained(_) => t!(self, "act-drained"),

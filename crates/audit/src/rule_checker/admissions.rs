@@ -1,7 +1,10 @@
 //! Checks admissions and visits: their order, their number and their deadlines.
 
+use std::collections::BTreeSet;
+
 use usher_events::event::{
-    AdmissionsExpired, EndedVisit, TicketState, VisitorEntered, VisitorLeft, VisitorsAdmitted, VisitsEnded,
+    AdmissionsExpired, Admitted, EndedVisit, TicketState, VisitorEntered, VisitorLeft, VisitorsAdmitted,
+    VisitsEnded,
 };
 use usher_events::ids::Ticket;
 use usher_events::policy::Policy;
@@ -24,7 +27,7 @@ const MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES: u32 = 500;
 /// The state of the admission rate limit, and the serving number.
 #[derive(Debug, Default)]
 pub(super) struct AdmissionRate {
-    serving_number: u32,
+    pub(super) serving_number: u32,
     /// The earliest time at which the rate limit allows the next admission.
     pub(super) next_admission_at: Timestamp,
     last_admission_at: Option<Timestamp>,
@@ -63,9 +66,12 @@ impl AdmissionRate {
 
 impl SaleState {
     pub(super) fn on_visitors_admitted(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted) {
-        self.check_admission_size(check, event);
+        let newest_offer = self.newest_offer(check.at);
+        self.check_admission_size(check, event, newest_offer);
+        let mut due =
+            self.next_in_turn(newest_offer).map(|(number, _)| number).take(event.admitted.len()).collect();
         for admitted in &event.admitted {
-            self.admit(check, event, admitted.ticket, admitted.number);
+            self.admit(check, event, admitted, newest_offer, &mut due);
         }
         let (taken, capacity) = (saturating_u32(self.tickets.window_places.len()), self.policy.capacity);
         if taken > capacity {
@@ -87,7 +93,12 @@ impl SaleState {
     /// Checks how many visitors an event admits. Staff may admit during a pause, and beyond the rate and the
     /// remaining seats. The timer must admit exactly as many as it can. Release 0.3.0 stopped early at a
     /// visitor whose heartbeats it had paused, which the log does not show.
-    fn check_admission_size(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted) {
+    fn check_admission_size(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &VisitorsAdmitted,
+        newest_offer: u32,
+    ) {
         let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
         check.require(count > 0, "at least one visitor");
         if let Some(admission) = event.admission {
@@ -103,6 +114,7 @@ impl SaleState {
         }
         check.require_actor(&[ActorKind::Timer]);
         check.require(admits.contains(&self.state), "an opening that is open or draining");
+        check.require(!self.gate.rollover, "an opening whose visitors the gate does not admit");
         let last_at = self.admission_rate.last_admission_at.replace(check.at);
         let is_spaced = last_at.is_none_or(|last_at| check.at.ms_since(last_at) >= MIN_ADMISSION_INTERVAL_MS);
         check.require(is_spaced, "100 ms since the last automatic admission");
@@ -110,19 +122,29 @@ impl SaleState {
         check.require(count <= allowed, "room under `admissions_per_minute`");
         check.expect_time("next_admission_at", event.next_admission_at, next_at);
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.window_places.len());
-        let max_count = self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at);
+        let max_count =
+            self.admissible_count(allowed.min(free).min(MAX_ITEMS_PER_EVENT), check.at, !check.is_before_0_4);
         check.require(count <= max_count, "a free seat for each visitor, under `only_while_seats_last`");
         // An admission event has one entry deadline, so it cannot mix waitlisted visitors with others.
-        let next = self.tickets.present_by_number.iter().take(max_count);
-        let mut due = next.take_while(|(_, at)| self.tickets.list[**at].is_waitlisted == event.waitlist);
+        let next = self.next_in_turn(newest_offer).take(max_count);
+        let mut due = next.take_while(|(_, at)| self.tickets.list[*at].is_waitlisted == event.waitlist);
         if let Some((left_out, _)) = due.nth(count) {
             check.is_excused_by_heartbeat_pause =
-                check.allows_heartbeat_pauses && *left_out > MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES;
+                check.is_before_0_4 && left_out > MAX_NUMBER_WITHOUT_HEARTBEAT_PAUSES;
             check.require(check.is_excused_by_heartbeat_pause, "everybody whose turn it is");
         }
     }
 
-    fn admit(&mut self, check: &mut EventCheck<'_>, event: &VisitorsAdmitted, ticket: Ticket, told: u32) {
+    /// Checks and applies one admission. `due` has the numbers that the event should admit, and has not admitted yet.
+    fn admit(
+        &mut self,
+        check: &mut EventCheck<'_>,
+        event: &VisitorsAdmitted,
+        admitted: &Admitted,
+        newest_offer: u32,
+        due: &mut BTreeSet<u32>,
+    ) {
+        let Admitted { ticket, number: told } = *admitted;
         check.totals.admitted += 1;
         let Some(at) = self.tickets.find(&ticket) else {
             return check.report(ViolationKind::NotInLine { ticket, state: None });
@@ -134,9 +156,9 @@ impl SaleState {
         } else if number != told {
             check.report(ViolationKind::WrongNumber { ticket, told, number });
         }
-        if let Some(first) =
-            self.tickets.present_by_number.keys().next().copied().filter(|first| *first < number)
-        {
+        check.require(!self.offers.skips(at, newest_offer), "visitors who have not declined the free seats");
+        due.remove(&number);
+        if let Some(first) = due.first().copied().filter(|first| *first < number) {
             check.report(ViolationKind::Inversion { admitted: number, first });
         }
         check.expect_field("waitlist", &event.waitlist, &entry.is_waitlisted);
@@ -216,7 +238,10 @@ impl SaleState {
     pub(super) fn on_visitor_waitlisted(&mut self, check: &mut EventCheck<'_>, ticket: Ticket) {
         check.require_actor(&[ActorKind::visitor(&ticket)]);
         self.require_not_closed(check);
-        check.require(self.admissible_count(1, check.at) == 0, "that no seat is left");
+        let is_skipped = |at| self.offers.skips(at, self.newest_offer(check.at));
+        let has_no_seat = self.admissible_count(1, check.at, false) == 0
+            || self.tickets.find(&ticket).is_some_and(is_skipped);
+        check.require(has_no_seat, "that no seat is left");
         let state = self.tickets.state(&ticket);
         let is_allowed = state == Some(TicketState::Waiting) && self.policy.waitlist_enter_within_s.is_some();
         let Some(at) = self.tickets.find(&ticket).filter(|_| is_allowed) else {

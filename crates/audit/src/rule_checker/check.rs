@@ -62,9 +62,9 @@ pub(super) struct EventCheck<'a> {
     /// Whether release 0.1.0 or 0.2.0 wrote the event. Those releases enforced fewer rules.
     pub(super) is_legacy_release: bool,
     /// Whether a release before 0.4.0 wrote the event. Its admissions could stop at a visitor who had no
-    /// recent heartbeat but was not yet away.
-    pub(super) allows_heartbeat_pauses: bool,
-    /// Whether the event admitted too few visitors, and passed only because of `allows_heartbeat_pauses`.
+    /// recent heartbeat but was not yet away, and ignored reserved wheelchair spaces.
+    pub(super) is_before_0_4: bool,
+    /// Whether the event admitted too few visitors, and passed only because its release could pause heartbeats.
     pub(super) is_excused_by_heartbeat_pause: bool,
     pub(super) totals: &'a mut AuditTotals,
     named_violations: Vec<ViolationKind>,
@@ -75,13 +75,13 @@ pub(super) struct EventCheck<'a> {
 impl<'a> EventCheck<'a> {
     pub(super) fn new(fact: RecordedEvent<'a>, writer: WriterInfo, totals: &'a mut AuditTotals) -> Self {
         let (at, by) = (fact.event.at(), ActorKind::parse(fact.actor));
-        let WriterInfo { is_legacy_release: is_legacy, allows_heartbeat_pauses: allows_quiet, .. } = writer;
+        let WriterInfo { is_legacy_release: is_legacy, is_before_0_4, .. } = writer;
         Self {
             recorded: fact,
             at,
             actor_kind: by,
             is_legacy_release: is_legacy,
-            allows_heartbeat_pauses: allows_quiet,
+            is_before_0_4,
             is_excused_by_heartbeat_pause: false,
             totals,
             named_violations: Vec::new(),

@@ -1,13 +1,16 @@
 //! Checks joins: one place per person, the limit per source, and removals.
 
 use hashbrown::{HashMap, HashSet};
-use usher_events::event::{SourceRule, SourceRuled, TicketMoved, TicketState, TicketsRemoved, VisitorJoined};
+use usher_events::event::{
+    SourceRule, SourceRuled, TicketMoved, TicketState, TicketsAbandoned, TicketsRemoved, VisitorJoined,
+};
 use usher_events::ids::{Hash, Source, Ticket};
 use usher_events::policy::Join;
 use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
 
 use super::ViolationKind;
-use super::check::{ActorKind, EventCheck, saturating_u32, take_batch, ticket_prefix};
+use super::check::{ActorKind, EventCheck, MAX_ITEMS_PER_EVENT, saturating_u32, take_batch, ticket_prefix};
 use super::sale::SaleState;
 
 /// Maximum number of tickets that one person may have in one opening.
@@ -37,6 +40,8 @@ impl People {
 struct SourceEntry {
     /// Number of live tickets from this source that have no identity claim.
     anonymous_ticket_count: u32,
+    /// Since when each of those tickets that is away has been so, by ticket index.
+    away_since: HashMap<u32, Timestamp>,
     rule: SourceRule,
 }
 
@@ -66,6 +71,15 @@ impl Sources {
         let entry = self.entries.entry(origin.source).or_default();
         entry.anonymous_ticket_count += u32::from(!origin.has_claim);
         entry
+    }
+
+    pub(super) fn set_away_since(&mut self, index: u32, since: Option<Timestamp>) {
+        if let Some(JoinOrigin { source, has_claim: false }) = self.origin(index)
+            && let Some(entry) = self.entries.get_mut(&source)
+        {
+            entry.away_since.remove(&index);
+            entry.away_since.extend(since.map(|since| (index, since)));
+        }
     }
 
     pub(super) fn remove_ticket(&mut self, index: u32) {
@@ -167,7 +181,7 @@ impl SaleState {
     fn check_source(&mut self, check: &mut EventCheck<'_>, event: &VisitorJoined, index: u32, from: Source) {
         let (ticket, has_claim, policy) = (event.ticket, event.subject.is_some(), &self.policy);
         check.require(policy.max_per_source.is_some(), "a limit per source, if it has a source");
-        let SourceEntry { anonymous_ticket_count: tickets, rule } =
+        let SourceEntry { anonymous_ticket_count: tickets, rule, .. } =
             *self.sources.add_ticket(index, JoinOrigin { source: from, has_claim });
         let after_draw = policy.max_per_source_after_draw.filter(|_| event.number.is_some());
         let Some(max_tickets) = after_draw.or(policy.max_per_source).filter(|_| !has_claim) else { return };
@@ -204,6 +218,7 @@ impl SaleState {
         if let Some(origin) = self.sources.origin(from) {
             self.sources.add_ticket(to, origin);
         }
+        self.offers.on_ticket_moved(from, to);
         self.set_state(check, from, TicketState::Left);
         if number == 0 {
             self.lobby.transfers.insert(from, to);
@@ -231,6 +246,40 @@ impl SaleState {
         check.require(entry.rule != event.rule, "a change");
         entry.rule = event.rule;
         Some(())
+    }
+
+    pub(super) fn on_tickets_abandoned(&mut self, check: &mut EventCheck<'_>, event: &TicketsAbandoned) {
+        check.require_actor(&[ActorKind::Timer]);
+        self.require_not_closed(check);
+        check.require(self.lobby.is_drawn, "an opening whose draw was held");
+        let listed: Vec<_> = event.tickets.iter().map(|ticket| self.tickets.find(ticket)).collect();
+        check.require(
+            !listed.is_empty() && listed == self.abandoned_tickets(&event.source, check.at),
+            "the tickets that keep their source at its limit, were away for `away_after_s`, and whose turn has come",
+        );
+        for index in listed.into_iter().flatten() {
+            self.set_state(check, index, TicketState::Spent);
+        }
+    }
+
+    /// Returns the abandoned tickets that must end before `source` may have another one, longest away first.
+    fn abandoned_tickets(&self, source: &Source, at: Timestamp) -> Vec<Option<u32>> {
+        let entry = self.sources.entries.get(source).filter(|entry| entry.rule == SourceRule::Limited);
+        let (Some(entry), Some(in_draw)) = (entry, self.policy.max_per_source) else { return Vec::new() };
+        let limit = self.policy.max_per_source_after_draw.unwrap_or(in_draw);
+        let first_present = self.tickets.present_by_number.keys().next().copied().unwrap_or(u32::MAX);
+        let reached = first_present.max(self.admission_rate.serving_number);
+        let mut abandoned: Vec<_> = entry
+            .away_since
+            .iter()
+            .filter(|(index, since)| {
+                since.plus_s(self.policy.away_after_s) <= at && self.tickets.list[**index].number <= reached
+            })
+            .map(|(index, since)| (*since, *index))
+            .collect();
+        abandoned.sort_unstable();
+        let excess = (entry.anonymous_ticket_count + 1).saturating_sub(limit) as usize;
+        abandoned.into_iter().take(excess.min(MAX_ITEMS_PER_EVENT)).map(|(_, index)| Some(index)).collect()
     }
 
     pub(super) fn on_tickets_removed(&mut self, check: &mut EventCheck<'_>, event: &TicketsRemoved) {

@@ -15,9 +15,10 @@ use super::check::{ActorKind, EventCheck};
 use super::holds::Holds;
 use super::joins::{People, Sources};
 use super::lobby::Lobby;
+use super::requeue::Offers;
 use super::returns::SeatReturns;
 use super::seats::SeatInventory;
-use super::setup::AnnouncedSchedule;
+use super::setup::{AnnouncedSchedule, GateState};
 use super::tickets::Tickets;
 use super::timers::TimerState;
 
@@ -34,6 +35,8 @@ pub(super) struct SaleState {
     pub(super) people: People,
     pub(super) sources: Sources,
     pub(super) admission_rate: AdmissionRate,
+    pub(super) offers: Offers,
+    pub(super) gate: GateState,
     pub(super) seats: SeatInventory,
     pub(super) returns: SeatReturns,
     pub(super) holds: Holds,
@@ -57,7 +60,9 @@ impl SaleState {
         }
         self.check_phase(check);
         self.check_timers(check);
+        self.end_expired_skips(check.at);
         self.dispatch(check);
+        self.update_offers(event);
         self.update_pending_returns(check.at);
     }
 
@@ -69,6 +74,7 @@ impl SaleState {
             Event::OpeningRescheduled(event) => self.on_opening_rescheduled(check, event),
             Event::PolicyChanged(event) => self.on_policy_changed(check, event),
             Event::MessageChanged(event) => self.on_message_changed(check, event),
+            Event::GateChanged(event) => self.on_gate_changed(check, event),
             Event::OpeningOpened(_) => self.on_opening_opened(check),
             Event::OpeningPaused(_) => self.on_opening_paused(check),
             Event::OpeningResumed(_) => self.on_opening_resumed(check),
@@ -92,6 +98,8 @@ impl SaleState {
             Event::VisitorsWentAway(event) => self.on_visitors_went_away(check, &event.tickets),
             Event::VisitorsReturned(event) => self.on_visitors_returned(check, &event.tickets),
             Event::VisitorWaitlisted(event) => self.on_visitor_waitlisted(check, event.ticket),
+            Event::VisitorsRequeued(event) => self.on_visitors_requeued(check, event),
+            Event::TicketsAbandoned(event) => self.on_tickets_abandoned(check, event),
             Event::VisitorEntered(event) => self.on_visitor_entered(check, event)?,
             Event::VisitorLeft(event) => self.on_visitor_left(check, event)?,
             Event::VisitsEnded(event) => self.on_visits_ended(check, event),

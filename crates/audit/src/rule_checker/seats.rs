@@ -30,6 +30,10 @@ pub(super) struct ShowingSeats {
     /// The house seats that are on general sale.
     pub(super) released_house_seats: HashSet<u32>,
     pub(super) has_had_booking: bool,
+    /// The current [round](super::requeue), or 0 while nobody is skipped.
+    pub(super) round: u32,
+    /// The round in which each free seat was freed, unless that was round 0.
+    pub(super) freed_in_round: HashMap<u32, u32>,
 }
 
 impl ShowingSeats {
@@ -43,6 +47,8 @@ impl ShowingSeats {
             free_count: free,
             released_house_seats: released,
             has_had_booking: false,
+            round: 0,
+            freed_in_round: HashMap::new(),
         };
         shown.set_holder(&hall.initially_blocked, BLOCKED);
         shown
@@ -56,6 +62,11 @@ impl ShowingSeats {
         for seat in seats {
             let before = std::mem::replace(&mut self.holders[*seat as usize], holder);
             self.free_count = self.free_count + usize::from(holder == FREE) - usize::from(before == FREE);
+            if holder != FREE {
+                self.freed_in_round.remove(seat);
+            } else if self.round > 0 {
+                self.freed_in_round.insert(*seat, self.round);
+            }
         }
     }
 
@@ -101,11 +112,24 @@ impl ShowingSeats {
 
     /// Returns the number of free seats that any visitor could hold.
     pub(super) fn available_count(&self, policy: &Policy, at: Timestamp) -> usize {
-        if !self.is_on_sale(policy, at) {
+        self.allowed_count(policy, at, false)
+    }
+
+    /// Returns whether any free seat is or will be on general sale.
+    pub(super) fn has_public_seat(&self) -> bool {
+        let is_kept =
+            |seat: &&u32| self.hall.is_house_seat(**seat) && !self.released_house_seats.contains(*seat);
+        let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
+        !self.showing.cancelled && self.free_count > free.filter(is_kept).count()
+    }
+
+    fn allowed_count(&self, policy: &Policy, at: Timestamp, has_wheelchair: bool) -> usize {
+        if self.free_count == 0 || !self.is_on_sale(policy, at) {
             return 0;
         }
         let free = self.hall.restrictions.keys().filter(|seat| self.holders[**seat as usize] == FREE);
-        self.free_count - free.filter(|seat| !self.allows_seat(policy, at, **seat, &[], false)).count()
+        self.free_count
+            - free.filter(|seat| !self.allows_seat(policy, at, **seat, &[], has_wheelchair)).count()
     }
 }
 
@@ -134,14 +158,19 @@ impl SeatInventory {
 impl SaleState {
     /// Returns how many more visitors, up to `max_count`, could each get a seat. One seat is set aside for
     /// each admitted or inside visitor who holds none.
-    pub(super) fn admissible_count(&self, max_count: usize, at: Timestamp) -> usize {
-        if !self.policy.only_while_seats_last || self.seats.showings.is_empty() {
+    pub(super) fn admissible_count(
+        &self,
+        max_count: usize,
+        at: Timestamp,
+        with_wheelchair_spaces: bool,
+    ) -> usize {
+        if !self.is_limited_by_seats() {
             return max_count;
         }
         let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
         let mut left = 0;
         for shown in &self.seats.showings {
-            left += shown.available_count(&self.policy, at);
+            left += shown.allowed_count(&self.policy, at, with_wheelchair_spaces);
             if left >= choosing + max_count {
                 return max_count;
             }

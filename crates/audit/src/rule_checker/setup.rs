@@ -1,7 +1,9 @@
 //! Checks the events that change an opening's schedule, policy, phases and state.
 
 use serde_json::Value;
-use usher_events::event::{Event, MessageChanged, OpeningRescheduled, OpeningScheduled, PolicyChanged};
+use usher_events::event::{
+    Event, GateChanged, MessageChanged, OpeningRescheduled, OpeningScheduled, PolicyChanged,
+};
 use usher_events::plan::Titles;
 use usher_events::policy::{Phase, Policy};
 use usher_events::states::OpeningState;
@@ -21,6 +23,13 @@ pub(super) struct AnnouncedSchedule {
     pub(super) opens_at: Timestamp,
     pub(super) drains_at: Option<Timestamp>,
     pub(super) closes_at: Timestamp,
+}
+
+/// How the gate treats the opening.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct GateState {
+    bypass: bool,
+    pub(super) rollover: bool,
 }
 
 impl SaleState {
@@ -134,6 +143,13 @@ impl SaleState {
         check.validate_text(event.message.as_ref());
         check.require(event.message != self.schedule.message, "a change");
         self.schedule.message.clone_from(&event.message);
+    }
+
+    pub(super) fn on_gate_changed(&mut self, check: &mut EventCheck<'_>, event: &GateChanged) {
+        check.require_actor(&[ActorKind::Operator]);
+        let after = GateState { bypass: event.bypass, rollover: event.rollover };
+        check.require(after != self.gate, "a change");
+        self.gate = after;
     }
 
     pub(super) fn on_opening_opened(&mut self, check: &mut EventCheck<'_>) {

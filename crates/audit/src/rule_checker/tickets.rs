@@ -30,6 +30,7 @@ pub(super) struct TicketEntry {
     pub(super) had_showing_cancelled: bool,
     pub(super) state: TicketState,
     pub(super) missed_admission_count: u8,
+    /// Stays set during the ticket's turn, because a requeued visitor returns to the waitlist.
     pub(super) is_waitlisted: bool,
     pub(super) is_removed: bool,
 }
@@ -209,7 +210,10 @@ impl SaleState {
         let tickets = &mut self.tickets;
         let entry = &mut tickets.list[index];
         let before = std::mem::replace(&mut entry.state, state);
-        entry.is_waitlisted = false;
+        let has_turn = matches!(state, TicketState::Admitted | TicketState::Inside);
+        entry.is_waitlisted &= has_turn;
+        self.offers.on_state_changed(index, state);
+        self.sources.set_away_since(index, (state == TicketState::Away).then_some(check.at));
         if before == TicketState::Waiting {
             tickets.present_by_number.remove(&entry.number);
         } else if let Some(slot) = tickets.window_places.remove(&index) {

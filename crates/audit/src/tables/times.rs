@@ -45,6 +45,7 @@ fn change_details(event: &Event) -> Option<Value> {
         Event::HallChanged(event) => value!(event.showing),
         Event::OpeningRescheduled(event) => value!(event),
         Event::PolicyChanged(event) => value!(event),
+        Event::GateChanged(event) => value!(event),
         Event::OpeningOpened(_)
         | Event::OpeningPaused(_)
         | Event::OpeningResumed(_)

@@ -48,7 +48,8 @@ fn status_name(step: &TicketTransition) -> &'static str {
     match (step.how, step.became) {
         (TransitionCause::Removed, _) => "removed",
         (TransitionCause::Missed, _) => "missed",
-        (TransitionCause::Waitlisted, _) => "waitlisted",
+        (TransitionCause::Waitlisted | TransitionCause::Requeued { waitlisted: true, .. }, _) => "waitlisted",
+        (TransitionCause::Abandoned, _) => "away",
         (_, TicketState::Lobby | TicketState::Waiting) => "waiting",
         (_, TicketState::Away) => "away",
         (_, TicketState::Admitted) => "admitted",

@@ -104,11 +104,14 @@ impl VisitorBehaviour {
                 }
                 is_informative
             });
-            // Waitlisted visitors have longer to enter, and removed ones were cut short, so neither is
-            // typical.
-            let is_typical = !steps
-                .iter()
-                .any(|step| matches!(step.how, TransitionCause::Waitlisted | TransitionCause::Removed));
+            // Waitlisted visitors have longer to enter, removed ones were cut short, and requeued ones found no
+            // seats, so none of them is typical.
+            let is_typical = !steps.iter().any(|step| {
+                matches!(
+                    step.how,
+                    TransitionCause::Waitlisted | TransitionCause::Removed | TransitionCause::Requeued { .. }
+                )
+            });
             if visit.is_some() && is_typical {
                 people.typical_visitors.push(visitor);
             }

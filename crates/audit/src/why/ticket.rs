@@ -101,6 +101,10 @@ impl LocalizedExplainer<'_> {
             TransitionCause::Entered => ("VisitorEntered", say!(language, "why-entered", until = until)),
             TransitionCause::Left => ("VisitorLeft", say!(language, "why-left")),
             TransitionCause::Waitlisted => ("VisitorWaitlisted", say!(language, "why-waitlisted")),
+            TransitionCause::Requeued { declined, .. } => {
+                ("VisitorsRequeued", say!(language, if declined { "why-declined" } else { "why-requeued" }))
+            }
+            TransitionCause::Abandoned => ("TicketsAbandoned", say!(language, "why-abandoned")),
             TransitionCause::Removed => ("TicketsRemoved", self.explain_removal(step.when)?),
             TransitionCause::WentOut => {
                 let actor = self.history.visits_ended_by.get(&step.when.offset).map_or("", |actor| actor);

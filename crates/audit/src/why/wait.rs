@@ -45,8 +45,9 @@ impl LocalizedExplainer<'_> {
         let wait = last_wait_transitions(steps);
         let since = wait.first()?.when;
         let gone = wait.iter().find(|step| step.became.is_final());
-        let gone = gone.map(|step| {
-            (step.when, if step.how == TransitionCause::Removed { "why-end-removed" } else { "why-end-left" })
+        let gone = gone.map(|step| match step.how {
+            TransitionCause::Removed | TransitionCause::Abandoned => (step.when, "why-end-removed"),
+            _ => (step.when, "why-end-left"),
         });
         let closed = self.history.closed_at().map(|when| (when, "why-end-closed"));
         let ended = gone.into_iter().chain(closed).min();

@@ -1,5 +1,6 @@
 //! Admitting visitors to the seat window, automatically or by hand.
 
+mod requeue;
 mod seat_window;
 mod state;
 mod visits;
@@ -19,26 +20,40 @@ impl Opening {
         self.policy.capacity.saturating_sub(self.queue.admitted_or_inside_count())
     }
 
-    /// How many more visitors, up to `max`, can be admitted before the free seats run out. Every admitted or
-    /// inside visitor without a hold is assumed to take one seat. Returns `max` if the policy ignores seats
-    /// or the opening sells none.
-    pub(crate) fn admissible_count_for_seats_left(&self, max: u32, now: Timestamp) -> u32 {
-        if !self.policy.only_while_seats_last || self.inventory.is_empty() {
+    /// How many visitors are admitted or inside without a hold. Each is assumed to take one seat.
+    fn choosing_count(&self) -> usize {
+        self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count()) as usize
+    }
+
+    /// How many more visitors, up to `max`, can be admitted before the seats on offer run out. Returns `max` if the
+    /// policy ignores seats or the opening sells none.
+    fn admissible_count_for_seats_left(&self, max: u32, now: Timestamp) -> u32 {
+        if !self.is_limited_by_seats() {
             return max;
         }
-        let choosing =
-            self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count()) as usize;
-        let available = self.inventory.count_available_up_to(choosing + max as usize, now, &self.policy);
-        u32::try_from(available.saturating_sub(choosing)).unwrap_or(max)
+        let choosing = self.choosing_count();
+        let offered = self.inventory.count_offered_up_to(choosing + max as usize, now, &self.policy);
+        u32::try_from(offered.saturating_sub(choosing)).unwrap_or(max)
+    }
+
+    /// Whether one more visitor would find a seat that anybody may hold.
+    pub(crate) fn has_spare_seat(&self, now: Timestamp) -> bool {
+        let needed = self.choosing_count() + 1;
+        !self.is_limited_by_seats()
+            || self.inventory.count_available_up_to(needed, now, &self.policy) == needed
     }
 
     /// When the next automatic admission is due. `None` while nobody can be admitted or would find a seat.
     pub(crate) fn next_admission_due_at(&self, now: Timestamp) -> Option<Timestamp> {
-        if !self.lifecycle.is_admitting() || self.free_window_capacity() == 0 || self.queue.present() == 0 {
+        let is_automatic = self.lifecycle.is_admitting() && !self.lifecycle.gate().rollover;
+        if !is_automatic || self.free_window_capacity() == 0 || self.queue.present() == 0 {
             return None;
         }
-        if self.admissible_count_for_seats_left(1, now) == 0 {
-            return self.inventory.next_wheelchair_release(now, &self.policy);
+        if self.admissible_count_for_seats_left(1, now) == 0
+            || !self.queue.has_candidate(self.newest_offer(now))
+        {
+            let release = self.inventory.next_wheelchair_release(now, &self.policy);
+            return release.into_iter().chain(self.queue.skips().until().filter(|until| *until > now)).min();
         }
         Some(self.admissions.next_automatic_at(&self.policy))
     }
@@ -51,7 +66,8 @@ impl Opening {
             self.admissions.count_allowed_by_rate(now, &self.policy).min(self.free_window_capacity()),
             now,
         );
-        let admitted = self.admissions.admit(now, None, count, &self.queue, &self.policy);
+        let next = self.queue.next_to_admit(count, self.newest_offer(now));
+        let admitted = self.admissions.admit(now, None, next, &self.queue, &self.policy);
         Ok(Decision::Accepted(admitted.ok_or(Refusal::NotDue)?.into()))
     }
 
@@ -69,7 +85,8 @@ impl Opening {
             return Err(Refusal::invalid("count", format!("expected 1 to {MAX_MEMBERS}")));
         }
         let free_slots = self.free_window_capacity();
-        match self.admissions.admit(now, Some(admission), count.min(free_slots), &self.queue, &self.policy) {
+        let next = self.queue.next_to_admit(count.min(free_slots), self.newest_offer(now));
+        match self.admissions.admit(now, Some(admission), next, &self.queue, &self.policy) {
             Some(admitted) => Ok(Decision::Accepted(admitted.into())),
             None => Err(Refusal::NothingToAdmit { free_slots, present: self.queue.present() }),
         }

@@ -1,7 +1,7 @@
 //! Entering and leaving the seat window, and leaving the queue.
 
 use usher_events::event::{EndedVisit, ReleasedHold, TicketState, VisitorEntered, VisitorLeft, VisitsEnded};
-use usher_events::ids::Ticket;
+use usher_events::ids::{Actor, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
@@ -35,15 +35,26 @@ impl Opening {
         }
     }
 
-    /// Leaves the seat window, and releases the visit's holds.
-    pub(crate) fn leave_window(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
-        let entry = self.queue.require(&ticket)?;
-        match entry.state {
+    /// Leaves the seat window, and releases the visit's holds. A visitor who leaves because no seat is left
+    /// keeps their place.
+    pub(crate) fn leave_window(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        ticket: Ticket,
+    ) -> Result<Decision, Refusal> {
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        match self.queue.entry(at).state {
+            TicketState::Inside
+                if matches!(actor, Actor::Visitor(_)) && self.finds_no_seats(now, &ticket) =>
+            {
+                self.decline(now, ticket)
+            }
             TicketState::Inside => {
                 let visit = self.ended_visit(ticket, TicketState::Left);
                 Ok(Decision::Accepted(VisitsEnded { at: now, visits: vec![visit] }.into()))
             }
-            state if state.is_final() => Ok(Decision::Repeated),
+            state if state.is_final() || self.queue.skips().contains(at) => Ok(Decision::Repeated),
             state => Err(Refusal::NotInside { state }),
         }
     }

@@ -65,16 +65,15 @@ impl Admissions {
         self.next_at.max(Timestamp(now.0 - max_credit_ms))
     }
 
-    /// Builds the event that admits up to `count` visitors. Returns `None` if nobody can be admitted.
+    /// Builds the event that admits these visitors. Returns `None` if there are none.
     pub(super) fn admit(
         &self,
         now: Timestamp,
         manual: Option<AdmissionId>,
-        count: u32,
+        admitted: Vec<Admitted>,
         queue: &Queue,
         policy: &Policy,
     ) -> Option<VisitorsAdmitted> {
-        let admitted = queue.next_to_admit(count);
         let waitlist = queue.is_waitlisted(&admitted.first()?.ticket);
         let longer_s = policy.waitlist_enter_within_s.filter(|_| waitlist).unwrap_or(0);
         Some(VisitorsAdmitted {

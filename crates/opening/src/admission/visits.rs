@@ -31,6 +31,11 @@ impl Visits {
         self.0.contains_key(ticket)
     }
 
+    /// Whether `ticket` is inside, and has held seats during this visit.
+    pub(super) fn has_selected(&self, ticket: &Ticket) -> bool {
+        self.0.get(ticket).is_some_and(|visit| visit.choices > 0)
+    }
+
     /// Whether `ticket` is inside and within the visit's own time limit.
     pub(crate) fn has_time_left(&self, now: Timestamp, ticket: &Ticket) -> bool {
         self.0.get(ticket).is_some_and(|visit| visit.ends_at > now)

@@ -57,6 +57,11 @@ impl SeatRules {
         }
     }
 
+    /// These rules for a visitor who needs a wheelchair space.
+    pub(crate) fn for_wheelchair_user(self) -> Self {
+        Self { wheelchair_reserved: false, ..self }
+    }
+
     /// The rules for the venue's own holds, which have no restrictions.
     pub(crate) fn unrestricted() -> Self {
         Self::default()
@@ -91,7 +96,7 @@ impl SeatRules {
     }
 
     /// Whether any visitor may hold `seat` on its own.
-    pub(super) fn is_open_to_anyone(&self, floor: &SeatGeometry, vacancy: &Vacancy, seat: usize) -> bool {
+    pub(crate) fn is_open_to_anyone(&self, floor: &SeatGeometry, vacancy: &Vacancy, seat: usize) -> bool {
         u32::try_from(seat).is_ok_and(|seat| self.violations(floor, vacancy, &[seat], false).is_empty())
     }
 }

@@ -34,6 +34,7 @@ impl Command {
             | Self::UnblockSeats { .. }
             | Self::ChangePolicy { .. }
             | Self::SetMessage { .. }
+            | Self::ChangeGate { .. }
             | Self::Swap { .. }
             | Self::Move { .. }
             | Self::ReplaceCode { .. }
@@ -49,6 +50,9 @@ impl Command {
             | Self::JoinAs { .. }
             | Self::JoinWith { .. }
             | Self::JoinWaitlist { .. }
+            | Self::Decline { .. }
+            | Self::Requeue
+            | Self::EndAbandoned { .. }
             | Self::Remove { .. }
             | Self::RemoveSource { .. }
             | Self::RuleSource { .. }
@@ -131,6 +135,7 @@ impl Command {
             Self::CallOff { .. } => "call-off",
             Self::ChangePolicy { .. } => "change-policy",
             Self::SetMessage { .. } => "set-message",
+            Self::ChangeGate { .. } => "change-gate",
             Self::Pause => "pause",
             Self::Resume => "resume",
             Self::Drain => "drain",
@@ -141,6 +146,9 @@ impl Command {
             Self::JoinWith { joiner, .. } if joiner.groups.is_some() => "join-as",
             Self::JoinWith { .. } => "join",
             Self::JoinWaitlist { .. } => "join-waitlist",
+            Self::Decline { .. } => "decline",
+            Self::Requeue => "requeue",
+            Self::EndAbandoned { .. } => "end-abandoned",
             Self::Remove { .. } => "remove",
             Self::RemoveSource { .. } => "remove-source",
             Self::RuleSource { .. } => "rule-source",
@@ -203,6 +211,8 @@ impl Command {
                 | VisitorEntered(_)
                 | VisitsEnded(_)
                 | VisitorWaitlisted(_)
+                | VisitorsRequeued(_)
+                | TicketsAbandoned(_)
                 | TicketsRemoved(_)
                 | SourceRuled(_)
                 | LobbyClosed(_)

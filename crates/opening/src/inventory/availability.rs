@@ -1,4 +1,6 @@
-//! How many seats are on general sale, so that nobody is admitted to a sold-out opening.
+//! How many seats are left, so that nobody is admitted to a sold-out opening.
+//!
+//! A seat is *available* if any visitor may hold it. The seats *on offer* also include reserved wheelchair spaces.
 
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
@@ -6,9 +8,10 @@ use std::sync::OnceLock;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::{Inventory, ShowingSeats};
+use super::{FreedSeats, Inventory, ShowingSeats};
 use crate::choosing::SeatRules;
 use crate::indexes::ShowingIndex;
+use crate::queue::Round;
 
 /// The showings that have available seats, before and after wheelchair spaces go on general sale.
 /// Availability is checked after every event, which must not scan thousands of sold-out showings. Built on
@@ -25,7 +28,7 @@ impl Inventory {
     /// The number of available seats in all showings. Stops counting at `limit`.
     pub(crate) fn count_available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
         let [early, late] = self.available_showings(policy);
-        let on_sale = sort_key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
+        let on_sale = first_on_sale(now, policy);
         let reserved = sort_key_after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
         let mut available = 0;
         for (_, at) in late.range(on_sale..reserved).chain(early.range(reserved..)) {
@@ -35,6 +38,33 @@ impl Inventory {
             }
         }
         available
+    }
+
+    /// The number of seats on offer in all showings. Stops counting at `limit`.
+    pub(crate) fn count_offered_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
+        let [_, late] = self.available_showings(policy);
+        let mut offered = 0;
+        for (_, at) in late.range(first_on_sale(now, policy)..) {
+            let rules = SeatRules::from_policy_at(policy, self.showing(*at), now).for_wheelchair_user();
+            offered += self.count_allowed_in(*at, rules);
+            if offered >= limit {
+                return limit;
+            }
+        }
+        offered
+    }
+
+    /// The latest round in which a seat was freed that is still on offer.
+    pub(crate) fn newest_offer(&self, now: Timestamp, policy: &Policy) -> Round {
+        let newest = self.freed.newest_first().find(|(_, (at, seat))| {
+            let rules = SeatRules::from_policy_at(policy, self.showing(*at), now).for_wheelchair_user();
+            let vacancy = &self.showing_seats(*at).vacancy;
+            self.is_on_sale(*at, now, policy)
+                && self
+                    .hall_of(*at)
+                    .is_some_and(|hall| rules.is_open_to_anyone(&hall.floor, vacancy, seat.position()))
+        });
+        newest.map(|(round, _)| *round).unwrap_or_default()
     }
 
     /// Whether there are showings, and none has an available seat.
@@ -53,7 +83,10 @@ impl Inventory {
         if !self.is_on_sale(at, now, policy) {
             return 0;
         }
-        let rules = SeatRules::from_policy_at(policy, self.showing(at), now);
+        self.count_allowed_in(at, SeatRules::from_policy_at(policy, self.showing(at), now))
+    }
+
+    fn count_allowed_in(&self, at: ShowingIndex, rules: SeatRules) -> usize {
         self.hall_of(at).map_or(0, |hall| self.showing_seats(at).vacancy.available_count(&hall.floor, rules))
     }
 
@@ -83,6 +116,15 @@ impl Inventory {
 
     // --- applying events ---
 
+    /// Starts a round, in which visitors who have seen the seats on offer are skipped.
+    pub(crate) fn start_round(&mut self) -> Round {
+        self.freed.start_round()
+    }
+
+    pub(crate) fn end_rounds(&mut self) {
+        self.freed = FreedSeats::default();
+    }
+
     /// Discards the availability index. Used for rare changes: to the policy, or to a showing's time, hall or
     /// cancellation.
     pub(crate) fn invalidate_availability(&mut self) {
@@ -103,6 +145,11 @@ impl Inventory {
         }
         self.available.0 = available.into();
     }
+}
+
+/// A key that sorts before the showings that are still on sale at `now`.
+fn first_on_sale(now: Timestamp, policy: &Policy) -> (Timestamp, ShowingIndex) {
+    sort_key_after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)))
 }
 
 /// A key that sorts after the showings that start at `time` or earlier.

@@ -4,6 +4,7 @@ mod alternative;
 mod availability;
 mod blocking;
 mod fares;
+mod freed;
 mod hall;
 mod reseating;
 mod seat_rules;
@@ -24,6 +25,7 @@ use usher_events::time::Timestamp;
 pub use self::alternative::Alternative;
 use self::availability::AvailableShowings;
 pub(crate) use self::blocking::SaleStart;
+use self::freed::FreedSeats;
 pub use self::hall::{Hall, NamedSeats};
 pub(crate) use self::reseating::Reseating;
 use crate::choosing::Vacancy;
@@ -40,6 +42,7 @@ pub(crate) struct Inventory {
     by_id: HashMap<ShowingId, ShowingIndex>,
     #[serde(skip)]
     available: AvailableShowings,
+    freed: FreedSeats,
     /// Blocked seats that go on sale at a set time.
     #[serde(with = "crate::as_pairs")]
     sold_later: BTreeMap<SaleStart, Vec<SeatIndex>>,
@@ -255,6 +258,7 @@ impl Inventory {
         let Some(hall) = self.halls.get(&showing.plan) else { return };
         for seat in seats {
             states[seat.position()] = state;
+            self.freed.set_free((at, *seat), state == SeatState::Free);
         }
         Vacancy::set_free(vacancy, &hall.floor, seats, state == SeatState::Free);
         self.update_availability(at, policy);

@@ -1,12 +1,13 @@
 //! Joining the queue, and presence in it.
 
+mod abandoned;
 mod claims;
 pub mod presence;
 mod removal;
 mod subjects;
 
 use usher_events::event::{
-    TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway,
+    TicketState, VisitorJoined, VisitorWaitlisted, VisitorsRequeued, VisitorsReturned, VisitorsWentAway,
 };
 use usher_events::ids::{Hash, Source, Ticket};
 use usher_events::policy::MAX_TICKETS_EVER;
@@ -93,17 +94,25 @@ impl Opening {
 
     /// Puts a waiting visitor on the waitlist, where they count as present without heartbeats. Allowed only
     /// while no seat is left for them, because the waitlist's longer time to enter would otherwise stall the
-    /// sale.
+    /// sale. A visitor who was admitted and finds no seats returns to the queue in the same step.
     pub(crate) fn join_waitlist(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
         let refused = |reason| Err(Refusal::NoWaitlist { reason });
         match self.queue.entry(at).state {
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
-            _ if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
+            TicketState::Waiting if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
-            TicketState::Waiting if self.admissible_count_for_seats_left(1, now) > 0 => refused("seats-left"),
+            TicketState::Waiting if self.has_spare_seat(now) && !self.is_skipped(at, now) => {
+                refused("seats-left")
+            }
             TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
+            TicketState::Admitted | TicketState::Inside if self.finds_no_seats(now, &ticket) => {
+                let (waiting, waitlisted) = (Vec::new(), vec![ticket]);
+                Ok(Decision::Accepted(
+                    VisitorsRequeued { at: now, waiting, waitlisted, skipped: true }.into(),
+                ))
+            }
             _ => refused("not-waiting"),
         }
     }

@@ -13,7 +13,8 @@ use crate::indexes::TicketIndex;
 /// A copy of one ticket's state.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Entry {
-    /// The deadline to enter or leave the seat window. Valid only while the ticket is admitted or inside.
+    /// The deadline to enter or leave the seat window while the ticket is admitted or inside. While it is away, the
+    /// time at which it went away.
     pub(crate) deadline: Timestamp,
     /// The ticket's number, or 0 in the lobby.
     pub(crate) number: u32,

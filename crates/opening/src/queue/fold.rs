@@ -1,11 +1,14 @@
 //! How events change the queue.
 
-use usher_events::event::{SourceRuled, TicketMoved, TicketState, VisitorJoined, VisitorsAdmitted};
+use usher_events::event::{
+    AdmissionsExpired, SourceRuled, TicketMoved, TicketState, VisitorJoined, VisitorsAdmitted,
+    VisitorsRequeued, VisitorsWentAway,
+};
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
 use super::entries::Entries;
-use super::{Deadlines, Entry, Numbering, Queue};
+use super::{Deadlines, Entry, Numbering, Queue, Round, Skips};
 use crate::ApplyError;
 use crate::indexes::TicketIndex;
 
@@ -73,8 +76,18 @@ impl Queue {
         if state.is_final() && !old.is_final() {
             self.sources.apply_ended(at);
         }
-        self.waitlist.remove(at.into());
+        let has_turn = matches!(state, TicketState::Admitted | TicketState::Inside);
+        if !has_turn {
+            self.waitlist.remove(at.into());
+            self.saw_seats_run_out.remove(&at);
+        }
+        if has_turn || state.is_final() {
+            self.skips.remove(at);
+        } else {
+            self.skips.set_present(at, state == TicketState::Waiting);
+        }
         match old {
+            TicketState::Away => self.sources.set_away(at, deadline, false),
             TicketState::Waiting => drop(self.present.remove(number)),
             TicketState::Admitted => drop(self.entering.remove(&(deadline, at))),
             TicketState::Inside => drop(self.leaving.remove(&(deadline, at))),
@@ -83,6 +96,12 @@ impl Queue {
         if state == TicketState::Waiting {
             self.present.insert(number);
         }
+    }
+
+    fn set_away(&mut self, at: TicketIndex, since: Timestamp) {
+        self.set_state(at, TicketState::Away);
+        self.entries.deadlines[at.position()] = since;
+        self.sources.set_away(at, since, true);
     }
 
     /// Sets a ticket's deadline. Does nothing unless the ticket is admitted or inside.
@@ -119,6 +138,7 @@ impl Queue {
             None => self.add_ticket(event.to, 0, TicketState::Lobby),
         };
         self.sources.apply_moved(from, to);
+        let saw_seats_run_out = self.saw_seats_run_out(from);
         self.set_state(from, TicketState::Left);
         let Entry { number, missed_admissions: misses, deadline, .. } = self.entry(from);
         if number == 0 {
@@ -128,6 +148,7 @@ impl Queue {
         self.entries.misses[to.position()] = misses;
         self.set_state(to, event.state);
         self.set_deadline(to, deadline);
+        self.saw_seats_run_out.extend(saw_seats_run_out.then_some(to));
         self.assign_number(to, event.number.unwrap_or(0));
         Ok(())
     }
@@ -187,22 +208,50 @@ impl Queue {
         Ok(())
     }
 
-    pub(crate) fn apply_missed_admissions(
-        &mut self,
-        away: &[Ticket],
-        spent: &[Ticket],
-    ) -> Result<(), ApplyError> {
-        for ticket in away {
+    pub(crate) fn apply_missed_admissions(&mut self, event: &AdmissionsExpired) -> Result<(), ApplyError> {
+        for ticket in &event.away {
             let at = self.resolve_ticket(ticket)?;
-            self.set_state(at, TicketState::Away);
+            self.set_away(at, event.at);
             let misses = &mut self.entries.misses[at.position()];
             *misses = misses.saturating_add(1);
         }
-        spent.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
+        self.apply_spent(&event.spent)
     }
 
-    pub(crate) fn apply_went_away(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
-        tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Away))
+    pub(crate) fn apply_spent(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
+        tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
+    }
+
+    /// Returns visitors to their places. With a `round`, they are skipped, at most until `until`.
+    pub(crate) fn apply_requeued(
+        &mut self,
+        event: &VisitorsRequeued,
+        round: Option<Round>,
+        until: Option<Timestamp>,
+    ) -> Result<(), ApplyError> {
+        for ticket in event.tickets() {
+            let at = self.resolve_ticket(ticket)?;
+            self.set_state(at, TicketState::Waiting);
+            if let Some(round) = round {
+                self.skips.insert(at, round, until);
+            }
+        }
+        event.waitlisted.iter().try_for_each(|ticket| self.apply_waitlisted(ticket))
+    }
+
+    pub(crate) fn end_skips(&mut self) {
+        self.skips = Skips::default();
+    }
+
+    pub(crate) fn apply_seats_ran_out(&mut self) {
+        self.saw_seats_run_out.extend(self.entering.iter().chain(&self.leaving).map(|(_, at)| *at));
+    }
+
+    pub(crate) fn apply_went_away(&mut self, event: &VisitorsWentAway) -> Result<(), ApplyError> {
+        for ticket in &event.tickets {
+            self.set_away(self.resolve_ticket(ticket)?, event.at);
+        }
+        Ok(())
     }
 
     pub(crate) fn apply_returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {

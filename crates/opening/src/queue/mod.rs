@@ -3,6 +3,7 @@
 mod entries;
 mod fold;
 mod lookup;
+mod skips;
 mod sources;
 mod tickets;
 
@@ -19,6 +20,8 @@ pub(crate) use self::entries::Entry;
 pub use self::entries::Numbering;
 use self::entries::{Entries, TicketsByNumber};
 use self::lookup::TicketLookup;
+pub(crate) use self::skips::Round;
+use self::skips::Skips;
 use self::sources::Sources;
 pub use self::sources::{ReportedSource, SourceFigures};
 pub(crate) use self::tickets::DrawTickets;
@@ -56,8 +59,11 @@ pub struct Queue {
     /// The highest queue number that is assigned or reserved for the draw.
     last_number: u32,
     sources: Sources,
-    /// Waiting tickets that need no heartbeats.
+    /// Waiting tickets that need no heartbeats. They stay listed during their turn, in case they are requeued.
     waitlist: IndexSet,
+    skips: Skips,
+    /// The tickets that are admitted or inside, and during whose turn the seats ran out.
+    saw_seats_run_out: BTreeSet<TicketIndex>,
     /// Tickets that an operator removed.
     removed: IndexSet,
 }
@@ -78,6 +84,8 @@ struct QueueSnapshot {
     last_number: u32,
     sources: Sources,
     waitlist: IndexSet,
+    skips: Skips,
+    saw_seats_run_out: BTreeSet<TicketIndex>,
     removed: IndexSet,
 }
 
@@ -98,6 +106,8 @@ impl From<QueueSnapshot> for Queue {
             last_number: snapshot.last_number,
             sources: snapshot.sources,
             waitlist: snapshot.waitlist,
+            skips: snapshot.skips,
+            saw_seats_run_out: snapshot.saw_seats_run_out,
             removed: snapshot.removed,
         }
     }
@@ -158,7 +168,7 @@ impl Queue {
             ticket: *ticket,
             number,
             state,
-            waitlisted: self.is_waitlisted_at(at),
+            waitlisted: state == TicketState::Waiting && self.is_waitlisted_at(at),
         }
     }
 
@@ -194,6 +204,19 @@ impl Queue {
 
     pub(crate) fn sources(&self) -> &Sources {
         &self.sources
+    }
+
+    pub(crate) fn skips(&self) -> &Skips {
+        &self.skips
+    }
+
+    pub(crate) fn saw_seats_run_out(&self, at: TicketIndex) -> bool {
+        self.saw_seats_run_out.contains(&at)
+    }
+
+    /// Whether seats have been left throughout the turn of somebody who is admitted or inside.
+    pub(crate) fn has_turn_with_seats(&self) -> bool {
+        self.saw_seats_run_out.len() < self.admitted_or_inside_count() as usize
     }
 
     pub(crate) fn is_removed(&self, at: TicketIndex) -> bool {
@@ -235,13 +258,21 @@ impl Queue {
         self.count(TicketState::Admitted) + self.count(TicketState::Inside)
     }
 
-    /// The next visitors to admit: up to `count` present ones, lowest numbers first. They are either all on
-    /// the waitlist or all off it, because one admission event has a single deadline.
-    pub(crate) fn next_to_admit(&self, count: u32) -> Vec<Admitted> {
-        let numbers = (0..).map_while(|skip| self.present.nth(skip)).take((count as usize).min(MAX_MEMBERS));
-        let admitted =
-            |number| Admitted { ticket: self.ticket_at(self.by_number.ticket_index(number)), number };
-        let mut next = numbers.map(admitted).peekable();
+    /// Whether [`Self::next_to_admit`] would find anybody.
+    pub(crate) fn has_candidate(&self, newest_offer: Round) -> bool {
+        !self.skips.pass_over_all(self.present(), newest_offer)
+    }
+
+    /// The next visitors to admit: up to `count` present ones who are not skipped, lowest numbers first. They are
+    /// either all on the waitlist or all off it, because one admission event has a single deadline.
+    pub(crate) fn next_to_admit(&self, count: u32, newest_offer: Round) -> Vec<Admitted> {
+        let mut next = (0..)
+            .map_while(|ahead| self.present.nth(ahead))
+            .map(|number| (self.by_number.ticket_index(number), number))
+            .filter(|(at, _)| !self.skips.passes_over(*at, newest_offer))
+            .take((count as usize).min(MAX_MEMBERS))
+            .map(|(at, number)| Admitted { ticket: self.ticket_at(at), number })
+            .peekable();
         let waitlist = next.peek().is_some_and(|first| self.is_waitlisted(&first.ticket));
         next.take_while(|next| self.is_waitlisted(&next.ticket) == waitlist).collect()
     }
@@ -278,6 +309,11 @@ impl Queue {
     /// The admitted tickets that did not enter in time.
     pub(crate) fn expired_admissions(&self, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
         tickets_past_deadline(&self.entering, now)
+    }
+
+    /// The tickets that did not enter in time, then those whose time in the seat window is over.
+    pub(crate) fn expired_turns(&self, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
+        self.expired_admissions(now).chain(tickets_past_deadline(&self.leaving, now))
     }
 
     /// The tickets whose time in the seat window is over.

@@ -1,7 +1,7 @@
 //! Where queue tickets came from, and the limit on how many one source may have.
 
 use std::cmp::Reverse;
-use std::collections::BinaryHeap;
+use std::collections::{BTreeSet, BinaryHeap};
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
@@ -61,6 +61,8 @@ pub(crate) struct Sources {
     index: HashMap<Source, u32>,
     /// Each ticket's source, by ticket index.
     origins: Vec<TicketOrigin>,
+    /// The away tickets that count against a limit: their source's index, since when they are away, and their own index.
+    away: BTreeSet<(usize, Timestamp, TicketIndex)>,
 }
 
 impl Sources {
@@ -109,6 +111,20 @@ impl Sources {
             }
             SourceRule::Limited | SourceRule::Exempt => Ok(()),
         }
+    }
+
+    /// How many of a source's tickets must end before it may have another one after the draw.
+    pub(crate) fn tickets_in_the_way(&self, source: &Source, policy: &Policy) -> usize {
+        let limit = policy.max_per_source.map(|in_draw| policy.max_per_source_after_draw.unwrap_or(in_draw));
+        let figures = self.get(source).filter(|figures| figures.rule == SourceRule::Limited);
+        figures.zip(limit).map_or(0, |(figures, limit)| (figures.tickets + 1).saturating_sub(limit) as usize)
+    }
+
+    /// A source's away tickets without a claim, longest away first, with the time at which each went away.
+    pub(crate) fn away_tickets(&self, source: &Source) -> impl Iterator<Item = (Timestamp, TicketIndex)> {
+        let first_of = |index: u32| (index as usize, Timestamp(i64::MIN), TicketIndex::new(0));
+        let away = self.index.get(source).map(|index| self.away.range(first_of(*index)..first_of(index + 1)));
+        away.into_iter().flatten().map(|(_, since, ticket)| (*since, *ticket))
     }
 
     pub(crate) fn set_rule(
@@ -185,6 +201,17 @@ impl Sources {
     pub(super) fn apply_ended(&mut self, ticket: TicketIndex) {
         if let Some(live) = self.live_count_mut(ticket) {
             *live = live.saturating_sub(1);
+        }
+    }
+
+    /// Records that a ticket has been away since `since`, or that this absence is over.
+    pub(super) fn set_away(&mut self, ticket: TicketIndex, since: Timestamp, is_away: bool) {
+        let origin = self.origin(ticket);
+        let Some(index) = origin.source_index().filter(|_| !origin.has_claim()) else { return };
+        if is_away {
+            self.away.insert((index, since, ticket));
+        } else {
+            self.away.remove(&(index, since, ticket));
         }
     }
 

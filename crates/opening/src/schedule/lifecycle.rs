@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{
-    MessageChanged, OpeningClosed, OpeningDrained, OpeningPaused, OpeningRescheduled, OpeningResumed,
-    OpeningScheduled,
+    GateChanged, MessageChanged, OpeningClosed, OpeningDrained, OpeningPaused, OpeningRescheduled,
+    OpeningResumed, OpeningScheduled,
 };
 use usher_events::ids::CommandId;
 use usher_events::plan::Titles;
@@ -14,6 +14,15 @@ use usher_events::time::Timestamp;
 use super::checks::{check_poster, check_text, check_times, check_titles};
 use crate::draw::Draw;
 use crate::{CommandResult, Decision, Refusal};
+
+/// How the gate in front of a site treats an opening.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GateFlags {
+    /// Whether the gate lets everybody through without queueing.
+    pub bypass: bool,
+    /// Whether the opening is replacing an older one. The gate then admits its visitors, and the timer does not.
+    pub rollover: bool,
+}
 
 /// The state machine of an opening. It opens, drains and closes in that order, `opens_at` is fixed once the
 /// lobby has closed, and the closed state is final.
@@ -26,6 +35,7 @@ pub(crate) struct Lifecycle {
     titles: Titles,
     poster: Option<String>,
     message: Option<String>,
+    gate: GateFlags,
     opens_at: Timestamp,
     drains_at: Option<Timestamp>,
     closes_at: Timestamp,
@@ -42,6 +52,10 @@ impl Lifecycle {
         self.state
     }
 
+    pub(crate) fn gate(&self) -> GateFlags {
+        self.gate
+    }
+
     pub(crate) fn opens_at(&self) -> Timestamp {
         self.opens_at
     }
@@ -54,7 +68,7 @@ impl Lifecycle {
         self.state == OpeningState::Closed
     }
 
-    /// Whether visitors are admitted automatically.
+    /// Whether the opening is open or draining.
     pub(crate) fn is_admitting(&self) -> bool {
         matches!(self.state, OpeningState::Open | OpeningState::Draining)
     }
@@ -143,6 +157,19 @@ impl Lifecycle {
         Ok(Decision::Accepted(MessageChanged { at: now, message: message.cloned() }.into()))
     }
 
+    pub(crate) fn change_gate(
+        &self,
+        now: Timestamp,
+        bypass: Option<bool>,
+        rollover: Option<bool>,
+    ) -> Decision {
+        let (bypass, rollover) = (bypass.unwrap_or(self.gate.bypass), rollover.unwrap_or(self.gate.rollover));
+        if self.gate == (GateFlags { bypass, rollover }) {
+            return Decision::Already;
+        }
+        Decision::Accepted(GateChanged { at: now, bypass, rollover }.into())
+    }
+
     pub(crate) fn pause(&self, now: Timestamp) -> Result<Decision, Refusal> {
         match self.state {
             OpeningState::Open => Ok(Decision::Accepted(OpeningPaused { at: now }.into())),
@@ -210,6 +237,10 @@ impl Lifecycle {
 
     pub(crate) fn apply_message_changed(&mut self, event: &MessageChanged) {
         self.message.clone_from(&event.message);
+    }
+
+    pub(crate) fn apply_gate_changed(&mut self, event: &GateChanged) {
+        self.gate = GateFlags { bypass: event.bypass, rollover: event.rollover };
     }
 
     pub(crate) fn set_state(&mut self, state: OpeningState, at: Timestamp) {

@@ -18,6 +18,7 @@ use self::checks::{
     check_beacon, check_plan, check_plan_limits, check_policy, check_poster, check_showing,
     check_showing_limits, check_text, check_times, check_titles,
 };
+pub use self::lifecycle::GateFlags;
 pub(crate) use self::lifecycle::Lifecycle;
 use self::phases::check_phases;
 use crate::draw::Draw;

@@ -132,6 +132,7 @@ fn is_operator_event(event: &Event) -> bool {
             | Event::ShowingAdded(_)
             | Event::PolicyChanged(_)
             | Event::MessageChanged(_)
+            | Event::GateChanged(_)
             | Event::OpeningPaused(_)
             | Event::OpeningResumed(_)
             | Event::BookingCancelled(_)

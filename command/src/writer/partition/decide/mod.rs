@@ -12,7 +12,7 @@ use usher_events::event::Event;
 use usher_events::ids::{Actor, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{self, Headers, Record, Value};
-use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Refusal, Request};
+use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal, Request};
 
 pub(super) use self::backlog::Backlog;
 pub(super) use self::refusals::RefusalCounts;
@@ -63,11 +63,18 @@ impl<T> Partition<T> {
         if self.backlog.is_closing_lobby(opening) {
             return;
         }
+        self.try_timer_command(opening, command, now);
+    }
+
+    /// Decides a timer command that no deadline triggered, and that may therefore do nothing. Returns whether an event
+    /// was appended.
+    fn try_timer_command(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> bool {
         let chained = self.working_copy(opening);
         let now = now.max(chained.last_at);
         let request = Request::for_timer(opening, command, now, now);
-        if let Ok(Decision::Accepted(event)) = chained.opening.decide(&request) {
-            drop(self.append(opening, &request, event));
+        match chained.opening.decide(&request) {
+            Ok(Decision::Accepted(event)) => self.append(opening, &request, event).is_ok(),
+            _ => false,
         }
     }
 
@@ -106,10 +113,17 @@ impl<T> Partition<T> {
         }
         let Some(mut submitted) = self.with_hashes(submitted) else { return };
         let opening = submitted.opening.clone();
-        let sent = self.tenure.sent();
         let chained = self.working_copy(&opening);
         submitted.request.now = now.max(chained.last_at);
-        let (n, as_of, outcome) = match chained.opening.decide(&submitted.request) {
+        let mut decision = chained.opening.decide(&submitted.request);
+        if let Err(refusal) = &decision
+            && let Some(command) = Opening::command_to_make_room(&submitted.request, refusal)
+            && self.try_timer_command(&opening, command, now)
+        {
+            decision = self.working_copy(&opening).opening.decide(&submitted.request);
+        }
+        let sent = self.tenure.sent();
+        let (n, as_of, outcome) = match decision {
             Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
                 Ok(()) => (sent + 1, sent + 1, self.success_outcome(&submitted, true)),
                 Err(AppendFailure::TooLarge { max_bytes }) => {

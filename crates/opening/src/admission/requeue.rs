@@ -1,0 +1,139 @@
+//! Visitors who find no seats, or decline those on offer, return to their place in the queue.
+//!
+//! usher knows neither a party's size nor its needs, so it offers every seat to the next visitor. A requeued
+//! visitor is skipped until a seat is free that was not free when their turn ended.
+
+use usher_events::event::{Event, TicketState, VisitorsRequeued};
+use usher_events::ids::Ticket;
+use usher_events::time::Timestamp;
+
+use crate::indexes::TicketIndex;
+use crate::queue::Round;
+use crate::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
+
+impl Opening {
+    /// Whether admissions depend on the seats that are left.
+    pub(crate) fn is_limited_by_seats(&self) -> bool {
+        self.policy.only_while_seats_last && !self.inventory.is_empty()
+    }
+
+    /// Whether admissions depend on seats, and none is left that any visitor may hold.
+    fn has_run_out(&self, now: Timestamp) -> bool {
+        self.is_limited_by_seats() && self.inventory.count_available_up_to(1, now, &self.policy) == 0
+    }
+
+    /// Whether the visitor has held seats during this turn. Requeueing them would let two partners pass seats back
+    /// and forth for ever.
+    fn has_held_seats(&self, ticket: &Ticket) -> bool {
+        self.visits.has_selected(ticket) || !self.customers.visit_holds(self.person_of(ticket)).is_empty()
+    }
+
+    /// Whether a visitor who is admitted or inside is left without seats at `now`.
+    pub(crate) fn finds_no_seats(&self, now: Timestamp, ticket: &Ticket) -> bool {
+        !self.lifecycle.is_closed() && self.has_run_out(now) && !self.has_held_seats(ticket)
+    }
+
+    /// The round of the newest seat on offer. Visitors who were skipped in a later round have seen all free seats.
+    pub(super) fn newest_offer(&self, now: Timestamp) -> Round {
+        if self.queue.skips().have_expired(now) {
+            return Round::LAST;
+        }
+        self.inventory.newest_offer(now, &self.policy)
+    }
+
+    /// Whether admissions pass over this visitor at `now`.
+    pub(crate) fn is_skipped(&self, at: TicketIndex, now: Timestamp) -> bool {
+        self.queue.skips().passes_over(at, self.newest_offer(now))
+    }
+
+    /// Declines an admission or ends a visit, and keeps the visitor's place.
+    pub(crate) fn decline(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        let refused = |reason| Err(Refusal::CannotDecline { reason });
+        match self.queue.entry(at).state {
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ if self.queue.skips().contains(at) => Ok(Decision::Repeated),
+            _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
+            _ if !self.is_limited_by_seats() => refused("off"),
+            TicketState::Admitted | TicketState::Inside if self.has_held_seats(&ticket) => {
+                refused("held-seats")
+            }
+            TicketState::Admitted | TicketState::Inside => Ok(self.requeue(now, [at], true)),
+            _ => refused("not-admitted"),
+        }
+    }
+
+    /// The visitors whose turn is over, and who held no seats because these ran out at some point during it.
+    pub(crate) fn turns_without_seats(&self, now: Timestamp) -> impl Iterator<Item = TicketIndex> {
+        let applies = self.is_limited_by_seats() && !self.lifecycle.is_closed();
+        self.queue.expired_turns(now).take_while(move |_| applies).filter(move |at| {
+            (self.queue.saw_seats_run_out(*at) || self.has_run_out(now))
+                && !self.has_held_seats(&self.queue.ticket_at(*at))
+        })
+    }
+
+    /// Requeues [`Self::turns_without_seats`]. If seats have returned meanwhile, the visitors may not have noticed, so
+    /// they are not skipped.
+    pub(crate) fn requeue_expired_turns(&self, now: Timestamp) -> Result<Decision, Refusal> {
+        let mut turns = self.turns_without_seats(now).take(MAX_MEMBERS).peekable();
+        turns.peek().ok_or(Refusal::NotDue)?;
+        Ok(self.requeue(now, turns, self.has_run_out(now)))
+    }
+
+    /// Requeues `tickets`. Those that were admitted from the waitlist return to it.
+    fn requeue(
+        &self,
+        now: Timestamp,
+        tickets: impl IntoIterator<Item = TicketIndex>,
+        skipped: bool,
+    ) -> Decision {
+        let (mut waiting, mut waitlisted) = (Vec::new(), Vec::new());
+        for at in tickets {
+            if self.queue.is_waitlisted_at(at) { &mut waitlisted } else { &mut waiting }
+                .push(self.queue.ticket_at(at));
+        }
+        Decision::Accepted(VisitorsRequeued { at: now, waiting, waitlisted, skipped }.into())
+    }
+
+    // --- applying events ---
+
+    pub(crate) fn apply_requeued(&mut self, event: &VisitorsRequeued) -> Result<(), ApplyError> {
+        event.tickets().for_each(|ticket| self.visits.apply_ended(ticket));
+        let round = event.skipped.then(|| self.inventory.start_round());
+        self.queue.apply_requeued(
+            event,
+            round,
+            self.inventory.next_wheelchair_release(event.at, &self.policy),
+        )
+    }
+
+    /// Ends all skips once reserved wheelchair spaces have gone on general sale, which no event records.
+    pub(crate) fn end_expired_skips(&mut self, now: Timestamp) {
+        if self.queue.skips().have_expired(now) {
+            self.end_skips();
+        }
+    }
+
+    /// After each event, updates who has seen the seats run out, and who is still skipped.
+    pub(crate) fn update_offers(&mut self, event: &Event) {
+        // Such a change can make any seat usable for a visitor who passed it over.
+        if matches!(
+            event,
+            Event::ShowingAdded(_)
+                | Event::ShowingChanged(_)
+                | Event::HallChanged(_)
+                | Event::HouseSeatsReleased(_)
+                | Event::PolicyChanged(_)
+        ) {
+            self.end_skips();
+        }
+        if self.queue.has_turn_with_seats() && self.has_run_out(event.at()) {
+            self.queue.apply_seats_ran_out();
+        }
+    }
+
+    fn end_skips(&mut self) {
+        self.queue.end_skips();
+        self.inventory.end_rounds();
+    }
+}

@@ -1,0 +1,44 @@
+//! Ends abandoned tickets, so that they do not keep their source at its limit for good.
+//!
+//! Merely not counting them would let a script collect places by going away and returning.
+
+use usher_events::event::TicketsAbandoned;
+use usher_events::ids::{Source, Ticket};
+use usher_events::time::Timestamp;
+
+use crate::{Command, Decision, MAX_MEMBERS, Opening, Refusal, Request};
+
+impl Opening {
+    /// If `refusal` of `request` is the limit per source, returns the timer command that may make room for the join.
+    /// The caller decides that command, and then the request again.
+    pub fn command_to_make_room(request: &Request, refusal: &Refusal) -> Option<Command> {
+        match (&request.command, refusal) {
+            (Command::JoinWith { joiner, .. }, Refusal::SourceLimit { .. }) => {
+                Some(Command::EndAbandoned { source: joiner.pseudonyms?.source? })
+            }
+            _ => None,
+        }
+    }
+
+    /// Ends as many abandoned tickets as one more join from `source` needs. A ticket is abandoned if it has been away
+    /// for `away_after_s`, and the queue has reached its number.
+    pub(crate) fn end_abandoned(&self, now: Timestamp, source: Source) -> Result<Decision, Refusal> {
+        if !self.draw.is_held() || self.lifecycle.is_closed() {
+            return Err(Refusal::NotDue);
+        }
+        let sources = self.queue.sources();
+        let is_reached =
+            |number| number <= self.admissions.serving_number() || self.queue.position(number) == 1;
+        let tickets: Vec<Ticket> = sources
+            .away_tickets(&source)
+            .take_while(|(since, _)| since.plus_s(self.policy.away_after_s) <= now)
+            .filter(|(_, at)| is_reached(self.queue.entry(*at).number))
+            .take(sources.tickets_in_the_way(&source, &self.policy).min(MAX_MEMBERS))
+            .map(|(_, at)| self.queue.ticket_at(at))
+            .collect();
+        if tickets.is_empty() {
+            return Err(Refusal::NotDue);
+        }
+        Ok(Decision::Accepted(TicketsAbandoned { at: now, source, tickets }.into()))
+    }
+}
