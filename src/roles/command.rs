@@ -62,7 +62,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
     let claims = claim_verifier(&config, writers.writers(), stop.clone()).await?;
     let join_rates = shared::join_rate_limits(&config)?;
-    shared::report_unlisted_proxy(&join_rates, readiness.clone());
+    shared::report_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
     let database = has_database.then(|| connect::postgres(&config)).transpose()?;
     let staff = StaffRoutes::with_database(database.clone(), "command", keys.clone(), &config)?;

@@ -150,7 +150,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let demo = options.demo.then(|| Demo::new(&state, queries.clone(), listening, &dir));
 
     let start = Startup { readiness: Readiness::default(), gate: ApiGate::new(false) };
-    shared::report_unlisted_proxy(&state.join_rates, start.readiness.clone());
+    shared::report_proxies(&state.join_rates, start.readiness.clone());
     start.readiness.set("log", Err("is being read".to_owned()));
     let layers = ServerLayers { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
     let (staff_routes, staff_openapi) = staff.router(&config, &layers, &stop).await?;

@@ -64,9 +64,38 @@ pub(crate) fn join_rate_limits(config: &Config) -> Result<Arc<JoinRateLimits>, R
     Ok(Arc::new(JoinRateLimits::new(address, opening, proxies).with_exempt_networks(exempt)))
 }
 
-/// Reports to `readiness` the first suspected proxy that is not in `limits.trusted_proxies`, because all its
-/// clients share one rate limit.
-pub(crate) fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
+const PROXY_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Reports to `readiness` the proxies that keep the limits on joins from working.
+pub(crate) fn report_proxies(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
+    report_unlisted_proxy(rates, readiness.clone());
+    tokio::spawn(report_proxy_without_header(Arc::clone(rates), readiness));
+}
+
+/// Reports a proxy that sends no `X-Forwarded-For`, for as long as joins escape a limit per source through it.
+async fn report_proxy_without_header(rates: Arc<JoinRateLimits>, readiness: Readiness) {
+    let mut reported = None;
+    loop {
+        tokio::time::sleep(PROXY_CHECK_INTERVAL).await;
+        let proxy = rates.proxy_without_header();
+        match proxy {
+            Some(address) => readiness.set_degraded(
+                "sources",
+                format!(
+                    "`max_per_source` does not apply to joins through {address}: if it is your proxy, configure it to \
+                     send `X-Forwarded-For`"
+                ),
+            ),
+            None if reported.is_some() => readiness.set("sources", Ok(())),
+            None => {}
+        }
+        reported = proxy;
+    }
+}
+
+/// Reports the first suspected proxy that is not in `limits.trusted_proxies`, because all its clients share one rate
+/// limit.
+fn report_unlisted_proxy(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
     let rates = Arc::clone(rates);
     tokio::spawn(async move {
         let address = rates.unlisted_proxy().await;

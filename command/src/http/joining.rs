@@ -1,7 +1,5 @@
 //! Turns a join's claim and address into pseudonyms, where the opening needs them.
 
-use std::net::IpAddr;
-
 use axum::response::Response;
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_http::problem::Problem;
@@ -20,12 +18,11 @@ pub(super) async fn join(
     person: Option<&Person>,
     client: Option<ClientAddress>,
 ) -> Result<Response, Problem> {
-    let source = client.and_then(|client| state.join_rates.source_address(client));
-    let reply = submit_join(state, opening, ticket, person, source).await?;
+    let reply = submit_join(state, opening, ticket, person, client).await?;
     response::respond(opening, state.writers.partition_of(opening), reply)
 }
 
-/// Submits a join from `address` (`None` for an exempt network) and returns the writer's reply.
+/// Submits a join from `client` and returns the writer's reply.
 ///
 /// Unless the opening's subject key is cached, the first attempt has no pseudonyms and finds out whether the
 /// opening needs them. No key is therefore created for an opening that does not exist or records no
@@ -35,8 +32,13 @@ async fn submit_join(
     opening: &OpeningId,
     ticket: Ticket,
     person: Option<&Person>,
-    address: Option<IpAddr>,
+    client: Option<ClientAddress>,
 ) -> Result<Result<Reply, Overloaded>, Problem> {
+    let address = client.and_then(|client| state.join_rates.source_address(client));
+    // Without a claim, a join needs the key only for its source, so the first attempt shows whether there is a limit.
+    let unnamed_proxy = client
+        .filter(|_| person.is_none())
+        .and_then(|client| state.join_rates.unnamed_proxy_to_examine(client));
     let pseudonyms = |key: Option<SubjectKey>| Pseudonyms {
         subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject_hash(person)),
         source: key.as_ref().zip(address).and_then(|(key, address)| key.source_hash(address)),
@@ -48,9 +50,13 @@ async fn submit_join(
         };
         state.submit(opening, None, Actor::Visitor(ticket), command)
     };
-    let reply = submit(state.claims.cached_subject_key(opening).map(|key| pseudonyms(Some(key))))?.await;
+    let cached_key = state.claims.cached_subject_key(opening).filter(|_| unnamed_proxy.is_none());
+    let reply = submit(cached_key.map(|key| pseudonyms(Some(key))))?.await;
     if !is_refused(&reply, &Refusal::KeyNeeded) {
         return Ok(reply);
+    }
+    if let Some(proxy) = unnamed_proxy {
+        state.join_rates.record_unnamed_join(proxy);
     }
     // Box this future: few joins take this path, and it would otherwise enlarge every join's future.
     Box::pin(async {

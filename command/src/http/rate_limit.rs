@@ -5,10 +5,12 @@ mod default_limits;
 mod origin;
 mod rate;
 mod unlisted;
+mod unnamed;
 
 use std::convert::Infallible;
 use std::net::IpAddr;
 use std::num::NonZeroU32;
+use std::time::Instant;
 
 use axum::extract::{ConnectInfo, FromRequestParts};
 use axum::http::request::Parts;
@@ -21,6 +23,7 @@ pub(super) use origin::ClientAddress;
 use origin::JoinOrigin;
 use rate::{RateLimit, RemainingQuota};
 use unlisted::UnlistedProxyTracker;
+use unnamed::UnnamedJoins;
 use usher_events::ids::OpeningId;
 use usher_http::peer::{Peer, Proxies};
 use usher_http::problem::Problem;
@@ -38,6 +41,7 @@ pub struct JoinRateLimits {
     by_opening: Option<RateLimit>,
     trusted_proxies: Proxies,
     unlisted_proxies: UnlistedProxyTracker,
+    unnamed_joins: UnnamedJoins,
     exempt_networks: Proxies,
 }
 
@@ -78,6 +82,7 @@ impl JoinRateLimits {
             }),
             trusted_proxies: proxies,
             unlisted_proxies: UnlistedProxyTracker::default(),
+            unnamed_joins: UnnamedJoins::default(),
             exempt_networks: Proxies::default(),
         }
     }
@@ -87,11 +92,29 @@ impl JoinRateLimits {
         Self { exempt_networks: networks, ..self }
     }
 
-    /// Returns the address that a join from `client` counts against, or `None` if its network is exempt.
+    /// Returns the address that a join from `client` counts against. Returns `None` if its network is exempt, or if a
+    /// proxy named no address: all its visitors would otherwise share one limit.
     pub(super) fn source_address(&self, client: ClientAddress) -> Option<IpAddr> {
-        let (JoinOrigin::Visitor(address) | JoinOrigin::Crowd(address) | JoinOrigin::Unnamed(address)) =
-            client.origin;
+        let (JoinOrigin::Visitor(address) | JoinOrigin::Crowd(address)) = client.origin else { return None };
         Some(address).filter(|address| !self.exempt_networks.contains(*address))
+    }
+
+    /// Returns the proxy that named no address for `client`, if it is time to find out whether that matters.
+    pub(super) fn unnamed_proxy_to_examine(&self, client: ClientAddress) -> Option<IpAddr> {
+        let JoinOrigin::Unnamed(proxy) = client.origin else { return None };
+        (!self.exempt_networks.contains(proxy) && self.unnamed_joins.needs_sample(Instant::now()))
+            .then_some(proxy)
+    }
+
+    /// Records that a join through `proxy` escaped its opening's limit per source.
+    pub(super) fn record_unnamed_join(&self, proxy: IpAddr) {
+        self.unnamed_joins.record(proxy, Instant::now());
+    }
+
+    /// Returns the proxy through which joins have recently escaped a limit per source, because it sends no
+    /// `X-Forwarded-For`.
+    pub fn proxy_without_header(&self) -> Option<IpAddr> {
+        self.unnamed_joins.reported_proxy(Instant::now())
     }
 
     /// Waits until joins arrive through an untrusted proxy, whose clients all share one limit, and returns

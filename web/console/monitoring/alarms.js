@@ -69,6 +69,15 @@ const untrustedProxyAlarm = ({ watch: monitor }) =>
   };
 
 /** @type {Alarm} */
+const noAddressesAlarm = ({ watch: monitor }) =>
+  Boolean(monitor.policy?.max_per_source) &&
+  monitor.instances.some((instance) => instance.unwell.includes("sources")) && {
+    name: "no-addresses",
+    says: localize("The limit per address is not working.", "주소별 한도가 적용되지 않고 있습니다."),
+    more: localize("The proxy does not pass on visitors' addresses.", "프록시가 방문자의 주소를 전달하지 않습니다."),
+  };
+
+/** @type {Alarm} */
 function admissionsStuckAlarm(sale) {
   const { status, watch: monitor } = sale;
   const { flowing: flowDocument, roomSince, policy } = monitor;
@@ -229,6 +238,7 @@ export function activeAlarm(sale) {
     deadLettersAlarm,
     viewLagAlarm,
     dominantSourceAlarm,
+    noAddressesAlarm,
     soldOutAlarm,
     longPauseAlarm,
     deviceClockAlarm,

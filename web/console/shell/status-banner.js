@@ -75,7 +75,7 @@ function normalBanner(shell) {
   const isDegraded =
     !monitor.receivers ||
     monitor.instances.length === 0 ||
-    monitor.instances.some(({ unwell: failingParts }) => failingParts.length > 0);
+    monitor.instances.some(({ unwell: failingParts }) => failingParts.some((part) => part !== "sources"));
   if (isDegraded)
     return {
       name: "unwell",
@@ -118,6 +118,16 @@ function troubleshootingLines(name, { watch: { instances } }) {
       `limits.trusted_proxies = ["${address}"]`,
     ];
   }
+  if (name === "no-addresses") {
+    return [
+      localize(
+        "Visitors can still join, but one address can take any number of queue tickets.",
+        "방문자는 참여할 수 있지만, 한 주소에서 대기표를 제한 없이 받을 수 있습니다.",
+      ),
+      localize("Let the proxy send X-Forwarded-For. For nginx:", "프록시가 X-Forwarded-For를 보내게 하세요. nginx에서는:"),
+      "proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;",
+    ];
+  }
   if (name === "clock") {
     return [
       localize(
@@ -153,6 +163,7 @@ function bannerAction(name, shell) {
   const count = Math.min(MANUAL_ADMISSION_COUNT, rate.capacity - admitted - inside);
   switch (name) {
     case "proxy":
+    case "no-addresses":
       return helpButton(localize("Show the setting", "고칠 설정 보기"));
     case "clock":
       return helpButton(localize("How to set it", "맞추는 방법 보기"));

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import {
   DESKTOP,
   PHONE,
+  Service,
   assertAccessibleFullPage,
   closeContexts,
   confirmDialog,
@@ -15,6 +16,7 @@ import {
   joinAndBook,
   joinAndHold,
   joinFrom,
+  joinQueue,
   newContext,
   openConsole,
   pollOpening,
@@ -33,6 +35,21 @@ async function joinManyFrom(opening, address, count = 1) {
   const results = await Promise.all(Array.from({ length: count }, () => joinFrom(service, opening, address)));
   return results.filter(({ outcome }) => outcome === "joined").map(({ ticket }) => ticket);
 }
+
+test("behind a proxy that names no visitor, nobody is refused and the console shows the missing header", async (t) => {
+  // Its own service, because the report lasts for minutes.
+  const proxied = await Service.start();
+  t.after(() => proxied.stop());
+  const opening = await proxied.schedule({ opensInS: 3_000, policy: { max_per_source: 2 } });
+  await Promise.all(Array.from({ length: 12 }, () => joinQueue(proxied, opening)));
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, proxied, { opening });
+  await waitForText(page, "#call", "The limit per address is not working.");
+  await page.click("#call button");
+  await waitForText(page, "dialog[open]", "proxy_set_header X-Forwarded-For");
+  await assertAccessibleFullPage(page, "console-no-addresses");
+  await closeContexts(context);
+});
 
 test("an operator can exempt, limit and block a bot's source, and remove a single visitor", async () => {
   const opening = await service.schedule({ opensInS: 3_000, policy: { max_per_source: 10, away_after_s: 86_400 } });

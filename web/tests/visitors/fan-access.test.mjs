@@ -9,6 +9,7 @@ import {
   assertAccessible,
   closeContexts,
   inHours,
+  joinFrom,
   joinQueue,
   newContext,
   openPage,
@@ -34,8 +35,9 @@ test("a visitor over the source limit joins automatically after the draw, even a
     opensInS: HOUR_S / 2,
     policy: { ...LONG_DEADLINES, max_per_source: 1, max_per_source_after_draw: 2 },
   });
-  await joinQueue(service, opening);
+  await joinFrom(service, opening, "198.51.100.7");
   const context = await newContext(browser, {
+    extraHTTPHeaders: { "x-forwarded-for": "198.51.100.7" },
     viewport: { width: 390, height: 664 },
     locale: "ko-KR",
     reducedMotion: "reduce",
