@@ -119,7 +119,7 @@ impl CachedStatus {
 
     /// Whether visitors are still admitted, given the seats that are left.
     pub(crate) fn is_admitting(&self) -> bool {
-        is_admitting(&self.queue_status, self.inventory.is_sold_out)
+        is_admitting(&self.queue_status, self.inventory.is_sold_out())
     }
 
     /// Estimates how many more visitors will sell out the seats. `None` if that is unknown, or if admissions

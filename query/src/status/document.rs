@@ -16,6 +16,7 @@ use super::halls::{HallSummary, ShowingDocument};
 use super::inventory::Inventory;
 use super::polling::{POLL_JITTER, poll_after_ms, poll_within_ms};
 use crate::queue::admission_rate::AdmissionRate;
+use crate::status::sold_out::SeatsLeft;
 
 /// Seat counts across all showings. The seats of a cancelled showing are not free.
 #[derive(Debug, Clone, Copy, Default, Serialize, ToSchema)]
@@ -103,6 +104,9 @@ struct Rules {
     cancel_until_s: Option<u32>,
     /// Whether a person can join again after their turn, while under `max_seats`.
     rejoin: bool,
+    /// Whether a visitor who finds no suitable seats can decline them and keep their place.
+    #[schema(required = false, example = false)]
+    decline: bool,
     /// Whether visitors can join a waitlist while no seat is left.
     waitlist: bool,
     /// When the next phase starts, if there is one.
@@ -188,6 +192,11 @@ pub(crate) struct StatusDocument<'a> {
     /// Held seats may become available again.
     #[schema(example = false)]
     sold_out: bool,
+    /// True if the opening is `sold_out` except for spaces that are reserved for wheelchair users; otherwise omitted.
+    /// Visitors are still admitted for those.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    only_wheelchair_spaces: bool,
     /// True if every showing is cancelled; otherwise omitted.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
@@ -260,7 +269,7 @@ pub(super) fn status_document<'a>(
     inventory: &'a Inventory,
     seats: SeatCountsDocument,
 ) -> StatusDocument<'a> {
-    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.is_sold_out);
+    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.is_sold_out());
     let count = |state| status.count(state);
     let queue_length = count(TicketState::Waiting) + count(TicketState::Lobby);
     StatusDocument {
@@ -286,6 +295,7 @@ pub(super) fn status_document<'a>(
         seats_stale: inventory.is_stale(),
         seats_unknown: halls.is_none(),
         sold_out,
+        only_wheelchair_spaces: inventory.seats_left == SeatsLeft::WheelchairSpaces,
         cancelled: halls.is_some_and(|halls| halls.showings.value.are_all_cancelled()),
         rules: Rules {
             payment: status.policy.payment,
@@ -296,6 +306,7 @@ pub(super) fn status_document<'a>(
             books_again: status.policy.books_again,
             cancel_until_s: status.policy.cancel_until_s,
             rejoin: status.policy.rejoin,
+            decline: status.policy.only_while_seats_last,
             waitlist: status.policy.waitlist_enter_within_s.is_some(),
             next_phase_at: status.policy.phases.first().map(|phase| phase.starts_at),
         },

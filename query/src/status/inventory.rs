@@ -9,7 +9,7 @@ use usher_log::record::Offset;
 
 use crate::state::QueryState;
 use crate::status::halls::HallSummary;
-use crate::status::sold_out::OnlyReservedCache;
+use crate::status::sold_out::{OnlyReservedCache, SeatsLeft};
 use crate::views::after::RequiredViews;
 
 /// Seat counts and showings.
@@ -17,7 +17,7 @@ use crate::views::after::RequiredViews;
 pub(super) struct Inventory {
     /// `None` if this instance has never been able to read the seat counts and showings.
     pub(super) halls: Option<HallSummary>,
-    pub(super) is_sold_out: bool,
+    pub(super) seats_left: SeatsLeft,
     only_reserved_cache: OnlyReservedCache,
     /// The queue view's position at the last failed read. The booking view lags after an outage, so it counts
     /// as stale until it reaches this position.
@@ -25,6 +25,10 @@ pub(super) struct Inventory {
 }
 
 impl Inventory {
+    pub(super) fn is_sold_out(&self) -> bool {
+        self.seats_left != SeatsLeft::ForAnybody
+    }
+
     pub(super) fn is_stale(&self) -> bool {
         self.stale_until_position.is_some()
     }
@@ -50,7 +54,7 @@ impl QueryState {
             self.require_filled(partition, RequiredViews::Booking).await?;
             let halls = self.hall_summary(opening, partition, queue, previous.halls.as_ref()).await?;
             Ok((
-                self.is_sold_out(opening, partition, policy, &halls, &previous.only_reserved_cache).await?,
+                self.seats_left(opening, partition, policy, &halls, &previous.only_reserved_cache).await?,
                 halls,
             ))
         };
@@ -60,12 +64,9 @@ impl QueryState {
             {
                 previous
             }
-            Ok((sold_out, halls)) => Inventory {
-                halls: Some(halls),
-                is_sold_out: sold_out,
-                stale_until_position: None,
-                ..previous
-            },
+            Ok((seats_left, halls)) => {
+                Inventory { halls: Some(halls), seats_left, stale_until_position: None, ..previous }
+            }
             Err(_) => Inventory { stale_until_position: Some(queue), ..previous },
         }
     }

@@ -37,10 +37,21 @@ fn is_reserved(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestam
     }
 }
 
+/// The best that a visitor entering now could find.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SeatsLeft {
+    None,
+    /// Only spaces that are reserved for wheelchair users.
+    WheelchairSpaces,
+    /// Seats that anybody may hold. An opening without showings never runs out.
+    #[default]
+    ForAnybody,
+}
+
 /// Remembers the showings whose free seats are all reserved. Checking this needs a showing's seat map, and an
 /// opening may have thousands of showings, so the cache is reused across status refreshes.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs)>>>);
+pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs, SeatsLeft)>>>);
 
 /// The inputs, besides the seat map, that decide whether a showing's free seats are all reserved.
 #[derive(Debug, PartialEq, Eq)]
@@ -50,26 +61,26 @@ struct ReservationInputs {
 }
 
 impl OnlyReservedCache {
-    fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, ReservationInputs)>> {
+    fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, ReservationInputs, SeatsLeft)>> {
         self.0.lock()
     }
 }
 
 impl QueryState {
-    /// Whether a visitor entering now would find no seat. An opening without showings is never sold out.
-    pub(crate) async fn is_sold_out(
+    pub(crate) async fn seats_left(
         &self,
         opening: &OpeningId,
         partition: Partition,
         policy: &Policy,
         halls: &HallSummary,
         only_reserved: &OnlyReservedCache,
-    ) -> Result<bool, Problem> {
+    ) -> Result<SeatsLeft, Problem> {
         let (showings, now) = (&halls.showings.value.showings, Timestamp::now());
         let is_on_sale =
             |showing: &&Showing| !showing.cancelled && now < policy.sold_until(showing.starts_at);
         let position = halls.position();
         let change_log = self.hall_change_log(opening, partition, Freshness::at_least(0)).await?;
+        let mut best = if showings.is_empty() { SeatsLeft::ForAnybody } else { SeatsLeft::None };
         for showing in showings.iter().filter(is_on_sale) {
             let free = halls.free_seats_in_showing(&showing.showing);
             if free == 0 {
@@ -80,11 +91,12 @@ impl QueryState {
                 free_seat_count: free,
                 reserved_kinds: kinds.map(|kind| is_reserved(kind, policy, showing, now)),
             };
-            let still_holds = |(at, previous_inputs): &(Offset, ReservationInputs)| {
+            let still_holds = |(at, previous_inputs, _): &&(Offset, ReservationInputs, SeatsLeft)| {
                 *previous_inputs == inputs
                     && change_log.value.are_seats_unchanged_since(&showing.showing, *at)
             };
-            if only_reserved.lock().get(&showing.showing).is_some_and(still_holds) {
+            if let Some((.., left)) = only_reserved.lock().get(&showing.showing).filter(still_holds) {
+                best = best.max(*left);
                 continue;
             }
             let reserved = self.reserved_seats(opening, partition, &showing.plan).await?;
@@ -94,16 +106,22 @@ impl QueryState {
             };
             // Usually there are more free seats than reserved ones, so the seat map is not needed.
             if free > reserved.keys().filter(|seat| is_seat_reserved(seat)).count() as u64 {
-                return Ok(false);
+                return Ok(SeatsLeft::ForAnybody);
             }
             let seat_map = self.seats(opening, partition, &showing.showing, Freshness::at_least(0)).await?;
             let seats = seat_map.value.iter().flat_map(|seat_map| &seat_map.map.seats);
-            if seats.filter(|seat| seat.state == SeatState::Free).any(|seat| !is_seat_reserved(&seat.seat)) {
-                return Ok(false);
+            let mut free_seats = seats.filter(|seat| seat.state == SeatState::Free);
+            if free_seats.clone().any(|seat| !is_seat_reserved(&seat.seat)) {
+                return Ok(SeatsLeft::ForAnybody);
             }
-            only_reserved.lock().insert(showing.showing.clone(), (seat_map.position.min(position), inputs));
+            let has_space = free_seats.any(|seat| reserved.get(&seat.seat) == Some(&SeatKind::Wheelchair));
+            let left = if has_space { SeatsLeft::WheelchairSpaces } else { SeatsLeft::None };
+            only_reserved
+                .lock()
+                .insert(showing.showing.clone(), (seat_map.position.min(position), inputs, left));
+            best = best.max(left);
         }
-        Ok(!showings.is_empty())
+        Ok(best)
     }
 
     /// Returns a plan's reserved seats, which are read only once.
