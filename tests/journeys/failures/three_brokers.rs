@@ -40,15 +40,18 @@ async fn writes_continue_when_the_leader_of_three_kafka_brokers_is_killed() {
     let leader = partition_leader(&deployment, "journey");
     let killed = Instant::now();
     stack.call(&["kill-broker", &leader.to_string()]);
-    let fresh_client = roles.api_client("journey");
-    let joined = Visitor::new().join(&fresh_client).await;
-    // A 200 (already joined) is acceptable only if the request was retried.
-    let was_retried = fresh_client.stats().unanswered > 0 || !fresh_client.stats().unavailable.is_empty();
-    assert!(joined.status == 201 || joined.status == 200 && was_retried, "{joined:?}");
+    let newcomer = Visitor::new();
+    let joined = newcomer.join(&roles.api_client("journey")).await;
+    // Even a first request gets 200 if its record outlives the tenure, because the writer then decides it again.
+    assert!(matches!(joined.status, 200 | 201), "{joined:?}");
     let gap = killed.elapsed();
     load.wait_for_progress(200, Duration::from_secs(60)).await;
     let acknowledged = load.stop().await;
     roles.assert_nothing_lost(&client, &acknowledged).await;
+    let viewed = client
+        .query(&format!("/tickets/{}?after={}", newcomer.ticket, joined.as_of()), &newcomer.secret)
+        .await;
+    assert_eq!(viewed.body["number"], joined.body["number"], "{viewed:?}");
     println!(
         "leader {leader} of three was killed: {} acknowledged, none lost; gap {gap:.1?}",
         acknowledged.len()
