@@ -59,7 +59,7 @@ pub(super) fn warn_of_missing_data(
             "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
         ),
         (Location::File(_), None) => warn!(
-            "the source is a bare log or an unfinished backup: it has no keys and no undelivered webhooks"
+            "the source is a bare log or an unfinished backup: it has no secret keys and no undelivered webhooks"
         ),
         (Location::File(_), Some(_)) if from.file.has_records_after_trailer => warn!(
             "the last copy to this backup did not finish: its keys and webhooks may be older than its last record"
