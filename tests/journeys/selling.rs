@@ -8,5 +8,6 @@ pub(crate) mod rehearsal;
 pub(crate) mod roles;
 pub(crate) mod speed_up;
 pub(crate) mod staff;
+pub(crate) mod turns;
 pub(crate) mod updates;
 pub(crate) mod webhooks;

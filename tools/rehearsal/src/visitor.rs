@@ -176,6 +176,8 @@ impl Visitor {
             VisitorPhase::Holding => NextAction::Send(RequestKind::Hold),
             VisitorPhase::Paying { until } if until > now => NextAction::SleepUntil(until),
             VisitorPhase::Paying { .. } => self.next_payment_action(),
+            // Leaving only the seat window of a sold-out sale would keep the visitor in the queue.
+            VisitorPhase::Leaving(VisitorOutcome::SoldOut) => NextAction::Send(RequestKind::Leave),
             VisitorPhase::Leaving(_) => NextAction::Send(RequestKind::LeaveWindow),
             VisitorPhase::Finished(_) => NextAction::Finished,
         }
@@ -286,7 +288,10 @@ impl Visitor {
                 if succeeded {
                     ledger.record(self.index, Acknowledgement::Left);
                 }
-                self.phase = VisitorPhase::Finished(VisitorOutcome::LeftLine);
+                self.phase = VisitorPhase::Finished(match self.phase {
+                    VisitorPhase::Leaving(outcome) => outcome,
+                    _ => VisitorOutcome::LeftLine,
+                });
             }
             _ => self.handle_seat_window_response(now, kind, succeeded, response, ledger),
         }

@@ -307,6 +307,9 @@ impl SaleState {
             if by_timer {
                 self.check_deadline_passed(check, at, DeadlineKind::Visit);
             }
+            let keeps_place =
+                check.actor_kind.is_visitor() && !check.is_before_0_4 && self.finds_no_seats(at, check.at);
+            check.require(!keeps_place, "that a visitor who leaves a sold-out sale keeps their place");
             let without_booking = if by_timer { TicketState::Spent } else { TicketState::Left };
             self.end_visit(check, at, visit, without_booking, &self.holds_of_person(at).in_visit.clone());
         }

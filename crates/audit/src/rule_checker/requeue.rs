@@ -86,6 +86,11 @@ impl SaleState {
             && self.holds_of_person(index).in_visit.is_empty()
     }
 
+    /// Returns whether a visitor who is admitted or inside is left without seats.
+    pub(super) fn finds_no_seats(&mut self, index: u32, at: Timestamp) -> bool {
+        !self.is_closed() && self.has_turn_without_hold(index) && self.has_run_out(at)
+    }
+
     pub(super) fn on_visitors_requeued(&mut self, check: &mut EventCheck<'_>, event: &VisitorsRequeued) {
         self.require_not_closed(check);
         check.require(self.is_limited_by_seats(), "an opening with seats, under `only_while_seats_last`");

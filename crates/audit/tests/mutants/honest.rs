@@ -175,23 +175,29 @@ impl HistoryGenerator {
         };
         let choices = [
             about(&[Admitted], |ticket| Command::Enter { ticket }),
-            about(&[Waiting], |ticket| Command::JoinWaitlist { ticket }),
+            about(&[Waiting, Admitted], |ticket| Command::JoinWaitlist { ticket }),
             about(&[Lobby, Waiting, Away, Admitted, Inside], |ticket| Command::Leave { ticket }),
             about(&[Inside], |ticket| Command::LeaveWindow { ticket }),
+            about(&[Admitted, Inside], |ticket| Command::Decline { ticket }),
         ];
-        let [enter, waitlist, leave, leave_window] = choices;
+        let [enter, waitlist, leave, leave_window, decline] = choices;
         let count = u32::try_from(self.oracle.opening.queue().len()).unwrap();
         let indexes = (0..3).map(|_| count.saturating_sub(self.rng.random_range(1..9))).collect();
-        match self.rng.random_range(0..24) {
+        match self.rng.random_range(0..26) {
             0..7 => enter,
             7..10 => waitlist,
             10 => leave,
             11 => leave_window,
             12 => Some((Ticket::HOUSE, Command::GoAway { indexes })),
             13..16 => Some((Ticket::HOUSE, Command::Return { indexes })),
+            16 => decline,
+            17 => Some((Ticket::HOUSE, Command::GoAway { indexes: (0..count).collect() })),
             _ => {
-                let subject = self.rng.random_bool(0.7).then(|| Hash([self.rng.random_range(0..9); 32]));
+                let subject = self.rng.random_bool(0.5).then(|| Hash([self.rng.random_range(0..9); 32]));
                 let source = self.rng.random_bool(0.9).then(|| self.random_source());
+                if let Some(source) = source {
+                    self.send_as_any_actor(Ticket::HOUSE, &Command::EndAbandoned { source });
+                }
                 let (ticket, pseudonyms) = (Ticket(self.rng.random()), Some(Pseudonyms { subject, source }));
                 let joiner = Joiner { groups: subject.map(|_| Vec::new()), pseudonyms };
                 Some((ticket, Command::JoinWith { ticket, joiner }))
@@ -295,7 +301,7 @@ impl HistoryGenerator {
         let (source, plan) = (self.random_source(), *PLAN_NAMES.choose(&mut self.rng)?);
         let changed = |patch| Command::ChangeShowing { showing: showing.clone(), patch };
         let (rng, no_patch) = (&mut self.rng, ShowingPatch::default());
-        Some(match rng.random_range(0..48) {
+        Some(match rng.random_range(0..49) {
             0 => Command::Pause,
             1..7 => Command::Resume,
             7..10 if may_end => Command::Drain,
@@ -346,6 +352,7 @@ impl HistoryGenerator {
                 let by_reason = serde_json::from_value(json!({"seats-taken": 2})).ok()?;
                 Command::CountRefusals { since: self.now, by_reason, by_seat: Vec::new() }
             }
+            43 => Command::ChangeGate { bypass: Some(rng.random()), rollover: Some(rng.random_bool(0.1)) },
             _ => self.oracle.opening.draw_job(Some(venue::beacon_round()))?.run(Some(DRAW_SEED)),
         })
     }

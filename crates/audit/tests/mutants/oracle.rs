@@ -45,7 +45,11 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
     let timer = matches!(actor, Actor::Timer(_));
     let holds = |ticket: &Ticket| is(ticket) || staff && *ticket == Ticket::HOUSE;
     match command {
-        JoinWith { ticket, .. } | JoinWaitlist { ticket } | Leave { ticket } | Enter { ticket } => is(ticket),
+        JoinWith { ticket, .. }
+        | JoinWaitlist { ticket }
+        | Decline { ticket }
+        | Leave { ticket }
+        | Enter { ticket } => is(ticket),
         LeaveWindow { ticket } => is(ticket) || shop || staff,
         Hold { ticket, .. } | HoldBest { ticket, .. } | Swap { ticket, .. } => holds(ticket),
         Extend { ticket, .. } | Release { ticket, .. } => holds(ticket) || shop,
@@ -59,6 +63,7 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
             timer
         }
         ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
+        Requeue | EndAbandoned { .. } => timer,
         GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
         _ => staff,
     }
@@ -232,6 +237,9 @@ impl Oracle {
                 vec![C::ChangePolicy { patch }, C::StartPhase]
             }
             Event::MessageChanged(e) => vec![C::SetMessage { message: e.message }],
+            Event::GateChanged(e) => {
+                vec![C::ChangeGate { bypass: Some(e.bypass), rollover: Some(e.rollover) }]
+            }
             Event::OpeningOpened(_) => vec![C::Open],
             Event::OpeningPaused(_) => vec![C::Pause],
             Event::OpeningResumed(_) => vec![C::Resume],
@@ -267,6 +275,12 @@ impl Oracle {
                 .chain([C::EndVisits])
                 .collect(),
             Event::VisitorWaitlisted(e) => vec![C::JoinWaitlist { ticket: e.ticket }],
+            Event::VisitorsRequeued(e) => e
+                .tickets()
+                .flat_map(|&ticket| [C::Decline { ticket }, C::JoinWaitlist { ticket }])
+                .chain([C::Requeue])
+                .collect(),
+            Event::TicketsAbandoned(e) => vec![C::EndAbandoned { source: e.source }],
             Event::TicketsRemoved(e) => match e.source {
                 Some(source) => [false, true]
                     .map(|signed_in| C::RemoveSource { source, signed_in, reason: e.reason.clone() })

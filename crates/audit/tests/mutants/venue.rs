@@ -71,7 +71,7 @@ pub(crate) fn random_policy(rng: &mut StdRng, now: Timestamp) -> Value {
         "max_payment_s": maybe_in_range(rng, 0.7, 20..200), "max_per_source": per_source,
         "max_per_source_after_draw": per_source.and_then(|most| maybe_in_range(rng, 0.5, most..9)),
         "return_within_s": maybe_in_range(rng, odds_if_last, 1..30), "waitlist_enter_within_s": maybe_in_range(rng, odds_if_last, 5..60),
-        "rejoin": rng.random_bool(0.5), "phases": if rng.random_bool(0.3) { vec![phase] } else { vec![] },
+        "away_after_s": 10, "rejoin": rng.random_bool(0.5), "phases": if rng.random_bool(0.3) { vec![phase] } else { vec![] },
     })
 }
 

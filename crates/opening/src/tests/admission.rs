@@ -219,3 +219,14 @@ fn a_policy_change_does_not_move_existing_admission_deadlines() {
     queue.run_due_timers();
     assert_eq!(queue.state_and_number(ANN).0, TicketState::Admitted);
 }
+
+#[test]
+fn during_a_rollover_only_manual_admissions_are_made() {
+    let flags = |bypass, rollover| GateChanged { at: at(0), bypass, rollover };
+    let bypassed = given(four_queued()).and(flags(true, false).into());
+    bypassed.when(Command::ChangeGate { bypass: None, rollover: Some(true) }).then(flags(true, true));
+    let replacing = bypassed.and(flags(true, true).into());
+    replacing.when(Command::AdmitNext).then_refused(Refusal::NotDue);
+    replacing.when(admit_manually_command(1, 1)).then_accepted();
+    replacing.and(flags(true, false).into()).when(Command::AdmitNext).then_accepted();
+}

@@ -60,16 +60,14 @@ fn nobody_is_admitted_after_the_showings_sale_ends() {
 }
 
 #[test]
-fn reserved_wheelchair_spaces_and_house_seats_do_not_trigger_admissions() {
+fn a_reserved_wheelchair_space_triggers_an_admission_but_a_house_seat_does_not() {
     let mut schedule = seven_seat_schedule();
     schedule.policy.wheelchair_until_s = Some(86_300);
     let kinds = [("B2", SeatKind::House), ("B3", SeatKind::Wheelchair)];
     let hall = schedule.plans.get_mut(&plan_name("hall")).unwrap();
     hall.details.kinds = kinds.map(|(name, kind)| (seats(&[name]).remove(0), kind)).into();
     let queue = scenario_where_ann_holds(schedule, &ALL_SEATS[..5]);
-    queue.when(Command::AdmitNext).then_refused(Refusal::NotDue);
-    assert_eq!(queue.opening.next_due(queue.now), Some(at(100)));
-    queue.at(at(100)).when(Command::AdmitNext).then(admitted_event(at(100), &[(BEN, 2)]));
+    queue.when(Command::AdmitNext).then(admitted_event(at(2), &[(BEN, 2)]));
 }
 
 #[test]

@@ -17,6 +17,7 @@ mod joining;
 mod phases;
 mod presence;
 mod rate;
+mod requeue;
 mod returns;
 mod schedule;
 mod seat_limits;
@@ -56,6 +57,7 @@ fn opening_id() -> OpeningId {
 }
 
 /// An opening built from past events, with a test clock.
+#[derive(Clone)]
 struct Scenario {
     opening: Opening,
     now: Timestamp,
@@ -253,6 +255,7 @@ fn default_actor(command: &Command) -> Actor {
         | Command::JoinAs { ticket, .. }
         | Command::JoinWith { ticket, .. }
         | Command::JoinWaitlist { ticket }
+        | Command::Decline { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket }

@@ -46,7 +46,7 @@ fn run_withholding_timers(given: &mut Scenario) -> Option<(usize, i64)> {
 }
 
 #[test]
-fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
+fn a_cancelled_seat_is_withheld_from_those_inside_and_then_goes_to_the_lowest_number() {
     let mut sale = sold_out_scenario();
     sale.execute(cancel_seat(1, "A1"));
     let [soonest, latest] =
@@ -58,10 +58,10 @@ fn a_cancelled_seat_goes_to_the_queue_and_not_to_a_partner_who_is_inside() {
     assert_eq!(run_withholding_timers(&mut sale), Some((1, 651_000)));
     assert!(matches!(sale.when(hold(2, BEN, &["A1"])).decision, Err(Refusal::SeatsTaken { .. })));
     let mut sale = sale.at(at(650));
-    assert!(matches!(sale.run_due_timers()[..], [Event::VisitsEnded(_)]));
+    assert!(matches!(sale.run_due_timers()[..], [Event::VisitorsRequeued(_)]));
     let back = sale.at(at(651)).run_due_timers();
     assert!(matches!(back[0], Event::SeatsUnblocked(_)));
-    assert_eq!(back[1..], [admitted_event(at(651), &[(CAT, 3)])]);
+    assert_eq!(back[1..], [admitted_event(at(651), &[(BEN, 2)])]);
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn returned_seats_that_staff_block_stay_blocked() {
     sale.execute(cancel_seat(1, "A2"));
     sale.run_due_timers();
     sale.execute(Command::BlockSeats { showing: showing_id(EVENING_SHOWING), seats: seats(&["A2"]), reason });
-    assert!(matches!(sale.at(at(900)).run_due_timers()[..], [Event::VisitsEnded(_)]));
+    assert!(matches!(sale.at(at(900)).run_due_timers()[..], [Event::VisitorsRequeued(_)]));
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn only_waiting_visitors_can_join_the_waitlist_and_only_when_sold_out() {
         given.when(Command::JoinWaitlist { ticket }).then_refused(Refusal::NoWaitlist { reason });
     };
     refused(scenario_where_ann_holds(&ALL_SEATS[..2]), CAT, "seats-left");
-    refused(sold_out_scenario(), BEN, "not-waiting");
+    refused(scenario_where_ann_holds(&ALL_SEATS[..2]), BEN, "not-waiting");
     refused(given(four_queued()), CAT, "off");
     given(open_events())
         .when(change_policy(json!({"return_within_s": 60})))

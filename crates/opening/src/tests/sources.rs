@@ -150,3 +150,36 @@ fn a_ticket_in_a_final_state_cannot_be_removed() {
     queue.execute(remove(BEN));
     queue.when(remove(BEN)).then_repeated();
 }
+
+/// A paused sale in which the bot's source has its three tickets, and a present visitor from elsewhere has number 3.
+/// The bot's tickets go away at second 10.
+fn sale_with_away_tickets() -> Scenario {
+    let policy = Policy { max_per_source: Some(3), away_after_s: 60, ..policy() };
+    let mut sale = given(open_events_with_policy(policy)).and(paused_event(at(0)));
+    for (source, number) in [(BOT_SOURCE, 1), (BOT_SOURCE, 2), (HOME_SOURCE, 3), (BOT_SOURCE, 4)] {
+        sale.execute(join_from(source, number));
+    }
+    sale.and(went_away_event(at(10), &[1, 2, 4].map(visitor_ticket)))
+}
+
+const END_ABANDONED: Command = Command::EndAbandoned { source: BOT_SOURCE };
+
+#[test]
+fn an_abandoned_ticket_makes_room_for_one_join_and_cannot_return() {
+    let sale = sale_with_away_tickets().at(at(69));
+    sale.when(END_ABANDONED).then_refused(Refusal::NotDue);
+    let mut sale = sale.at(at(70));
+    let tickets = vec![visitor_ticket(1)];
+    sale.when(END_ABANDONED).then(TicketsAbandoned { at: at(70), source: BOT_SOURCE, tickets });
+    sale.execute(END_ABANDONED);
+    sale.when(END_ABANDONED).then_refused(Refusal::NotDue);
+    sale.execute(join_from(BOT_SOURCE, 5));
+    sale.when(Command::Return { indexes: vec![0] }).then_refused(Refusal::NotDue);
+    sale.when(join_from(BOT_SOURCE, 6)).then_refused(Refusal::SourceLimit { max_tickets: 3, retry_at: None });
+}
+
+#[test]
+fn an_away_ticket_is_not_abandoned_before_the_queue_reaches_it() {
+    let back = returned_event(at(20), &[1, 2].map(visitor_ticket));
+    sale_with_away_tickets().and(back).at(at(900)).when(END_ABANDONED).then_refused(Refusal::NotDue);
+}

@@ -8,7 +8,10 @@ use usher_opening::Command;
 pub(crate) fn is_state_setting(command: &Command) -> bool {
     matches!(
         command,
-        Command::JoinWaitlist { .. } | Command::RemoveSource { .. } | Command::RuleSource { .. }
+        Command::JoinWaitlist { .. }
+            | Command::Decline { .. }
+            | Command::RemoveSource { .. }
+            | Command::RuleSource { .. }
     )
 }
 
@@ -31,6 +34,7 @@ pub(crate) fn reserves_its_id(event: &Event) -> bool {
             | VisitorEntered(_)
             | VisitsEnded(_)
             | VisitorWaitlisted(_)
+            | VisitorsRequeued(_)
             | TicketsRemoved(_)
             | SourceRuled(_)
             | HoldReleased(_)

@@ -111,7 +111,7 @@ pub(crate) fn simulate_sale(sale: SaleKind, seed: u64) -> Result<Simulation, Str
     Ok(life)
 }
 
-fn step_by_operator(command: Command) -> Step {
+pub(crate) fn step_by_operator(command: Command) -> Step {
     Step::SendCommand { actor: Actor::Operator("desk".into()), key: 0, command }
 }
 
@@ -131,7 +131,7 @@ fn enable_anti_abuse_rules(policy: &mut Policy, random: &mut StdRng) {
     };
 }
 
-fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedule {
+pub(crate) fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedule {
     let seats: Vec<_> =
         (0..sale.seats_per_showing()).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
     let plan = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}, "details": {}});
@@ -171,7 +171,7 @@ fn random_schedule(sale: SaleKind, claims: bool, random: &mut StdRng) -> Schedul
     }
 }
 
-fn random_uuid(random: &mut StdRng) -> Uuid {
+pub(crate) fn random_uuid(random: &mut StdRng) -> Uuid {
     Uuid::from_u128(random.random())
 }
 

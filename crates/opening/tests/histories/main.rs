@@ -11,6 +11,7 @@ mod policies;
 mod simulation;
 mod steps;
 mod stored;
+mod turns;
 
 use std::collections::BTreeMap;
 
@@ -162,6 +163,27 @@ fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
     }
 }
 
+#[test]
+fn nobody_loses_a_turn_and_no_free_seat_goes_unoffered() {
+    let mut counts = BTreeMap::new();
+    for seed in 0..2_000 {
+        let simulation = turns::simulate_sale(seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+        count_event_kinds(&simulation, &mut counts);
+    }
+    for kind in [
+        "VisitorsRequeued by the visitor",
+        "VisitorsRequeued to the waitlist",
+        "VisitorsRequeued without a skip",
+        "VisitorsAdmitted from the waitlist",
+        "SeatsBlocked for a while",
+        "TicketsRemoved",
+        "TicketsAbandoned",
+        "PolicyChanged by a phase",
+    ] {
+        assert!(counts.get(kind).is_some_and(|count| *count >= 100), "{kind} in {counts:?}");
+    }
+}
+
 /// Counts a simulation's events by type, and separately by special case.
 fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usize>) {
     let (mut newest, mut is_closed) = (BTreeMap::new(), false);
@@ -175,6 +197,9 @@ fn count_event_kinds(simulation: &Simulation, counts: &mut BTreeMap<String, usiz
                 had_turn.then_some("again after a turn")
             }
             Event::VisitorsAdmitted(event) if event.waitlist => Some("from the waitlist"),
+            Event::VisitorsRequeued(event) if !event.skipped => Some("without a skip"),
+            Event::VisitorsRequeued(event) if !event.waitlisted.is_empty() => Some("to the waitlist"),
+            Event::VisitorsRequeued(_) if fact.by_visitor => Some("by the visitor"),
             Event::TicketsRemoved(event) if event.visits.iter().any(|it| !it.released.is_empty()) => {
                 Some("with holds")
             }

@@ -36,7 +36,7 @@ pub(crate) struct Simulation {
     pub(crate) checker_inputs: Vec<CheckerInput>,
     pub(crate) opening: Opening,
     pub(crate) history: Vec<HistoryEntry>,
-    now: Timestamp,
+    pub(crate) now: Timestamp,
     rule_checker: HistoryChecker,
     accepted_requests: Vec<Request>,
     /// Reserved command ids, each with its request digest and owning visitor.
@@ -291,7 +291,8 @@ impl Simulation {
                 }
             };
             let digest = command.digest(&opening_id());
-            let at_once = matches!(command, Command::WithholdSeats { .. }).then_some(self.now);
+            let at_once =
+                matches!(command, Command::WithholdSeats { .. } | Command::Requeue).then_some(self.now);
             let due =
                 self.opening.due_at(&command, self.now).or(at_once).ok_or("a timer is due at no time")?;
             let id = command.timer_id(&opening_id(), due);
@@ -324,6 +325,12 @@ impl Simulation {
         };
         self.rule_checker.apply(&event, &checked.actor, wheelchair)?;
         self.checker_inputs.push(checked);
+        // A requeued visitor may enter again, so repeating the earlier entry is no longer a retry.
+        if let Event::VisitorsRequeued(requeued) = &event {
+            let entries: Vec<_> =
+                requeued.tickets().map(|ticket| Command::Enter { ticket: *ticket }).collect();
+            self.accepted_requests.retain(|request| !entries.contains(&request.command));
+        }
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
         let fact = EventEnvelope {
             command_id: request.id,
@@ -402,7 +409,8 @@ impl Simulation {
             "the same command at once led to {again:?}"
         );
         rule!(resource == self.opening.resource(&request.command), "and to another resource");
-        if !is_state_setting(&request.command) {
+        let is_requeued = matches!(resource, CommandResult::Entry { state: TicketState::Waiting, .. });
+        if !is_state_setting(&request.command) && !is_requeued {
             self.accepted_requests.push(request.clone());
         }
         Ok(())
@@ -453,6 +461,7 @@ fn sending_actor(actor: &Actor, command: &Command) -> Actor {
         Command::Join { ticket }
         | Command::JoinWith { ticket, .. }
         | Command::JoinWaitlist { ticket }
+        | Command::Decline { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket } => Actor::Visitor(*ticket),

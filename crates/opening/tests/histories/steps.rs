@@ -155,7 +155,8 @@ pub(crate) fn audited_actor(request: &Request) -> String {
     use Command::*;
     let is_queueing =
         matches!(request.command, Join { .. } | JoinAs { .. } | JoinWith { .. } | JoinWaitlist { .. });
-    let is_visiting = matches!(request.command, Enter { .. } | Leave { .. } | LeaveWindow { .. });
+    let is_visiting =
+        matches!(request.command, Enter { .. } | Decline { .. } | Leave { .. } | LeaveWindow { .. });
     let is_holding = matches!(
         request.command,
         Hold { .. } | HoldBest { .. } | Swap { .. } | Extend { .. } | Release { .. }

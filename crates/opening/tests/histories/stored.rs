@@ -12,7 +12,7 @@ use usher_shelf::snapshot;
 
 use crate::greedy::{self, SaleKind};
 use crate::simulation::HistoryEntry;
-use crate::{count_event_kinds, run_history, steps};
+use crate::{count_event_kinds, run_history, steps, turns};
 
 /// An opening's history and its resulting state.
 #[derive(Serialize, Deserialize)]
@@ -37,9 +37,8 @@ fn sample_openings() -> Vec<StoredOpening> {
     let (mut runner, mut counts, mut openings) = (TestRunner::deterministic(), BTreeMap::new(), Vec::new());
     let random = (0..256)
         .map(|_| run_history(steps::any_history(60).new_tree(&mut runner).unwrap().current()).unwrap());
-    for life in
-        random.chain((0..30).map(|seed| greedy::simulate_sale(SaleKind::WithAntiAbuseRules, seed).unwrap()))
-    {
+    let greedy = (0..30).map(|seed| greedy::simulate_sale(SaleKind::WithAntiAbuseRules, seed).unwrap());
+    for life in random.chain(greedy).chain((0..30).map(|seed| turns::simulate_sale(seed).unwrap())) {
         let before = counts.len();
         count_event_kinds(&life, &mut counts);
         let happened: Vec<_> = life

@@ -53,6 +53,7 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
         .into(),
         PolicyChanged { at: at(2), policy: Policy::default(), changed: Vec::new() }.into(),
         MessageChanged { at: at(3), message: Some("Hello".to_owned()) }.into(),
+        GateChanged { at: at(3), bypass: true, rollover: false }.into(),
         PlanAdded { at: at(4), name: extra, plan: annex }.into(),
         ShowingAdded { at: at(5), showing: showing("extra", "annex") }.into(),
         ShowingChanged {
@@ -96,6 +97,9 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
         VisitorsReturned { at: at(66), tickets: vec![BEN] }.into(),
         VisitorWaitlisted { at: at(66), ticket: BEN }.into(),
         SourceRuled { at: at(66), source: Source([5; 8]), rule: SourceRule::Blocked }.into(),
+        joined(visitor(8), Some(4)),
+        VisitorsWentAway { at: at(66), tickets: vec![visitor(8)] }.into(),
+        TicketsAbandoned { at: at(66), source: Source([5; 8]), tickets: vec![visitor(8)] }.into(),
         TicketMoved {
             at: at(67),
             from: CAT,
@@ -112,6 +116,17 @@ pub(crate) fn every_event() -> (Vec<LogEntry>, Ticket) {
             enter_by: at(88),
             serving_number: 3,
             next_admission_at: at(69),
+            waitlist: false,
+        }
+        .into(),
+        VisitorsRequeued { at: at(69), waiting: vec![], waitlisted: vec![BEN], skipped: true }.into(),
+        VisitorsAdmitted {
+            at: at(70),
+            admission: None,
+            admitted: vec![Admitted { ticket: BEN, number: 1 }],
+            enter_by: at(88),
+            serving_number: 3,
+            next_admission_at: at(70),
             waitlist: false,
         }
         .into(),

@@ -87,6 +87,9 @@ fn random_histories_cover_all_common_event_types() {
         "RefundPaid",
         "VisitorWaitlisted",
         "SourceRuled",
+        "GateChanged",
+        "VisitorsRequeued",
+        "TicketsAbandoned",
     ];
     let kinds = Event::TYPES.iter().map(|(kind, _)| *kind).filter(|kind| !kind.starts_with("Writer"));
     let wanted = kinds.chain(["a lobby of several", "a takeover", "a void record"]);

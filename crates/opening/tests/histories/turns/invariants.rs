@@ -1,0 +1,177 @@
+//! The two invariants of `only_while_seats_last`, checked from the events alone:
+//!
+//! 1. A visitor who stays present, answers every admission and is not removed never loses their place without having
+//!    been offered seats that they can use.
+//! 2. If a slot is free, the rate allows it, and a seat is free that no admitted visitor is waiting for, the next
+//!    visitor who might use it is admitted.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use usher_events::event::{Event, HouseSeatsReleased, TicketState};
+use usher_events::ids::{HoldId, SeatId, ShowingId, Ticket};
+use usher_events::ledger::{self, Cause};
+use usher_events::plan::SeatKind;
+use usher_events::policy::Policy;
+use usher_events::states::{OpeningState, SeatState};
+use usher_events::time::Timestamp;
+use usher_rule_check::rule;
+
+use crate::simulation::Simulation;
+
+const MIN_ADMISSION_INTERVAL_MS: i64 = 100;
+
+/// A free seat that a visitor could hold, and whether anybody may, or only a wheelchair user.
+type Offer = ((ShowingId, SeatId), bool);
+
+#[derive(Debug, Default)]
+pub(super) struct TurnInvariants {
+    checked_event_count: usize,
+    policy: Policy,
+    showings_start_at: Timestamp,
+    seat_kinds: BTreeMap<SeatId, SeatKind>,
+    free_seats: BTreeSet<(ShowingId, SeatId)>,
+    released_house_seats: BTreeSet<(ShowingId, SeatId)>,
+    live_holds: BTreeSet<HoldId>,
+    next_admission_at: Timestamp,
+    /// The attentive visitors who have held no seats yet, and whether each has joined the waitlist.
+    protected: BTreeMap<Ticket, bool>,
+    /// The visitors who found the sale sold out, and ignore the rest of their turn.
+    given_up: BTreeSet<Ticket>,
+    /// What each requeued visitor passed up, and has been on offer ever since.
+    passed_up: BTreeMap<Ticket, BTreeSet<Offer>>,
+}
+
+impl TurnInvariants {
+    pub(super) fn protect(&mut self, ticket: Ticket) {
+        self.protected.insert(ticket, false);
+    }
+
+    pub(super) fn give_up(&mut self, ticket: Ticket) {
+        self.given_up.insert(ticket);
+    }
+
+    pub(super) fn has_given_up(&self, ticket: &Ticket) -> bool {
+        self.given_up.contains(ticket)
+    }
+
+    /// Whether no seat is left that anybody may hold.
+    pub(super) fn is_sold_out(&self, now: Timestamp) -> bool {
+        self.offers(now).iter().all(|(_, is_for_anybody)| !is_for_anybody)
+    }
+
+    fn offers(&self, now: Timestamp) -> BTreeSet<Offer> {
+        let left_ms = self.showings_start_at.ms_since(now);
+        let is_reserved = self.policy.wheelchair_until_s.map(|until_s| left_ms > i64::from(until_s) * 1_000);
+        let has_space = self.seat_kinds.values().any(|kind| *kind == SeatKind::Wheelchair);
+        let needs_space = self.policy.companion_with_wheelchair && has_space && is_reserved != Some(false);
+        let offer = |seat: &(ShowingId, SeatId)| match self.seat_kinds.get(&seat.1) {
+            Some(SeatKind::House) if !self.released_house_seats.contains(seat) => None,
+            Some(SeatKind::Companion) if needs_space => None,
+            Some(SeatKind::Wheelchair) => Some((seat.clone(), is_reserved != Some(true))),
+            _ => Some((seat.clone(), true)),
+        };
+        self.free_seats.iter().filter_map(offer).collect()
+    }
+
+    /// Checks both invariants. All due timers must have run.
+    pub(super) fn check(&mut self, simulation: &Simulation) -> Result<(), String> {
+        for input in &simulation.checker_inputs[self.checked_event_count..] {
+            self.record(&input.event);
+        }
+        self.checked_event_count = simulation.checker_inputs.len();
+        self.check_places_are_kept(simulation)?;
+        self.check_seats_are_offered(simulation)
+    }
+
+    fn check_places_are_kept(&self, simulation: &Simulation) -> Result<(), String> {
+        for (ticket, has_joined_waitlist) in &self.protected {
+            let status = simulation.opening.queue().ticket_status(ticket).unwrap();
+            let (number, state) = (status.number, status.state);
+            rule!(
+                !state.is_final() && state != TicketState::Away,
+                "number {number} lost their place, and is {state:?}"
+            );
+            let is_dropped = *has_joined_waitlist && state == TicketState::Waiting && !status.waitlisted;
+            rule!(!is_dropped, "number {number} lost their place on the waitlist");
+        }
+        Ok(())
+    }
+
+    fn check_seats_are_offered(&self, simulation: &Simulation) -> Result<(), String> {
+        let (queue, offers) = (simulation.opening.queue(), self.offers(simulation.now));
+        let occupied = queue.count(TicketState::Admitted) + queue.count(TicketState::Inside);
+        let can_admit = simulation.opening.state() == OpeningState::Open
+            && occupied < self.policy.capacity
+            && self.next_admission_at <= simulation.now
+            && offers.len() > occupied as usize - self.live_holds.len();
+        for waiting in queue.all_statuses().filter(|status| can_admit && status.state == TicketState::Waiting)
+        {
+            let has_seen_all = self.passed_up.get(&waiting.ticket).is_some_and(|seen| offers.is_subset(seen));
+            rule!(has_seen_all, "number {} is not admitted for {offers:?}", waiting.number);
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, event: &Event) {
+        match event {
+            Event::OpeningScheduled(event) => {
+                let plan = event.plans.values().next().unwrap();
+                (self.policy, self.seat_kinds) = (event.policy.clone(), plan.details.kinds.clone());
+                for showing in &event.showings {
+                    self.showings_start_at = showing.starts_at;
+                    let seats =
+                        plan.seating.seats().map(|seat| (showing.showing.clone(), seat.seat_guid.clone()));
+                    self.free_seats.extend(seats);
+                }
+            }
+            Event::PolicyChanged(event) => self.policy = event.policy.clone(),
+            Event::VisitorsAdmitted(event) => {
+                let spaced = Timestamp(event.at.0 + MIN_ADMISSION_INTERVAL_MS);
+                self.next_admission_at = event.next_admission_at.max(spaced);
+            }
+            Event::VisitorWaitlisted(event) => {
+                drop(self.protected.entry(event.ticket).and_modify(|it| *it = true))
+            }
+            Event::VisitorsRequeued(event) => {
+                let seen = if event.skipped { self.offers(event.at) } else { BTreeSet::new() };
+                self.passed_up.extend(event.tickets().map(|ticket| (*ticket, seen.clone())));
+                self.given_up.retain(|ticket| !event.tickets().any(|requeued| requeued == ticket));
+                event
+                    .waitlisted
+                    .iter()
+                    .for_each(|ticket| drop(self.protected.entry(*ticket).and_modify(|it| *it = true)));
+            }
+            Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) => {
+                self.released_house_seats
+                    .extend(showing.released.iter().map(|seat| (showing.showing.clone(), seat.clone())));
+            }
+            Event::SeatsHeld(_) | Event::TicketsRemoved(_) => event.tickets(|ticket| {
+                self.protected.remove(ticket);
+            }),
+            _ => {}
+        }
+        self.record_seats(event);
+    }
+
+    fn record_seats(&mut self, event: &Event) {
+        for entry in ledger::entries(event, None) {
+            match (entry.cause, entry.hold) {
+                (Cause::Held, Some(hold)) => drop(self.live_holds.insert(hold)),
+                (Cause::Released | Cause::Expired | Cause::Booked { .. }, Some(hold)) => {
+                    drop(self.live_holds.remove(&hold))
+                }
+                _ => {}
+            }
+        }
+        for (showing, seats, state) in event.seats() {
+            for seat in seats.iter().map(|seat| (showing.clone(), seat.clone())) {
+                self.passed_up.values_mut().for_each(|seen| seen.retain(|(passed, _)| *passed != seat));
+                if state == SeatState::Free {
+                    self.free_seats.insert(seat)
+                } else {
+                    self.free_seats.remove(&seat)
+                };
+            }
+        }
+    }
+}
