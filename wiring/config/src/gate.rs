@@ -14,9 +14,13 @@ pub struct Gate {
 }
 
 impl Gate {
-    /// Returns space-separated `opening=origin` pairs, one for each gated site, for the waiting room page.
+    /// Returns space-separated `opening=origin` pairs for the waiting room page. A site's `url` precedes its
+    /// aliases.
     pub(crate) fn site_origins(&self) -> String {
-        let pairs = self.sites.iter().map(|site| format!("{}={}", site.opening, site.origin()));
+        let pairs = self
+            .sites
+            .iter()
+            .flat_map(|site| site.origins().map(|origin| format!("{}={origin}", site.opening)));
         pairs.collect::<Vec<_>>().join(" ")
     }
 }

@@ -1,69 +1,87 @@
 //! The routes that a reverse proxy calls to authorise each request to the protected site.
 
-use axum::extract::Request;
-use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use std::sync::Arc;
+
+use axum::extract::{Request, State};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use usher_http::problem::Problem;
 
-use super::config::OnFailure;
-use super::entrance;
 use super::pages::{self, Notice};
+use super::request::{self, RequestKind};
 use super::site::Site;
-
-const FORWARDED_METHOD_HEADER: HeaderName = HeaderName::from_static("x-forwarded-method");
-const FORWARDED_URI_HEADER: HeaderName = HeaderName::from_static("x-forwarded-uri");
-const FETCH_MODE_HEADER: HeaderName = HeaderName::from_static("sec-fetch-mode");
-/// The header that browsers send with prefetches.
-const SEC_PURPOSE_HEADER: HeaderName = HeaderName::from_static("sec-purpose");
-const REQUESTED_WITH_HEADER: HeaderName = HeaderName::from_static("x-requested-with");
-
-pub(super) fn header_text(headers: &HeaderMap, name: HeaderName) -> Option<&str> {
-    headers.get(name)?.to_str().ok()
-}
-
-fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
-    let is_done = header_text(headers, FORWARDED_URI_HEADER)
-        .is_some_and(|target| site.config.is_done_path(target))
-        && !headers.contains_key(SEC_PURPOSE_HEADER);
-    site.is_inside(headers, is_done)
-        || site.config.on_failure == OnFailure::Open && site.known_status().is_none()
-}
+use super::{entrance, readmission};
 
 /// Handles nginx's `auth_request`, which does not accept a redirect. Responds with 204 or 401.
-pub(super) fn auth_request(site: &Site, request: &Request) -> Response {
-    let is_allowed = is_allowed(site, request.headers());
-    pages::empty_response(if is_allowed { StatusCode::NO_CONTENT } else { StatusCode::UNAUTHORIZED })
-}
-
-/// Handles Caddy's `forward_auth`. Responds with 204, or with the response to pass on to the visitor.
-pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
-    if is_allowed(site, request.headers()) {
-        pages::empty_response(StatusCode::NO_CONTENT)
-    } else {
-        denied_response(site, request)
+pub(super) async fn auth_request(State(site): State<Arc<Site>>, request: Request) -> Response {
+    if has_session(&site, request.headers()) {
+        return pages::empty_response(StatusCode::NO_CONTENT);
     }
+    // Box this future, so that it does not enlarge the future of every check.
+    let allowed = Box::pin(allow_without_session(&site, &request.into_parts().0)).await;
+    allowed.unwrap_or_else(|| pages::empty_response(StatusCode::UNAUTHORIZED))
 }
 
-/// The response to a request without a session.
-pub(super) fn denied_response(site: &Site, request: &Request) -> Response {
-    let target = header_text(request.headers(), FORWARDED_URI_HEADER).unwrap_or_default();
-    let response = match (site.known_status(), is_navigation(request)) {
-        (Some(_), true) => entrance::redirect_with_probe_cookie(site, target),
-        (None, true) => Ok(pages::notice_page(site, Notice::Unavailable, target)),
-        (Some(status), false) => Err(Problem::new(StatusCode::UNAUTHORIZED, "queue-first", "Waiting room")
+/// Handles the forward authentication of Caddy and Traefik. Responds with 204, or with the response to pass
+/// on to the visitor.
+pub(super) async fn forward_auth(State(site): State<Arc<Site>>, request: Request) -> Response {
+    if has_session(&site, request.headers()) {
+        return pages::empty_response(StatusCode::NO_CONTENT);
+    }
+    let visitor = request.into_parts().0;
+    let allowed = Box::pin(allow_without_session(&site, &visitor)).await;
+    allowed.unwrap_or_else(|| denied_response(&site, &visitor))
+}
+
+fn has_session(site: &Site, headers: &HeaderMap) -> bool {
+    site.is_inside(headers, is_done(site, headers))
+}
+
+fn is_done(site: &Site, headers: &HeaderMap) -> bool {
+    site.config.is_done_path(request::target(headers)) && !request::is_prefetch(headers)
+}
+
+/// Returns the response that lets a request without a live session through, or `None` to deny it.
+async fn allow_without_session(site: &Site, visitor: &Parts) -> Option<Response> {
+    let (headers, mut response) = (&visitor.headers, pages::empty_response(StatusCode::NO_CONTENT));
+    let status = site.known_status();
+    if site.is_open_to_all(status.as_ref()) {
+        return Some(response);
+    }
+    let previous = site.latest_session(headers);
+    if status.is_none() || !readmission::is_eligible(site, visitor, previous.as_ref()) {
+        return None;
+    }
+    let session = readmission::readmit(site, visitor, previous.as_ref()).await?;
+    site.record_request(&session, &site.session_keys.sign(&session)?, is_done(site, headers));
+    let cookie = site.session_cookie(site.origins.resolve(headers), &session).ok()?;
+    response.headers_mut().insert(header::SET_COOKIE, cookie);
+    Some(response)
+}
+
+/// The response to a request that was denied.
+pub(super) fn denied_response(site: &Site, visitor: &Parts) -> Response {
+    let headers = &visitor.headers;
+    let (origin, target) = (site.origins.resolve(headers), request::target(headers));
+    // A form's target may accept only POST, so the way back leads to the page that the form was on.
+    let form_page = || {
+        let referrer = request::header_text(headers, header::REFERER).unwrap_or_default();
+        referrer.strip_prefix(&origin.url).unwrap_or_default()
+    };
+    let response = match (site.known_status(), RequestKind::of(visitor)) {
+        (Some(_), RequestKind::PageLoad) => entrance::redirect_with_probe_cookie(site, headers, target),
+        (None, RequestKind::PageLoad) => Ok(pages::notice_page(site, origin, Notice::Unavailable, target)),
+        (Some(_), RequestKind::Form) => {
+            Ok(pages::notice_page(site, origin, Notice::FormNotSent, form_page()))
+        }
+        (None, RequestKind::Form) => {
+            Ok(pages::notice_page(site, origin, Notice::FormUnavailable, form_page()))
+        }
+        (Some(status), _) => Err(Problem::new(StatusCode::UNAUTHORIZED, "queue-first", "Waiting room")
             .detail("this site admits visitors through a waiting room; open `waiting_room` in a browser")
-            .with("waiting_room", pages::room_url(site, &status, ""))),
-        (None, false) => Err(Problem::unavailable("queue-unavailable", "the waiting room is unavailable")),
+            .with("waiting_room", pages::room_url(site, origin, &status, ""))),
+        (None, _) => Err(Problem::unavailable("queue-unavailable", "the waiting room is unavailable")),
     };
     response.into_response()
-}
-
-/// Whether a browser is loading a page, so that it can follow a redirect without losing anything.
-fn is_navigation(request: &Request) -> bool {
-    let headers = request.headers();
-    header_text(headers, FORWARDED_METHOD_HEADER).unwrap_or(request.method().as_str()) == "GET"
-        && header_text(headers, header::ACCEPT).is_some_and(|accepted| accepted.contains("text/html"))
-        && !matches!(header_text(headers, FETCH_MODE_HEADER), Some("cors" | "no-cors"))
-        && header_text(headers, REQUESTED_WITH_HEADER) != Some("XMLHttpRequest")
-        && !headers.contains_key(SEC_PURPOSE_HEADER)
 }

@@ -1,5 +1,7 @@
 //! The settings of a protected site. `usher.default.toml` documents them.
 
+use std::collections::HashSet;
+
 use axum::http::Uri;
 use percent_encoding::percent_decode_str;
 use serde::Deserialize;
@@ -10,6 +12,7 @@ const MAX_OPENING_ID_CHARS: usize = 52;
 /// The maximum of `rollover_after`, the ticket count at which an opening is replaced. A busy opening is
 /// replaced only at twice that count, which must stay below an opening's lifetime ticket limit.
 const MAX_ROLLOVER_TICKETS: u32 = 1_500_000;
+const MAX_ALIASES: usize = 20;
 /// Where the site's proxy mounts the gate's own pages.
 pub(super) const MOUNT_PATH: &str = "/.usher";
 
@@ -31,6 +34,12 @@ pub struct SiteConfig {
     pub name: String,
     /// The site's origin, to which visitors return.
     pub url: String,
+    /// The site's other origins. A visitor who arrives on one of them stays on it.
+    #[serde(default)]
+    pub aliases: Vec<String>,
+    /// A domain whose hostnames share one session. Without it, each hostname has its own.
+    #[serde(default)]
+    pub cookie_domain: Option<String>,
     /// The opening in which visitors queue.
     pub opening: OpeningId,
     /// The behaviour while the queue is unavailable. It has no default, because neither choice is safe for
@@ -81,7 +90,8 @@ fn require_setting(
 pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting> {
     let is_origin = url.parse::<Uri>().is_ok_and(|uri| {
         let (Some(scheme), Some(authority)) = (uri.scheme_str(), uri.authority()) else { return false };
-        let is_local = matches!(authority.host(), "localhost" | "127.0.0.1" | "[::1]");
+        let is_local =
+            is_in_domain(authority.host(), "localhost") || matches!(authority.host(), "127.0.0.1" | "[::1]");
         (scheme == "https" || scheme == "http" && is_local)
             && !url.contains('@')
             && url.trim_end_matches('/') == format!("{scheme}://{authority}")
@@ -91,6 +101,17 @@ pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting
         field,
         "an origin like https://shop.example, without a path (http only for localhost)",
     )
+}
+
+/// The hostname in an origin or a `Host` header.
+pub(super) fn hostname(origin: &str) -> &str {
+    let authority = origin.split_once("://").map_or(origin, |(_, authority)| authority);
+    authority.rsplit_once(':').filter(|(_, port)| !port.ends_with(']')).map_or(authority, |(host, _)| host)
+}
+
+/// Whether `hostname` is `domain` or one of its subdomains.
+pub(super) fn is_in_domain(hostname: &str, domain: &str) -> bool {
+    hostname.strip_suffix(domain).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))
 }
 
 impl SiteConfig {
@@ -103,7 +124,7 @@ impl SiteConfig {
             "name",
             "a name that no other site has",
         )?;
-        check_origin("url", &self.url)?;
+        self.check_origins()?;
         let id = self.opening.as_str();
         let fits = id.len() <= MAX_OPENING_ID_CHARS && !id.contains("--");
         require_setting(fits, "opening", "an id of at most 52 characters, without `--`")?;
@@ -125,6 +146,27 @@ impl SiteConfig {
     /// The site's origin without a trailing slash.
     pub fn origin(&self) -> &str {
         self.url.trim_end_matches('/')
+    }
+
+    /// The site's origin and then its aliases, each without a trailing slash.
+    pub fn origins(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.url).chain(&self.aliases).map(|url| url.trim_end_matches('/'))
+    }
+
+    fn check_origins(&self) -> Result<(), InvalidSetting> {
+        check_origin("url", &self.url)?;
+        require_setting(self.aliases.len() <= MAX_ALIASES, "aliases", "at most 20 origins")?;
+        self.aliases.iter().try_for_each(|alias| check_origin("aliases", alias))?;
+        let hostnames: HashSet<_> = self.origins().map(|url| hostname(url).to_ascii_lowercase()).collect();
+        let are_distinct = hostnames.len() == self.origins().count();
+        require_setting(are_distinct, "aliases", "hostnames that differ from each other and from `url`")?;
+        // Browsers drop a cookie whose domain is a top-level domain or does not include the host.
+        let is_usable = |domain: &str| domain.contains('.') && is_in_domain(hostname(self.origin()), domain);
+        require_setting(
+            self.cookie_domain.as_deref().is_none_or(is_usable),
+            "cookie_domain",
+            "the hostname of `url` or a parent domain of it, like shop.example",
+        )
     }
 
     /// Whether a request for `target`, a path with its query, ends the visit.
@@ -199,6 +241,11 @@ mod tests {
             ("url", json!("http://shop.example")),
             ("url", json!("https://shop.example/tickets")),
             ("url", json!("shop.example")),
+            ("aliases", json!(["www.shop.example"])),
+            ("aliases", json!(["https://SHOP.example:8443"])),
+            ("cookie_domain", json!("example")),
+            ("cookie_domain", json!("hop.example")),
+            ("cookie_domain", json!("www.shop.example")),
             ("opening", json!("taken")),
             ("opening", json!("sale--2")),
             ("return_paths", json!([])),

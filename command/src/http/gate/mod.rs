@@ -1,26 +1,31 @@
 //! The gate: protects an unmodified site through its reverse proxy (`docs/gate.md`).
 //!
-//! A check costs one HMAC and one lookup in memory. It never waits for a writer
-//! or another instance. The routes are outside `/v1/`, so sessions stay valid
-//! while the API refuses commands.
+//! Checking a session costs one HMAC and one lookup in memory. It never waits for
+//! a writer or another instance. The routes are outside `/v1/`, so sessions stay
+//! valid while the API refuses commands.
 
 mod activity;
 mod check;
 mod config;
 mod entrance;
+mod origins;
 mod pages;
+mod readmission;
+mod request;
 mod rollover;
 mod room;
 mod session;
 mod site;
+mod ticket_client;
 mod upkeep;
 
 use std::future::ready;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::extract::{Request, State};
-use axum::response::Response;
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::http::request::Parts;
 use axum::routing::{any, get, post};
 use futures::future::join_all;
 use usher_http::body::{Json, Query};
@@ -31,6 +36,7 @@ pub use config::{InvalidSetting, OnFailure, SiteConfig, check_origin};
 use super::{CommandState, Forwarder};
 use activity::{ActivityReport, ActivityResponse};
 use entrance::ReturnQuery;
+use pages::Notice;
 use site::Site;
 
 /// Returns the gate's routes for the validated `sites`, and a future that runs their background work until it
@@ -57,19 +63,18 @@ pub fn router(
 /// labelled by site.
 fn site_routes(site: &Arc<Site>) -> Router {
     let path = |name: &str| format!("/gate/{}/{name}", site.config.name);
-    let handler = |respond: fn(&Site, &Request) -> Response| {
-        any(move |State(site): State<Arc<Site>>, request: Request| ready(respond(&site, &request)))
+    let denied =
+        |State(site): State<Arc<Site>>, visitor: Parts| ready(check::denied_response(&site, &visitor));
+    let entry_page = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>, headers: HeaderMap| {
+        ready(pages::notice_page(&site, site.origins.resolve(&headers), Notice::EntryFailed, &query.target))
     };
-    let entry_page = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
-        ready(pages::entry_page(&site, &query.target))
-    };
-    let queue = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
-        ready(entrance::redirect_with_probe_cookie(&site, &query.target))
+    let queue = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>, headers: HeaderMap| {
+        ready(entrance::redirect_with_probe_cookie(&site, &headers, &query.target))
     };
     Router::new()
-        .route(&path("auth-request"), handler(check::auth_request))
-        .route(&path("forward-auth"), handler(check::forward_auth))
-        .route(&path("denied"), handler(check::denied_response))
+        .route(&path("auth-request"), any(check::auth_request))
+        .route(&path("forward-auth"), any(check::forward_auth))
+        .route(&path("denied"), any(denied))
         .route(&path("queue"), get(queue))
         .route(&path("start"), get(entrance::start_visit))
         .route(&path("enter"), get(entry_page).post(entrance::exchange_pass_for_session))

@@ -8,6 +8,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use usher_http::problem::Problem;
 
 use super::config::MOUNT_PATH;
+use super::origins::Origin;
 use super::room::RoomStatus;
 use super::site::Site;
 
@@ -20,25 +21,35 @@ const QUERY_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').
 /// The maximum length of an encoded return path. nginx refuses a response whose headers exceed 4 kB.
 const MAX_RETURN_PATH_BYTES: usize = 3_000;
 
+fn encode(text: &str) -> String {
+    utf8_percent_encode(text, QUERY_ENCODE_SET).to_string()
+}
+
+/// Whether a visitor who is redirected from `target` comes back to it.
+pub(super) fn can_return_to(site: &Site, target: &str) -> bool {
+    site.config.return_path(target) == target && encode(target).len() <= MAX_RETURN_PATH_BYTES
+}
+
 /// The allowed return path for `target`, encoded for a query string.
 fn return_parameter(site: &Site, target: &str) -> String {
-    let encoded = |target| utf8_percent_encode(site.config.return_path(target), QUERY_ENCODE_SET).to_string();
-    Some(encoded(target)).filter(|path| path.len() <= MAX_RETURN_PATH_BYTES).unwrap_or_else(|| encoded(""))
+    encode(if can_return_to(site, target) { target } else { site.config.return_path("") })
 }
 
-pub(super) fn return_url(site: &Site, target: &str) -> String {
-    format!("{}{}", site.config.origin(), site.config.return_path(target))
+pub(super) fn return_url(site: &Site, origin: &Origin, target: &str) -> String {
+    format!("{}{}", origin.url, site.config.return_path(target))
 }
 
-pub(super) fn start_url(site: &Site, target: &str) -> String {
-    format!("{}{MOUNT_PATH}/start?return={}", site.config.origin(), return_parameter(site, target))
+pub(super) fn start_url(site: &Site, origin: &Origin, target: &str) -> String {
+    format!("{}{MOUNT_PATH}/start?return={}", origin.url, return_parameter(site, target))
 }
 
 /// Builds the waiting room's URL. The `over` parameter stops the page from looking for a successor opening,
 /// which would send the visitor straight back.
-pub(super) fn room_url(site: &Site, status: &RoomStatus, target: &str) -> String {
+pub(super) fn room_url(site: &Site, origin: &Origin, status: &RoomStatus, target: &str) -> String {
+    let alias = if origin.is_alias { format!("&origin={}", encode(&origin.url)) } else { String::new() };
     let over = if status.is_over { "&over" } else { "" };
-    format!("{}/openings/{}?return={}{over}", site.room_url, status.opening, return_parameter(site, target))
+    let target = return_parameter(site, target);
+    format!("{}/openings/{}?return={target}{alias}{over}", site.room_url, status.opening)
 }
 
 pub(super) fn empty_response(status: StatusCode) -> Response {
@@ -56,31 +67,61 @@ pub(super) fn redirect(url: String, cookie: Option<HeaderValue>) -> Result<Respo
 }
 
 /// The reason shown to a visitor who cannot proceed to the site.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Notice {
     CookiesNeeded,
     Unavailable,
+    /// A form was posted without a session, and its visitor has to queue.
+    FormNotSent,
+    /// A form was posted without a session while the queue is unavailable.
+    FormUnavailable,
+    /// Its page exchanges the pass in its URL fragment for a session. The text appears only if that fails.
+    EntryFailed,
 }
 
-pub(super) fn notice_page(site: &Site, notice: Notice, target: &str) -> Response {
-    let url = return_url(site, target);
-    match notice {
-        Notice::CookiesNeeded => {
-            let texts = ["Please allow cookies for this site.", "이 사이트의 쿠키를 허용해 주세요."];
-            (StatusCode::FORBIDDEN, render_page(texts, &url, false)).into_response()
+/// A text in English and Korean.
+type Texts = [&'static str; 2];
+
+const RETRY_LINK: Texts = ["Try again", "다시 시도"];
+const NEW_TAB_LINK: Texts = ["Open the site in a new tab", "새 탭에서 사이트 열기"];
+const RESEND_ADVICE: Texts = [
+    "Keep this tab open. Open the site in a new tab and wait for your turn. Then reload this tab to send \
+     the form again.",
+    "이 탭을 닫지 마세요. 새 탭에서 사이트를 열고 차례를 기다린 다음, 이 탭을 새로 고치면 다시 전송됩니다.",
+];
+
+impl Notice {
+    fn status(self) -> StatusCode {
+        match self {
+            Self::CookiesNeeded => StatusCode::FORBIDDEN,
+            Self::Unavailable | Self::FormUnavailable => StatusCode::SERVICE_UNAVAILABLE,
+            Self::FormNotSent => StatusCode::UNAUTHORIZED,
+            Self::EntryFailed => StatusCode::OK,
         }
-        Notice::Unavailable => {
-            let texts = ["This site cannot let you in right now.", "지금은 사이트에 입장할 수 없습니다."];
-            (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, "30")], render_page(texts, &url, false))
-                .into_response()
+    }
+
+    fn headline(self) -> Texts {
+        match self {
+            Self::CookiesNeeded => {
+                ["Please allow cookies for this site.", "이 사이트의 쿠키를 허용해 주세요."]
+            }
+            Self::Unavailable => {
+                ["This site cannot let you in right now.", "지금은 사이트에 입장할 수 없습니다."]
+            }
+            Self::FormNotSent | Self::FormUnavailable => [
+                "This site cannot let you in right now, so your form has not been sent yet.",
+                "지금은 사이트에 입장할 수 없어 입력하신 내용이 아직 전송되지 않았습니다.",
+            ],
+            Self::EntryFailed => ["You could not be let in.", "입장하지 못했습니다."],
         }
     }
 }
 
-/// Renders the page that exchanges the pass in its URL fragment for a session. Its text appears only if that
-/// fails.
-pub(super) fn entry_page(site: &Site, target: &str) -> Response {
-    render_page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
+/// Renders a notice with a link to `target` on the site.
+pub(super) fn notice_page(site: &Site, origin: &Origin, notice: Notice, target: &str) -> Response {
+    let status = notice.status();
+    let retry_after = (status == StatusCode::SERVICE_UNAVAILABLE).then_some([(header::RETRY_AFTER, "30")]);
+    (status, retry_after, render_page(notice, &return_url(site, origin, target))).into_response()
 }
 
 pub(super) fn entry_script() -> Response {
@@ -88,7 +129,11 @@ pub(super) fn entry_script() -> Response {
     ([(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, NO_STORE)], ENTRY_SCRIPT).into_response()
 }
 
-fn render_page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Response {
+fn render_page(notice: Notice, link_url: &str) -> Response {
+    let ([english, korean], is_entry) = (notice.headline(), notice == Notice::EntryFailed);
+    // Only this tab still has the form's content, which the browser sends again on a reload.
+    let keeps_tab = matches!(notice, Notice::FormNotSent | Notice::FormUnavailable);
+    let link = if keeps_tab { NEW_TAB_LINK } else { RETRY_LINK };
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -104,7 +149,13 @@ fn render_page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) ->
                 main hidden[is_entry] {
                     h1 { (english) }
                     p lang="ko" { (korean) }
-                    a href=(retry_url) { "Try again · " span lang="ko" { "다시 시도" } }
+                    @if keeps_tab {
+                        p { (RESEND_ADVICE[0]) }
+                        p lang="ko" { (RESEND_ADVICE[1]) }
+                    }
+                    a href=(link_url) target=[keeps_tab.then_some("_blank")] {
+                        (link[0]) " · " span lang="ko" { (link[1]) }
+                    }
                 }
             }
         }

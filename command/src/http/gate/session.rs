@@ -11,6 +11,9 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::key_ring::KeyRing;
 
+/// A browser can have one cookie for its host and one for `cookie_domain`, after that setting has changed.
+const MAX_COOKIES_PER_NAME: usize = 2;
+
 /// A gate session: one visit to one protected site.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Session {
@@ -47,28 +50,40 @@ impl SessionKeys {
         Some(format!("{text}.{tag}"))
     }
 
+    /// Derives a visitor's secret that only this deployment can compute. It is never a valid signature,
+    /// because a cookie's text has no spaces.
+    pub(super) fn derive_secret(&self, seed: &str) -> Option<[u8; 32]> {
+        let key = self.keys.read().first()?.clone();
+        Some(key.chain_update("secret ").chain_update(seed).finalize().into_bytes().into())
+    }
+
     /// The session, if the cookie is authentic and has not expired.
     pub(super) fn verify(&self, cookie: &str, now: Timestamp) -> Option<Session> {
+        self.authenticate(cookie).filter(|session| now < session.expires_at)
+    }
+
+    /// The session, which may have expired, if the cookie is authentic.
+    pub(super) fn authenticate(&self, cookie: &str) -> Option<Session> {
         let (text, tag) = cookie.rsplit_once('.')?;
         let tag: [u8; 32] = const_hex::decode_to_array(tag).ok()?;
         let keys = self.keys.read();
         keys.iter().find(|&key| key.clone().chain_update(text).verify_slice(&tag).is_ok())?;
         let mut parts = text.split('.');
-        let session = Session {
+        Some(Session {
             opening: parts.next()?.parse().ok()?,
             ticket: Ticket(const_hex::decode_to_array(parts.next()?).ok()?),
             expires_at: Timestamp(parts.next()?.parse().ok()?),
-        };
-        (now < session.expires_at).then_some(session)
+        })
     }
 }
 
-/// The value of the cookie `name`. Works on bytes, because the site's own cookies need not be ASCII.
-pub(super) fn cookie_value<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+/// The values of the cookie `name`. Works on bytes, because the site's own cookies need not be ASCII.
+pub(super) fn cookie_values<'a>(headers: &'a HeaderMap, name: &str) -> impl Iterator<Item = &'a str> {
     let lines = headers.get_all(header::COOKIE).into_iter();
-    let mut pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
-    let value = pairs.find_map(|pair| pair.trim_ascii().strip_prefix(name.as_bytes())?.strip_prefix(b"="));
-    str::from_utf8(value?).ok()
+    let pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    let values =
+        pairs.filter_map(move |pair| pair.trim_ascii().strip_prefix(name.as_bytes())?.strip_prefix(b"="));
+    values.take(MAX_COOKIES_PER_NAME).filter_map(|value| str::from_utf8(value).ok())
 }
 
 #[cfg(test)]
@@ -111,9 +126,7 @@ mod tests {
         for line in ["usher-shop-2=a", "name=영희; usher-shop=b; last=c"] {
             headers.append(header::COOKIE, HeaderValue::from_bytes(line.as_bytes()).unwrap());
         }
-        assert_eq!(
-            [cookie_value(&headers, "usher-shop"), cookie_value(&headers, "usher")],
-            [Some("b"), None]
-        );
+        let values = |name| cookie_values(&headers, name).collect::<Vec<_>>();
+        assert_eq!([values("usher-shop"), values("usher")], [vec!["b"], vec![]]);
     }
 }

@@ -1,5 +1,6 @@
 //! One protected site: its settings, its sessions and the state of its room.
 
+use std::fmt::Display;
 use std::time::{Duration, Instant};
 
 use axum::Router;
@@ -11,9 +12,10 @@ use usher_http::problem::Problem;
 use usher_opening::{Command, CommandResult};
 
 use super::activity::ActivityBuffer;
-use super::config::{MOUNT_PATH, SiteConfig};
+use super::config::{MOUNT_PATH, OnFailure, SiteConfig};
+use super::origins::{Origin, Origins};
 use super::room::{RoomStatus, WaitingRoom, successor_number};
-use super::session::{Session, SessionKeys, cookie_value};
+use super::session::{Session, SessionKeys, cookie_values};
 use crate::http::{CommandState, Forwarder, problems};
 use crate::writer::Reply;
 
@@ -25,6 +27,7 @@ const PROBE_COOKIE_MAX_AGE_S: i64 = 120;
 
 pub(super) struct Site {
     pub(super) config: SiteConfig,
+    pub(super) origins: Origins,
     pub(super) room_url: String,
     pub(super) state: CommandState,
     /// The public API, with its rate limits and forwarding.
@@ -46,6 +49,7 @@ impl Site {
         forwarder: Option<Forwarder>,
     ) -> Self {
         Self {
+            origins: Origins::new(&config),
             room_url: room_url.trim_end_matches('/').to_owned(),
             session_keys: SessionKeys::new(&config.name, state.passes.ring()),
             activity: ActivityBuffer::default(),
@@ -71,10 +75,23 @@ impl Site {
 
     /// Whether the request belongs to an active visit. If so, it is recorded as activity of that visit.
     pub(super) fn is_inside(&self, headers: &HeaderMap, is_done: bool) -> bool {
-        let Some(cookie) = cookie_value(headers, &self.session_cookie_name) else { return false };
-        let Some(session) = self.verify_session_cookie(cookie) else { return false };
-        self.record_activity(&session, is_done)
-            .unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
+        cookie_values(headers, &self.session_cookie_name).any(|cookie| {
+            self.verify_session_cookie(cookie)
+                .is_some_and(|session| self.record_request(&session, cookie, is_done))
+        })
+    }
+
+    /// Records a request of `session`, and returns false if its visit is known to have ended.
+    pub(super) fn record_request(&self, session: &Session, cookie: &str, is_done: bool) -> bool {
+        self.record_activity(session, is_done)
+            .unwrap_or_else(|| self.activity.record(session, cookie, is_done))
+    }
+
+    /// The newest session among the request's authentic cookies, even if it has expired or ended.
+    pub(super) fn latest_session(&self, headers: &HeaderMap) -> Option<Session> {
+        let cookies = cookie_values(headers, &self.session_cookie_name);
+        let sessions = cookies.filter_map(|cookie| self.session_keys.authenticate(cookie));
+        sessions.filter(|session| self.has_opening(&session.opening)).max_by_key(|session| session.expires_at)
     }
 
     /// Records a session's activity and returns whether the visit is live, or `None` if another instance owns
@@ -96,6 +113,11 @@ impl Site {
             let last = self.last_status.lock();
             last.as_ref().map(|(status, _)| RoomStatus { has_space: false, ..status.clone() })
         })
+    }
+
+    /// Whether visitors need no session, given the room's `status`.
+    pub(super) fn is_open_to_all(&self, status: Option<&RoomStatus>) -> bool {
+        status.is_none() && self.config.on_failure == OnFailure::Open
     }
 
     /// Stores the outcome of an attempt to get the room's status.
@@ -125,33 +147,30 @@ impl Site {
     }
 
     pub(super) fn probe_secret<'a>(&self, headers: &'a HeaderMap) -> Option<&'a str> {
-        cookie_value(headers, &self.probe_cookie_name)
+        cookie_values(headers, &self.probe_cookie_name).next()
     }
 
     /// Builds the `Set-Cookie` value that tests whether the client stores cookies.
-    pub(super) fn probe_cookie(&self, secret: &str) -> Result<HeaderValue, Problem> {
-        self.set_cookie(&self.probe_cookie_name, secret, MOUNT_PATH, PROBE_COOKIE_MAX_AGE_S)
+    pub(super) fn probe_cookie(&self, origin: &Origin, secret: &str) -> Result<HeaderValue, Problem> {
+        let name = &self.probe_cookie_name;
+        set_cookie(origin, format_args!("{name}={secret}; Path={MOUNT_PATH}"), PROBE_COOKIE_MAX_AGE_S)
     }
 
-    pub(super) fn session_cookie(&self, session: &Session) -> Result<HeaderValue, Problem> {
+    /// Builds the session's `Set-Cookie` value. The browser keeps it beyond the visit, so that a visitor who
+    /// is still active can be recognised and readmitted.
+    pub(super) fn session_cookie(&self, origin: &Origin, session: &Session) -> Result<HeaderValue, Problem> {
+        let name = &self.session_cookie_name;
         let value =
             self.session_keys.sign(session).ok_or_else(|| Problem::internal("`pass.keys` is empty"))?;
-        let max_age_s = session.expires_at.ms_since(Timestamp::now()) / 1_000 + 1;
-        self.set_cookie(&self.session_cookie_name, &value, "/", max_age_s)
+        let kept_until = session.expires_at.plus_s(self.config.idle_timeout_s);
+        let max_age_s = kept_until.ms_since(Timestamp::now()) / 1_000 + 1;
+        let domain =
+            origin.cookie_domain.as_ref().map(|domain| format!("; Domain={domain}")).unwrap_or_default();
+        set_cookie(origin, format_args!("{name}={value}; Path=/{domain}"), max_age_s)
     }
+}
 
-    fn set_cookie(
-        &self,
-        name: &str,
-        value: &str,
-        path: &str,
-        max_age_s: i64,
-    ) -> Result<HeaderValue, Problem> {
-        // Use `SameSite=None` where possible: payment providers send buyers back with a cross-site POST,
-        // which carries no `Lax` cookie. Browsers accept `None` only with `Secure`.
-        let scope =
-            if self.config.url.starts_with("https:") { "Secure; SameSite=None" } else { "SameSite=Lax" };
-        let cookie = format!("{name}={value}; Path={path}; Max-Age={max_age_s}; HttpOnly; {scope}");
-        cookie.try_into().map_err(Problem::internal)
-    }
+fn set_cookie(origin: &Origin, cookie: impl Display, max_age_s: i64) -> Result<HeaderValue, Problem> {
+    let same_site = origin.same_site_attributes();
+    format!("{cookie}; Max-Age={max_age_s}; HttpOnly; {same_site}").try_into().map_err(Problem::internal)
 }

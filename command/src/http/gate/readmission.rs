@@ -1,0 +1,97 @@
+//! Starts a visit during a check, for a visitor whose request would otherwise be lost although the room has
+//! space.
+//!
+//! The visitor joins and enters like anyone else, so nobody is overtaken. The new ticket is derived from the
+//! previous one. All requests that still carry the old cookie therefore share one new visit, on any instance,
+//! even if the proxy never passes the new cookie on.
+
+use std::time::Duration;
+
+use axum::http::request::Parts;
+use axum::http::{HeaderName, Method, StatusCode};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use usher_events::ids::Ticket;
+use usher_events::time::Timestamp;
+use usher_http::auth;
+
+use super::activity;
+use super::request::{self, RequestKind};
+use super::session::Session;
+use super::site::Site;
+use super::ticket_client::{ENTRY_RETRY_DELAY, TicketApiClient};
+
+/// The proxy's random id for the visitor's request. nginx repeats the check after an internal redirect, and
+/// the id keeps a form without a cookie from taking a slot each time.
+const PROXY_REQUEST_ID_HEADER: HeaderName = HeaderName::from_static("usher-proxy-request");
+/// Shorter than the 5 s that the documented proxy configurations wait for a check.
+const READMISSION_TIMEOUT: Duration = Duration::from_secs(4);
+/// How long after its deadline a visit may still occupy its slot, until the writer's timer has ended it.
+const SLOT_RELEASE_DELAY_MS: i64 = 1_000;
+/// The number of tickets that one cookie can lead to. The next is used if an earlier attempt or visit ended.
+const MAX_TICKETS_PER_COOKIE: u32 = 4;
+
+/// Whether a request without a live session should start a visit. `previous` is its cookie's ended visit.
+pub(super) fn is_eligible(site: &Site, visitor: &Parts, previous: Option<&Session>) -> bool {
+    let headers = &visitor.headers;
+    // Reads continue only a visit that reached its deadline. Otherwise a page that polls would undo the end
+    // of a visit by a done path or by the site.
+    let was_cut_off = |session: &Session| {
+        (session.expires_at..session.expires_at.plus_s(site.config.idle_timeout_s))
+            .contains(&Timestamp::now())
+    };
+    match (RequestKind::of(visitor), previous) {
+        (RequestKind::Form | RequestKind::BackgroundWrite, Some(_)) => true,
+        (RequestKind::Form, None) => request::declares_navigation(headers) && !request::is_crawler(headers),
+        (RequestKind::BackgroundRead, Some(session)) => was_cut_off(session),
+        // Prefer the redirect, which delivers the new cookie through any proxy, unless it leads elsewhere.
+        (RequestKind::PageLoad, Some(session)) => {
+            was_cut_off(session) && !super::pages::can_return_to(site, request::target(headers))
+        }
+        (RequestKind::Prefetch, _) | (_, None) => false,
+    }
+}
+
+/// Returns the visit that follows `previous`, and starts it if the room has space.
+pub(super) async fn readmit(site: &Site, visitor: &Parts, previous: Option<&Session>) -> Option<Session> {
+    let seed = match (previous, request::header_text(&visitor.headers, PROXY_REQUEST_ID_HEADER)) {
+        (Some(session), _) => format!("after {} {}", session.opening, session.ticket),
+        (None, Some(id)) => format!("for request {id}"),
+        (None, None) => auth::generate_secret(),
+    };
+    let attempts = async {
+        loop {
+            let overdue_ms = previous.map(|session| Timestamp::now().ms_since(session.expires_at));
+            let may_occupy_slot = overdue_ms.is_some_and(|ms| (0..SLOT_RELEASE_DELAY_MS).contains(&ms));
+            match resume_or_start(site, visitor, &seed).await {
+                None if may_occupy_slot => tokio::time::sleep(ENTRY_RETRY_DELAY).await,
+                session => return session,
+            }
+        }
+    };
+    tokio::time::timeout(READMISSION_TIMEOUT, attempts).await.ok()?
+}
+
+async fn resume_or_start(site: &Site, visitor: &Parts, seed: &str) -> Option<Session> {
+    // Read the status before the ticket. If a concurrent request with the same cookie has taken the last
+    // slot, its ticket is then found.
+    let status = activity::fetch_status(site).await.filter(|status| !status.is_over)?;
+    for number in 0..MAX_TICKETS_PER_COOKIE {
+        let secret = site.session_keys.derive_secret(&format!("{number} {seed}"))?;
+        let client = TicketApiClient {
+            site,
+            visitor_request: visitor,
+            opening: &status.opening,
+            ticket: Ticket::from_secret(&secret),
+            credential: &URL_SAFE_NO_PAD.encode(secret),
+        };
+        // A heartbeat finds the ticket without a command, so a full room's writer is not involved.
+        match client.call(Method::POST, "/presence").await.ok()?.status() {
+            StatusCode::GONE => {}
+            StatusCode::OK => return client.enter_or_leave().await.ok()?,
+            StatusCode::NOT_FOUND if status.has_space => return client.join_and_enter().await.ok()?,
+            _ => return None,
+        }
+    }
+    None
+}
