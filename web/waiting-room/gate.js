@@ -8,10 +8,33 @@ const FINISHED_TICKET_SCENES = ["done", "left", "spent"];
 /** The scenes (states of the page) of an opening that is ending or closed, and may have been replaced by a new one. */
 const ENDED_OPENING_SCENES = ["draining", "closed"];
 
+/**
+ * Keeps the link with which the gate sent the visitor here, and restores it when they come back from signing in. The
+ * organiser's sign-in page knows only the opening's URL, and may return in another tab.
+ * @param {string} storageKey
+ * @returns {string} The anchor of the page that the visitor asked for, without `#`.
+ */
+function keepDeepLink(storageKey) {
+  const isBackFromSignIn = new URLSearchParams(location.hash.slice(1)).has("claim");
+  const hasReturnPath = new URLSearchParams(location.search).has("return");
+  const anchor = isBackFromSignIn ? "" : location.hash.slice(1);
+  try {
+    const saved = JSON.parse(localStorage.getItem(storageKey) ?? "null");
+    if (saved && isBackFromSignIn && !hasReturnPath) history.replaceState(null, "", saved.search + location.hash);
+    // Taking the claim removes the fragment, so the saved anchor also applies after a reload.
+    if (saved?.search === location.search && !anchor) return saved.anchor;
+    if (hasReturnPath) localStorage.setItem(storageKey, JSON.stringify({ search: location.search, anchor }));
+  } catch {
+    // Without storage, a visitor who signs in returns to the site's first return path.
+  }
+  return anchor;
+}
+
 export class Gate {
   #opening;
   #protectedSiteOrigin;
-  #queryParams = new URLSearchParams(location.search);
+  #queryParams;
+  #anchor;
   /** The automatic steps already taken. Each runs once, so that a refusal leads to a button instead of a loop. */
   #automaticStepsTaken = new Set();
 
@@ -22,14 +45,22 @@ export class Gate {
   static of(opening) {
     const sites = document.querySelector('meta[name="usher-gate-sites"]')?.getAttribute("content") ?? "";
     const prefix = `${opening.replace(/--\d+$/, "")}=`;
-    const site = sites.split(" ").find((pair) => pair.startsWith(prefix));
-    return site ? new Gate(opening, site.slice(prefix.length)) : null;
+    const pairs = sites.split(" ").filter((pair) => pair.startsWith(prefix));
+    const origins = pairs.map((pair) => pair.slice(prefix.length));
+    return origins.length > 0 ? new Gate(opening, origins) : null;
   }
 
-  /** @param {string} opening @param {string} origin */
-  constructor(opening, origin) {
+  /** @param {string} opening @param {string[]} origins The site's URL, and then its aliases. */
+  constructor(opening, origins) {
     this.#opening = opening;
-    this.#protectedSiteOrigin = origin;
+    this.#anchor = keepDeepLink(this.#deepLinkKey);
+    this.#queryParams = new URLSearchParams(location.search);
+    // Accept only a configured origin, because it receives the visitor's pass.
+    this.#protectedSiteOrigin = origins.find((origin) => origin === this.#queryParams.get("origin")) ?? origins[0];
+  }
+
+  get #deepLinkKey() {
+    return `usher-gate:${this.#opening}`;
   }
 
   /**
@@ -67,9 +98,8 @@ export class Gate {
 
   /** Redirects to the gate, which finds the opening that currently accepts joins and validates the return path. */
   askAgain() {
-    location.replace(
-      `${this.#protectedSiteOrigin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`,
-    );
+    const query = new URLSearchParams({ return: this.#returnPath });
+    this.#leaveFor(`/.usher/queue?${query}${this.#anchor && `#${this.#anchor}`}`);
   }
 
   /**
@@ -78,7 +108,16 @@ export class Gate {
    */
   enter(pass) {
     const query = new URLSearchParams({ opening: this.#opening, return: this.#returnPath });
-    const fragment = new URLSearchParams({ pass, anchor: location.hash.slice(1) });
-    location.replace(`${this.#protectedSiteOrigin}/.usher/enter?${query}#${fragment}`);
+    this.#leaveFor(`/.usher/enter?${query}#${new URLSearchParams({ pass, anchor: this.#anchor })}`);
+  }
+
+  /** @param {string} path A path on the protected site. */
+  #leaveFor(path) {
+    try {
+      localStorage.removeItem(this.#deepLinkKey);
+    } catch {
+      // Without storage, nothing was saved.
+    }
+    location.replace(this.#protectedSiteOrigin + path);
   }
 }
