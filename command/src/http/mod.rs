@@ -170,6 +170,7 @@ fn routes() -> OpenApiRouter<SharedState> {
         .merge(openings::routes())
         .merge(showings::routes())
         .merge(opening_control::routes())
+        .merge(gate::api_routes())
         .merge(passes::routes())
         .merge(receipts::routes())
         .merge(beacon::routes())

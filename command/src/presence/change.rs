@@ -6,7 +6,7 @@ use usher_events::event::Event;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_opening::presence::{PresenceRules, TicketSnapshot};
-use usher_opening::{EventEnvelope, Opening};
+use usher_opening::{EventEnvelope, GateFlags, Opening};
 
 use super::load::{self, OpeningLoad};
 
@@ -51,6 +51,8 @@ pub enum PresenceChangeKind {
     Drawn(Box<usher_opening::presence::Outlook>, Timestamp),
     /// The opening sells seats.
     HasSeats,
+    /// The opening's new gate flags.
+    Gate(GateFlags),
     /// The closed opening was evicted from memory, so ticket lookups must go to the writer.
     Rests,
     /// The opening was archived, so its presence data is dropped.
@@ -86,6 +88,9 @@ pub(crate) fn push_changes(envelope: &EventEnvelope, after: &Opening, changes: &
         && load::has_seats(after)
     {
         changes.push(PresenceChangeKind::HasSeats);
+    }
+    if matches!(&*envelope.event, Event::GateChanged(_)) {
+        changes.push(PresenceChangeKind::Gate(after.gate()));
     }
     changes.push(PresenceChangeKind::Load(OpeningLoad::from_opening(after)));
 }

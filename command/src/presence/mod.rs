@@ -34,7 +34,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::states::OpeningState;
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
-use usher_opening::{MAX_MEMBERS, Refusal};
+use usher_opening::{GateFlags, MAX_MEMBERS, Refusal};
 
 use crate::writer::PartitionState;
 
@@ -73,6 +73,7 @@ pub(crate) struct OpeningSummary {
     pub(crate) opening: OpeningId,
     pub(crate) load: OpeningLoad,
     pub(crate) has_seats: bool,
+    pub(crate) gate: GateFlags,
 }
 
 /// Tracks which visitors are present, in all openings that this instance owns.
@@ -87,6 +88,8 @@ pub struct Presence {
 #[derive(Debug, Default)]
 struct PartitionPresence {
     tables: RwLock<Option<TablesByOpening>>,
+    /// The gate flags of the openings that have had any, including evicted openings.
+    gate_flags: RwLock<HashMap<OpeningId, GateFlags>>,
     /// The log offset up to which the tables are up to date.
     position: AtomicU64,
 }
@@ -173,6 +176,8 @@ impl Presence {
             (opening.clone(), Some(Arc::new(table)))
         });
         let evicted = state.evicted().map(|opening| (opening.clone(), None));
+        let flagged = state.gate_flags().filter(|(_, flags)| *flags != GateFlags::default());
+        *slot.gate_flags.write() = flagged.map(|(opening, flags)| (opening.clone(), flags)).collect();
         slot.set_tables(Some(tables.chain(evicted).collect()));
         slot.position.store(state.position, Ordering::Relaxed);
     }
@@ -194,6 +199,15 @@ impl Presence {
             {
                 let table = Some(Arc::new(PresenceTable::new(*rules)));
                 slot.update_tables(|tables| drop(tables.insert(opening.clone(), table)));
+            }
+            for change in &what {
+                match change {
+                    PresenceChangeKind::Gate(flags) => {
+                        slot.gate_flags.write().insert(opening.clone(), *flags)
+                    }
+                    PresenceChangeKind::Archived => slot.gate_flags.write().remove(&opening),
+                    _ => None,
+                };
             }
             match (what.last(), slot.find(&opening)) {
                 (Some(PresenceChangeKind::Archived), _) => {
@@ -271,21 +285,22 @@ impl Presence {
         }
     }
 
-    /// Summarises the partition's openings that match `filter`. The result is empty if this instance does not
+    /// Summarises the partition's openings that match `filter`. Returns `None` if this instance does not
     /// own the partition.
     pub(crate) fn opening_summaries(
         &self,
         partition: PartitionId,
         filter: impl Fn(&OpeningId) -> bool,
-    ) -> Vec<OpeningSummary> {
-        let Some(slot) = self.partition(partition) else { return Vec::new() };
-        let tables = slot.tables.read();
+    ) -> Option<Vec<OpeningSummary>> {
+        let slot = self.partition(partition)?;
+        let (tables, gate_flags) = (slot.tables.read(), slot.gate_flags.read());
         let evicted = (OpeningLoad { state: OpeningState::Closed, ..OpeningLoad::default() }, false);
         let summary = |(opening, table): (&OpeningId, &Option<Arc<PresenceTable>>)| {
             let (load, has_seats) = table.as_deref().map_or(evicted, PresenceTable::load);
-            OpeningSummary { opening: opening.clone(), load, has_seats }
+            let gate = gate_flags.get(opening).copied().unwrap_or_default();
+            OpeningSummary { opening: opening.clone(), load, has_seats, gate }
         };
-        tables.iter().flatten().filter(|(opening, _)| filter(opening)).map(summary).collect()
+        Some(tables.as_ref()?.iter().filter(|(opening, _)| filter(opening)).map(summary).collect())
     }
 
     // Methods that collect presence changes for the writer.

@@ -92,6 +92,8 @@ impl PresenceTable {
                 #[allow(deprecated)]
                 PresenceChangeKind::News(_) | PresenceChangeKind::Drawn(..) => {}
                 PresenceChangeKind::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
+                // The caller keeps the gate flags, which outlive the table.
+                PresenceChangeKind::Gate(_) => {}
                 // Nothing to do: the caller drops the whole table of an evicted or archived opening.
                 PresenceChangeKind::Rests | PresenceChangeKind::Archived => {}
             }

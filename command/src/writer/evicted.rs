@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
+use usher_opening::GateFlags;
 use usher_shelf::{SpillError, SpillFile, SpillHandle};
 
 use super::halls::{HallDigests, SharedHalls};
@@ -21,6 +22,7 @@ pub(super) struct EvictedOpening<S = SpillHandle> {
     pub(super) over_at: Timestamp,
     /// When the opening may be archived; `None` while it has, or may still get, pending deadlines.
     pub(super) archived_from: Option<Timestamp>,
+    gate: GateFlags,
 }
 
 impl EvictedOpening {
@@ -40,6 +42,7 @@ impl EvictedOpening {
             last_at: *last_at,
             over_at: opening.over_at(),
             archived_from: opening.archived_from(),
+            gate: opening.gate(),
         })
     }
 
@@ -56,8 +59,17 @@ impl<S> EvictedOpening<S> {
         self,
         map: impl FnOnce(S) -> Result<T, SpillError>,
     ) -> Result<EvictedOpening<T>, SpillError> {
-        let Self { opening, halls, seq, chain, last_at, over_at, archived_from } = self;
-        Ok(EvictedOpening { opening: map(opening)?, halls, seq, chain, last_at, over_at, archived_from })
+        let Self { opening, halls, seq, chain, last_at, over_at, archived_from, gate } = self;
+        Ok(EvictedOpening {
+            opening: map(opening)?,
+            halls,
+            seq,
+            chain,
+            last_at,
+            over_at,
+            archived_from,
+            gate,
+        })
     }
 
     /// The digests of the opening's seating plans.
@@ -72,6 +84,12 @@ impl<S> EvictedOpening<S> {
 }
 
 impl PartitionState {
+    /// The gate flags of every opening, in memory or evicted.
+    pub(crate) fn gate_flags(&self) -> impl Iterator<Item = (&OpeningId, GateFlags)> {
+        let in_memory = self.openings.iter().map(|(id, chained)| (id, chained.opening.gate()));
+        in_memory.chain(self.evicted.iter().map(|(id, evicted)| (id, evicted.gate)))
+    }
+
     /// Evicts an opening to the spill file. It must have no pending timers.
     pub(super) fn evict(&mut self, opening: &OpeningId, spill_file: &SpillFile) -> Result<(), SpillError> {
         if let Some(chained) = self.openings.get_mut(opening) {

@@ -42,6 +42,8 @@ async fn the_openapi_document_lists_exactly_the_expected_routes() {
         ("/v1/openings/{opening}/drain", "post"),
         ("/v1/openings/{opening}/close", "post"),
         ("/v1/openings/{opening}/message", "put"),
+        ("/v1/openings/{opening}/gate/bypass", "put"),
+        ("/v1/openings/{opening}/gate/bypass", "delete"),
         ("/v1/openings/{opening}/beacon", "put"),
         ("/v1/openings/{opening}/admissions/{admission}", "put"),
         ("/v1/openings/{opening}/tickets/{ticket}", "put"),

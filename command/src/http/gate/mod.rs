@@ -5,6 +5,7 @@
 //! valid while the API refuses commands.
 
 mod activity;
+mod bypass;
 mod check;
 mod config;
 mod entrance;
@@ -24,13 +25,18 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::http::request::Parts;
+use axum::http::{HeaderMap, header};
+use axum::response::IntoResponse;
 use axum::routing::{any, get, post};
 use futures::future::join_all;
+use serde::Deserialize;
+use serde_json::json;
+use usher_events::ids::OpeningId;
 use usher_http::body::{Json, Query};
 use usher_http::problem::Problem;
 
+pub(super) use bypass::routes as api_routes;
 pub use config::{InvalidSetting, OnFailure, SiteConfig, check_origin};
 
 use super::{CommandState, Forwarder};
@@ -52,10 +58,11 @@ pub fn router(
         Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
     };
     let sites: Arc<[Arc<Site>]> = sites.iter().map(site).collect();
-    let between_instances = Router::new()
+    let shared = Router::new()
         .route(activity::REPORT_PATH, post(receive_activity_report))
+        .route("/gate/status", get(get_bypass_status))
         .with_state(Arc::clone(&sites));
-    let routes = sites.iter().map(site_routes).fold(between_instances, Router::merge);
+    let routes = sites.iter().map(site_routes).fold(shared, Router::merge);
     (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run_upkeep)).await) })
 }
 
@@ -80,6 +87,22 @@ fn site_routes(site: &Arc<Site>) -> Router {
         .route(&path("enter"), get(entry_page).post(entrance::exchange_pass_for_session))
         .route(&path("enter.js"), get(|| ready(pages::entry_script())))
         .with_state(Arc::clone(site))
+}
+
+#[derive(Deserialize)]
+struct StatusQuery {
+    opening: OpeningId,
+}
+
+/// Tells an open waiting room page whether its visitor can go to the site without waiting.
+async fn get_bypass_status(
+    State(sites): State<Arc<[Arc<Site>]>>,
+    Query(StatusQuery { opening }): Query<StatusQuery>,
+) -> Result<impl IntoResponse, Problem> {
+    let site = sites.iter().find(|site| site.has_opening(&opening));
+    let site = site.ok_or_else(|| Problem::not_found("no site in `gate.sites` uses this opening"))?;
+    let bypass = site.is_bypassed(site.known_status().as_ref());
+    Ok(([(header::CACHE_CONTROL, pages::NO_STORE)], axum::Json(json!({ "bypass": bypass }))))
 }
 
 async fn receive_activity_report(

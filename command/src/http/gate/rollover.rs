@@ -1,29 +1,33 @@
 //! Replaces a room's opening before it reaches its lifetime limit of tickets.
 //!
-//! 1. A successor is scheduled with the same settings, and paused.
+//! 1. A successor is scheduled with the same settings. Its `rollover` flag stops
+//!    its automatic admissions.
 //! 2. The old opening drains, and new visitors queue in the successor.
 //! 3. Once nobody waits in the old opening, its capacity shrinks as its visits
 //!    end, and the successor's visitors are admitted by hand to the freed slots.
-//! 4. The old opening is closed when it is empty, and the successor resumes.
+//! 4. The old opening is closed when it is empty, and the flag is cleared.
+//!
+//! Release 0.3.0 paused the successor in place of the flag. A rollover that it began
+//! is finished in the same way, which also works while it still runs elsewhere.
 //!
 //! Each step follows from the state in the log, so a new owner continues where
 //! the last one stopped.
 
 use serde_json::json;
 use sha2::{Digest, Sha256};
-use tracing::info;
+use tracing::{info, warn};
 use usher_events::ids::{AdmissionId, CommandId, OpeningId};
 use usher_events::policy::{Join, Policy};
 use usher_events::states::OpeningState::{Closed, Draining, Open, Paused};
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
-use usher_opening::{Command, CommandResult, MAX_MEMBERS, Schedule, schedule_id};
+use usher_opening::{Command, CommandResult, MAX_MEMBERS, Refusal, Schedule, schedule_id};
 use uuid::Uuid;
 
 use super::room::{WaitingRoom, successor_number};
 use super::site::Site;
 use super::upkeep::ROUNDS_PER_MINUTE;
-use crate::presence::OpeningLoad;
+use crate::presence::OpeningSummary;
 
 /// The maximum time until a replaced opening closes. Archiving counts from `closes_at`, which is otherwise
 /// years away for an always-on waiting room.
@@ -33,12 +37,18 @@ const COMMAND_REASON: &str = "rollover";
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum RolloverStep {
     ScheduleSuccessor,
-    Pause(OpeningId),
+    /// Sets the `rollover` flag of a new successor.
+    MarkSuccessor(OpeningId),
+    /// Stops or restarts an opening's automatic admissions, through its `rollover` flag.
+    HoldAdmissions(OpeningId, bool),
     HandOverTo(OpeningId),
     SetCapacity(OpeningId, u32),
     Admit(u32),
     Close(OpeningId),
-    Resume,
+    /// Pauses a successor without the flag again, or both openings would admit up to the full capacity.
+    PauseUnmarked,
+    /// Undoes the pause of a successor that never had the flag.
+    ResumeUnmarked,
 }
 
 /// Returns the steps of replacing the opening that are due in this `round` of periodic maintenance.
@@ -46,41 +56,48 @@ fn plan_steps(room: &WaitingRoom, rollover_after: u32, round: u64) -> Vec<Rollov
     let (current, load) = (room.current(), room.current().load);
     if let Some(previous) = room.predecessor() {
         return match load.state {
-            // An operator resumed the successor. Pause it again, or both openings would admit up to the full
-            // capacity.
-            Open => vec![RolloverStep::Pause(current.opening.clone())],
-            Paused => plan_capacity_transfer(room, &previous.opening, previous.load, round),
-            _ => Vec::new(),
+            Open if !current.gate.rollover => vec![RolloverStep::PauseUnmarked],
+            _ => plan_capacity_transfer(room, previous, round),
         };
     }
-    // Prefer to roll over when nobody is waiting, because queued visitors would see the successor as paused.
+    // Prefer to roll over when nobody is waiting, because the successor's positions omit the old queue.
     let threshold = if load.waiting == 0 { rollover_after } else { 2 * rollover_after };
-    match (load.state, room.successor()) {
-        (Open, None) if load.tickets >= threshold && !current.has_seats => {
-            vec![RolloverStep::ScheduleSuccessor]
+    let step = match (load.state, room.successor()) {
+        (Open | Paused | Draining, _) if current.gate.rollover => {
+            RolloverStep::HoldAdmissions(current.opening.clone(), false)
         }
-        (_, Some(next)) if next.load.state == Open => vec![RolloverStep::Pause(next.opening.clone())],
-        (Open, Some(next)) if next.load.state == Paused => {
-            vec![RolloverStep::HandOverTo(next.opening.clone())]
+        (Open, None) if load.tickets >= threshold && !current.has_seats && !room.is_bypassed() => {
+            RolloverStep::ScheduleSuccessor
         }
-        (Paused, None) => vec![RolloverStep::Resume],
-        _ => Vec::new(),
-    }
+        (_, Some(next)) if next.load.state == Open && !next.gate.rollover => {
+            RolloverStep::MarkSuccessor(next.opening.clone())
+        }
+        (Open, Some(next)) if matches!(next.load.state, Open | Paused) => {
+            RolloverStep::HandOverTo(next.opening.clone())
+        }
+        (Paused, None) => RolloverStep::ResumeUnmarked,
+        _ => return Vec::new(),
+    };
+    vec![step]
 }
 
-fn plan_capacity_transfer(
-    room: &WaitingRoom,
-    previous: &OpeningId,
-    old: OpeningLoad,
-    round: u64,
-) -> Vec<RolloverStep> {
-    let (new, mut steps) = (room.current().load, Vec::new());
+fn plan_capacity_transfer(room: &WaitingRoom, previous: &OpeningSummary, round: u64) -> Vec<RolloverStep> {
+    let (current, mut steps) = (room.current(), Vec::new());
+    let (old, new, old_id) = (previous.load, current.load, || previous.opening.clone());
+    // A draining opening cannot be paused, so the successor's pause reaches it through the flag.
+    if old.state != Closed && previous.gate.rollover != room.is_paused() {
+        steps.push(RolloverStep::HoldAdmissions(old_id(), room.is_paused()));
+    }
+    // A successor that has closed, or that admits by itself while it drains, needs no capacity transferred.
+    if new.state == Closed || new.state == Draining && !current.gate.rollover {
+        return steps;
+    }
     let (needed, available) = (old.occupied + old.waiting, new.capacity.saturating_sub(new.occupied));
     let capacity = needed.min(available).max(1);
     match old.state {
         Closed => {}
-        Draining if needed == 0 => steps.push(RolloverStep::Close(previous.clone())),
-        _ if capacity != old.capacity => steps.push(RolloverStep::SetCapacity(previous.clone(), capacity)),
+        Draining if needed == 0 => steps.push(RolloverStep::Close(old_id())),
+        _ if capacity != old.capacity => steps.push(RolloverStep::SetCapacity(old_id(), capacity)),
         _ => {}
     }
     // Manual admissions bypass the admission rate, so apply it here.
@@ -90,44 +107,83 @@ fn plan_capacity_transfer(
     });
     let max_admissions = u32::try_from(allowed.min(MAX_MEMBERS as u64)).unwrap_or(0);
     let count = room.free_capacity().min(new.waiting).min(max_admissions);
-    steps.extend((count > 0).then_some(RolloverStep::Admit(count)));
+    steps.extend((count > 0 && !room.is_paused()).then_some(RolloverStep::Admit(count)));
     steps
 }
 
-/// Takes the next steps of replacing the waiting room's opening, if that is due or under way.
-pub(super) async fn advance_rollover(site: &Site, room: &WaitingRoom, round: u64) -> Result<(), Problem> {
-    let current = &room.current().opening;
-    for step in plan_steps(room, site.config.rollover_after, round) {
-        let (opening, id, command) = match step {
-            RolloverStep::ScheduleSuccessor => return schedule_successor(site, room).await,
-            RolloverStep::HandOverTo(next) => return hand_over(site, current, &next).await,
-            RolloverStep::Pause(opening) => (opening, random_command_id(), Command::Pause),
-            RolloverStep::Close(opening) => (opening, random_command_id(), Command::Close),
-            RolloverStep::SetCapacity(opening, capacity) => (
-                opening,
-                random_command_id(),
-                Command::ChangePolicy { patch: json!({ "capacity": capacity }) },
-            ),
-            RolloverStep::Admit(count) => (
-                current.clone(),
-                None,
-                Command::AdmitByHand { admission: AdmissionId(Uuid::new_v4()), count },
-            ),
-            // Undo only the gate's own pause, never an operator's. The gate never pauses the first opening,
-            // and the fixed command id resumes each successor only once.
-            RolloverStep::Resume if successor_number(&site.config.opening, current) == Some(0) => continue,
-            RolloverStep::Resume => (current.clone(), Some(resume_command_id(current)), Command::Resume),
-        };
-        site.submit_command(&opening, id, COMMAND_REASON, command).await?;
+/// Carries out one site's rollovers. Its fields only spare repeated commands and log lines.
+#[derive(Debug, Default)]
+pub(super) struct Rollover {
+    /// The opening whose pauses are known to be an operator's.
+    operator_paused: Option<OpeningId>,
+    is_failing: bool,
+}
+
+impl Rollover {
+    /// Takes the next steps of replacing the waiting room's opening, if that is due or under way.
+    pub(super) async fn advance(&mut self, site: &Site, room: &WaitingRoom, round: u64) {
+        let outcome = self.take_steps(site, room, round).await;
+        if let (Err(problem), false) = (&outcome, self.is_failing) {
+            warn!(site = site.config.name, ?problem, "a rollover step failed and will be retried");
+        }
+        self.is_failing = outcome.is_err();
     }
-    Ok(())
+
+    async fn take_steps(&mut self, site: &Site, room: &WaitingRoom, round: u64) -> Result<(), Problem> {
+        let current = &room.current().opening;
+        let hold = |is_held| Command::ChangeGate { bypass: None, rollover: Some(is_held) };
+        for step in plan_steps(room, site.config.rollover_after, round) {
+            let (opening, id, command) = match step {
+                RolloverStep::ScheduleSuccessor => return schedule_successor(site, room).await,
+                RolloverStep::HandOverTo(next) => return hand_over(site, current, &next).await,
+                RolloverStep::ResumeUnmarked => return self.resume_unmarked(site, current).await,
+                RolloverStep::MarkSuccessor(next) => {
+                    (next.clone(), Some(one_time_command_id(&next)), hold(true))
+                }
+                RolloverStep::HoldAdmissions(opening, is_held) => {
+                    (opening, random_command_id(), hold(is_held))
+                }
+                RolloverStep::PauseUnmarked => (current.clone(), random_command_id(), Command::Pause),
+                RolloverStep::Close(opening) => (opening, random_command_id(), Command::Close),
+                RolloverStep::SetCapacity(opening, capacity) => (
+                    opening,
+                    random_command_id(),
+                    Command::ChangePolicy { patch: json!({ "capacity": capacity }) },
+                ),
+                RolloverStep::Admit(count) => (
+                    current.clone(),
+                    None,
+                    Command::AdmitByHand { admission: AdmissionId(Uuid::new_v4()), count },
+                ),
+            };
+            site.submit_command(&opening, id, COMMAND_REASON, command).await?;
+        }
+        Ok(())
+    }
+
+    /// Undoes only the gate's own pause, never an operator's. The gate never pauses the first opening, and
+    /// the command's id is used up once a successor has been marked or resumed.
+    async fn resume_unmarked(&mut self, site: &Site, opening: &OpeningId) -> Result<(), Problem> {
+        let is_first = successor_number(&site.config.opening, opening) == Some(0);
+        if is_first || self.operator_paused.as_ref() == Some(opening) {
+            return Ok(());
+        }
+        let id = Some(one_time_command_id(opening));
+        match site.submit_command(opening, id, COMMAND_REASON, Command::Resume).await {
+            Err(problem) if problem.kind() != Refusal::IdReused.kind() => return Err(problem),
+            _ => self.operator_paused = Some(opening.clone()),
+        }
+        Ok(())
+    }
 }
 
 fn random_command_id() -> Option<CommandId> {
     Some(CommandId(Uuid::new_v4()))
 }
 
-fn resume_command_id(opening: &OpeningId) -> CommandId {
+/// The id of the command that either marks or resumes a successor, so that only one of them takes effect.
+/// Release 0.3.0 resumed successors with the same id.
+fn one_time_command_id(opening: &OpeningId) -> CommandId {
     let mut bytes = [0; 16];
     bytes.copy_from_slice(&Sha256::digest(format!("gate resumes {opening}"))[..16]);
     CommandId(Uuid::new_v8(bytes))
@@ -163,8 +219,8 @@ async fn schedule_successor(site: &Site, room: &WaitingRoom) -> Result<(), Probl
         opens_at: Timestamp::now(),
         drains_at,
         closes_at,
-        // An opening cannot start paused. Until it is paused, requiring claims keeps out anyone who guesses
-        // its id.
+        // An opening cannot start with the flag. Until the handover, requiring claims keeps out anyone who
+        // guesses its id.
         policy: Policy { join: Join::Claim, ..*policy },
         beacon: None,
         plans: Default::default(),
@@ -185,11 +241,16 @@ async fn hand_over(site: &Site, old: &OpeningId, new: &OpeningId) -> Result<(), 
     for (opening, command) in [
         (new, Command::SetMessage { message }),
         (new, Command::ChangePolicy { patch: json!({ "join": policy.join }) }),
-        (old, reschedule_command(Some(None), closes_at)),
-        (old, Command::Drain),
     ] {
         site.submit_command(opening, random_command_id(), COMMAND_REASON, command).await?;
     }
+    let shorten = reschedule_command(Some(None), closes_at);
+    let settings = site.submit_command(old, random_command_id(), COMMAND_REASON, shorten).await?;
+    // Draining would undo a pause that an operator has made since this round began.
+    if matches!(settings, CommandResult::Opening { state: Paused, .. }) {
+        return Ok(());
+    }
+    site.submit_command(old, random_command_id(), COMMAND_REASON, Command::Drain).await?;
     info!(site = site.config.name, %old, %new, "new visitors now queue in the successor opening");
     Ok(())
 }
@@ -197,9 +258,10 @@ async fn hand_over(site: &Site, old: &OpeningId, new: &OpeningId) -> Result<(), 
 #[cfg(test)]
 mod tests {
     use usher_events::states::OpeningState;
+    use usher_opening::GateFlags;
 
     use super::*;
-    use crate::presence::OpeningSummary;
+    use crate::presence::OpeningLoad;
 
     /// An opening's state, capacity, number of visitors admitted or inside, and number waiting.
     type OpeningCounts = (OpeningState, u32, u32, u32);
@@ -211,7 +273,15 @@ mod tests {
     fn summary(n: usize, (state, capacity, occupied, waiting): OpeningCounts) -> OpeningSummary {
         let load =
             OpeningLoad { state, tickets: 100, waiting, occupied, capacity, admissions_per_minute: None };
-        OpeningSummary { opening: opening_id(n), load, has_seats: false }
+        OpeningSummary { opening: opening_id(n), load, has_seats: false, gate: GateFlags::default() }
+    }
+
+    fn held(n: usize, counts: OpeningCounts) -> OpeningSummary {
+        OpeningSummary { gate: GateFlags { bypass: false, rollover: true }, ..summary(n, counts) }
+    }
+
+    fn steps_of(members: Vec<OpeningSummary>) -> Vec<RolloverStep> {
+        plan_steps(&WaitingRoom::from_openings(members).unwrap(), 1, 0)
     }
 
     fn planned_steps(rollover_after: u32, members: &[OpeningCounts]) -> Vec<RolloverStep> {
@@ -243,16 +313,43 @@ mod tests {
             ((Draining, 2, 2, 3), (Paused, 5, 2, 9), vec![RolloverStep::SetCapacity(opening_id(0), 3)]),
             ((Draining, 1, 0, 0), (Paused, 1, 0, 9), vec![RolloverStep::Close(opening_id(0))]),
             ((Closed, 5, 4, 7), (Paused, 5, 0, 9), vec![RolloverStep::Admit(1)]),
-            ((Draining, 5, 5, 0), (Open, 5, 0, 0), vec![RolloverStep::Pause(opening_id(1))]),
-            ((Closed, 1, 0, 0), (Paused, 5, 4, 9), vec![RolloverStep::Resume]),
         ] {
-            assert_eq!(planned_steps(1, &[old, new]), expected, "{old:?} {new:?}");
+            assert_eq!(planned_steps(1, &[old, new]), expected, "paused by 0.3.0: {old:?} {new:?}");
+            for state in [Open, Draining] {
+                let members = vec![summary(0, old), held(1, (state, new.1, new.2, new.3))];
+                assert_eq!(steps_of(members), expected, "{state:?}: {old:?} {new:?}");
+            }
         }
     }
 
     #[test]
+    fn a_successor_is_held_from_before_the_handover_until_the_old_opening_is_gone() {
+        let (busy, gone) = ((Open, 5, 5, 0), (Closed, 1, 0, 0));
+        let (old, new) = (|| opening_id(0), || opening_id(1));
+        for (members, expected) in [
+            ([summary(0, busy), summary(1, (Open, 5, 0, 0))], RolloverStep::MarkSuccessor(new())),
+            ([summary(0, busy), held(1, (Open, 5, 0, 0))], RolloverStep::HandOverTo(new())),
+            ([summary(0, gone), held(1, (Paused, 5, 0, 9))], RolloverStep::HoldAdmissions(new(), false)),
+            (
+                [held(0, (Draining, 5, 4, 1)), held(1, (Closed, 5, 0, 0))],
+                RolloverStep::HoldAdmissions(old(), false),
+            ),
+            ([summary(0, (Draining, 5, 5, 0)), summary(1, (Open, 5, 0, 0))], RolloverStep::PauseUnmarked),
+            ([summary(0, gone), summary(1, (Paused, 5, 4, 9))], RolloverStep::ResumeUnmarked),
+        ] {
+            assert_eq!(steps_of(members.into()), [expected]);
+        }
+    }
+
+    #[test]
+    fn no_rollover_starts_during_a_bypass() {
+        let gate = GateFlags { bypass: true, rollover: false };
+        assert_eq!(steps_of(vec![OpeningSummary { gate, ..summary(0, (Open, 5, 5, 0)) }]), []);
+    }
+
+    #[test]
     fn admissions_during_a_rollover_respect_the_admission_rate() {
-        let mut new = summary(1, (Paused, 1_000, 0, 1_000));
+        let mut new = held(1, (Open, 1_000, 0, 1_000));
         new.load.admissions_per_minute = Some(7);
         let room = WaitingRoom::from_openings(vec![summary(0, (Closed, 1, 1, 0)), new]).unwrap();
         let minute: Vec<_> = (0..ROUNDS_PER_MINUTE).flat_map(|round| plan_steps(&room, 1, round)).collect();

@@ -19,6 +19,14 @@ pub(super) fn successor_number(first: &OpeningId, opening: &OpeningId) -> Option
     }
 }
 
+/// The room's openings, oldest first, or `None` if this instance does not own their partition.
+pub(super) fn owned_openings(writers: &Writers, first: &OpeningId) -> Option<Vec<OpeningSummary>> {
+    let is_member = |opening: &OpeningId| successor_number(first, opening).is_some();
+    let mut members = writers.presence().opening_summaries(writers.partition_of(first), is_member)?;
+    members.sort_by_key(|member| successor_number(first, &member.opening));
+    Some(members)
+}
+
 /// The opening that a site's new visitors join, and whether it has space.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RoomStatus {
@@ -27,6 +35,9 @@ pub(super) struct RoomStatus {
     pub(super) is_over: bool,
     /// Whether a new visitor would be admitted within about a second.
     pub(super) has_space: bool,
+    /// Whether an operator lets everybody through. An owner of release 0.3.0 omits it.
+    #[serde(default)]
+    pub(super) is_bypassed: bool,
 }
 
 /// The openings of a site's waiting room, oldest first.
@@ -39,10 +50,7 @@ pub(super) struct WaitingRoom {
 impl WaitingRoom {
     /// Returns the waiting room, or `None` if this instance does not own it or its opening does not exist.
     pub(super) fn load_if_owned(writers: &Writers, first: &OpeningId) -> Option<Self> {
-        let is_member = |opening: &OpeningId| successor_number(first, opening).is_some();
-        let mut members = writers.presence().opening_summaries(writers.partition_of(first), is_member);
-        members.sort_by_key(|member| successor_number(first, &member.opening));
-        Self::from_openings(members)
+        Self::from_openings(owned_openings(writers, first)?)
     }
 
     pub(super) fn from_openings(members: Vec<OpeningSummary>) -> Option<Self> {
@@ -83,17 +91,27 @@ impl WaitingRoom {
         load.capacity.saturating_sub(load.occupied + reserved)
     }
 
+    /// Whether the current opening is paused by an operator. Release 0.3.0 paused a successor in place of
+    /// setting its `rollover` flag, and such a pause does not stop the gate's admissions.
+    pub(super) fn is_paused(&self) -> bool {
+        let current = self.current();
+        current.load.state == Paused && (current.gate.rollover || self.predecessor().is_none())
+    }
+
+    pub(super) fn is_bypassed(&self) -> bool {
+        self.openings.iter().any(|member| member.gate.bypass)
+    }
+
     pub(super) fn status(&self) -> RoomStatus {
         let current = self.current();
         let OpeningLoad { state, waiting, admissions_per_minute, .. } = current.load;
-        // While it replaces an older opening, the successor is paused, but the gate still admits its
-        // visitors.
-        let admits = state == Open || state == Paused && self.predecessor().is_some();
+        let admits = matches!(state, Open | Paused) && !self.is_paused();
         let is_prompt = admissions_per_minute.is_none_or(|rate| waiting.saturating_mul(60) < rate);
         RoomStatus {
             opening: current.opening.clone(),
             is_over: !accepts_joins(current),
             has_space: admits && is_prompt && waiting < self.free_capacity(),
+            is_bypassed: self.is_bypassed(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! One protected site: its settings, its sessions and the state of its room.
 
 use std::fmt::Display;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use axum::Router;
@@ -38,6 +39,8 @@ pub(super) struct Site {
     session_cookie_name: String,
     probe_cookie_name: String,
     last_status: Mutex<Option<(RoomStatus, Instant)>>,
+    /// The bypass in the last known status. It stays in force while the room has no owner.
+    was_bypassed: AtomicBool,
 }
 
 impl Site {
@@ -56,6 +59,7 @@ impl Site {
             session_cookie_name: format!("usher_{}", config.name),
             probe_cookie_name: format!("usher_{}_probe", config.name),
             last_status: Mutex::default(),
+            was_bypassed: AtomicBool::new(false),
             config,
             state,
             api_router: api,
@@ -117,11 +121,17 @@ impl Site {
 
     /// Whether visitors need no session, given the room's `status`.
     pub(super) fn is_open_to_all(&self, status: Option<&RoomStatus>) -> bool {
-        status.is_none() && self.config.on_failure == OnFailure::Open
+        self.is_bypassed(status) || status.is_none() && self.config.on_failure == OnFailure::Open
+    }
+
+    /// Whether an operator lets everybody through, given the room's `status`.
+    pub(super) fn is_bypassed(&self, status: Option<&RoomStatus>) -> bool {
+        status.map_or_else(|| self.was_bypassed.load(Ordering::Relaxed), |status| status.is_bypassed)
     }
 
     /// Stores the outcome of an attempt to get the room's status.
     pub(super) fn store_status(&self, status: Option<RoomStatus>) {
+        self.was_bypassed.store(self.is_bypassed(status.as_ref()), Ordering::Relaxed);
         let mut last = self.last_status.lock();
         *last = match status {
             Some(status) => Some((status, Instant::now())),

@@ -7,9 +7,10 @@ use futures::future::join_all;
 use tracing::{info, warn};
 use usher_opening::Command;
 
+use super::activity;
+use super::rollover::Rollover;
 use super::room::WaitingRoom;
 use super::site::Site;
-use super::{activity, rollover};
 use crate::presence::{OverdueCause, VisitTimeouts};
 
 pub(super) const ROUNDS_PER_MINUTE: u64 = 120;
@@ -21,11 +22,13 @@ const FAILED_ROUNDS_BEFORE_WARNING: u32 = 20;
 /// Runs a site's periodic work. Never returns.
 pub(super) async fn run_upkeep(site: Arc<Site>) {
     let (name, opening) = (&site.config.name, &site.config.opening);
-    let mut failed_rounds = 0_u32;
+    let (mut failed_rounds, mut was_bypassed, mut rollover) = (0_u32, false, Rollover::default());
     for round in 0.. {
         site.session_keys.reload(site.state.passes.ring());
         site.store_status(activity::report_activity(&site).await);
-        let is_available = site.known_status().is_some();
+        let status = site.known_status();
+        let (is_available, is_bypassed) = (status.is_some(), site.is_bypassed(status.as_ref()));
+        report_bypass(&site, std::mem::replace(&mut was_bypassed, is_bypassed), is_bypassed);
         metrics::gauge!("usher_gate_available", "site" => name.clone()).set(u8::from(is_available));
         if is_available && failed_rounds >= FAILED_ROUNDS_BEFORE_WARNING {
             info!(site = name, "the gate's queue is available again");
@@ -38,12 +41,20 @@ pub(super) async fn run_upkeep(site: Arc<Site>) {
             );
         }
         if let Some(room) = site.owned_room() {
-            if let Err(problem) = rollover::advance_rollover(&site, &room, round).await {
-                warn!(site = name, ?problem, "a rollover step failed and will be retried");
-            }
+            rollover.advance(&site, &room, round).await;
             end_overdue_visits(&site, &room).await;
         }
         tokio::time::sleep(Duration::from_millis(60_000 / ROUNDS_PER_MINUTE)).await;
+    }
+}
+
+fn report_bypass(site: &Site, was_bypassed: bool, is_bypassed: bool) {
+    let name = &site.config.name;
+    metrics::gauge!("usher_gate_bypass", "site" => name.clone()).set(u8::from(is_bypassed));
+    match (was_bypassed, is_bypassed) {
+        (false, true) => warn!(site = name, "the gate's bypass is on; everybody reaches the site"),
+        (true, false) => info!(site = name, "the gate's bypass is off"),
+        _ => {}
     }
 }
 

@@ -1,7 +1,9 @@
 //! Tests of the gate's routes. `web/tests/gate/` tests them with real proxies and a browser.
 
+mod bypass;
 mod hostnames;
 mod readmission;
+mod rollover;
 mod site;
 
 use std::sync::{Arc, Mutex};
@@ -19,7 +21,7 @@ use crate::http::instance::PARTITION_COUNT;
 use site::{FORM, POLLING_WAIT, TEST_TIMEOUT, TestGate, cookie_of};
 
 #[tokio::test]
-async fn a_non_owners_gate_forwards_the_visitors_address_and_the_end_of_the_visit() {
+async fn a_non_owners_gate_forwards_the_visitors_address_and_follows_visits_and_the_bypass() {
     let (log, listener) =
         (SimulatedLog::new(PARTITION_COUNT), TcpListener::bind("127.0.0.1:0").await.unwrap());
     let owner = instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), TEST_TIMEOUT);
@@ -57,4 +59,11 @@ async fn a_non_owners_gate_forwards_the_visitors_address_and_the_end_of_the_visi
 
     let readmitted = cookie_of(&at_other.check(&cookie, FORM).await);
     assert_eq!(cookie_of(&at_owner.check(&cookie, FORM).await), readmitted);
+
+    for (is_on, status) in [(true, 204), (false, 401)] {
+        other.send(&bypass::request("concert", is_on)).await.expect_status(200);
+        POLLING_WAIT
+            .until("the bypass to change", async || at_other.check("", &[]).await.status == status)
+            .await;
+    }
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::extract::ConnectInfo;
 use serde_json::{Value, json};
+use tokio::task::JoinHandle;
 use tower::ServiceExt;
 use usher_command::claims::Claims;
 use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
@@ -28,6 +29,13 @@ pub(super) const FORM: Headers =
 
 pub(super) struct TestGate {
     pub(super) routes: Router,
+    upkeep: JoinHandle<()>,
+}
+
+impl Drop for TestGate {
+    fn drop(&mut self) {
+        self.upkeep.abort();
+    }
 }
 
 impl TestGate {
@@ -48,8 +56,7 @@ impl TestGate {
             ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITION_COUNT, TEST_TIMEOUT));
         let (routes, upkeep) =
             gate::router("https://queue.example", &sites, &state, &instance.router, Some(&forwarder));
-        tokio::spawn(upkeep);
-        Self { routes }
+        Self { routes, upkeep: tokio::spawn(upkeep) }
     }
 
     /// Starts an instance with an opening that has `policy` and no showings, and its gate.

@@ -1,0 +1,108 @@
+//! The routes with which an operator lets everybody through a site's gate, and stops doing so.
+//!
+//! A room is bypassed while any of its openings has the flag, so a rollover has nothing to copy.
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::response::Response;
+use serde::Serialize;
+use usher_events::ids::{Actor, CommandId, OpeningId};
+use usher_http::as_of::AsOf;
+use usher_http::body::{Json, Path};
+use usher_http::problem::Problem;
+use usher_opening::Command;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+use uuid::Uuid;
+
+use super::room::owned_openings;
+use crate::http::callers::Operator;
+use crate::http::tickets::EmptyBody;
+use crate::http::{CommandState, SharedState, problems, response};
+use crate::writer::Reply;
+
+pub(in crate::http) fn routes() -> OpenApiRouter<SharedState> {
+    OpenApiRouter::new().routes(routes!(start_gate_bypass, end_gate_bypass))
+}
+
+/// The state of a gate's bypass.
+#[derive(Serialize, utoipa::ToSchema)]
+struct GateBypassResponse {
+    /// Whether the gate lets everybody through.
+    bypass: bool,
+    #[schema(value_type = String, example = "3.1042")]
+    as_of: AsOf,
+}
+
+/// Let everybody through the gate of the site that uses this opening.
+///
+/// Name the `opening` from `gate.sites`, also after it has closed or been replaced by a successor.
+#[utoipa::path(
+    put, path = "/v1/openings/{opening}/gate/bypass", tag = "openings",
+    security(("operator" = [])),
+    params(("opening" = String, Path)),
+    request_body = EmptyBody,
+    responses(
+        (status = 200, description = "The bypass is on", body = GateBypassResponse),
+        (status = 404, description = "Problem `unknown-opening`")
+    )
+)]
+async fn start_gate_bypass(
+    State(state): State<SharedState>,
+    Path(opening): Path<OpeningId>,
+    Operator(actor): Operator,
+    Json(EmptyBody {}): Json<EmptyBody>,
+) -> Result<Response, Problem> {
+    set_bypass(&state, &opening, &actor, true).await
+}
+
+/// Stop letting everybody through the gate.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/gate/bypass", tag = "openings",
+    security(("operator" = [])),
+    params(("opening" = String, Path)),
+    responses(
+        (status = 200, description = "The bypass is off", body = GateBypassResponse),
+        (status = 404, description = "Problem `unknown-opening`"),
+        (status = 422, description = "Problem `invalid`: the id is that of a successor")
+    )
+)]
+async fn end_gate_bypass(
+    State(state): State<SharedState>,
+    Path(opening): Path<OpeningId>,
+    Operator(actor): Operator,
+) -> Result<Response, Problem> {
+    set_bypass(&state, &opening, &actor, false).await
+}
+
+async fn set_bypass(
+    state: &CommandState,
+    first: &OpeningId,
+    actor: &Actor,
+    bypass: bool,
+) -> Result<Response, Problem> {
+    if first.as_str().contains("--") {
+        return Err(Problem::invalid(
+            "opening",
+            "expected the `opening` of a site in `gate.sites`, without `--`",
+        ));
+    }
+    let members = owned_openings(&state.writers, first).ok_or_else(problems::owner_changed)?;
+    // Set the flag on the newest opening, which is archived last. Clear it wherever it is set.
+    let newest = members.last().map_or(first, |member| &member.opening);
+    let flagged = members.iter().filter(|member| !bypass && member.gate.bypass).map(|member| &member.opening);
+    let (partition, mut position) = (state.writers.partition_of(first), 0);
+    for opening in flagged.filter(|opening| *opening != newest).chain([newest]) {
+        // Each request is a new command. Retries are safe, because the same value changes nothing.
+        let id = Some(CommandId(Uuid::new_v4()));
+        let command = Command::ChangeGate { bypass: Some(bypass), rollover: None };
+        match state.submit(opening, id, actor.clone(), command)?.await {
+            Ok(Reply::Done { position: decided_at, .. }) => position = decided_at,
+            failure => return response::respond(opening, partition, failure),
+        }
+    }
+    response::json_response(
+        StatusCode::OK,
+        &GateBypassResponse { bypass, as_of: AsOf::one(partition, position) },
+    )
+}
