@@ -7,6 +7,8 @@ const JOINABLE_SCENES = ["before", "open", "sold-out"];
 const FINISHED_TICKET_SCENES = ["done", "left", "spent"];
 /** The scenes (states of the page) of an opening that is ending or closed, and may have been replaced by a new one. */
 const ENDED_OPENING_SCENES = ["draining", "closed"];
+/** The mean interval between checks for a bypass. It is long, because every waiting visitor makes them. */
+const BYPASS_CHECK_INTERVAL_MS = 45_000;
 
 /**
  * Keeps the link with which the gate sent the visitor here, and restores it when they come back from signing in. The
@@ -57,6 +59,22 @@ export class Gate {
     this.#queryParams = new URLSearchParams(location.search);
     // Accept only a configured origin, because it receives the visitor's pass.
     this.#protectedSiteOrigin = origins.find((origin) => origin === this.#queryParams.get("origin")) ?? origins[0];
+    if (this.#queryParams.has("return")) this.#watchForBypass();
+  }
+
+  /** Sends the visitor on to the site once an operator lets everybody through. */
+  #watchForBypass() {
+    const check = async () => {
+      if (document.visibilityState !== "visible") return;
+      try {
+        const response = await fetch(`/gate/status?${new URLSearchParams({ opening: this.#opening })}`);
+        if ((await response.json()).bypass) this.askAgain();
+      } catch {
+        // The next check tries again.
+      }
+    };
+    setInterval(check, BYPASS_CHECK_INTERVAL_MS * (0.75 + Math.random() / 2));
+    document.addEventListener("visibilitychange", check);
   }
 
   get #deepLinkKey() {
