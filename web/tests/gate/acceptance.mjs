@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import { browserRequest, startBalancer, startProxy, startSite } from "./gate-fixtures.mjs";
+import { browserRequest, sitesSetting, startBalancer, startProxy, startSite } from "./gate-fixtures.mjs";
 import {
   DESKTOP,
   HOUR_S,
@@ -53,7 +53,7 @@ async function assertOnlyBrowsersAreAdmitted(site) {
     503,
   );
   for (const nonBrowserRequest of [
-    { method: "POST", body: "seat=7" },
+    { method: "POST", body: "seat=7", accept: "*/*" },
     { accept: "application/json" },
     { "sec-fetch-mode": "cors" },
   ]) {
@@ -188,7 +188,7 @@ async function assertRollover(service, browser, site) {
   }
   await browserRequest(`${site.url}/thanks`, { cookie });
   await waitUntil("the old opening closes", async () => (await getJson(service, site.opening)).state === "closed");
-  await waitUntil("the successor resumes", async () => (await getJson(service, successor)).state === "open");
+  assert.equal((await getJson(service, successor)).state, "open");
   assert.equal((await service.operate("PATCH", `${successor}/policy`)).policy.capacity, 2);
   const context = await newContext(browser, DESKTOP);
   const page = await context.newPage();
@@ -237,11 +237,7 @@ export async function runGateAcceptanceTest(t, startService) {
     defineSite("nginx", "limited", {}, { capacity: 9, max_per_source: 1 }),
   ]);
   const [nginx, caddy, idleSite, shortStaySite, rolloverSite, limitedSite] = sites;
-  const tomlFields = (/** @type {object} */ fields) =>
-    Object.entries(fields)
-      .map(([key, value]) => `${key} = ${JSON.stringify(value)}`)
-      .join(", ");
-  const sitesToml = `[${sites.map(({ settings }) => `{${tomlFields(settings)}}`).join(", ")}]`;
+  const sitesToml = sitesSetting(sites.map(({ settings }) => settings));
   const service = await startService((base) => ({ USHER_GATE__ROOM_URL: base, USHER_GATE__SITES: sitesToml }));
   t.after(() => service.stop());
   const [balancer, origin] = [await startBalancer(service.commands), await startSite()];
