@@ -35,6 +35,7 @@ function keepDeepLink(storageKey) {
 export class Gate {
   #opening;
   #protectedSiteOrigin;
+  /** @type {URLSearchParams} */
   #queryParams;
   #anchor;
   /** The automatic steps already taken. Each runs once, so that a refusal leads to a button instead of a loop. */

@@ -144,7 +144,9 @@ async function assertVisitExpires(service, site, finalState) {
     `the visit is ${finalState}`,
     async () => (await getJson(service, ticketPath(cookie))).state === finalState,
   );
-  if (finalState === "spent") for (const _ of ["owner", "other instance"]) assert.ok(await isRefused(site, cookie));
+  if (finalState === "spent")
+    for (const _ of ["owner", "other instance"])
+      assert.equal((await browserRequest(site.url + DEEP_LINK, { cookie })).status, 302);
   assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK);
 }
 
