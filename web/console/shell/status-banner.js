@@ -124,7 +124,10 @@ function troubleshootingLines(name, { watch: { instances } }) {
         "Visitors can still join, but one address can take any number of queue tickets.",
         "방문자는 참여할 수 있지만, 한 주소에서 대기표를 제한 없이 받을 수 있습니다.",
       ),
-      localize("Let the proxy send X-Forwarded-For. For nginx:", "프록시가 X-Forwarded-For를 보내게 하세요. nginx에서는:"),
+      localize(
+        "Let the proxy send X-Forwarded-For. For nginx:",
+        "프록시가 X-Forwarded-For를 보내게 하세요. nginx에서는:",
+      ),
       "proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;",
     ];
   }

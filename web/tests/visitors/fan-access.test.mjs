@@ -10,7 +10,6 @@ import {
   closeContexts,
   inHours,
   joinFrom,
-  joinQueue,
   newContext,
   openPage,
   startBrowserAndService,

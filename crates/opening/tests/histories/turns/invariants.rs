@@ -156,9 +156,9 @@ impl TurnInvariants {
     fn record_seats(&mut self, event: &Event) {
         for entry in ledger::entries(event, None) {
             match (entry.cause, entry.hold) {
-                (Cause::Held, Some(hold)) => drop(self.live_holds.insert(hold)),
+                (Cause::Held, Some(hold)) => self.live_holds.extend([hold]),
                 (Cause::Released | Cause::Expired | Cause::Booked { .. }, Some(hold)) => {
-                    drop(self.live_holds.remove(&hold))
+                    self.live_holds.remove(&hold);
                 }
                 _ => {}
             }
