@@ -33,6 +33,12 @@ const waitingRoomMessages = {
   between: (early, late) => `${early} bis ${late}`,
   noEstimate: "Wie lange es dauert, ist noch nicht bekannt.",
   closesFirst: (at) => `Der Verkauf endet voraussichtlich, bevor Sie an der Reihe sind: ${at}.`,
+  seatsTakenTitle: "Die Plätze sind gerade vergeben worden",
+  seatsTakenText: "Sie behalten Ihre Nummer und werden wieder aufgerufen, wenn Plätze frei werden.",
+  wheelchairOnlyTitle: "Nur noch Rollstuhlplätze",
+  wheelchairOnlyText:
+    "Wenn Sie keinen brauchen, behalten Sie Ihre Nummer und werden aufgerufen, wenn andere Plätze frei werden.",
+  decline: "Auf andere Plätze warten",
   soldOutTitle: "Ausverkauft",
   soldOutHeld: (count) =>
     `${count} Plätze sind noch nicht bezahlt. Werden sie frei, rufen wir in der Reihenfolge der Schlange auf.`,
@@ -390,6 +396,9 @@ const historyMessages = {
         : "Sie traten nicht rechtzeitig ein. Ihr Platz wurde aufgehoben.",
     VisitorEntered: ({ until }) => `Sie traten ein, um bis ${until} Plätze zu wählen.`,
     VisitsEnded: ({ state }) => (state === "done" ? "Ihr Besuch endete." : "Ihre Zeit zum Wählen endete."),
+    VisitorsRequeued: () => "Sie kehrten an Ihre Stelle in der Schlange zurück, um auf andere Plätze zu warten.",
+    TicketsAbandoned: () =>
+      "Ihr Platz endete nach langer Abwesenheit, damit jemand aus Ihrem Netz sich anstellen konnte.",
     VisitorWaitlisted: () => "Sie kamen auf die Warteliste.",
     TicketsRemoved: ({ reason }) => `Der Veranstalter hat Sie aus der Schlange entfernt. Grund: ${reason}`,
     VisitorLeft: () => "Sie gaben Ihren Platz auf.",

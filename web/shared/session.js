@@ -252,6 +252,7 @@ export class Session {
   leave(onTrouble) { return this.command("DELETE", "", { onTrouble }); }
   enter(onTrouble) { return this.command("PUT", "/entry", { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
+  decline(onTrouble) { return this.command("DELETE", "/admission", { onTrouble }); }
   heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }

@@ -169,12 +169,13 @@ export function scene(model, words, language, now) {
     case "sold-out": {
       const { held } = status.seats;
       const text = held > 0 ? words.soldOutHeld(said(held)) : words.soldOutAll;
-      if (!ticket) return { ...shown, headline: words.soldOutTitle, text, action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
+      const headline = status.only_wheelchair_spaces ? words.wheelchairOnlyTitle : words.soldOutTitle;
+      if (!ticket) return { ...shown, headline, text, action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
       const ahead = aheadNow(ticket, model.served, status.serving_number);
       const facts = [[words.ahead, words.people(said(ahead))], yours()];
-      if (!status.rules.waitlist || !model.hasWaitlistPage) return { ...shown, headline: words.soldOutTitle, text, facts, waits: true };
+      if (!status.rules.waitlist || !model.hasWaitlistPage) return { ...shown, headline, text, facts, waits: true };
       const offer = model.isWaitlistRefused ? words.waitlistRefused : words.waitlistOffer;
-      return { ...shown, headline: words.soldOutTitle, text: `${offer} ${text}`, news: offer, facts, action: { does: "waitlist", text: words.waitlist }, waits: true };
+      return { ...shown, headline, text: `${offer} ${text}`, news: offer, facts, action: { does: "waitlist", text: words.waitlist }, waits: true };
     }
     case "waitlisted":
       return {
@@ -224,6 +225,12 @@ export function scene(model, words, language, now) {
       return { ...shown, headline: words.awayTitle, text: words.awayText, waits: true };
     case "turn": {
       const enter = { does: "enter", text: busy ? words.entering : words.enter };
+      if (status.sold_out && status.rules.decline) {
+        const [headline, text] = status.only_wheelchair_spaces ? [words.wheelchairOnlyTitle, words.wheelchairOnlyText] : [words.seatsTakenTitle, words.seatsTakenText];
+        // The status can be older than the admission, so the page still calls, and never declines by itself.
+        const second = { does: "decline", text: words.decline };
+        return { ...shown, headline, figure: ticket.enter_by ? left(ticket.enter_by) : null, label: words.toEnter, text, news: text, action: enter, second, call: true, waits: true };
+      }
       return {
         ...shown,
         headline: words.turnTitle,

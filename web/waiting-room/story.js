@@ -94,6 +94,8 @@ const WAIT_STATE_AFTER_EVENT = {
   VisitorsReturned: "waits",
   VisitorsWentAway: "waits",
   VisitorWaitlisted: "waits",
+  VisitorsRequeued: "waits",
+  TicketsAbandoned: "over",
   VisitorsAdmitted: "over",
   VisitorEntered: "over",
   VisitsEnded: "over",

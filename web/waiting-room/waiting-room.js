@@ -210,6 +210,11 @@ const acts = {
   },
   onward: () => doing(enter),
   askGate: () => gate.askAgain(),
+  decline: () => doing(async () => {
+    const declined = await session.decline(hindered);
+    place.told(declined);
+    await place.ask(declined.as_of);
+  }),
   leaveWindow,
 };
 

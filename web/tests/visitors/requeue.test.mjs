@@ -1,0 +1,41 @@
+// @ts-check
+// Tests what the page shows a visitor whose seats were taken during their turn.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  HOUR_S,
+  PHONE,
+  assertAccessible,
+  closeContexts,
+  enterAndHold,
+  joinQueue,
+  newContext,
+  openPage,
+  startBrowserAndService,
+  waitForScene,
+  waitForText,
+} from "../support/index.mjs";
+
+const { service, browser } = await startBrowserAndService();
+
+test("a visitor whose seats were taken waits at the same number, and is called when they return", async () => {
+  const policy = { only_while_seats_last: true, enter_within_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
+  const opening = await service.schedule({ opensInS: 0, policy });
+  const family = await joinQueue(service, opening);
+  const context = await newContext(browser, { ...PHONE, locale: "en-US", reducedMotion: "reduce" });
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await page.click("[data-does=join]");
+  await waitForScene(page, "turn");
+
+  await enterAndHold(service, opening, family, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  await waitForText(page, "#headline", "The seats have just gone");
+  await assertAccessible(page, "seats-taken-phone");
+  await page.click("[data-does=decline]");
+  await waitForScene(page, "sold-out");
+  assert.match(await page.innerText("#facts"), /Your number\s+2/i);
+
+  await family.send("DELETE", `tickets/${family.ticket}`);
+  await waitForScene(page, "turn");
+  await closeContexts(context);
+});
