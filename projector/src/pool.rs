@@ -19,6 +19,10 @@ const STATEMENT_TIMEOUT: Duration = Duration::from_secs(35);
 const ACQUIRE_PING_TIMEOUT: Duration = Duration::from_secs(2);
 /// Timeout for the ping after a connection was used, when the server may still be rolling back.
 const RELEASE_PING_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long a read-only connection stays in the pool. After a failover it may lead to the demoted primary, and
+/// only a new connection finds the promoted one. It is not refused, because a process that only reads may be
+/// given a replica on purpose.
+const READ_ONLY_LIFETIME: Duration = Duration::from_secs(5);
 
 /// How many times two connections are asked for their backend process id to detect a pooler. Another client
 /// can distort a single probe.
@@ -31,7 +35,7 @@ const SET_TIMEOUTS_SQL: &str =
     "SET statement_timeout = '30s'; SET idle_in_transaction_session_timeout = '15s'";
 
 /// Creates a lazily connecting pool of at most `connections` connections to `server`. An unresponsive
-/// connection is closed and replaced.
+/// or read-only connection is closed and replaced.
 pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Database {
     let pool = PgPoolOptions::new()
         .max_connections(connections)
@@ -41,7 +45,7 @@ pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Databas
         })
         // Ping with our own timeout below, because the pool's built-in connection test has none.
         .test_before_acquire(false)
-        .before_acquire(|connection, _| Box::pin(responds_to_ping(connection, ACQUIRE_PING_TIMEOUT)))
+        .before_acquire(|connection, metadata| Box::pin(is_reusable(connection, metadata.age)))
         .after_release(|connection, _| Box::pin(responds_to_ping(connection, RELEASE_PING_TIMEOUT)));
     Database::new(server, pool)
 }
@@ -75,6 +79,16 @@ pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
 /// Returns the session's backend process id. Avoids a prepared statement, which may fail behind a pooler.
 async fn backend_pid(connection: &mut PgConnection) -> Result<String, Error> {
     sqlx::raw_sql("SELECT pg_backend_pid()::text").fetch_one(connection).await?.try_get(0)
+}
+
+/// Checks an idle connection of the given `age`, in one round trip.
+async fn is_reusable(connection: &mut PgConnection, age: Duration) -> Result<bool, Error> {
+    if age < READ_ONLY_LIFETIME {
+        return responds_to_ping(connection, ACQUIRE_PING_TIMEOUT).await;
+    }
+    let setting = sqlx::raw_sql("SHOW transaction_read_only").fetch_all(connection);
+    let Ok(Ok(rows)) = timeout(ACQUIRE_PING_TIMEOUT, setting).await else { return Ok(false) };
+    Ok(rows.first().is_some_and(|row| matches!(row.try_get::<&str, _>(0), Ok("off"))))
 }
 
 async fn responds_to_ping(connection: &mut PgConnection, within: Duration) -> Result<bool, Error> {

@@ -1,9 +1,9 @@
 //! Support code for usher's tests and benchmarks. Use it only as a dev-dependency.
 //!
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
-//! runs the binary and `client.rs` calls its API. `stack.rs` and `servers.rs` provide real servers, and
-//! `tcp_proxy.rs` injects network faults. `router.rs` calls a router without a socket. `events.rs`,
-//! `simulated_sale.rs` and `small_sale.rs` are fixtures.
+//! runs the binary and `client.rs` calls its API. `stack.rs`, `servers.rs` and `postgres_replica.rs` provide
+//! real servers, and `tcp_proxy.rs` injects network faults. `router.rs` calls a router without a socket.
+//! `events.rs`, `simulated_sale.rs` and `small_sale.rs` are fixtures.
 //!
 //! Helpers panic on failure, which fails the calling test.
 
@@ -12,6 +12,8 @@
 #[cfg(feature = "client")]
 mod client;
 pub mod events;
+#[cfg(feature = "servers")]
+mod postgres_replica;
 mod process;
 #[cfg(feature = "router")]
 pub mod router;
@@ -30,6 +32,6 @@ mod wait;
 
 #[cfg(feature = "client")]
 pub use self::{client::*, usher::*};
-pub use self::{process::*, stack::*, wait::*};
 #[cfg(feature = "servers")]
-pub use self::{servers::*, tcp_proxy::*};
+pub use self::{postgres_replica::*, servers::*, tcp_proxy::*};
+pub use self::{process::*, stack::*, wait::*};
