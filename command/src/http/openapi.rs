@@ -67,6 +67,40 @@ pub(super) struct PlanResponse {
     as_of: String,
 }
 
+/// A showing in a list.
+#[derive(ToSchema)]
+pub(super) struct ListedShowing {
+    #[schema(example = "gangnam-1-1900")]
+    showing: String,
+    #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
+    title: String,
+    /// Translations of the title, if any.
+    #[schema(required = false)]
+    titles: BTreeMap<String, String>,
+    #[schema(format = DateTime, example = "2026-03-02T10:00:00Z")]
+    starts_at: String,
+    /// The venue's time zone, if known.
+    #[schema(required = false, example = "Asia/Seoul")]
+    time_zone: Option<String>,
+    /// Whether the showing is cancelled.
+    cancelled: bool,
+    #[schema(format = DateTime, example = "2026-03-02T12:00:00Z")]
+    ends_at: Option<String>,
+    #[schema(example = "Lumen Gangnam")]
+    venue: Option<String>,
+    #[schema(example = "Seoul")]
+    region: Option<String>,
+    #[schema(example = "0013-20260302-01-4")]
+    external_id: Option<String>,
+    /// Prices that override the plan's, if any.
+    prices: Option<Prices>,
+    #[schema(example = "gangnam-1")]
+    plan: String,
+    /// Number of seats in the showing.
+    #[schema(example = 320)]
+    seats: u32,
+}
+
 /// A showing's current state.
 #[derive(ToSchema)]
 #[schema(as = ShowingAnswer)]
@@ -100,6 +134,14 @@ pub(super) struct ShowingResponse {
     /// Number of seats in the showing.
     #[schema(example = 320)]
     seats: u32,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// Showings as the writer knows them.
+#[derive(ToSchema)]
+pub(super) struct ShowingListResponse {
+    showings: Vec<ListedShowing>,
     #[schema(example = "3.1042")]
     as_of: String,
 }

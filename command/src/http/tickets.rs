@@ -6,7 +6,7 @@ use axum::response::{IntoResponse, Response};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use usher_events::event::TicketState;
-use usher_events::ids::{Actor, OpeningId, Ticket};
+use usher_events::ids::{Actor, OpeningId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
@@ -17,7 +17,7 @@ use utoipa_axum::routes;
 use super::callers::{OwnerOrOperator, TicketOwner, VisitManager};
 use super::forward::{self, ForwardToOwner, VisitorCommand};
 use super::heartbeats::{self, HeartbeatParams};
-use super::openapi::{EntryResponse, PresenceResponse, TicketResponse};
+use super::openapi::{EntryResponse, PresenceResponse, ShowingListResponse, TicketResponse};
 use super::rate_limit::JoinClient;
 use super::{CommandState, SharedState, joining, problems, response, sources};
 use crate::writer::Reply;
@@ -28,6 +28,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
         .routes(routes!(join_waitlist))
         .routes(routes!(decline_admission))
         .routes(routes!(send_heartbeat))
+        .routes(routes!(list_showings))
         .routes(routes!(enter_seat_window, leave_seat_window))
 }
 
@@ -230,6 +231,42 @@ async fn send_heartbeat(
         &ticket,
         heartbeats::deliver_heartbeat(&state, &opening, &ticket, &headers).await?,
     )
+}
+
+/// Selects the showings to list.
+#[derive(Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({}))]
+struct ListShowingsBody {
+    /// A showing to list first, even if it is no longer on sale. Ignored if there is no such showing.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, example = "gangnam-1-1900")]
+    preferred: Option<ShowingId>,
+}
+
+/// List showings without a view.
+///
+/// A fallback for `GET .../showings` during an outage, so that an admitted visitor can name a showing in a hold. It
+/// lists at most 100 showings that are on sale. The request changes nothing. It is a POST because the opening's
+/// writer answers it.
+#[utoipa::path(
+    post, path = "/v1/openings/{opening}/tickets/{ticket}/showings", tag = "seats",
+    security(("visitor" = [])),
+    params(("opening" = String, Path), ("ticket" = String, Path)),
+    request_body = ListShowingsBody,
+    responses(
+        (status = 200, description = "The showings", body = ShowingListResponse),
+        (status = 403, description = "Problem `not-inside`: the ticket is not admitted, inside or done"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
+    )
+)]
+async fn list_showings(
+    State(state): State<SharedState>,
+    Path((opening, ticket)): Path<(OpeningId, Ticket)>,
+    TicketOwner(actor): TicketOwner,
+    Json(ListShowingsBody { preferred }): Json<ListShowingsBody>,
+) -> Result<Response, Problem> {
+    state.decide(opening, None, actor, Command::AskShowings { ticket, preferred, at: Timestamp::now() }).await
 }
 
 /// Enter the seat window.

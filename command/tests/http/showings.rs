@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::http::fixtures::{CONCERT_PATH, confirm_hold, hold};
+use crate::http::fixtures::{CONCERT_PATH, confirm_hold, hold, join, opening, timestamp_from_now};
 use crate::http::instance::Instance;
-use crate::http::requests::{OPERATOR_KEY, TestRequest, patch, put};
+use crate::http::requests::{OPERATOR_KEY, TestRequest, Visitor, patch, post, put, visitor};
 
 fn change_showing(key: u128, body: &Value) -> TestRequest {
     patch(format!("{CONCERT_PATH}/showings/evening"))
@@ -102,4 +102,35 @@ async fn an_invalid_showing_or_seat_change_is_refused_naming_the_field() {
     let plan = put(format!("{CONCERT_PATH}/showings/evening")).bearer(OPERATOR_KEY);
     let body = json!({"title": "Another", "starts_at": "2027-01-08T10:00:00Z", "plan": "hall-1"});
     instance.send_expecting_refusal(plan.json(&body)).await.expect_problem(422, "id-reused");
+}
+
+#[tokio::test]
+async fn the_writer_lists_showings_on_sale_to_admitted_visitors_only() {
+    let instance = Instance::new().await;
+    let mut body = opening(-1);
+    let showing = |id: String, in_s| json!({"showing": id, "title": "Show", "starts_at": timestamp_from_now(in_s), "plan": "hall-1"});
+    let upcoming = (0..101).map(|n| showing(format!("s{n:03}"), 90_000));
+    body["showings"] = [showing("over".to_owned(), -90_000)].into_iter().chain(upcoming).collect();
+    instance.open_with(body).await;
+    let ([inside], waiting) = (instance.join_and_enter(['a']).await, visitor('b'));
+    instance.send(&join(&waiting)).await.expect_status(201);
+    let list = |visitor: &Visitor, preferred: Option<&str>| {
+        post(format!("{CONCERT_PATH}/tickets/{}/showings", visitor.ticket))
+            .bearer(&visitor.secret)
+            .json(&json!({"preferred": preferred}))
+    };
+
+    for (preferred, first_two) in [
+        (None, ["s000", "s001"]),
+        (Some("unknown"), ["s000", "s001"]),
+        (Some("s000"), ["s000", "s001"]),
+        (Some("s100"), ["s100", "s000"]),
+        (Some("over"), ["over", "s000"]),
+    ] {
+        let response = instance.send(&list(&inside, preferred)).await.expect_status(200);
+        let showings = response["showings"].as_array().unwrap();
+        assert_eq!(showings.len(), 100);
+        assert_eq!(json!([showings[0]["showing"], showings[1]["showing"]]), json!(first_two));
+    }
+    instance.send(&list(&waiting, None)).await.expect_status(403);
 }

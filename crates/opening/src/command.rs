@@ -183,6 +183,9 @@ pub enum Command {
     AskTicket { ticket: Ticket },
     /// Reads the data for a ticket's receipt.
     AskReceipt { ticket: Ticket },
+    /// Reads the showings that are on sale at `at`, for an admitted visitor who cannot get them from a view.
+    /// `preferred` is listed first, even if it is not on sale.
+    AskShowings { ticket: Ticket, preferred: Option<ShowingId>, at: Timestamp },
     /// Reads a booking by its id.
     AskBooking { booking: BookingId },
     /// Reads a booking by its reference.

@@ -229,6 +229,7 @@ impl Opening {
             Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
             Command::AskTicket { ticket } => self.check_ticket_live(ticket),
             Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
+            Command::AskShowings { ticket, .. } => self.check_may_list_showings(ticket),
             Command::AskBooking { booking } => {
                 self.check_booking_access(&request.actor, *booking).map(|()| Decision::Already)
             }

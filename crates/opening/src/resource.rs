@@ -107,6 +107,10 @@ pub enum CommandResult {
         plan: PlanName,
         seats: usize,
     },
+    /// A list of [`Self::Showing`].
+    Showings {
+        showings: Vec<CommandResult>,
+    },
     Ticket {
         ticket: Ticket,
         state: TicketState,
@@ -250,6 +254,7 @@ impl Opening {
                 let max_seats = self.policy.max_seats;
                 Some(CommandResult::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
             }
+            Command::AskShowings { preferred, at, .. } => Some(self.showings_result(preferred.as_ref(), *at)),
             Command::AskSubjects => Some(CommandResult::Subjects { count: self.subjects.count() }),
             Command::AskWhenOver => Some(CommandResult::Over { over_at: self.over_at() }),
             Command::AskTicket { ticket } => {

@@ -67,6 +67,7 @@ impl Command {
             | Self::AskSubjects
             | Self::AskTicket { .. }
             | Self::AskReceipt { .. }
+            | Self::AskShowings { .. }
             | Self::AskBooking { .. }
             | Self::AskCalled { .. }
             | Self::EndPayment { .. }
@@ -164,6 +165,7 @@ impl Command {
             Self::AskSubjects => "ask-subjects",
             Self::AskTicket { .. } => "ask-ticket",
             Self::AskReceipt { .. } => "ask-receipt",
+            Self::AskShowings { .. } => "ask-showings",
             Self::AskBooking { .. } => "ask-booking",
             Self::AskCalled { .. } => "ask-called",
             Self::AdmitByHand { .. } => "admit-by-hand",

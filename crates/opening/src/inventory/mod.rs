@@ -93,6 +93,10 @@ impl Inventory {
         &self.showing_seats(at).showing
     }
 
+    pub(crate) fn all_showings(&self) -> impl Iterator<Item = &Showing> {
+        self.showings.iter().map(|seats| &seats.showing)
+    }
+
     pub(crate) fn showing_id(&self, at: ShowingIndex) -> ShowingId {
         self.showing(at).showing.clone()
     }

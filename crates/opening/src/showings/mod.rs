@@ -1,6 +1,7 @@
 //! Adding, changing and cancelling showings, and the timed sale of their seats.
 
 mod halls;
+mod listing;
 mod returns;
 
 use serde::Serialize;

@@ -1,0 +1,32 @@
+//! The list of showings that the writer gives to admitted visitors while the views are down.
+
+use usher_events::event::TicketState;
+use usher_events::ids::{ShowingId, Ticket};
+use usher_events::plan::Showing;
+use usher_events::time::Timestamp;
+
+use crate::{CommandResult, Decision, Opening, Refusal};
+
+/// Bounds the response, which is built on the writer's thread.
+const MAX_LISTED_SHOWINGS: usize = 100;
+
+impl Opening {
+    /// Refuses unless the visitor may take seats or has booked some, so that a waiting crowd cannot load the
+    /// writer.
+    pub(crate) fn check_may_list_showings(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
+        match self.queue.require(ticket)?.state {
+            TicketState::Admitted | TicketState::Inside | TicketState::Done => Ok(Decision::Already),
+            state => Err(Refusal::NotInside { state }),
+        }
+    }
+
+    /// Lists `preferred`, and then the other showings that are on sale at `at`.
+    pub(crate) fn showings_result(&self, preferred: Option<&ShowingId>, at: Timestamp) -> CommandResult {
+        let is_on_sale =
+            |showing: &&Showing| !showing.cancelled && at < self.policy.sold_until(showing.starts_at);
+        let on_sale = self.inventory.all_showings().filter(is_on_sale).map(|showing| &showing.showing);
+        let ids = preferred.into_iter().chain(on_sale.filter(|id| Some(*id) != preferred));
+        let showings = ids.filter_map(|id| self.inventory.showing_result(id)).take(MAX_LISTED_SHOWINGS);
+        CommandResult::Showings { showings: showings.collect() }
+    }
+}
