@@ -146,6 +146,14 @@ const waitingRoomMessages = {
   loading: "Einen Moment…",
   offline: "Keine Verbindung. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
   noConnection: "Keine Verbindung.",
+  queuedTitle: "Sie sind in der Warteschlange",
+  interrupted:
+    "Der Dienst ist unterbrochen. Ihr Platz in der Schlange und reservierte Plätze bleiben; es geht von selbst weiter.",
+  updatesDelayed:
+    "Die Anzeige ist verzögert. Ihr Platz bleibt, und diese Seite meldet weiterhin, wenn Sie an der Reihe sind.",
+  canStillEnter: "Die Anzeige ist verzögert. Sie können jetzt eintreten.",
+  canStillBook: "Die Anzeige freier Plätze ist möglicherweise veraltet. Sie können weiterhin reservieren und buchen.",
+  ticketDelayed: "Ihre Buchung ist bestätigt. Ihr Ticket lässt sich gerade nicht laden und erscheint hier von selbst.",
   seatsStale: "Die Anzeige freier Plätze ist möglicherweise veraltet. Die Warteschlange ist nicht betroffen.",
   busy: "Gerade ist viel los. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
   manyJoins: "Gerade stellen sich viele an. Wir versuchen es von selbst wieder.",
@@ -241,6 +249,8 @@ const seatWindowMessages = {
   timeChanged: (before) => `Der Termin hat sich geändert. Bisher: ${before}.`,
   venueChanged: (before) => `Der Ort hat sich geändert. Bisher: ${before}.`,
   seatsChanged: "Ihre Plätze haben sich geändert. Dieses Ticket zeigt die aktuellen.",
+  noMap:
+    "Der Saalplan lässt sich gerade nicht laden. Sie können die besten freien Plätze reservieren und sehen sie vor dem Buchen.",
   bestCount: "Wie viele Plätze",
   best: (count) => (count === 1 ? "Bester Platz" : `Beste ${count} nebeneinander`),
   bestNone: "So viele freie Plätze nebeneinander gibt es nicht.",
@@ -421,7 +431,40 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "Die Website öffnet in",
+    beforeText:
+      "Wer vor der Öffnung in die Lobby geht, bekommt eine Nummer per Los. Ob jetzt oder eine Minute vorher: Die Chance ist gleich.",
+    lobbyText:
+      "Seite geschlossen oder kein Netz? Ihr Platz bleibt. Rufen Sie die Seite vor der Öffnung wieder auf diesem Gerät auf.",
+    openTitle: "Die Website ist geöffnet",
+    closesFirst: (at) => `Die Website schließt voraussichtlich, bevor Sie an der Reihe sind: ${at}.`,
+    closedTitle: "Die Website ist geschlossen",
+    closedText: "Zurzeit wird niemand eingelassen. Bitte versuchen Sie es später wieder.",
+    spentText: "Die Zeit zum Eintreten oder für Ihren Besuch ist um.",
+    doneText: "Ihr Besuch ist beendet.",
+    onwardText: "Sie können die Website jetzt nutzen.",
+    deferOffer: "Sie können sich zur Öffnung anstellen, hinter allen aus der Verlosung.",
+    deferredText: "Lassen Sie diese Seite offen. Noch haben Sie keinen Platz: Die Seite fordert ihn zur Öffnung an.",
+    presaleTitle: "Der Zugang ist noch beschränkt",
+    presaleText: "Zurzeit können sich nur angemeldete Besucher mit Vorabzugang anstellen.",
+    nextPhase: (at) => `Die nächste Phase beginnt am ${at}. Dann können Sie es hier erneut versuchen.`,
+    sourceBlockedText:
+      "Der Veranstalter hat Ihre Internetadresse gesperrt. Das kann an anderen liegen, die sie mitbenutzen.",
+    canStillBook: "Die Anzeige ist verzögert. Sie können zur Website weitergehen.",
+  },
+  events: {
+    OpeningOpened: () => "Die Website öffnete.",
+    OpeningClosed: () => "Die Website schloss.",
+    VisitorEntered: ({ until }) => `Sie traten ein, mit Zeit bis ${until}.`,
+    VisitsEnded: () => "Ihr Besuch endete.",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

@@ -141,6 +141,12 @@ const waitingRoomMessages = {
   loading: "One moment…",
   offline: "No connection. Your place is kept; trying again by itself.",
   noConnection: "No connection.",
+  queuedTitle: "You are in line",
+  interrupted: "The service is interrupted. Your place and any held seats are kept, and this page continues by itself.",
+  updatesDelayed: "Live updates are delayed. Your place is kept, and this page still tells you when it is your turn.",
+  canStillEnter: "Live updates are delayed. You can go in now.",
+  canStillBook: "Seat availability may be out of date. You can still hold seats and book.",
+  ticketDelayed: "Your booking is confirmed. Your ticket cannot be loaded right now, and will appear here by itself.",
   seatsStale: "Seat availability may be out of date. The line is not affected.",
   busy: "The service is busy. Your place is kept; trying again by itself.",
   manyJoins: "Many people are getting in line right now. Trying again by itself.",
@@ -235,6 +241,8 @@ const seatWindowMessages = {
   timeChanged: (before) => `The time has changed. It was ${before}.`,
   venueChanged: (before) => `The venue has changed. It was ${before}.`,
   seatsChanged: "Your seats have changed. This ticket shows the current ones.",
+  noMap:
+    "The seat map cannot be loaded right now. You can hold the best free seats instead, and see them before you book.",
   bestCount: "How many seats",
   best: (count) => (count === 1 ? "Best seat" : `Best ${count} together`),
   bestNone: "There are not so many free seats side by side.",
@@ -407,7 +415,39 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "The site opens in",
+    beforeText:
+      "Get in line before the site opens, and a draw gives you a number. Now or a minute before: your chance is the same.",
+    lobbyText:
+      "Close the page or lose the signal: your place is kept. Open it again on this device before the site opens.",
+    openTitle: "The site is open",
+    closesFirst: (at) => `The site closes on ${at}, probably before your turn.`,
+    closedTitle: "The site is closed",
+    closedText: "Nobody is let in at the moment. Please try again later.",
+    spentText: "Your time to enter or to use the site is over.",
+    doneText: "Your visit has ended.",
+    onwardText: "You can use the site now.",
+    deferOffer: "You can get in line when the site opens, behind everyone in the draw.",
+    deferredText: "Keep this page open. You have no place yet: the page asks for one when the site opens.",
+    presaleTitle: "Access is limited for now",
+    presaleText: "For now, only signed-in visitors with early access can get in line.",
+    nextPhase: (at) => `The next phase starts on ${at}. You can try again here then.`,
+    sourceBlockedText: "The organiser has blocked your internet address. Others who share it may have caused this.",
+    canStillBook: "Live updates are delayed. You can go on to the site.",
+  },
+  events: {
+    OpeningOpened: () => "The site opened.",
+    OpeningClosed: () => "The site closed.",
+    VisitorEntered: ({ until }) => `You went in, with time until ${until}.`,
+    VisitsEnded: () => "Your visit ended.",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

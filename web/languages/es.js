@@ -139,6 +139,12 @@ const waitingRoomMessages = {
   loading: "Un momento…",
   offline: "Sin conexión. Conservas tu sitio; lo intentamos de nuevo solos.",
   noConnection: "Sin conexión.",
+  queuedTitle: "Estás en la cola",
+  interrupted: "El servicio está interrumpido. Conservas tu sitio y los asientos retenidos; la página continuará sola.",
+  updatesDelayed: "Los datos llegan con retraso. Conservas tu sitio y esta página te avisará cuando te toque.",
+  canStillEnter: "Los datos llegan con retraso. Ya puedes entrar.",
+  canStillBook: "La disponibilidad de asientos puede no estar actualizada. Puedes seguir eligiendo y reservando.",
+  ticketDelayed: "Tu reserva está confirmada. Ahora no se puede cargar tu entrada; aparecerá aquí sola.",
   seatsStale: "La disponibilidad de asientos puede no estar actualizada. La cola no se ve afectada.",
   busy: "Hay mucha gente. Conservas tu sitio; lo intentamos de nuevo solos.",
   manyJoins: "Mucha gente está entrando en la cola. Lo intentamos de nuevo solos.",
@@ -237,6 +243,7 @@ const seatWindowMessages = {
   timeChanged: (before) => `La fecha u hora ha cambiado. Antes: ${before}.`,
   venueChanged: (before) => `El lugar ha cambiado. Antes: ${before}.`,
   seatsChanged: "Tus asientos han cambiado. Esta entrada muestra los actuales.",
+  noMap: "Ahora no se puede cargar el plano. Puedes pedir los mejores asientos libres y verlos antes de reservar.",
   bestCount: "Cuántos asientos",
   best: (count) => (count === 1 ? "El mejor asiento" : `Los mejores ${count} juntos`),
   bestNone: "No hay tantos asientos libres juntos.",
@@ -411,7 +418,40 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "La web abre en",
+    beforeText:
+      "Entra en la sala de espera antes de que abra la web y un sorteo te dará un número. Da igual entrar ahora o un minuto antes: la probabilidad es la misma.",
+    lobbyText:
+      "Aunque cierres la página o pierdas la conexión, conservas tu sitio. Vuelve a abrirla en este dispositivo antes de que abra la web.",
+    openTitle: "La web está abierta",
+    closesFirst: (at) => `Es probable que la web cierre antes de tu turno: ${at}.`,
+    closedTitle: "La web está cerrada",
+    closedText: "Por ahora no entra nadie. Inténtalo más tarde.",
+    spentText: "Se acabó el tiempo para entrar o usar la web.",
+    doneText: "Tu visita ha terminado.",
+    onwardText: "Ya puedes usar la web.",
+    deferOffer: "Puedes ponerte en la cola cuando abra la web, detrás de quienes entran en el sorteo.",
+    deferredText: "Deja esta página abierta. Aún no tienes sitio: la página lo pedirá cuando abra la web.",
+    presaleTitle: "Por ahora el acceso es limitado",
+    presaleText: "Por ahora solo pueden ponerse en la cola quienes tengan acceso anticipado y hayan iniciado sesión.",
+    nextPhase: (at) => `La siguiente fase empieza el ${at}. Entonces podrás volver a intentarlo aquí.`,
+    sourceBlockedText:
+      "El organizador ha bloqueado tu dirección de internet. Puede deberse a otras personas que la comparten.",
+    canStillBook: "Los datos llegan con retraso. Puedes ir a la web.",
+  },
+  events: {
+    OpeningOpened: () => "La web abrió.",
+    OpeningClosed: () => "La web cerró.",
+    VisitorEntered: ({ until }) => `Entraste, con tiempo hasta ${until}.`,
+    VisitsEnded: () => "Tu visita terminó.",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

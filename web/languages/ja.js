@@ -135,6 +135,12 @@ const waitingRoomMessages = {
   loading: "少しお待ちください…",
   offline: "接続が切れました。順番は残っています。自動的に再接続します。",
   noConnection: "接続されていません。",
+  queuedTitle: "列に並んでいます",
+  interrupted: "サービスが一時中断しています。順番と確保中の座席は残っており、自動的に再開します。",
+  updatesDelayed: "表示の更新が遅れています。順番は残っており、順番が来たらこのページでお知らせします。",
+  canStillEnter: "表示の更新が遅れています。今すぐ入場できます。",
+  canStillBook: "空席情報が最新でない可能性があります。座席の確保と予約はできます。",
+  ticketDelayed: "予約は確定しています。今はチケットを読み込めませんが、自動的にここに表示されます。",
   seatsStale: "空席情報が最新でない可能性があります。順番には影響ありません。",
   busy: "混み合っています。順番は残っています。自動的に再試行します。",
   manyJoins: "多くの方が列に並んでいます。自動的に再試行します。",
@@ -229,6 +235,7 @@ const seatWindowMessages = {
   timeChanged: (before) => `日時が変更されました。変更前：${before}`,
   venueChanged: (before) => `会場が変更されました。変更前：${before}`,
   seatsChanged: "座席が変更されました。このチケットで現在の座席をご確認ください。",
+  noMap: "今は座席表を読み込めません。おすすめの空席を確保し、予約の前に確認できます。",
   bestCount: "座席数",
   best: (count) => (count === 1 ? "いちばん良い席" : `並びでいちばん良い${count}席`),
   bestNone: "並びで空いている座席が足りません。",
@@ -398,7 +405,39 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "サイト公開まで",
+    beforeText: "サイト公開までに待合室に入った方の順番を抽選します。今入っても直前に入っても、チャンスは同じです。",
+    lobbyText:
+      "ページを閉じても通信が切れても、場所はそのままです。サイト公開の前に、この端末でもう一度開いてください。",
+    openTitle: "サイトは公開中です",
+    closesFirst: (at) => `順番が来る前に受付が終了する見込みです。受付終了：${at}`,
+    closedTitle: "サイトは受付を停止しています",
+    closedText: "現在は入場できません。しばらくしてからもう一度お試しください。",
+    spentText: "入場またはサイト利用の時間が終わりました。",
+    doneText: "ご利用が終了しました。",
+    onwardText: "サイトをご利用いただけます。",
+    deferOffer: "サイト公開時に、抽選参加者の後ろに並ぶことができます。",
+    deferredText:
+      "このページを開いたままにしてください。まだ順番はありません。サイトが公開されると自動で申し込みます。",
+    presaleTitle: "現在は入場を制限しています",
+    presaleText: "現在は、先行入場の対象でログイン済みの方のみ並べます。",
+    nextPhase: (at) => `次の受付は${at}に始まります。その時にこのページでもう一度お試しください。`,
+    sourceBlockedText: "主催者がお使いのIPアドレスをブロックしました。同じアドレスを使う他の人が原因の場合もあります。",
+    canStillBook: "表示の更新が遅れています。サイトへは進めます。",
+  },
+  events: {
+    OpeningOpened: () => "サイトが公開されました。",
+    OpeningClosed: () => "受付が終わりました。",
+    VisitorEntered: ({ until }) => `入場しました（${until}まで）。`,
+    VisitsEnded: () => "ご利用が終了しました。",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

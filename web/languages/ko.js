@@ -136,6 +136,12 @@ const waitingRoomMessages = {
   loading: "잠시만 기다려 주세요…",
   offline: "연결이 끊겼습니다. 순서는 유지되며 자동으로 다시 연결합니다.",
   noConnection: "인터넷에 연결되어 있지 않습니다.",
+  queuedTitle: "대기 중입니다",
+  interrupted: "서비스가 일시 중단되었습니다. 순서와 선점한 좌석은 유지되며 자동으로 이어집니다.",
+  updatesDelayed: "실시간 정보가 지연되고 있습니다. 순서는 유지되며 차례가 되면 이 페이지에서 알려 드립니다.",
+  canStillEnter: "실시간 정보가 지연되고 있습니다. 지금 입장할 수 있습니다.",
+  canStillBook: "잔여 좌석 정보가 최신이 아닐 수 있습니다. 좌석 선점과 예매는 가능합니다.",
+  ticketDelayed: "예매가 확정되었습니다. 지금은 티켓을 불러올 수 없으며, 복구되면 여기에 자동으로 표시됩니다.",
   seatsStale: "잔여 좌석 정보가 최신이 아닐 수 있습니다. 대기 순서에는 영향이 없습니다.",
   busy: "접속이 많습니다. 순서는 유지되며 자동으로 다시 시도합니다.",
   manyJoins: "지금 많은 분이 대기열에 들어가고 있습니다. 자동으로 다시 시도합니다.",
@@ -229,6 +235,7 @@ const seatWindowMessages = {
   timeChanged: (before) => `일시가 변경되었습니다. 변경 전: ${before}`,
   venueChanged: (before) => `장소가 변경되었습니다. 변경 전: ${before}`,
   seatsChanged: "좌석이 변경되었습니다. 이 티켓에서 현재 좌석을 확인해 주세요.",
+  noMap: "지금은 좌석 배치도를 불러올 수 없습니다. 가장 좋은 빈 좌석을 선점하고 예매 전에 확인할 수 있습니다.",
   bestCount: "좌석 수",
   best: (count) => (count === 1 ? "가장 좋은 좌석" : `가장 좋은 연석 ${count}석`),
   bestNone: "나란히 비어 있는 좌석이 부족합니다.",
@@ -395,7 +402,38 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "사이트 오픈까지",
+    beforeText:
+      "사이트 오픈 전에 대기실에 입장한 분들의 순서를 추첨합니다. 지금 입장해도 1분 전에 입장해도 기회는 같습니다.",
+    lobbyText: "창을 닫거나 연결이 끊겨도 자리는 그대로입니다. 사이트 오픈 전에 이 기기에서 다시 열어 주세요.",
+    openTitle: "사이트가 열려 있습니다",
+    closesFirst: (at) => `내 차례 전에 입장이 마감될 수 있습니다. 입장 마감: ${at}`,
+    closedTitle: "사이트가 닫혀 있습니다",
+    closedText: "지금은 입장할 수 없습니다. 나중에 다시 시도해 주세요.",
+    spentText: "입장 또는 사이트 이용 시간이 끝났습니다.",
+    doneText: "이용이 끝났습니다.",
+    onwardText: "이제 사이트를 이용할 수 있습니다.",
+    deferOffer: "사이트가 열리면 추첨 참여자 뒤 순서로 대기할 수 있습니다.",
+    deferredText: "이 페이지를 열어 두세요. 아직 순서는 없으며, 사이트가 열리면 자동으로 대기를 신청합니다.",
+    presaleTitle: "지금은 입장이 제한됩니다",
+    presaleText: "지금은 우선 입장 대상자만 로그인 후 대기열에 들어갈 수 있습니다.",
+    nextPhase: (at) => `다음 입장은 ${at}에 시작됩니다. 그때 이 페이지에서 다시 시도할 수 있습니다.`,
+    sourceBlockedText: "주최 측이 이 IP 주소를 차단했습니다. 같은 주소를 쓰는 다른 사람 때문일 수 있습니다.",
+    canStillBook: "실시간 정보가 지연되고 있습니다. 사이트로 이동할 수 있습니다.",
+  },
+  events: {
+    OpeningOpened: () => "사이트가 열렸습니다.",
+    OpeningClosed: () => "사이트가 닫혔습니다.",
+    VisitorEntered: ({ until }) => `입장했습니다. ${until}까지 이용할 수 있었습니다.`,
+    VisitsEnded: () => "이용이 끝났습니다.",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

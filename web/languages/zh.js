@@ -129,6 +129,12 @@ const waitingRoomMessages = {
   loading: "请稍候…",
   offline: "网络已断开。您的位置保留，正在自动重连。",
   noConnection: "网络未连接。",
+  queuedTitle: "您正在排队",
+  interrupted: "服务暂时中断。您的位置和已锁定的座位都会保留，本页将自动继续。",
+  updatesDelayed: "实时信息有延迟。您的位置保留，轮到您时本页仍会通知您。",
+  canStillEnter: "实时信息有延迟。您现在可以入场。",
+  canStillBook: "余座信息可能不是最新的。您仍可锁定座位并预订。",
+  ticketDelayed: "您的预订已确认。暂时无法加载您的票，恢复后会自动显示在这里。",
   seatsStale: "余座信息可能不是最新的。排队不受影响。",
   busy: "服务繁忙。您的位置保留，正在自动重试。",
   manyJoins: "很多人正在加入队伍，正在自动重试。",
@@ -221,6 +227,7 @@ const seatWindowMessages = {
   timeChanged: (before) => `时间已变更。原时间：${before}`,
   venueChanged: (before) => `场馆已变更。原场馆：${before}`,
   seatsChanged: "您的座位已变更，请以此票显示的座位为准。",
+  noMap: "暂时无法加载座位图。您可以锁定最佳空位，并在预订前查看。",
   bestCount: "座位数",
   best: (count) => (count === 1 ? "最佳座位" : `最佳${count}连座`),
   bestNone: "没有足够的连座。",
@@ -381,7 +388,37 @@ const historyMessages = {
   },
 };
 
+/** Replace the messages about tickets and seats in the waiting room of a site behind the gate. */
+const gateMessages = {
+  page: {
+    opensIn: "距网站开放",
+    beforeText: "网站开放前进入候场区，即可参加抽签排号。现在进入和最后一分钟进入，机会相同。",
+    lobbyText: "关闭页面或断网都不影响您的位置。请在网站开放前用这台设备重新打开。",
+    openTitle: "网站已开放",
+    closesFirst: (at) => `网站将于${at}关闭，可能轮不到您。`,
+    closedTitle: "网站已关闭",
+    closedText: "目前无法进入，请稍后再试。",
+    spentText: "入场或访问网站的时间已结束。",
+    doneText: "您的访问已结束。",
+    onwardText: "您现在可以访问网站。",
+    deferOffer: "您可以在网站开放时排在所有抽签者之后。",
+    deferredText: "请保持本页打开。您目前还没有位置，网站开放时本页会自动申请排队。",
+    presaleTitle: "目前限制访问",
+    presaleText: "目前只有已登录且具备优先资格的访客可以排队。",
+    nextPhase: (at) => `下一阶段于${at}开始，届时可在本页重试。`,
+    sourceBlockedText: "主办方屏蔽了您的IP地址，原因可能是共用该地址的其他人。",
+    canStillBook: "实时信息有延迟。您可以前往网站。",
+  },
+  events: {
+    OpeningOpened: () => "网站已开放。",
+    OpeningClosed: () => "网站已关闭。",
+    VisitorEntered: ({ until }) => `您已入场，时间到${until}。`,
+    VisitsEnded: () => "您的访问已结束。",
+  },
+};
+
 export default {
+  gate: gateMessages,
   list: startPageMessages,
   page: waitingRoomMessages,
   seats: seatWindowMessages,

@@ -22,6 +22,8 @@ export class Auditorium {
   /** Whether the visitor is choosing seats, and so needs seat changes without delay. */
   #isChoosingSeats = false;
   #freeByCategory = null;
+  /** Whether a request for the selected showing's plan or seats has failed. */
+  #hasFailed = false;
   /** The selected showing's plan name, and the ids of its house seats that have been released for sale. */
   #planName = null;
   #releasedHouseSeats = new Set();
@@ -52,13 +54,25 @@ export class Auditorium {
     return this.#showings.list;
   }
 
+  /** Falls back to the writer's list of showings while no view can supply one. Only for admitted visitors. */
+  ensureShowings() {
+    void this.#showings.ensure();
+  }
+
+  /** Whether the selected showing's seat map cannot be loaded at the moment. Best seats can be held without it. */
+  get isMapUnavailable() {
+    return !this.hall && this.showing !== null && (this.#hasFailed || Boolean(this.#status?.seats_stale));
+  }
+
   /** Applies a new opening status. Reloads the showings if their list has changed, and keeps one selected while
    * `needsHall` is true. */
   follow(status, needsHall) {
+    const hasRecovered = this.#status?.seats_stale && !status.seats_stale;
     this.#status = status;
     this.#needsHall = needsHall;
     this.#showings.follow(status);
     if (!needsHall || !this.showing) this.#selectShowing();
+    else if (hasRecovered && !this.hall) this.#seatFeed.wake();
   }
 
   /** Applies staff changes to the selected showing: another plan, new prices or released house seats. */
@@ -130,6 +144,7 @@ export class Auditorium {
     if (showing === this.showing) return;
     this.#seatFeed?.stop();
     Object.assign(this, { showing, hall: null });
+    this.#hasFailed = false;
     const details = this.showingOf(showing);
     if (!this.#hallRequests.has(details?.plan)) this.#halls.delete(showing);
     [this.#planName, this.#releasedHouseSeats] = [details?.plan, new Set(details?.released)];
@@ -139,21 +154,29 @@ export class Auditorium {
     this.session.remember("showing", showing);
     const feed = new SeatFeed(this.session, this.feed, showing, {
       onSeats: (ids) => this.#applySeatChanges(feed, ids),
-      onTrouble: this.onTrouble,
+      onTrouble: (problem) => {
+        if (feed !== this.#seatFeed) return;
+        if (problem) this.#hasFailed = true;
+        // Retry the plan at the pace of the seat polls.
+        else if (this.#hasFailed && !this.hall) void this.#loadHall(feed);
+        this.onTrouble(problem);
+      },
       // Waiting visitors poll at the server's interval, which grows with the crowd.
       every: () => (this.#isChoosingSeats ? 0 : this.#status.poll_after_ms),
     });
     this.#seatFeed = feed;
     feed.start();
+    await this.#loadHall(feed);
+  }
+
+  async #loadHall(feed) {
     try {
-      await this.hallOf(showing);
+      await this.hallOf(feed.showing);
       this.#applySeatChanges(feed, []);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
+      if (feed === this.#seatFeed) this.#hasFailed = true;
       this.onTrouble(problem);
-      // Deselect the showing, so that the next status update retries.
-      feed.stop();
-      if (this.#seatFeed === feed) this.showing = null;
     }
   }
 

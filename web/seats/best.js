@@ -40,7 +40,7 @@ export class Best {
     $("best-fewer").lastElementChild.textContent = words.fewer;
     $("best-more").lastElementChild.textContent = words.more;
     $("best-take").setAttribute("aria-disabled", String(busy));
-    $("best-wheelchair").parentElement.hidden = !hall.kinds.includes("wheelchair");
+    $("best-wheelchair").parentElement.hidden = Boolean(hall) && !hall.kinds.includes("wheelchair");
     say($("best-wheelchair-label"), words.wheelchair);
     this.#show();
   }

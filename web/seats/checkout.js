@@ -171,7 +171,7 @@ export class Checkout {
       await this.holds.look(holdRecord);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      if (problem.passing) return;
+      if (problem.passing) return this.page.update();
     }
     // A hold that the visitor released on this page has already been removed from `holds.all`.
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
@@ -226,18 +226,22 @@ export class Checkout {
       Date.now() - this.#lastHoldsReloadAt > Math.max(RELOAD_HOLDS_EVERY_MS, this.page.status.poll_after_ms)
     )
       this.review();
-    if (!isInside) return;
     const now = this.session.now();
-    for (const holdRecord of this.holds.live) {
+    const live = isInside ? this.holds.live : [];
+    for (const holdRecord of live) {
       const remainingMs = Date.parse(holdRecord.expiresAt) - now;
       if (remainingMs < EXPIRY_WARNING_MS && remainingMs > 0 && !this.#holdsWarnedOfExpiry.has(holdRecord.hold)) {
         this.#holdsWarnedOfExpiry.add(holdRecord.hold);
         this.page.say(this.page.words.lastMinute(formatDuration(remainingMs)));
       }
     }
-    const due = this.holds.live.filter(
-      (holdRecord) => this.page.status.rules.payment === "merchant" || Date.parse(holdRecord.expiresAt) < now,
-    );
+    const due = [
+      ...live.filter(({ expiresAt }) => this.page.status.rules.payment === "merchant" || Date.parse(expiresAt) < now),
+      // An outage has kept the page from loading these.
+      ...this.holds.all.filter(
+        ({ state, booking, isDelayed }) => isDelayed && !booking && ["unknown", "booked"].includes(state),
+      ),
+    ];
     if (due.length > 0 && Date.now() - this.#lastPaymentPollAt > PAYMENT_POLL_MS && !this.busy) {
       this.#lastPaymentPollAt = Date.now();
       due.forEach((holdRecord) => this.look(holdRecord));

@@ -2,7 +2,12 @@
 // kept on this device before they are sent, so that an answer that was lost,
 // or a reload, loses nothing: the same request again has no second effect.
 
+import { isOlder } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
+import { Problem } from "../shared/session.js";
+
+/** A view that shows a hold as live for so long after its deadline has probably stalled. */
+const OVERDUE_MS = 10_000;
 
 /** What a door code is made of: with other seats or another reference, there is another code. */
 const contentOf = ({ reference, seats }) => JSON.stringify([reference, seats]);
@@ -55,22 +60,19 @@ export class Holds {
     const kept = { hold: uuid(), secret: this.session.secret, body, state: "unknown", showing: body.showing, seats: [], places: [] };
     this.all.push(kept);
     this.#keep();
-    await this.#take(kept);
-    return kept;
-  }
-
-  async #take(kept) {
     try {
       this.#told(kept, await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body));
     } catch (problem) {
       this.forget(kept);
       throw problem;
     }
+    return kept;
   }
 
   // Views do not know how often a hold may be extended: the writer does.
   // Nor whether one is being paid for.
   #told(kept, { state, showing, seats, places, expires_at: expiresAt, pay_by: payBy, extensions_left: left, paying, as_of: asOf }) {
+    if (isOlder(asOf, kept.asOf)) return;
     Object.assign(kept, { state, showing, seats, places, expiresAt, payBy, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf });
     this.extensionsLeft = left ?? this.extensionsLeft;
     if (payBy && kept.secret === this.session.secret) this.session.remember("slow-payment", true);
@@ -191,27 +193,57 @@ export class Holds {
     this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`));
   }
 
-  /** Finds out what has become of a hold, and of its booking. */
+  /** Finds out what has become of a hold, and of its booking: from the view, and as far as
+   * possible from the writer while the view is down. */
   async look(kept) {
     const { changes } = kept;
     const isCurrent = () => kept.changes === changes;
-    if (!kept.booking) {
-      // After a reload it is asked for again: it may never have been sent, and if
-      // it was, the writer says how it is now. One with a code is known to be booked.
-      if (kept.state === "unknown" && !kept.code) await this.#take(kept);
-      else if (kept.state === "live" && kept.paying && !kept.payBy) {
-        const { paying, extensions_left: left, as_of: asOf } = await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body);
-        if (!isCurrent()) return;
-        Object.assign(kept, { paying, asOf });
-        this.extensionsLeft = left;
+    // After a reload it is asked for again: it may never have been sent, and if
+    // it was, the writer says how it is now. One with a code is known to be booked.
+    const isUnknown = kept.state === "unknown" && !kept.code;
+    const isOverdue = this.session.now() - Date.parse(kept.expiresAt) > OVERDUE_MS;
+    const asksWriter = isUnknown || (kept.state === "live" && ((kept.paying && !kept.payBy) || isOverdue));
+    let written = asksWriter ? await this.#askWriter(kept) : null;
+    if (!isCurrent()) return;
+    if (written && (isUnknown || written.state === "live")) this.#told(kept, written);
+    else if (written) kept.asOf = written.as_of;
+    // Only the writer knows whether a payment is under way. Nobody must be asked to pay twice.
+    else if (isUnknown) kept.paying = kept.wasPaying;
+    try {
+      await this.#readView(kept, isCurrent);
+    } catch (problem) {
+      if (!problem.passing) throw problem;
+      kept.isDelayed = true;
+      if (!asksWriter && kept.state === "live") written = await this.#askWriter(kept);
+      if (!written) throw problem;
+      if (isCurrent()) this.#told(kept, written);
+    }
+  }
+
+  /** Repeats the request that made a hold, which returns its state. Null if the writer is unavailable. */
+  async #askWriter(kept) {
+    try {
+      return await this.session.request("PUT", `${this.session.base}/holds/${kept.hold}`, { mine: true, secret: kept.secret, body: kept.body });
+    } catch (problem) {
+      if (!(problem instanceof Problem)) throw problem;
+      if (problem.passing) {
+        this.onTrouble(problem);
+        return null;
       }
+      if (kept.state === "unknown") this.forget(kept);
+      throw problem;
+    }
+  }
+
+  async #readView(kept, isCurrent) {
+    if (!kept.booking) {
       const told = await this.#read(kept, `/holds/${kept.hold}`);
       if (!isCurrent()) return;
       if (told.state !== "booked") return void this.#told(kept, told);
       Object.assign(kept, { bookingId: told.booking, asOf: told.as_of });
     }
     const booking = await this.#read(kept, `/bookings/${kept.bookingId}`);
-    if (isCurrent()) this.#toldBooking(kept, booking);
+    if (isCurrent() && !(kept.booking && isOlder(booking.as_of, kept.asOf))) this.#toldBooking(kept, booking);
   }
 
   #read({ secret, asOf }, path) {

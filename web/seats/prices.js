@@ -19,7 +19,7 @@ export class PriceFilter {
 
   /** The selected category's name in the API, or null if none is selected. */
   nameIn(hall) {
-    return this.category === null ? null : hall.categories[this.category]?.name || null;
+    return this.category === null ? null : hall?.categories[this.category]?.name || null;
   }
 
   render({ words, tag, hall }) {

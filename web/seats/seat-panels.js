@@ -44,6 +44,12 @@ export function choice({ words, tag, hall, chosen, fareOf, orphans, instead, mos
   send.onclick = hold;
 }
 
+/** Without a hall, only the best seats can be had. */
+export function bestOnly(most) {
+  for (const id of ["choice", "conflict", "prices"]) $(id).hidden = true;
+  $("best").hidden = most === 0;
+}
+
 /** Why seats could not be had: taken by others, or kept by a rule. And what
  * could be had instead. */
 export function clash({ words, tag, clash: { rule = null, seats = [], instead = null }, take }) {

@@ -71,6 +71,7 @@ export class SeatWindow {
   get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
   /** Whether a hold or its booking is still being fetched. */
   get isAsking() { return this.#holds.all.some(({ state, booking }) => !booking && ["unknown", "booked"].includes(state)); }
+  get isTicketDelayed() { return this.#holds.all.some(({ state, booking, isDelayed }) => isDelayed && !booking && state === "booked"); }
   get booked() { return this.#holds.booked.filter((kept) => !this.#isCancelled(kept)); }
   /** Whether a ticket is shown that was sent here. */
   get hasFound() { return this.#holds.found.length > 0; }
@@ -197,11 +198,13 @@ export class SeatWindow {
     this.#announce([...holds, ...this.#holds.booked]);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
-    $("choosing").hidden = !isMap || !hall;
+    $("seat-window").classList.toggle("no-map", !hall);
+    $("choosing").hidden = !isMap || !(hall || auditorium.isMapUnavailable);
     $("legend").hidden = !isMap || !hall;
     if (!isMap) return;
-    say($("map-loading"), hall ? null : words.loading);
-    if (!hall) return;
+    say($("map-loading"), hall ? null : auditorium.isMapUnavailable ? words.noMap : words.loading);
+    this.best.render({ words, hall, most: this.room, busy: checkout.busy });
+    if (!hall) return panels.bestOnly(this.room);
     this.#draw(hall);
     this.#dropWithdrawnTypes();
     panels.legend({ words, tag, hall });
@@ -222,7 +225,6 @@ export class SeatWindow {
       hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#ticketTypes, ...this.#wheelchair }),
     });
     this.prices.render({ words, tag, hall });
-    this.best.render({ words, hall, most: this.room, busy: checkout.busy });
   }
 
   /** Draws the hall, or the section that is looked at, where it is another one; and

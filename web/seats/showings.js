@@ -61,6 +61,8 @@ export const period = (language, showing) => written(language, showing, moment, 
  * @type {(language: string, showing: Showing) => string} */
 export const hours = (language, showing) => written(language, showing, timeOfDay, showing.ends_at);
 
+const WRITER_RETRY_MS = 5_000;
+
 export class Showings {
   /** @type {Showing[]} */
   list = [];
@@ -68,6 +70,8 @@ export class Showings {
   #version = null;
   #asking = false;
   #newest = null;
+  #hasFailed = false;
+  #nextWriterRequestAt = 0;
 
   /**
    * @param {import("../shared/session.js").Session} session
@@ -96,11 +100,28 @@ export class Showings {
     } catch (problem) {
       // The next status asks again.
       if (!(problem instanceof Problem)) throw problem;
+      this.#hasFailed = true;
       this.onTrouble(problem);
     } finally {
       this.#asking = false;
     }
     // The list may have changed again meanwhile.
     if (this.#newest.showings_version !== status.showings_version) await this.follow(this.#newest);
+  }
+
+  /** Asks the writer if the views cannot supply a list, because a hold must name its showing. */
+  async ensure() {
+    const isMissing = this.#version === null && (this.#hasFailed || this.#newest?.seats_unknown);
+    if (!isMissing || Date.now() < this.#nextWriterRequestAt) return;
+    this.#nextWriterRequestAt = Infinity;
+    try {
+      const { showings } = await this.session.showingsFromWriter(this.session.recall("showing"));
+      if (this.#version !== null) return;
+      this.list = showings;
+      this.onShowings();
+    } catch (problem) {
+      if (!(problem instanceof Problem)) throw problem;
+      this.#nextWriterRequestAt = Date.now() + WRITER_RETRY_MS;
+    }
   }
 }

@@ -232,6 +232,8 @@ export class Session {
   }
   /** The showings, true of `after`: an address that all have who heard the same. */
   showings(after) { return this.request("GET", `${this.base}/showings${after ? `?after=${encodeURIComponent(after)}` : ""}`); }
+  /** The showings from the writer, for an admitted visitor while no view has them. */
+  showingsFromWriter(preferred) { return this.request("POST", `${this.place}/showings`, { mine: true, body: { preferred } }); }
   ticketNow(after) {
     return this.request("GET", `${this.place}${after ? `?after=${encodeURIComponent(after)}` : ""}`, { fresh: true });
   }

@@ -49,7 +49,7 @@ async function news(page, opening, message) {
 test("the exact position is asked for when the service said to, and not at each piece of news", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout", "Date"] });
   const ticketNow = t.mock.fn(async () => ({ state: "waiting", number: 6_000, position: 5_001, ahead: 5_000, poll_after_ms: 100_000 }));
-  const place = new Place({ ticketNow, now: Date.now }, { onTicket: () => {} });
+  const place = new Place({ ticketNow, now: Date.now, recall: () => null, remember: () => {} }, { onTicket: () => {} });
   const status = { state: "open", poll_after_ms: 4_000, poll_jitter: 0.25 };
   place.follow({ ...status, serving_number: 0 });
   await place.ask();

@@ -9,21 +9,25 @@ export class Heartbeat {
   #wakeController = new AbortController();
   #nextHeartbeatAt = Infinity;
   #isFirstHeartbeat = true;
+  /** The last heartbeat's outcome; null without a live queue ticket. @type {"answered" | "failed" | null} */
+  outcome = null;
 
   /**
    * @param {Pick<import("../shared/session.js").Session, "heartbeat">} session
-   * @param {Pick<import("./place.js").Place, "ticket" | "isOver" | "ask" | "noteState">} place
+   * @param {import("./place.js").Place} place
+   * @param {() => void} [onOutcome] Called when `outcome` changes.
    */
-  constructor(session, place) {
+  constructor(session, place, onOutcome = () => {}) {
     this.session = session;
     this.place = place;
+    this.onOutcome = onOutcome;
   }
 
   async start() {
     for (;;) {
       // Reset the wake-up signal before sending, so that `beat()` during the request still triggers another heartbeat.
       [this.#wakeController, this.#nextHeartbeatAt] = [new AbortController(), Infinity];
-      const wait = withJitter(await this.#send()) * 0.95;
+      const wait = Math.min(withJitter(await this.#send()) * 0.95, this.place.views.maxHeartbeatGapMs());
       this.#nextHeartbeatAt = Date.now() + wait;
       await pause(wait, this.#wakeController.signal);
     }
@@ -40,12 +44,32 @@ export class Heartbeat {
     if (Date.now() >= this.#nextHeartbeatAt) this.beat();
   }
 
+  /** Brings a distant heartbeat forward when the views go down. All pages notice that at once, so each picks a random
+   * time. */
+  hurry() {
+    const [gapMs, wakeController] = [this.place.views.maxHeartbeatGapMs(), this.#wakeController];
+    if (this.#nextHeartbeatAt - Date.now() > gapMs) setTimeout(() => wakeController.abort(), Math.random() * gapMs);
+  }
+
+  /** @param {Heartbeat["outcome"]} outcome */
+  #report(outcome) {
+    if (outcome === this.outcome) return;
+    this.outcome = outcome;
+    this.onOutcome();
+  }
+
   /** Sends one heartbeat, and returns the milliseconds until the next. */
   async #send() {
     const { place } = this;
-    if (!place.ticket || place.isOver) return RETRY_DELAY_MS;
+    if (!place.isLive) {
+      this.#report(null);
+      return RETRY_DELAY_MS;
+    }
     try {
-      const { state, next_in_s: nextInS, as_of: asOf } = await this.session.heartbeat();
+      const response = await this.session.heartbeat();
+      const { state, next_in_s: nextInS, as_of: asOf } = response;
+      this.#report("answered");
+      place.views.noteHeartbeat(response);
       await place.noteState(state, asOf);
       // Randomise the first interval. Otherwise a crowd that joins within a minute sends its heartbeats in waves.
       const share = this.#isFirstHeartbeat ? Math.random() : 1;
@@ -53,7 +77,9 @@ export class Heartbeat {
       return nextInS * 1_000 * share;
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      if (problem.status === 410 || problem.status === 404) await place.ask();
+      this.#report(problem.passing ? "failed" : "answered");
+      if (problem.status === 410) await place.noteState(problem.document.state, problem.document.as_of);
+      if (problem.status === 404) await place.noteUnknown();
       return Math.max((problem.retryAfterS ?? 0) * 1_000, RETRY_DELAY_MS);
     }
   }

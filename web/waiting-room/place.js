@@ -2,6 +2,8 @@
 // tells in between how far the line has moved, and when it may be one's turn.
 
 import { backDelayMs, estimateRank } from "./rank.js";
+import { ViewHealth } from "./view-health.js";
+import { isOlder, newest } from "../shared/as-of.js";
 import { Problem, longestPollIn, pause, pollIn } from "../shared/session.js";
 
 const OVER = ["done", "left", "spent"];
@@ -14,6 +16,10 @@ const RISEN_MS = 60_000;
 const SHOW_ESTIMATE_MS = 3_000;
 /** How far the page's idea of the server's time can be off. */
 const CLOCK_ERROR_MS = 3_000;
+/** How long the page waits for the view's details before it acts on the writer's state alone. */
+const VIEW_WAIT_MS = 1_500;
+/** What a heartbeat does not report. The values from an earlier state would be wrong. */
+const NO_DETAILS = { position: null, ahead: null, eta: null, chance: null, enter_by: null, leave_by: null };
 
 /** How many are ahead by now, of `ahead` when `served` was the serving number:
  * as large a part of them as there are numbers left between. */
@@ -47,11 +53,18 @@ export class Place {
   #hasDeferred = false;
   /** Set while the first request after the draw is postponed: the lowest plausible number, and when it was estimated. */
   #deferral = null;
+  /** The live ticket that this device knew before the page was loaded, until the server has confirmed or denied it. */
+  #unconfirmed;
 
   /** `onTicket` hears of each change, `onTrouble` of each failure. */
   constructor(session, { onTicket, onTrouble }) {
     Object.assign(this, { session, onTicket, onTrouble });
+    this.views = new ViewHealth(session);
+    this.#unconfirmed = session.recall("place");
   }
+
+  /** Whether the visitor has a place, or probably has one. */
+  get isLive() { return this.ticket ? !this.isOver : Boolean(this.#unconfirmed); }
 
   /** Whether more are ahead than shortly before: somebody came back whose place was kept. */
   get hasRisen() { return Date.now() - this.#roseAt < RISEN_MS; }
@@ -67,7 +80,8 @@ export class Place {
   /** A new visitor has no ticket yet. */
   forget() {
     this.#told += 1;
-    [this.ticket, this.served, this.#heeded] = [null, null, 0];
+    [this.ticket, this.served, this.#heeded, this.#unconfirmed] = [null, null, 0, null];
+    this.session.forget("place");
     [this.estimatedNumber, this.#knownAt, this.#hasDeferred, this.#deferral] = [null, null, false, null];
   }
 
@@ -89,22 +103,53 @@ export class Place {
     }
   }
 
-  /** Takes note of the state in a heartbeat's response. */
+  /** Takes note of the state in a heartbeat's response. The view has more details, so it gets a moment to answer. */
   async noteState(state, asOf) {
-    const known = this.ticket?.state;
-    if (state === known) return;
+    const [known, { ticket }] = [this.ticket?.state, this.session];
+    if (state === known || isOlder(asOf, this.ticket?.as_of)) return;
     // The draw changes the state of the whole lobby at once.
-    if (known !== "lobby" || state !== "waiting") await this.ask(asOf);
-    else if (this.#status) this.follow(this.#status);
+    if (known === "lobby" && state === "waiting") {
+      if (this.#status) this.#follow(this.#status);
+      if (!this.views.isDown) return;
+    } else {
+      await this.askBriefly(asOf);
+    }
+    if (state === this.ticket?.state || ticket !== this.session.ticket) return;
+    const { number = null, state: before, ...deadlines } = this.#unconfirmed ?? this.ticket ?? {};
+    this.#take({ ticket, number, ...NO_DETAILS, ...(state === before && deadlines), state, as_of: asOf });
+  }
+
+  /** The writer does not know the ticket. */
+  async noteUnknown() {
+    if (this.ticket) return this.ask();
+    this.forget();
+    this.onTicket();
+  }
+
+  /** Like `ask`, but does not wait for a view that is slow or down. Whether the view has answered. */
+  async askBriefly(after) {
+    const answered = this.ask(after).then(() => !this.views.isDown);
+    return !this.views.isDown && Promise.race([answered, pause(VIEW_WAIT_MS)]);
+  }
+
+  #save(before) {
+    const fields = (ticket) => ({ state: ticket?.state, number: ticket?.number, enter_by: ticket?.enter_by, leave_by: ticket?.leave_by });
+    if (JSON.stringify(fields(before)) === JSON.stringify(fields(this.ticket))) return;
+    if (this.isOver) this.session.forget("place");
+    else this.session.remember("place", { ...fields(this.ticket), as_of: this.ticket.as_of });
   }
 
   #take(ticket) {
+    const before = this.ticket;
+    if (isOlder(ticket.as_of, before?.as_of) && ticket.state !== before.state) return;
     // A visitor on the waitlist is away only after missing their turn, which takes them off it.
     if (ticket.state === "away" && (this.ticket?.state === "admitted" || this.isWaitlisted)) {
       this.session.remember("missed", this.missed + 1);
       this.session.forget("waitlisted");
     }
-    this.ticket = { ...this.ticket, ...ticket };
+    this.ticket = { ...before, ...ticket, as_of: newest(ticket.as_of, before?.as_of) };
+    this.#unconfirmed = null;
+    this.#save(before);
     this.#knownAt ??= this.session.now();
     this.onTicket();
   }
@@ -112,7 +157,7 @@ export class Place {
   /** Asks now, true of `after` where it is given; one request at a time. */
   ask(after) {
     if (this.#asking && after) return this.#asking.then(() => this.ask(after));
-    this.#asking ??= this.#ask(after ?? this.ticket?.as_of).finally(() => { this.#asking = null; });
+    this.#asking ??= this.#ask(newest(after, this.ticket?.as_of)).finally(() => { this.#asking = null; });
     return this.#asking;
   }
 
@@ -122,8 +167,12 @@ export class Place {
     const [told, served] = [this.#told, this.#status?.serving_number ?? null];
     try {
       const ticket = await this.session.ticketNow(after);
-      // A command was answered meanwhile, and this may be from before it.
-      if (told !== this.#told) return this.#askIn(0);
+      this.views.noteOutcome("ticket", null);
+      this.views.noteTicket(ticket.as_of);
+      // A command or a heartbeat was answered meanwhile, and this may be from before it.
+      if (told !== this.#told || isOlder(ticket.as_of, this.ticket?.as_of)) return this.#askIn(0);
+      // After a reload, a stalled view can be behind what this device knew. The first heartbeat decides.
+      if (isOlder(ticket.as_of, this.#unconfirmed?.as_of)) return;
       const before = this.ticket?.ahead ?? null;
       if (before !== null && ticket.ahead > aheadNow(this.ticket, this.served, served)) this.#roseAt = Date.now();
       this.served = served;
@@ -131,9 +180,10 @@ export class Place {
       if (this.#changes) this.#askIn(this.#pollWaitMs(ticket));
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
+      this.views.noteOutcome("ticket", problem);
       if (problem.status === 404) return;
       this.onTrouble(problem);
-      this.#askIn(this.#retryWaitMs(problem));
+      this.#askIn(this.#retryWaitMs(problem), after);
     }
   }
 
@@ -152,6 +202,11 @@ export class Place {
    * far as the own number. Of what concerns all at the same moment, each page
    * asks at a moment of its own. */
   follow(status) {
+    this.views.noteStatus(status);
+    this.#follow(status);
+  }
+
+  #follow(status) {
     const changed = this.#status !== null && this.#status.state !== status.state;
     this.#status = status;
     // After a reload the ticket may be known first.

@@ -24,9 +24,13 @@ const BY_CLAIM = ["claim-needed", "claim-refused", "not-in-group", "source-limit
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", estimated: "poster", drawn: "poster", done: "poster",
-  loading: "calm", waiting: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm",
+  loading: "calm", waiting: "calm", queued: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm",
   open: "move", turn: "move", inside: "move",
 };
+/** A late bound that is more than this many times the expected wait says nothing. */
+const WIDEST_RANGE = 10;
+/** The server caps its estimates at a week. */
+const LONGEST_ESTIMATE_MS = 6 * 86_400_000;
 const BEFORE = ["scheduled"];
 const TAKES_JOINS = ["scheduled", "drawing", "open", "paused"];
 
@@ -49,6 +53,7 @@ export function sceneName(model) {
     if (status.state === "closed") return "closed";
     if (ticket.state === "admitted") return "turn";
     if (ticket.state === "away") return "away";
+    if (model.areViewsDown && ticket.state === "waiting" && !ticket.position && !model.estimatedNumber) return "queued";
     if (BEFORE.includes(status.state)) return "lobby";
     if (!ticket.number) return model.estimatedNumber ? "estimated" : "drawing";
     // A join's response has the number but no position. After the draw, that visitor was never part of it.
@@ -58,6 +63,7 @@ export function sceneName(model) {
     if (status.state === "paused") return "paused";
     return status.sold_out ? "sold-out" : "waiting";
   }
+  if (model.isLive) return "loading";
   if (isCalledOff) return "called-off";
   if (status.state === "closed") return "closed";
   if (refused) return refused;
@@ -74,11 +80,13 @@ const mayJoin = (status) => TAKES_JOINS.includes(status.state);
 /** "In about 3 minutes · 2 to 5 minutes", as far as it is known. */
 function estimate(words, language, eta, closesAt, now) {
   if (!eta) return words.noEstimate;
-  const isTooLate = (time) => Date.parse(time) > Date.parse(closesAt);
-  if (isTooLate(eta.expected)) return words.closesFirst(localMoment(language, Date.parse(closesAt)));
-  const until = (time) => span(language, Math.max(Date.parse(time) - now, 0));
-  const [expected, early, late] = [eta.expected, eta.early, eta.late].map(until);
-  return [words.inAbout(expected), early !== late && !isTooLate(eta.late) && words.between(early, late)].filter(Boolean).join(" · ");
+  const [expectedMs, earlyMs, lateMs, closesMs] = [eta.expected, eta.early, eta.late, closesAt].map((time) => Math.max(Date.parse(time) - now, 0));
+  if (expectedMs > closesMs) return words.closesFirst(localMoment(language, Date.parse(closesAt)));
+  if (expectedMs > LONGEST_ESTIMATE_MS) return words.noEstimate;
+  // After only a few admissions there is no late bound, and the server sends the closing time or its cap instead.
+  const isBounded = lateMs < Math.min(closesMs, LONGEST_ESTIMATE_MS, WIDEST_RANGE * Math.max(expectedMs, 60_000));
+  const [expected, early, late] = [expectedMs, earlyMs, lateMs].map((ms) => span(language, ms));
+  return [words.inAbout(expected), early !== late && isBounded && words.between(early, late)].filter(Boolean).join(" · ");
 }
 
 /** How likely a seat is left, once the service can tell. It counts the seats of all showings together, which says
@@ -189,6 +197,8 @@ export function scene(model, words, language, now) {
     }
     case "drawing":
       return { ...shown, headline: words.drawingTitle, text: words.drawingText, waits: true };
+    case "queued":
+      return { ...shown, headline: words.queuedTitle, text: words.waitingText, facts: ticket.number ? [yours()] : [], waits: true };
     case "estimated": {
       const [headline, figure, text] = [words.estimatedTitle, `≈${said(model.estimatedNumber)}`, words.estimatedText];
       const label = status.state === "paused" ? words.pausedTitle : status.sold_out ? words.soldOutTitle : null;
@@ -204,7 +214,7 @@ export function scene(model, words, language, now) {
     case "paused": {
       const waits = name === "waiting";
       const ahead = aheadNow(ticket, model.served, status.serving_number);
-      const until = waits ? estimate(words, language, ticket.eta, status.closes_at, now) : words.pausedText;
+      const until = waits ? estimate(words, language, !model.areViewsDown && ticket.eta, status.closes_at, now) : words.pausedText;
       return {
         ...shown,
         headline: waits ? words.ahead : words.pausedTitle,

@@ -12,7 +12,9 @@ import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
+import { StatusCopy } from "./status-copy.js";
 import { StoryDialog } from "./story.js";
+import { troubleNotice } from "./trouble.js";
 import { Auditorium } from "../seats/auditorium.js";
 import { Changes } from "../seats/changes.js";
 import { SeatWindow } from "../seats/seats.js";
@@ -29,27 +31,28 @@ const DOUBLE_MS = 1_000;
 /** For so long a number that was just drawn stands alone. */
 const DRAWN_MS = 15_000;
 /** Where one may still wish for seats. */
-const WISHES = ["before", "lobby", "drawing", "estimated", "drawn", "open", "waiting", "paused", "turn"];
+const WISHES = ["before", "lobby", "drawing", "estimated", "drawn", "open", "waiting", "queued", "paused", "turn"];
 
 const opening = decodeURIComponent(location.pathname.split("/")[2] ?? "");
 const session = new Session(opening);
 const gate = Gate.of(opening);
 const attention = new Attention();
 const place = new Place(session, { onTicket, onTrouble: trouble });
-const heartbeat = new Heartbeat(session, place);
+const heartbeat = new Heartbeat(session, place, render);
+const statusCopy = new StatusCopy(session);
 const refusal = new Refusal(session, () => acts.join());
 const removal = new Removal(session, render);
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
 const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
-const feed = new Feed(session, { onStatus, onTrouble: trouble, onBeat: () => heartbeat.beatIfDue() });
+const feed = new Feed(session, { onStatus, onTrouble: statusTrouble, onBeat: () => heartbeat.beatIfDue() });
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
 const changes = new Changes(session);
 const hallView = new HallView(auditorium, changes);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => place.ask(asOf), onChange: render, sure });
+const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: refreshTicket, onChange: render, sure });
 const model = { status: null, missing: false, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
@@ -68,15 +71,46 @@ let changedAt = 0;
 // --- what is known -----------------------------------------------------------
 
 function onTicket() {
+  if (!place.ticket) return render();
   // Who saw the draw sees their number first.
   if (place.ticket.number && ["lobby", "drawing", "estimated"].includes(document.body.dataset.scene)) {
     model.isDrawn = true;
     setTimeout(() => acts.look(), DRAWN_MS);
   }
-  if (model.status) checkDraw();
+  if (model.status) {
+    checkDraw();
+    statusCopy.update(model.status, place.isLive);
+  }
+  useStatusCopy();
   receipts.follow(place.ticket);
   removal.follow(place.ticket);
   render();
+}
+
+/** Finds out what a command has done to the ticket: from the view or, failing that, from a heartbeat. */
+async function refreshTicket(asOf) {
+  if (!await place.askBriefly(asOf)) heartbeat.beat();
+}
+
+/** After a reload in an outage, the stored status lets the page act on the ticket that a heartbeat has confirmed. */
+function useStatusCopy() {
+  const { stored } = statusCopy;
+  if (model.status || !stored || !place.ticket || !place.views.isDown) return;
+  model.status = stored;
+  place.views.noteStatus(stored);
+  if (!model.onward) auditorium.follow(stored, !place.isOver);
+}
+
+function onViewHealth() {
+  heartbeat.hurry();
+  useStatusCopy();
+  if (!place.views.isDown) seatWindow.review();
+  render();
+}
+
+function statusTrouble(problem) {
+  place.views.noteOutcome("status", problem);
+  trouble(problem);
 }
 
 /** A place that is used up has no number to check. */
@@ -87,6 +121,7 @@ function checkDraw() {
 
 function onStatus(status) {
   Object.assign(model, { status, missing: false });
+  if (place.ticket) statusCopy.update(status, place.isLive);
   place.follow(status);
   refusal.follow(status);
   checkDraw();
@@ -109,17 +144,18 @@ function trouble(problem) {
 
 /** Failed seat requests are expected while the status marks seats as stale, which has its own notice. */
 function seatTrouble(problem) {
-  if (!model.status?.seats_stale) trouble(problem);
+  if (model.status?.seats_stale) render();
+  else trouble(problem);
 }
 
-function renderTrouble({ light }) {
-  const problem = hindrance ?? lastProblem;
-  // A device without a network knows it before any request fails.
-  const isAway = !navigator.onLine || problem?.status === 0;
-  document.body.dataset.screen = isAway ? "still" : light;
-  if (isAway) say("trouble", !model.status && seatWindow.savedTicket ? words.noConnection : words.offline);
-  else if (problem?.passing) say("trouble", problem.kind === "too-many-joins" ? words.manyJoins : words.busy);
-  else say("trouble", model.status?.seats_stale && !model.onward ? words.seatsStale : null);
+function renderTrouble({ name, light }) {
+  const notice = troubleNotice({
+    // A device without a network knows it before any request fails.
+    isOnline: navigator.onLine, hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
+    areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
+  });
+  document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
+  say("trouble", notice === "offline" && !model.status && seatWindow.savedTicket ? words.noConnection : words[notice]);
 }
 
 // --- what the visitor does ---------------------------------------------------
@@ -135,7 +171,7 @@ async function doing(act) {
     if (problem.kind in REFUSED) refusal.note(problem);
     else {
       feed.look();
-      await place.ask(problem.document.as_of);
+      await refreshTicket(problem.document.as_of);
     }
   } finally {
     model.busy = false;
@@ -155,7 +191,7 @@ async function join() {
   place.told(joined);
   heartbeat.beat();
   // The lobby has no positions to ask for.
-  if (joined.state !== "lobby") await place.ask(joined.as_of);
+  if (joined.state !== "lobby") await place.askBriefly(joined.as_of);
 }
 
 /** In, and on to the organiser's site if the seats are chosen there. */
@@ -170,7 +206,7 @@ async function enter() {
 const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
-  const wish = model.onward || auditorium.isOff ? null : wishes.of(auditorium.hall);
+  const wish = model.onward || !auditorium.showing || auditorium.isOff ? null : wishes.of(auditorium.hall);
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
@@ -265,7 +301,7 @@ function render() {
   const { ticket, served, missed, estimatedNumber } = place;
   const { status } = model;
   // Who only looks at a ticket that was sent here has no place.
-  const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim };
+  const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
     ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
     removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, room: ticket ? seatWindow.room : 0,
@@ -378,7 +414,7 @@ function renderWords() {
   $("sound").setAttribute("aria-pressed", String(attention.soundOn));
   say("notify", words.notify);
   say("leave", words.leave);
-  storyDialog.render(tag, said.story);
+  storyDialog.render(tag, gate ? { ...said.story, events: { ...said.story.events, ...said.gate.events } } : said.story);
   sayDraw(drawVerdict);
 }
 
@@ -388,7 +424,7 @@ async function start() {
   $("late").remove();
   dress();
   await languageMenu((chosen, all) => {
-    [tag, said, words] = [chosen, all, all.page];
+    [tag, said, words] = [chosen, all, gate ? { ...all.page, ...all.gate.page } : all.page];
     renderWords();
     render();
   });
@@ -428,11 +464,13 @@ async function start() {
   addEventListener("storage", (event) => {
     if (event.key === session.key) location.reload();
   });
-  if (session.known) await place.ask();
+  place.views.onChange = onViewHealth;
+  if (session.known) await (place.isLive ? place.askBriefly() : place.ask());
   feed.start();
   heartbeat.start();
   setInterval(() => {
     seatWindow.tick();
+    if (["admitted", "inside", "done"].includes(place.ticket?.state)) auditorium.ensureShowings();
     // Only what counts down changes by itself.
     if (["before", "lobby", "deferred", "turn", "inside"].includes(document.body.dataset.scene)) render();
   }, 1_000);

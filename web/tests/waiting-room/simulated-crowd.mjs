@@ -107,12 +107,18 @@ class SimulatedPage {
       place.follow(status);
       drawCheck.follow(status, place.ticket, place.draw);
     };
-    const feed = new Feed(session, { onStatus: this.onStatus, onTrouble, onBeat: () => {} });
+    const feed = new Feed(session, {
+      onStatus: this.onStatus,
+      onTrouble: (/** @type {Problem | null} */ problem) => place.views.noteOutcome("status", problem),
+      onBeat: () => {},
+    });
+    const heartbeat = new Heartbeat(session, place);
+    place.views.onChange = () => heartbeat.hurry();
     Object.defineProperty(feed, "live", { value: hasStream });
     this.join = () => {
       place.told({ ticket, state: "lobby", number: null });
       feed.start();
-      new Heartbeat(session, place).start();
+      heartbeat.start();
       new SeatFeed(session, feed, "evening", {
         onSeats: () => {},
         onTrouble,
@@ -138,7 +144,9 @@ class SimulatedPage {
     const jitterFraction = Math.random();
     const mockEndpoint = (/** @type {string} */ kind, /** @type {() => unknown} */ respond) => async () => {
       crowd.requests.push({ kind, at: Date.now() });
-      if (crowd.isDown) throw new Problem(503);
+      const needsView = !["heartbeat", "receipt"].includes(kind);
+      const isBehind = crowd.viewFailure === "stalled" && kind !== "status";
+      if (crowd.isDown || (needsView && (crowd.viewFailure === "down" || isBehind))) throw new Problem(503);
       return respond();
     };
     return {
@@ -173,6 +181,11 @@ export class SimulatedCrowd {
   servingNumber = 0;
   /** While this flag is set, the simulated server responds to every request with 503. */
   isDown = false;
+  /** @type {"down" | "stalled" | null} */
+  viewFailure = null;
+  #opensAt = 86_400_000;
+  /** What the status says while the views are stalled. @type {{state?: string, serving_number?: number}} */
+  #frozen = {};
   /** @type {{kind: string, at: number}[]} */
   requests = [];
   #clock = new VirtualClock();
@@ -216,16 +229,24 @@ export class SimulatedCrowd {
     return {
       state: this.state,
       serving_number: this.servingNumber,
-      opens_at: new Date(0).toISOString(),
+      opens_at: new Date(this.#opensAt).toISOString(),
       poll_after_ms: intervals.statusMs(this.size, this.pollWithinMs),
       poll_jitter: 0.25,
       poll_within_ms: this.pollWithinMs,
+      ...this.#frozen,
     };
+  }
+
+  /** From now on only the writer is up to date. @param {"down" | "stalled"} failure */
+  failViews(failure) {
+    this.viewFailure = failure;
+    this.#frozen = { state: this.state, serving_number: this.servingNumber };
   }
 
   /** Updates the opening's status and pushes it to the pages that have an event stream. Returns the virtual time.
    * @param {{state?: string, servingNumber?: number}} change */
   updateOpening(change) {
+    if (this.state === "scheduled" && change.state) this.#opensAt = this.viewFailure ? Date.now() : 0;
     Object.assign(this, change);
     for (const page of this.pages) if (page.hasStream && page.place.ticket) page.onStatus(this.status());
     return Date.now();

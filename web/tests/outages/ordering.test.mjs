@@ -1,0 +1,88 @@
+// Tests how the page combines the writer's responses with those of the views, in orders that a server produces rarely.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Holds } from "../../seats/holds.js";
+import { Problem } from "../../shared/session.js";
+import { Place } from "../../waiting-room/place.js";
+import { SimulatedCrowd } from "../waiting-room/simulated-crowd.mjs";
+
+function newSession(stored = new Map()) {
+  return {
+    ticket: "t",
+    now: () => Date.now(),
+    remember: (name, value) => stored.set(name, value),
+    recall: (name) => stored.get(name) ?? null,
+    forget: (name) => stored.delete(name),
+    ticketNow: () => Promise.reject(new Problem(503)),
+  };
+}
+
+function newPlace(t, session = newSession()) {
+  t.mock.timers.reset();
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  return new Place(session, { onTicket: () => {}, onTrouble: () => {} });
+}
+
+test("a heartbeat's state applies while the view is down, without the deadline of an earlier turn", async (t) => {
+  const place = newPlace(t);
+  place.told({ state: "away", number: 7, enter_by: "2026-01-01T00:00:00Z", as_of: "3.9" });
+  await place.noteState("admitted", "3.10");
+  assert.deepEqual([place.ticket.state, place.ticket.number, place.ticket.enter_by], ["admitted", 7, null]);
+});
+
+test("a late heartbeat, view or command response does not undo a newer state", async (t) => {
+  const place = newPlace(t);
+  place.told({ state: "inside", as_of: "3.10" });
+  place.session.ticketNow = async () => ({ state: "waiting", as_of: "3.8" });
+  await place.noteState("admitted", "3.9");
+  await place.ask();
+  place.told({ state: "waiting", as_of: "3.7" });
+  assert.equal(place.ticket.state, "inside");
+});
+
+test("after a reload, a stalled view does not undo the state that the device knew", async (t) => {
+  const session = newSession();
+  newPlace(t, session).told({ state: "inside", leave_by: "2026-01-01T00:00:00Z", as_of: "3.10" });
+  session.ticketNow = async () => ({ state: "waiting", as_of: "3.8" });
+  const reloaded = newPlace(t, session);
+  await reloaded.ask();
+  assert.equal(reloaded.ticket, null);
+  await reloaded.noteState("inside", "3.12");
+  assert.deepEqual([reloaded.ticket.state, reloaded.ticket.leave_by], ["inside", "2026-01-01T00:00:00Z"]);
+});
+
+test("a stored place that the writer does not know is forgotten", async (t) => {
+  const session = newSession(new Map([["place", { state: "waiting", as_of: "3.10" }]]));
+  const place = newPlace(t, session);
+  assert.equal(place.isLive, true);
+  await place.noteUnknown();
+  assert.deepEqual([place.isLive, session.recall("place")], [false, null]);
+});
+
+test("a late response from the view does not revive a hold that has expired", async () => {
+  const responses = [];
+  const session = { ...newSession(), request: () => new Promise((resolve) => responses.push(resolve)) };
+  const [holds, hold] = [new Holds(session, () => {}), { hold: "h", state: "live", asOf: "3.5" }];
+  const [first, second] = [holds.look(hold), holds.look(hold)];
+  responses[1]({ state: "expired", as_of: "3.10" });
+  await second;
+  responses[0]({ state: "live", as_of: "3.9" });
+  await first;
+  assert.equal(hold.state, "expired");
+});
+
+for (const failure of ["down", "stalled"]) {
+  test(`the lobby of a large crowd learns of its turn in time while the views are ${failure}`, async (t) => {
+    const crowd = new SimulatedCrowd({ size: 100_000, sample: 200 });
+    t.after(() => crowd.stop());
+    await crowd.run(61);
+    crowd.failViews(failure);
+    await crowd.run(30);
+    const admittedAt = crowd.updateOpening({ state: "open", servingNumber: crowd.size });
+    await crowd.run(200);
+    const slowestMs = Math.max(...crowd.pages.map((page) => page.admissionKnownAt)) - admittedAt;
+    // The default `enter_within_s` is 120, and the heartbeat interval in this lobby is 200 s.
+    assert.ok(slowestMs <= 80_000, `the last page took ${slowestMs} ms`);
+  });
+}
