@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { goToScreen as goTo, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
 import { runGateAcceptanceTest as protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
+import { runOutage } from "./outages/outage.mjs";
 import { BINARY, DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
 const skip = !process.env.USHER_KAFKA__BROKERS && "needs the servers of `compose/stack run`";
@@ -48,7 +49,7 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
 test("the gate protects an unmodified site through two command instances", { skip }, (t) =>
   protectSites(t, (settings) => Service.startRoles(settings, { hasTwoCommands: true })));
 
-test("without Postgres fans join and get their turn, and seats are marked as stale until it is back", { skip }, async (t) => {
+test("without Postgres fans join, get their turn and buy the best seats, and seats are marked as stale until it is back", { skip }, async (t) => {
   const [service, browser] = [await Service.startRoles(), await launch()];
   const postgres = (action) => promisify(execFile)(process.env.USHER_STACK, ["service", action, "postgres"]);
   t.after(async () => {
@@ -73,10 +74,24 @@ test("without Postgres fans join and get their turn, and seats are marked as sta
     await looksWell(page, `stale-seats-${name}`);
   }
   await late.click("#main-action");
+  await early.click("#main-action");
   await scene(late, "inside");
+  // No view has ever listed this opening's showings.
+  await late.waitForSelector("#map-loading:has-text('The seat map cannot be loaded')");
+  await looksWell(late, "no-map");
+  await late.click("#best-take");
+  await late.waitForSelector("#held [name^=confirm]");
+  await late.click("#second-action");
+  await early.reload();
+  await early.click("#best-take");
+  await early.click("#held [name^=confirm]");
+  await scene(early, "done");
 
   await postgres("start");
-  await late.waitForSelector("#map [data-state=free]");
+  await late.waitForSelector("#map [data-state=mine]");
   for (const page of [early, late]) await page.waitForSelector("#trouble", { state: "hidden" });
   await done(context);
 });
+
+test("without Redis a waiting visitor reloads the page, gets their turn and books", { skip }, (t) =>
+  runOutage(t, "Redis", { stages: ["waiting"], isBrief: true }));

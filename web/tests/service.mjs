@@ -58,7 +58,7 @@ async function run(role, settings, port) {
   const base = `http://127.0.0.1:${port}`;
   // Who listens still reads its log, and refuses commands until it has.
   while (role !== "migrate" && !(await fetch(`${base}/health/ready`)).ok) await new Promise((done) => setTimeout(done, 20));
-  return { base, child, log: () => log };
+  return { role, base, child, log: () => log, again: () => run(role, settings, port) };
 }
 
 /** Waits until two `command` instances own half of the 16 partitions each, after which no owner changes. */
@@ -73,10 +73,11 @@ async function shared(commands) {
 /** Settings may be a function of the service's own URL. */
 const settingsAt = (base, settings) => (typeof settings === "function" ? settings(base) : settings);
 
-async function end({ child }) {
+async function end({ child }, signal) {
+  if (child.exitCode !== null || child.signalCode !== null) return;
   child.removeAllListeners("exit");
   const ended = new Promise((done) => child.on("exit", done));
-  child.kill();
+  child.kill(signal);
   await ended;
 }
 
@@ -156,10 +157,19 @@ export class Service {
     return service;
   }
 
+  killRole(name) {
+    return end(this.#parts.find(({ role }) => role === name), "SIGKILL");
+  }
+
+  async restartRole(name) {
+    const at = this.#parts.findIndex(({ role }) => role === name);
+    this.#parts[at] = await this.#parts[at].again();
+  }
+
   async stop() {
     this.#proxy?.close();
     this.#proxy?.closeAllConnections();
-    await Promise.all(this.#parts.splice(0).map(end));
+    await Promise.all(this.#parts.splice(0).map((part) => end(part)));
     if (this.dir) rmSync(this.dir, { recursive: true, force: true });
   }
 
