@@ -39,6 +39,7 @@ const waitingRoomMessages = {
   wheelchairOnlyText:
     "Wenn Sie keinen brauchen, behalten Sie Ihre Nummer und werden aufgerufen, wenn andere Plätze frei werden.",
   decline: "Auf andere Plätze warten",
+  declinedTitle: "Sie warten auf andere Plätze",
   soldOutTitle: "Ausverkauft",
   soldOutHeld: (count) =>
     `${count} Plätze sind noch nicht bezahlt. Werden sie frei, rufen wir in der Reihenfolge der Schlange auf.`,
@@ -197,6 +198,7 @@ const startPageMessages = {
     paused: "Pausiert",
     draining: "Warteschlange geschlossen",
     soldOut: "Ausverkauft",
+    wheelchairOnly: "Nur noch Rollstuhlplätze",
     cancelled: "Abgesagt",
   },
 };

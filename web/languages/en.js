@@ -37,6 +37,7 @@ const waitingRoomMessages = {
   wheelchairOnlyTitle: "Only wheelchair spaces are left",
   wheelchairOnlyText: "If you do not need one, you keep your number and are called when other seats come back.",
   decline: "Wait for other seats",
+  declinedTitle: "Waiting for other seats",
   soldOutTitle: "Sold out",
   soldOutHeld: (count) =>
     `Nobody has paid yet for ${count} of the seats. If they come back, people are called in the order of the line.`,
@@ -189,6 +190,7 @@ const startPageMessages = {
     paused: "Paused",
     draining: "Line closed",
     soldOut: "Sold out",
+    wheelchairOnly: "Wheelchair spaces only",
     cancelled: "Cancelled",
   },
 };

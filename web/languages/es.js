@@ -38,6 +38,7 @@ const waitingRoomMessages = {
   wheelchairOnlyTitle: "Solo quedan plazas para silla de ruedas",
   wheelchairOnlyText: "Si no necesitas una, conservas tu número y te llamamos cuando se liberen otros asientos.",
   decline: "Esperar otros asientos",
+  declinedTitle: "Esperando otros asientos",
   soldOutTitle: "Agotado",
   soldOutHeld: (count) => `Quedan ${count} asientos sin pagar. Si se liberan, llamamos por el orden de la cola.`,
   soldOutAll: "Solo se libera un asiento si alguien cancela. Entonces llamamos por el orden de la cola.",
@@ -187,6 +188,7 @@ const startPageMessages = {
     paused: "En pausa",
     draining: "Cola cerrada",
     soldOut: "Agotado",
+    wheelchairOnly: "Solo plazas para sillas de ruedas",
     cancelled: "Cancelado",
   },
 };

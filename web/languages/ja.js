@@ -36,6 +36,7 @@ const waitingRoomMessages = {
   wheelchairOnlyTitle: "残りは車いす席のみです",
   wheelchairOnlyText: "車いす席が不要な場合も番号はそのままで、ほかの座席が空いたらお呼びします。",
   decline: "ほかの座席を待つ",
+  declinedTitle: "ほかの座席をお待ちいただいています",
   soldOutTitle: "完売",
   soldOutHeld: (count) => `まだ支払われていない座席が${count}席あります。空いたときは、列の順番にご案内します。`,
   soldOutAll: "キャンセルが出たときだけ座席が空きます。そのときは列の順番にご案内します。",
@@ -183,6 +184,7 @@ const startPageMessages = {
     paused: "入場一時停止",
     draining: "受付終了",
     soldOut: "完売",
+    wheelchairOnly: "車いす席のみ",
     cancelled: "キャンセル",
   },
 };

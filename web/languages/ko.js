@@ -37,6 +37,7 @@ const waitingRoomMessages = {
   wheelchairOnlyTitle: "휠체어석만 남았습니다",
   wheelchairOnlyText: "휠체어석이 필요 없어도 번호는 그대로이며, 다른 좌석이 나오면 부릅니다.",
   decline: "다른 좌석 기다리기",
+  declinedTitle: "다른 좌석을 기다리는 중",
   soldOutTitle: "매진",
   soldOutHeld: (count) => `아직 결제되지 않은 좌석이 ${count}석 있습니다. 좌석이 다시 나오면 대기 순서대로 입장합니다.`,
   soldOutAll: "예매가 취소되어야 좌석이 다시 나옵니다. 그때는 대기 순서대로 입장합니다.",
@@ -183,6 +184,7 @@ const startPageMessages = {
     paused: "입장 일시 중지",
     draining: "대기 접수 마감",
     soldOut: "매진",
+    wheelchairOnly: "휠체어석만 남음",
     cancelled: "취소됨",
   },
 };

@@ -35,6 +35,7 @@ const waitingRoomMessages = {
   wheelchairOnlyTitle: "仅剩轮椅席位",
   wheelchairOnlyText: "如果您不需要轮椅席位，号码仍会保留，有其他座位时会通知您。",
   decline: "等待其他座位",
+  declinedTitle: "正在等待其他座位",
   soldOutTitle: "已售罄",
   soldOutHeld: (count) => `还有${count}个座位尚未付款。如有座位释放，将按排队顺序通知。`,
   soldOutAll: "只有有人退票才会有座位，届时按排队顺序通知。",
@@ -175,6 +176,7 @@ const startPageMessages = {
     paused: "暂停入场",
     draining: "排队已截止",
     soldOut: "售罄",
+    wheelchairOnly: "仅剩轮椅位",
     cancelled: "已取消",
   },
 };

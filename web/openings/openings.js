@@ -22,11 +22,11 @@ let messages;
 /** @type {Listed[] | "loading" | "failed"} */
 let openings = "loading";
 
-/** @param {Listed} opening @returns {keyof typeof messages.list.states} */
-function displayedState({ state, cancelled, sold_out: isSoldOut }) {
+/** @param {Listed & {only_wheelchair_spaces?: boolean}} opening @returns {keyof typeof messages.list.states} */
+function displayedState({ state, cancelled, sold_out: isSoldOut, only_wheelchair_spaces: hasWheelchairSpaces }) {
   if (cancelled) return "cancelled";
   if (state === "scheduled" || state === "draining") return state;
-  if (isSoldOut) return "soldOut";
+  if (isSoldOut) return hasWheelchairSpaces ? "wheelchairOnly" : "soldOut";
   return state === "paused" ? state : "open";
 }
 

@@ -46,6 +46,9 @@ export class Holds {
   /** Whether the current queue ticket has had one, whatever became of it. */
   get hadSlowPayment() { return this.session.recall("slow-payment") === true; }
 
+  /** Whether the current queue ticket has held seats, after which it cannot decline its turn. */
+  get hasHeldSeats() { return this.session.recall("held") === true; }
+
   #keep() {
     this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying, paymentId }) => (
       { hold, secret, body, bookingId, code, wasPaying, paymentId })));
@@ -66,6 +69,7 @@ export class Holds {
       this.forget(kept);
       throw problem;
     }
+    this.session.remember("held", true);
     return kept;
   }
 

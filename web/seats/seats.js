@@ -65,6 +65,7 @@ export class SeatWindow {
   /** Whether leaving would release seats. */
   get holding() { return this.#holds.live.length > this.#holds.slow.length; }
   get hasHolds() { return this.#holds.all.some(({ state }) => ["live", "unknown"].includes(state)); }
+  get hasHeldSeats() { return this.hasHolds || this.#holds.hasHeldSeats; }
   get awaitsPayment() { return this.#holds.slow.length > 0; }
   get hadSlowPayment() { return this.#holds.hadSlowPayment; }
   /** Whether it is not known yet what has become of a payment. */
@@ -156,10 +157,10 @@ export class SeatWindow {
     const isOpen = this.status.state !== "closed";
     const chooses = (this.#chooses && isOpen) || !this.own;
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
-    const second = next ? { does: "turnOver", text: next } : null;
+    const second = next ? { second: { does: "turnOver", text: next } } : {};
     const kept = this.#holds.live.at(-1);
-    if (chooses || !kept) return { name: chooses ? "map" : "mine", second };
-    return { name: "mine", second, ...this.#holdScreen(kept) };
+    if (chooses || !kept) return { name: chooses ? "map" : "mine", ...second };
+    return { name: "mine", ...second, ...this.#holdScreen(kept) };
   }
 
   #holdScreen(kept) {

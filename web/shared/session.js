@@ -141,6 +141,8 @@ export class Session {
     this.forget("missed");
     this.forget("waitlisted");
     this.forget("slow-payment");
+    this.forget("held");
+    this.forget("declined");
     await this.begin();
   }
 

@@ -91,6 +91,17 @@ export class Place {
   /** The ticket's document does not say so, so this device remembers it. */
   get isWaitlisted() { return this.session.recall("waitlisted") === true; }
 
+  /** Whether the visitor has passed up the free seats since their last admission. */
+  get hasDeclined() { return this.session.recall("declined") === true; }
+
+  /** Gives the turn back and keeps the number. Resolves to the response's `as_of`. */
+  async decline(onTrouble) {
+    const declined = await this.session.decline(onTrouble);
+    this.session.remember("declined", true);
+    this.told({ ...NO_DETAILS, ...declined });
+    return declined.as_of;
+  }
+
   async joinWaitlist(onTrouble) {
     try {
       const { as_of: asOf } = await this.session.joinWaitlist(onTrouble);
@@ -147,6 +158,7 @@ export class Place {
       this.session.remember("missed", this.missed + 1);
       this.session.forget("waitlisted");
     }
+    if (ticket.state && !QUEUED.includes(ticket.state)) this.session.forget("declined");
     this.ticket = { ...before, ...ticket, as_of: newest(ticket.as_of, before?.as_of) };
     this.#unconfirmed = null;
     this.#save(before);

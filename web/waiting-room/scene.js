@@ -61,7 +61,7 @@ export function sceneName(model) {
     if (isDrawn) return "drawn";
     if (model.isWaitlisted) return "waitlisted";
     if (status.state === "paused") return "paused";
-    return status.sold_out ? "sold-out" : "waiting";
+    return status.sold_out || model.hasDeclined ? "sold-out" : "waiting";
   }
   if (model.isLive) return "loading";
   if (isCalledOff) return "called-off";
@@ -140,6 +140,14 @@ function ending(name, model, words, language) {
   return { headline, text, action: again };
 }
 
+/** The headline and text for a visitor who waits because no seat suits them. */
+function noSeats({ status, ticket }, words, said) {
+  if (!status.sold_out) return [words.declinedTitle, words.seatsTakenText];
+  if (status.only_wheelchair_spaces) return [words.wheelchairOnlyTitle, ticket ? words.seatsTakenText : words.wheelchairOnlyText];
+  const { held } = status.seats;
+  return [words.soldOutTitle, held > 0 ? words.soldOutHeld(said(held)) : words.soldOutAll];
+}
+
 /** Everything that the page shows. `now` is the server's time in milliseconds. */
 export function scene(model, words, language, now) {
   const { status, ticket, busy, hasClaim, hasRisen, wish } = model;
@@ -175,9 +183,7 @@ export function scene(model, words, language, now) {
     case "open":
       return { ...shown, headline: words.openTitle, text: words.openText, action: join };
     case "sold-out": {
-      const { held } = status.seats;
-      const text = held > 0 ? words.soldOutHeld(said(held)) : words.soldOutAll;
-      const headline = status.only_wheelchair_spaces ? words.wheelchairOnlyTitle : words.soldOutTitle;
+      const [headline, text] = noSeats(model, words, said);
       if (!ticket) return { ...shown, headline, text, action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
       const ahead = aheadNow(ticket, model.served, status.serving_number);
       const facts = [[words.ahead, words.people(said(ahead))], yours()];
@@ -259,7 +265,17 @@ export function scene(model, words, language, now) {
       if (model.onward) {
         return { ...shown, headline: words.onwardTitle, figure: time, label: words.toChooseElsewhere, text: words.onwardText, action: { does: "onward", text: words.onward } };
       }
-      return { ...shown, headline: model.hasNoShowings ? words.onwardTitle : words.insideTitle, figure: time, label: words.timeLeft, action: { does: "leaveWindow", text: words.leaveWindow } };
+      const mayDecline = status.rules.decline && status.state !== "closed" && !model.hasNoShowings && !model.hasHeldSeats;
+      const isGone = mayDecline && status.sold_out && !status.only_wheelchair_spaces;
+      return {
+        ...shown,
+        headline: model.hasNoShowings ? words.onwardTitle : isGone ? words.seatsTakenTitle : words.insideTitle,
+        figure: time,
+        label: words.timeLeft,
+        text: isGone ? words.seatsTakenText : null,
+        action: { does: "leaveWindow", text: words.leaveWindow },
+        second: mayDecline ? { does: "decline", text: words.decline } : null,
+      };
     }
     case "moved":
       return { ...shown, headline: words.movedTitle, text: words.movedText, action: hasClaim ? { does: "again", text: words.movedHere } : signIn(model, words) };

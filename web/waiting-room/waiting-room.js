@@ -246,11 +246,7 @@ const acts = {
   },
   onward: () => doing(enter),
   askGate: () => gate.askAgain(),
-  decline: () => doing(async () => {
-    const declined = await session.decline(hindered);
-    place.told(declined);
-    await place.ask(declined.as_of);
-  }),
+  decline: () => doing(async () => refreshTicket(await place.decline(hindered))),
   leaveWindow,
 };
 
@@ -304,11 +300,11 @@ function render() {
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
     ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
-    removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, room: ticket ? seatWindow.room : 0,
+    removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, room: ticket ? seatWindow.room : 0,
   };
-  const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, savedTicket } = seatWindow;
+  const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, savedTicket } = seatWindow;
   const isLoading = seatWindow.isLoading || removal.isLoading;
-  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
   const showings = {
     isCalledOff: auditorium.isAllCancelled,

@@ -32,6 +32,7 @@ async fn status_reports_state_queue_counts_seats_and_as_of() {
             json!({
                 "payment": "merchant", "max_seats": 4, "max_extensions": 1, "sold_until_s": 86_400, "misses": 1,
                 "books_again": false, "cancel_until_s": null, "rejoin": false, "waitlist": false,
+                "decline": false,
             }),
         ),
         ("sold_out", json!(false)),
@@ -61,8 +62,10 @@ async fn opening_is_sold_out_when_only_reserved_seats_are_free() {
     let as_of = world.apply_events("premiere", events).await;
     let status = world.get_after(PREMIERE_PATH, &as_of).await;
     assert_eq!((&status["seats"]["free"], &status["sold_out"]), (&json!(1), &json!(true)));
+    assert_eq!(status["only_wheelchair_spaces"], true);
     let as_of = world.apply_events("premiere", [hold_released(ANN, hold_id(1), &names)]).await;
-    assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["sold_out"], false);
+    let status = world.get_after(PREMIERE_PATH, &as_of).await;
+    assert_eq!((&status["sold_out"], status.get("only_wheelchair_spaces")), (&json!(false), None));
 }
 
 #[tokio::test]

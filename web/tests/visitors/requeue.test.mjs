@@ -39,3 +39,29 @@ test("a visitor whose seats were taken waits at the same number, and is called w
   await waitForScene(page, "turn");
   await closeContexts(context);
 });
+
+test("a visitor who finds nothing suitable inside waits for other seats, and can then buy", async () => {
+  const policy = { only_while_seats_last: true, enter_within_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
+  const opening = await service.schedule({ opensInS: 0, policy });
+  const couple = await joinQueue(service, opening);
+  await enterAndHold(service, opening, couple, { showing: "evening", seats: ["G6", "G7"] });
+  const context = await newContext(browser, { ...PHONE, locale: "en-US", reducedMotion: "reduce" });
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await page.click("[data-does=join]");
+  await page.click("[data-does=enter]");
+  await waitForScene(page, "inside");
+  await assertAccessible(page, "may-decline-phone");
+
+  await page.click("[data-does=decline]");
+  await waitForText(page, "#headline", "Waiting for other seats");
+  await page.reload();
+  await waitForText(page, "#headline", "Waiting for other seats");
+  await assertAccessible(page, "declined-phone");
+
+  await couple.send("DELETE", `tickets/${couple.ticket}`);
+  await page.click("[data-does=enter]");
+  await page.click("#best-take");
+  await page.waitForSelector("#held [name^=confirm]");
+  assert.equal(await page.locator("[data-does=decline]:visible").count(), 0);
+  await closeContexts(context);
+});
