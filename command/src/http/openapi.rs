@@ -141,6 +141,9 @@ pub(super) struct ShowingResponse {
 /// Showings as the writer knows them.
 #[derive(ToSchema)]
 pub(super) struct ShowingListResponse {
+    #[schema(example = json!([{
+        "showing": "gangnam-1-1900", "title": "Lumen Gangnam, hall 1, 19:00", "starts_at": "2026-03-02T10:00:00Z"
+    }]))]
     showings: Vec<ListedShowing>,
     #[schema(example = "3.1042")]
     as_of: String,

@@ -23,7 +23,8 @@ async fn create_api_key(base: &str) -> StatusCode {
 
 #[tokio::test]
 async fn every_role_leaves_a_read_only_server_once_the_address_leads_to_the_promoted_replica() {
-    let _permit = machine::light_permit().await;
+    // On a loaded machine, new connections time out before the server can refuse their writes.
+    let _permit = machine::exclusive_permit().await;
     let stack = Stack::postgres();
     let mut deployment = Deployment::on_servers(&stack.addresses()).await;
     let primary_url = deployment.setting("USHER_POSTGRES__URL").to_owned();
