@@ -142,7 +142,8 @@ pub(super) struct ShowingResponse {
 #[derive(ToSchema)]
 pub(super) struct ShowingListResponse {
     #[schema(example = json!([{
-        "showing": "gangnam-1-1900", "title": "Lumen Gangnam, hall 1, 19:00", "starts_at": "2026-03-02T10:00:00Z"
+        "showing": "gangnam-1-1900", "title": "Lumen Gangnam, hall 1, 19:00", "starts_at": "2026-03-02T10:00:00Z",
+        "cancelled": false, "plan": "gangnam-1", "seats": 320
     }]))]
     showings: Vec<ListedShowing>,
     #[schema(example = "3.1042")]

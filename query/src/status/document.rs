@@ -94,6 +94,13 @@ struct Rules {
     /// Seconds after a showing starts at which sales stop.
     #[schema(example = 0)]
     sold_until_s: i32,
+    /// Seconds after a hold expires during which a payment can still book it.
+    #[schema(required = false, example = 600)]
+    late_payment_grace_s: u32,
+    /// Wheelchair spaces are reserved until this many seconds before a showing. Omitted if they are not reserved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 3_600)]
+    wheelchair_until_s: Option<u32>,
     /// Admissions that a visitor can miss without losing their place.
     #[schema(example = 1)]
     misses: u32,
@@ -302,6 +309,8 @@ pub(super) fn status_document<'a>(
             max_seats: status.policy.max_seats,
             max_extensions: status.policy.max_extensions,
             sold_until_s: status.policy.sold_until_s,
+            late_payment_grace_s: status.policy.late_payment_grace_s,
+            wheelchair_until_s: status.policy.wheelchair_until_s,
             misses: status.policy.misses,
             books_again: status.policy.books_again,
             cancel_until_s: status.policy.cancel_until_s,

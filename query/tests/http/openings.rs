@@ -32,7 +32,7 @@ async fn status_reports_state_queue_counts_seats_and_as_of() {
             json!({
                 "payment": "merchant", "max_seats": 4, "max_extensions": 1, "sold_until_s": 86_400, "misses": 1,
                 "books_again": false, "cancel_until_s": null, "rejoin": false, "waitlist": false,
-                "decline": false,
+                "decline": false, "late_payment_grace_s": 600,
             }),
         ),
         ("sold_out", json!(false)),
