@@ -117,6 +117,8 @@ pub(crate) enum KeyKind {
     Reader,
     /// A shop: confirms and cancels bookings.
     Merchant,
+    /// A kiosk or a server that sells without a queue ticket.
+    Channel,
     /// Signing key for passes.
     Pass,
     /// Signing key for receipts and checkpoints.

@@ -84,6 +84,8 @@ impl Event {
             Self::SeatsUnblocked(event) => {
                 FormatRequirements { introduced_in: 1, uses_additions: [Some(event.by_hand), None] }
             }
+            // Older builds would take a channel's hold for a visitor's.
+            Self::SeatsHeld(event) if event.ticket.is_channel() => in_3(4, !event.fares.is_empty()),
             Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
             Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
             Self::PaymentStarted(event) => in_3(2, event.pay_by.is_some()),

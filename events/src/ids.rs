@@ -307,6 +307,8 @@ pub enum Actor {
     Operator(Arc<str>),
     /// A merchant's API key, by its configured name.
     Merchant(Arc<str>),
+    /// A sales channel, by its [reserved ticket](Ticket::for_channel).
+    Channel(Ticket),
     /// An expired timer, named after its action.
     Timer(&'static str),
 }
@@ -317,7 +319,7 @@ pub const MAX_REASON_CHARS: usize = 300;
 /// The parsed `actor` header of a log record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActorHeader<'a> {
-    /// The kind of actor: `visitor`, `operator`, `merchant` or `timer`.
+    /// The kind of actor: `visitor`, `operator`, `merchant`, `channel` or `timer`.
     pub kind: &'a str,
     /// The API key's name, the timer's name or the visitor's ticket prefix.
     pub name: &'a str,
@@ -342,7 +344,7 @@ impl Actor {
         match self {
             Self::Operator(name) => Self::Operator(named(name)),
             Self::Merchant(name) => Self::Merchant(named(name)),
-            Self::Visitor(_) | Self::Timer(_) => self,
+            Self::Visitor(_) | Self::Channel(_) | Self::Timer(_) => self,
         }
     }
 
@@ -367,6 +369,7 @@ impl fmt::Display for Actor {
             }
             Self::Operator(name) => write!(f, "operator:{name}"),
             Self::Merchant(name) => write!(f, "merchant:{name}"),
+            Self::Channel(ticket) => write!(f, "channel:{}", ticket.channel().unwrap_or_default()),
             Self::Timer(name) => write!(f, "timer:{name}"),
         }
     }

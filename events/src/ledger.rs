@@ -226,6 +226,21 @@ pub fn refunded(
     }
 }
 
+/// Names why a refund is due. `reason` is `None` for cancelled seats. The log does not tell a cancelled showing from a
+/// customer who cancelled or paid too late, so the caller says whether the showing was cancelled at the time.
+pub fn refund_cause(reason: Option<RefundReason>, was_showing_cancelled: bool) -> &'static str {
+    match reason {
+        None | Some(RefundReason::TooLate) if was_showing_cancelled => "showing-cancelled",
+        None => "cancelled",
+        Some(RefundReason::TooLate) => "too-late",
+        Some(RefundReason::SeatsTaken) => "seats-taken",
+        Some(RefundReason::HoldReleased) => "hold-released",
+        Some(RefundReason::AlreadyBooked) => "already-booked",
+        Some(RefundReason::OtherSeats) => "other-seats",
+        Some(RefundReason::TooManySeats) => "too-many-seats",
+    }
+}
+
 /// Returns the ledger entries of `event` in order, each attributed to `actor`.
 pub fn entries<'a>(event: &'a Event, actor: Option<ActorHeader<'a>>) -> Vec<Entry<'a>> {
     let mut entries = Vec::new();

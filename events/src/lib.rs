@@ -17,6 +17,7 @@ mod tenure_records;
 mod waiting;
 
 pub mod background;
+mod channel;
 pub mod draw;
 pub mod event;
 pub mod formats;

@@ -82,7 +82,7 @@ impl Prices {
         category: &str,
         ticket_type: Option<&str>,
     ) -> Option<Fare> {
-        let types = if self.ticket_types.is_empty() { &plan.ticket_types } else { &self.ticket_types };
+        let types = self.effective_ticket_types(plan);
         let nth = match ticket_type {
             Some(name) => types.iter().position(|kind| text::eq_normalized(&kind.name, name))?,
             None => 0,
@@ -93,6 +93,25 @@ impl Prices {
         };
         let price = self.seat_prices.get(seat).or_else(|| plan.seat_prices.get(seat)).or(category_price);
         Some(Fare { ticket_type: types.get(nth).map(|kind| kind.name.clone()), price: price.cloned() })
+    }
+
+    fn effective_ticket_types<'a>(&'a self, plan: &'a Self) -> &'a [TicketType] {
+        if self.ticket_types.is_empty() { &plan.ticket_types } else { &self.ticket_types }
+    }
+
+    /// Whether `ticket_type` is sold in `category`; these prices override those of `plan`.
+    pub fn sells(&self, plan: &Self, category: &str, ticket_type: &str) -> bool {
+        let mut types = self.effective_ticket_types(plan).iter().enumerate();
+        let found = types.find(|(_, kind)| text::eq_normalized(&kind.name, ticket_type));
+        found.is_some_and(|(nth, kind)| nth == 0 || kind.category_prices.contains_key(category))
+    }
+
+    /// Returns the prices that apply when these override those of `plan`.
+    pub fn merged_over(&self, plan: &Self) -> Self {
+        let mut merged = Self { ticket_types: self.effective_ticket_types(plan).to_vec(), ..plan.clone() };
+        merged.category_prices.extend(self.category_prices.clone());
+        merged.seat_prices.extend(self.seat_prices.clone());
+        merged
     }
 
     /// Returns the seat's label with its current standard price. The showing's prices override those of

@@ -2,6 +2,7 @@
 
 pub(crate) mod listing;
 pub(crate) mod policy;
+mod showing;
 
 use std::collections::BTreeMap;
 
@@ -33,6 +34,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
         .routes(routes!(list_openings))
         .routes(routes!(get_status))
         .routes(routes!(list_showings))
+        .merge(showing::routes())
 }
 
 /// Query parameters of the status route.

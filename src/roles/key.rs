@@ -17,6 +17,7 @@ pub(crate) fn generate(kind: KeyKind) -> ExitCode {
         KeyKind::Door => auth::KeyKind::Door,
         KeyKind::Reader => auth::KeyKind::Reader,
         KeyKind::Merchant => auth::KeyKind::Merchant,
+        KeyKind::Channel => auth::KeyKind::Channel,
         KeyKind::Pass | KeyKind::Receipt => return generate_signing_key(),
         KeyKind::Webhook => {
             return terminal::print(&format!("{}\n", webhooks::generate_secret().expose_secret()));

@@ -6,7 +6,7 @@ use axum::http::request::Parts;
 use serde::Deserialize;
 use usher_events::ids::{Actor, MAX_REASON_CHARS, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_http::auth::{self, Caller};
+use usher_http::auth::{self, Caller, Scope};
 use usher_http::body::{Path, Query};
 use usher_http::pass;
 use usher_http::problem::Problem;
@@ -90,8 +90,7 @@ impl FromRequestParts<SharedState> for DoorStaff {
     }
 }
 
-/// Authenticates the caller who confirms a payment: the opening's merchant, a visitor or the [`BoxOffice`].
-/// The opening's policy decides whether the last two are allowed.
+/// Authenticates the caller who confirms a payment: a [`Seller`] or a visitor. The opening decides whether they may.
 pub(super) struct Payer(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Payer {
@@ -101,10 +100,7 @@ impl FromRequestParts<SharedState> for Payer {
         let (caller, opening) = caller_and_opening(parts, state).await?;
         match caller {
             Caller::Visitor(_) => Ok(Self(caller.visitor()?.1)),
-            Caller::Operator(_) | Caller::Staff(_) => {
-                Ok(Self(with_reason(parts, caller.box_office(&opening)?).await?))
-            }
-            _ => Ok(Self(with_reason(parts, caller.merchant(&opening)?).await?)),
+            _ => authorize_seller(parts, &caller, &opening).await.map(Self),
         }
     }
 }
@@ -138,7 +134,8 @@ fn ticket_from_pass(
     })
 }
 
-/// Authorises the merchant or the [`BoxOffice`] of the opening in the path to cancel or refund bookings.
+/// Authorises the merchant, a sales channel or the [`BoxOffice`] of the opening in the path to cancel or refund
+/// bookings. The opening restricts a channel to its own.
 pub(super) struct Seller(pub(super) Actor);
 
 impl FromRequestParts<SharedState> for Seller {
@@ -146,12 +143,17 @@ impl FromRequestParts<SharedState> for Seller {
 
     async fn from_request_parts(parts: &mut Parts, state: &SharedState) -> Result<Self, Problem> {
         let (caller, opening) = caller_and_opening(parts, state).await?;
-        match caller {
-            Caller::Operator(_) | Caller::Staff(_) => {
-                Ok(Self(with_reason(parts, caller.box_office(&opening)?).await?))
-            }
-            _ => Ok(Self(with_reason(parts, caller.merchant(&opening)?).await?)),
-        }
+        authorize_seller(parts, &caller, &opening).await.map(Self)
+    }
+}
+
+async fn authorize_seller(parts: &mut Parts, caller: &Caller, opening: &OpeningId) -> Result<Actor, Problem> {
+    if let Some(ticket) = caller.channel_ticket(Scope::Write, opening)? {
+        return Ok(Actor::Channel(ticket));
+    }
+    match caller {
+        Caller::Operator(_) | Caller::Staff(_) => with_reason(parts, caller.box_office(opening)?).await,
+        _ => with_reason(parts, caller.merchant(opening)?).await,
     }
 }
 
@@ -169,8 +171,8 @@ impl FromRequestParts<SharedState> for BookingManager {
     }
 }
 
-/// Authenticates the caller who holds seats: a visitor, by secret or by pass, or the [`BoxOffice`], which
-/// holds for the house.
+/// Authenticates the caller who holds seats: a visitor, by secret or by pass, a sales channel, or the [`BoxOffice`],
+/// which holds for the house.
 pub(super) struct Holder {
     pub(super) ticket: Ticket,
     pub(super) actor: Actor,
@@ -185,6 +187,9 @@ impl FromRequestParts<SharedState> for Holder {
             return Ok(Self { ticket, actor: Actor::Visitor(ticket) });
         }
         let caller = state.keys.caller(&parts.headers)?;
+        if let Some(ticket) = caller.channel_ticket(Scope::Write, &opening)? {
+            return Ok(Self { ticket, actor: Actor::Channel(ticket) });
+        }
         if let Caller::Operator(_) | Caller::Staff(_) = caller {
             return Ok(Self {
                 ticket: Ticket::HOUSE,

@@ -39,7 +39,9 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         Refusal::SourceLimit { max_tickets, retry_at } => {
             problem.with("max_tickets", max_tickets).with("retry_at", retry_at.map(|at| at.to_rfc3339()))
         }
-        Refusal::NoWaitlist { reason } | Refusal::CannotDecline { reason } => problem.with("reason", reason),
+        Refusal::NoWaitlist { reason }
+        | Refusal::CannotDecline { reason }
+        | Refusal::QueueFirst { reason } => problem.with("reason", reason),
         Refusal::TooLarge { max_bytes } => problem.with("max_bytes", max_bytes),
         Refusal::NotYourTurn { state, number, position, serving_number } => problem
             .with("state", state)
@@ -159,6 +161,7 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
         Refusal::HoldOver { .. } => (StatusCode::CONFLICT, "The hold has ended"),
         Refusal::HoldBooked { .. } => (StatusCode::CONFLICT, "The hold is booked"),
         Refusal::NoMoreExtensions { .. } => (StatusCode::CONFLICT, "Hold extension limit reached"),
+        Refusal::QueueFirst { .. } => (StatusCode::CONFLICT, "The queue comes first"),
         Refusal::MerchantConfirms => (StatusCode::FORBIDDEN, "Merchant confirmation required"),
         Refusal::MerchantCancels { .. } => (StatusCode::FORBIDDEN, "Merchant cancellation required"),
         Refusal::TooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "The request is too large"),
@@ -174,13 +177,14 @@ pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
     let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
     let problem = problem.with("as_of", as_of);
     match refund {
-        CommandResult::Refund { refund, booking, hold, payment_reference, reason, amount } => problem
+        CommandResult::Refund { refund, booking, hold, payment_reference, reason, cause, amount } => problem
             .with("refund", refund)
             .with("amount", amount)
             .with("booking", booking)
             .with("hold", hold)
             .with("payment_reference", payment_reference)
-            .with("reason", reason),
+            .with("reason", reason)
+            .with("cause", cause),
         _ => problem,
     }
 }

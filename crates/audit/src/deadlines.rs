@@ -2,6 +2,7 @@
 //!
 //! The writer uses `Policy`'s own methods for these. The audit must not, or it would repeat their bugs.
 
+use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
@@ -40,6 +41,13 @@ pub(crate) fn wheelchair_release_after(
 ) -> Option<Timestamp> {
     let before_ms = i64::from(policy.wheelchair_until_s?) * 1_000;
     Some(Timestamp(starts_at.0.saturating_sub(before_ms))).filter(|release| *release > at)
+}
+
+/// Returns whether a slow payment at `at` can still buy seats: before the showing ends or, without an end time, while it
+/// is on sale or has not started.
+pub(crate) fn allows_slow_payment(policy: &Policy, showing: &Showing, at: Timestamp) -> bool {
+    let is_upcoming = || at < showing.starts_at || allows_sale(policy, showing.starts_at, at);
+    showing.ends_at.map_or_else(is_upcoming, |ends_at| at < ends_at)
 }
 
 #[cfg(test)]

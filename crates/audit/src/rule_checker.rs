@@ -6,6 +6,7 @@
 
 mod admissions;
 mod bookings;
+mod channels;
 mod check;
 mod duplicates;
 mod fares;

@@ -138,12 +138,13 @@ impl TableSource {
 
     /// All tables, in the same order for every opening.
     pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
-        let more: [fn(&Self) -> Table<'_>; 5] = [
+        let more: [fn(&Self) -> Table<'_>; 6] = [
             |source| visitors::visitors_table(&source.history),
             bookings::bookings_table,
             bookings::refunds_table,
             bookings::check_ins_table,
             bookings::showings_table,
+            |source| bookings::channels_table(&source.history),
         ];
         history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
     }

@@ -14,7 +14,7 @@ use usher_events::time::Timestamp;
 
 use crate::formatting::{Language, TimeFormatter};
 use crate::halls::Hall;
-use crate::history::{EventTime, History, OpeningEvent};
+use crate::history::{EventTime, History, Hold, OpeningEvent};
 use crate::messages::say;
 
 pub use crate::deprecated::why::*;
@@ -115,12 +115,19 @@ impl LocalizedExplainer<'_> {
         }
     }
 
+    /// Names the visitor, sales channel or box office that made a hold.
+    fn holder_name(&self, hold: &Hold) -> String {
+        let channel = hold.channel_name().map(|name| say!(self.language, "why-channel", name = name));
+        channel.unwrap_or_else(|| self.visitor_name(hold.visitor))
+    }
+
     /// Returns the display name for an actor header.
     fn actor_name(&self, actor: &str) -> String {
         let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
         match kind {
             "merchant" => say!(self.language, "why-merchant", name = name),
             "operator" => say!(self.language, "why-operator", name = name),
+            "channel" => say!(self.language, "why-channel", name = name),
             "timer" => say!(self.language, "why-system"),
             _ => say!(self.language, "why-visitor"),
         }

@@ -223,11 +223,15 @@ impl Keys {
             return Ok(match key.config.kind {
                 KeyKind::Operator => Caller::Operator(key),
                 KeyKind::Merchant => Caller::Merchant(key),
+                KeyKind::Channel => Caller::Channel(key),
                 KeyKind::BoxOffice | KeyKind::Door | KeyKind::Reader => Caller::Staff(key),
             });
         }
-        match decode_secret(credential) {
-            Some(secret) => Ok(Caller::Visitor(Ticket::from_secret(&secret))),
+        match decode_secret(credential)
+            .map(|secret| Ticket::from_secret(&secret))
+            .filter(|it| !it.is_reserved())
+        {
+            Some(ticket) => Ok(Caller::Visitor(ticket)),
             None => Err(Problem::unauthorized("the token is neither a known API key nor a visitor's secret")),
         }
     }
@@ -278,6 +282,7 @@ pub fn generate_key(name: &str, kind: KeyKind) -> (SecretString, KeyConfig) {
         KeyKind::BoxOffice => "usher_bo_",
         KeyKind::Door => "usher_dr_",
         KeyKind::Reader => "usher_rd_",
+        KeyKind::Channel => "usher_ch_",
     };
     let key = format!("{prefix}{}", generate_secret());
     let sha256 = hash_key(&key);
@@ -298,6 +303,8 @@ pub enum Caller {
     Staff(Arc<Key>),
     /// The holder of a merchant key.
     Merchant(Arc<Key>),
+    /// The holder of a sales channel's key.
+    Channel(Arc<Key>),
 }
 
 impl Caller {
@@ -311,7 +318,7 @@ impl Caller {
                 key.config.rights().any(|own| own == right).then_some(&key.name).ok_or_else(forbidden)
             }
             Self::Anonymous => Err(Problem::unauthorized(right.denial_message())),
-            Self::Visitor(_) | Self::Merchant(_) => Err(forbidden()),
+            Self::Visitor(_) | Self::Merchant(_) | Self::Channel(_) => Err(forbidden()),
         }
     }
 
@@ -320,7 +327,9 @@ impl Caller {
         match self {
             Self::Operator(key) | Self::Staff(key) => Ok(key),
             Self::Anonymous => Err(Problem::unauthorized("a staff key is required")),
-            Self::Visitor(_) | Self::Merchant(_) => Err(Problem::forbidden("a staff key is required")),
+            Self::Visitor(_) | Self::Merchant(_) | Self::Channel(_) => {
+                Err(Problem::forbidden("a staff key is required"))
+            }
         }
     }
 
@@ -363,6 +372,14 @@ impl Caller {
         }
     }
 
+    /// For a sales channel, checks that it has `scope` in `opening`, and returns its ticket. `None` for other callers.
+    pub fn channel_ticket(&self, scope: Scope, opening: &OpeningId) -> Result<Option<Ticket>, Problem> {
+        let Self::Channel(key) = self else { return Ok(None) };
+        key.check_access(scope, Some(opening))?;
+        let invalid = || Problem::forbidden("this key's name is not valid for a channel");
+        Ticket::for_channel(&key.name).ok_or_else(invalid).map(Some)
+    }
+
     /// Checks that the caller is the visitor who owns `ticket`, and returns the actor.
     pub fn visitor_of(&self, ticket: &Ticket) -> Result<Actor, Problem> {
         match self.visitor()? {
@@ -384,6 +401,8 @@ impl Caller {
     pub fn authorize_ticket_read(&self, opening: &OpeningId, ticket: &Ticket) -> Result<(), Problem> {
         match self {
             Self::Operator(_) | Self::Staff(_) | Self::Merchant(_) => self.authorize_opening_read(opening),
+            Self::Channel(_) if self.channel_ticket(Scope::Read, opening)? == Some(*ticket) => Ok(()),
+            Self::Channel(_) => Err(Problem::forbidden("a channel can read only its own sales")),
             Self::Anonymous | Self::Visitor(_) => self.visitor_of(ticket).map(drop),
         }
     }

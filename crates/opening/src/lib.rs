@@ -172,6 +172,9 @@ impl Opening {
         if let Command::Confirm { hold, .. } | Command::StartPayment { hold, .. } = &request.command {
             self.holds.visible_to(&request.actor, *hold)?;
         }
+        if let Command::ReplaceCode { booking } = &request.command {
+            self.check_booking_access(&request.actor, *booking)?;
+        }
         if let Some(outcome) = self.commands.duplicate_outcome(request, &self.queue) {
             return match &request.command {
                 // A repeated confirmation of an already settled payment is a retry, even if its other fields
@@ -259,7 +262,7 @@ impl Opening {
             Command::StartPayment { hold, payment, pay_by } => {
                 self.start_payment(now, &request.actor, *hold, *payment, *pay_by)
             }
-            Command::EndPayment { hold, payment } => self.end_payment(now, *hold, *payment),
+            Command::EndPayment { hold, payment } => self.end_payment(now, &request.actor, *hold, *payment),
             Command::Release { hold, ticket } => self.release_hold(now, &request.actor, *hold, *ticket),
             Command::Confirm { booking, hold, payment_reference, seats, paid } => {
                 let payment =
@@ -286,7 +289,7 @@ impl Opening {
             Command::ReplaceCode { booking } => {
                 self.bookings.replace_code(now, *booking, &self.inventory, &self.draw)
             }
-            Command::PayBack { refund } => self.settlements.record_refund_paid(now, *refund),
+            Command::PayBack { refund } => self.settlements.record_refund_paid(now, &request.actor, *refund),
             timer => self.decide_timer(now, timer),
         }
     }

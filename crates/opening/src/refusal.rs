@@ -150,6 +150,11 @@ pub enum Refusal {
     HoldBooked { hold: HoldId },
     #[error("the visitor's limit of hold extensions is reached")]
     NoMoreExtensions { max_extensions: u32 },
+    #[error(
+        "a sales channel can take seats only while the sale is open to everyone, nobody is waiting, and a seat is \
+         left for each admitted visitor; retry later"
+    )]
+    QueueFirst { reason: &'static str },
     #[error("payments of this opening are confirmed by the merchant")]
     MerchantConfirms,
     #[error("visitors cannot cancel this booking now; the merchant can")]
@@ -220,6 +225,7 @@ impl Refusal {
             Self::HoldOver { .. } => "hold-over",
             Self::HoldBooked { .. } => "hold-booked",
             Self::NoMoreExtensions { .. } => "no-more-extensions",
+            Self::QueueFirst { .. } => "queue-first",
             Self::MerchantConfirms => "merchant-confirms",
             Self::MerchantCancels { .. } => "merchant-cancels",
             Self::TooLarge { .. } => "too-large",

@@ -185,6 +185,7 @@ pub enum CommandResult {
         hold: HoldId,
         payment_reference: PaymentReference,
         reason: RefundReason,
+        cause: &'static str,
         amount: Option<Money>,
     },
     /// A ticket's state, and the seconds until its next heartbeat is due.

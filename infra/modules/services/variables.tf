@@ -46,8 +46,8 @@ variable "api_keys" {
   description = "The keys of operators and merchants, by their hashes."
   type        = list(object({ name = string, kind = string, sha256 = string, prefixes = list(string), scopes = list(string) }))
   validation {
-    condition     = alltrue([for key in var.api_keys : contains(["operator", "box-office", "door", "reader", "merchant"], key.kind) && can(regex("^[0-9a-f]{64}$", key.sha256))])
-    error_message = "A key's kind is operator, box-office, door, reader or merchant, and it is given by its hash: `usher key operator` prints it."
+    condition     = alltrue([for key in var.api_keys : contains(["operator", "box-office", "door", "reader", "merchant", "channel"], key.kind) && can(regex("^[0-9a-f]{64}$", key.sha256))])
+    error_message = "A key's kind is operator, box-office, door, reader, merchant or channel, and it is given by its hash: `usher key operator` prints it."
   }
 }
 

@@ -243,8 +243,8 @@ impl AnalyticsChanges {
     }
 
     pub(super) fn record_stage_times(&mut self, opening: &OpeningId, ticket: Ticket, reached: StageTimes) {
-        // The house's pseudo-ticket does not count as a visitor.
-        if ticket != Ticket::HOUSE {
+        // The house and sales channels do not count as visitors.
+        if !ticket.is_reserved() {
             self.visitors.entry((opening.clone(), ticket)).or_default().merge(reached);
         }
     }

@@ -8,6 +8,7 @@ use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
+use usher_log::record::Offset;
 
 use super::{
     BookingEdit, BookingView, CheckIn, HoldView, Refund, SeatHistoryEntry, SettlementView, StaffAction,
@@ -61,6 +62,7 @@ pub struct HoldEdit {
     pub(super) awaits_slow_payment: Option<bool>,
     /// The partition's latest change of writer when the hold ended. Later ones do not extend its deadline.
     pub(super) takeover_at_end: Option<Takeover>,
+    pub(super) changed: Offset,
 }
 
 impl HoldEdit {
@@ -72,10 +74,12 @@ impl HoldEdit {
             expires_at: later.expires_at.or(self.expires_at),
             awaits_slow_payment: later.awaits_slow_payment.or(self.awaits_slow_payment),
             takeover_at_end: later.takeover_at_end.or(self.takeover_at_end),
+            changed: later.changed,
         };
     }
 
     pub(super) fn apply(self, hold: &mut HoldView) {
+        hold.changed = self.changed;
         hold.state = self.state.unwrap_or(hold.state);
         hold.slow = self.awaits_slow_payment.unwrap_or(hold.slow);
         hold.expires_at = self.expires_at.unwrap_or(hold.expires_at);
@@ -100,7 +104,7 @@ impl Change {
         changes.extend(
             entries
                 .iter()
-                .filter_map(|entry| Refund::from_entry(entry, located.event.at()))
+                .filter_map(|entry| Refund::from_entry(entry, located.event.at(), located.offset))
                 .map(Self::Refund),
         );
         changes.extend(entries.iter().filter_map(|entry| {
@@ -149,7 +153,8 @@ impl Change {
     ) {
         let expires_at = entry.deadline.map(|at| Deadline { at, given: located.offset });
         let remaining = || (entry.remaining.to_vec(), entry.fares.restricted_to(entry.remaining));
-        let hold = |edit| entry.hold.map(|hold| Self::HoldEdit(hold, edit));
+        let hold =
+            |edit| entry.hold.map(|hold| Self::HoldEdit(hold, HoldEdit { changed: located.offset, ..edit }));
         let ended = |state, takeover_at_end| {
             hold(HoldEdit { state: Some(state), takeover_at_end, ..HoldEdit::default() })
         };
@@ -172,7 +177,7 @@ impl Change {
         };
         let takeover = located.before.takeover;
         let change = match entry.cause {
-            Cause::Held => new_hold(entry, expires_at).map(Self::Hold),
+            Cause::Held => new_hold(entry, expires_at, located.offset).map(Self::Hold),
             Cause::Swapped => hold(HoldEdit { seats: Some(remaining()), ..HoldEdit::default() }),
             Cause::Extended => hold(HoldEdit { expires_at, ..HoldEdit::default() }),
             Cause::PaymentStarted | Cause::PaymentEnded => expires_at.and_then(|_| {
@@ -186,7 +191,7 @@ impl Change {
             Cause::Expired => ended(HoldState::Expired, takeover),
             Cause::Booked { late } => {
                 changes.extend(ended(HoldState::Booked, takeover.filter(|_| !late)));
-                changes.extend(new_booking(entry, late, located.event.at()).map(Self::Booking));
+                changes.extend(new_booking(entry, late, located).map(Self::Booking));
                 settled(None)
             }
             Cause::Unbooked(reason) => settled(Some(reason)),
@@ -208,7 +213,7 @@ impl Change {
     }
 }
 
-fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>) -> Option<HoldView> {
+fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>, changed: Offset) -> Option<HoldView> {
     Some(HoldView {
         hold: entry.hold?,
         ticket: entry.ticket?,
@@ -220,10 +225,11 @@ fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>) -> Option<HoldView>
         former_plan: None,
         fares: entry.fares.clone(),
         slow: false,
+        changed,
     })
 }
 
-fn new_booking(entry: &Entry<'_>, late: bool, at: Timestamp) -> Option<BookingView> {
+fn new_booking(entry: &Entry<'_>, late: bool, located: &PositionedEvent) -> Option<BookingView> {
     Some(BookingView {
         booking: entry.booking?,
         ticket: entry.ticket?,
@@ -234,9 +240,10 @@ fn new_booking(entry: &Entry<'_>, late: bool, at: Timestamp) -> Option<BookingVi
         payment_reference: entry.payment?.clone(),
         reference: entry.reference.map(ToOwned::to_owned),
         late,
-        booked_at: Some(at),
+        booked_at: Some(located.event.at()),
         check_ins: Vec::new(),
         fares: entry.fares.clone(),
         former_references: Vec::new(),
+        changed: located.offset,
     })
 }

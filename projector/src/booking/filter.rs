@@ -1,7 +1,7 @@
 //! Filters for listing an opening's bookings, holds and refunds.
 
 use serde::Deserialize;
-use usher_events::ids::{PaymentReference, SeatId, ShowingId, Ticket};
+use usher_events::ids::{PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState};
 
@@ -43,6 +43,8 @@ pub struct BookingFilter {
     pub reference: Option<BookingReference>,
     /// Matches bookings by how often they were checked in.
     pub checked_in: Option<CheckInFilter>,
+    /// Whether to match only bookings whose ticket starts with [`Ticket::CHANNEL_PREFIX`].
+    pub has_channel_prefix: bool,
 }
 
 /// Criteria for listing holds.
@@ -59,6 +61,8 @@ pub struct HoldFilter {
 pub struct RefundFilter {
     /// Showing, queue ticket and seat criteria.
     pub about: CommonFilter,
+    /// Matches only the refund with this id.
+    pub refund: Option<RefundId>,
     /// Matches only refunds in this state.
     pub state: Option<RefundState>,
     /// Matches only refunds with this payment reference.
@@ -90,6 +94,7 @@ impl BookingFilter {
 
     pub(super) fn matches(&self, booking: &BookingView) -> bool {
         self.about.matches(&booking.showing, &booking.ticket, &booking.seats)
+            && (!self.has_channel_prefix || booking.ticket.0.starts_with(&Ticket::CHANNEL_PREFIX))
             && matches_if_set(&self.state, &booking.state)
             && matches_if_set(&self.payment_reference, &booking.payment_reference)
             && self.reference.is_none_or(|reference| booking.reference == Some(reference.to_string()))

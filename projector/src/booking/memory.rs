@@ -80,7 +80,7 @@ impl PartitionState<Bookings> {
                 .validate_changes(&changes)
                 .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
             let mut bumped = Vec::new();
-            changes.into_iter().for_each(|change| opening.apply(change, houses, &mut bumped));
+            changes.into_iter().for_each(|change| opening.apply(change, located.offset, houses, &mut bumped));
         }
         self.update_unclosed_openings(&located.opening, &located.event);
         Ok(())
@@ -268,7 +268,7 @@ impl BookingReader for MemoryBookings {
         let read = |all: Option<&Bookings>| {
             let all = all.into_iter().flat_map(|all| all.bookings.iter()).map(|(_, booking)| booking);
             paging
-                .select_page(all.filter(|booking| filter.matches(booking)), |booking| booking.booking)
+                .select_changing(all.filter(|booking| filter.matches(booking)), |it| (it.changed, it.booking))
                 .cloned()
         };
         self.store.read_opening(opening, partition, read).await
@@ -283,7 +283,9 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Page<HoldView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
             let all = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
-            paging.select_page(all.filter(|hold| filter.matches(hold)), |hold| hold.hold).cloned()
+            paging
+                .select_changing(all.filter(|hold| filter.matches(hold)), |it| (it.changed, it.hold))
+                .cloned()
         };
         self.store.read_opening(opening, partition, read).await
     }
@@ -296,8 +298,8 @@ impl BookingReader for MemoryBookings {
         paging: Paging<RefundId>,
     ) -> Result<AsOf<Page<RefundView>>, ViewError> {
         let read = |all: Option<&Bookings>| {
-            let all = all.into_iter().flat_map(Bookings::refund_views);
-            paging.select_page(all.filter(|refund| filter.matches(refund)), |refund| refund.refund)
+            let all = all.into_iter().flat_map(|all| all.refund_views(filter.refund));
+            paging.select_changing(all.filter(|refund| filter.matches(refund)), |it| (it.changed, it.refund))
         };
         self.store.read_opening(opening, partition, read).await
     }

@@ -28,6 +28,7 @@ use usher_events::reference::BookingReference;
 use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
+use usher_log::record::Offset;
 
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
@@ -100,6 +101,8 @@ pub struct HoldView {
     pub fares: Fares,
     /// Whether the hold was extended beyond the end of the visit to wait for a slow payment method.
     pub slow: bool,
+    /// The log offset of the last change; 0 in rows written before this field existed.
+    pub changed: Offset,
 }
 
 impl HoldView {

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use tokio::sync::Mutex;
-use usher_events::ids::{HoldId, OpeningId, PlanName, SeatId, ShowingId};
+use usher_events::ids::{HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::{Money, Names, Plan, SeatDetails, SeatLabel, Showing};
 use usher_events::prices::Fares;
 use usher_log::partition::partition_of;
 
-use super::{BookingReader, HoldView};
+use super::{BookingReader, HoldView, RefundFilter, RefundView};
+use crate::page::Paging;
 use crate::store::{AsOf, ViewError};
 
 /// The maximum total number of seats in the cached halls.
@@ -98,6 +99,17 @@ impl SeatNames {
         seats: &[SeatId],
     ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
         Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.labels(seats))))
+    }
+
+    /// Returns a refund; `None` if the views do not have it yet.
+    pub(crate) async fn refund(
+        &self,
+        opening: &OpeningId,
+        refund: RefundId,
+    ) -> Result<Option<RefundView>, ViewError> {
+        let filter = RefundFilter { refund: Some(refund), ..RefundFilter::default() };
+        let partition = partition_of(opening, self.partition_count);
+        Ok(self.bookings.refunds(opening, partition, &filter, Paging::first(1)).await?.value.rows.pop())
     }
 
     /// Returns a hold; `None` if the views do not have it yet.

@@ -5,6 +5,7 @@ use usher_events::ids::{BookingId, CheckInId, HoldId, PaymentReference, SeatId, 
 use usher_events::prices::Fares;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
+use usher_log::record::Offset;
 
 /// A booking, as stored in the booking view.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,6 +36,8 @@ pub struct BookingView {
     pub fares: Fares,
     /// The references that the booking had before its door code was replaced.
     pub former_references: Vec<String>,
+    /// The log offset of the last change; 0 in rows written before this field existed.
+    pub changed: Offset,
 }
 
 /// A check-in of a booking's guests at a door.

@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 use usher_events::event::RefundReason;
 use usher_events::ids::{HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket};
-use usher_events::ledger::{Cause, Entry};
+use usher_events::ledger::{Cause, Entry, refund_cause};
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
+use usher_log::record::Offset;
 
 /// A refund as recorded in the log. Its other details come from its hold or booking.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,18 +20,31 @@ pub struct Refund {
     pub(super) fares: Fares,
     pub(super) due_at: Timestamp,
     pub(super) paid_at: Option<Timestamp>,
+    /// Set by the store, which knows the showing.
+    pub(super) was_showing_cancelled: bool,
+    pub(super) changed: Offset,
 }
 
 impl Refund {
     /// Returns the refund that `entry` makes due, if any.
-    pub(super) fn from_entry(entry: &Entry<'_>, due_at: Timestamp) -> Option<Self> {
+    pub(super) fn from_entry(entry: &Entry<'_>, due_at: Timestamp, changed: Offset) -> Option<Self> {
         let unbooked =
             if let Cause::Unbooked(reason) = entry.cause { entry.hold.zip(Some(reason)) } else { None };
         let (refund, payment_reference) = (entry.refund_due()?, entry.payment?.clone());
         let seats = Some(entry.seats.to_vec()).filter(|seats| !seats.is_empty());
         let fares =
             seats.as_ref().map_or_else(|| entry.fares.clone(), |seats| entry.fares.restricted_to(seats));
-        Some(Self { refund, payment_reference, unbooked, seats, fares, due_at, paid_at: None })
+        Some(Self {
+            refund,
+            payment_reference,
+            unbooked,
+            seats,
+            fares,
+            due_at,
+            paid_at: None,
+            was_showing_cancelled: false,
+            changed,
+        })
     }
 }
 
@@ -69,9 +83,18 @@ pub struct RefundView {
     pub due_at: Option<Timestamp>,
     /// When the refund was marked as paid.
     pub paid_at: Option<Timestamp>,
+    /// Whether the showing was cancelled when the refund became due.
+    pub was_showing_cancelled: bool,
+    /// The log offset of the last change; 0 in rows written before this field existed.
+    pub changed: Offset,
 }
 
 impl RefundView {
+    /// Names why the refund is due. Unlike `reason`, it tells a cancelled showing from other causes.
+    pub fn cause(&self) -> &'static str {
+        refund_cause(self.reason, self.was_showing_cancelled)
+    }
+
     /// Returns whether the refund is due or paid.
     pub fn state(&self) -> RefundState {
         if self.paid_at.is_some() { RefundState::Paid } else { RefundState::Due }

@@ -47,24 +47,27 @@ pub(super) struct BookingRows {
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldView>,
     pub(super) hold_patches: HashMap<(OpeningId, HoldId), HoldEdit>,
     pub(super) bookings: HashMap<(OpeningId, BookingId), BookingView>,
-    pub(super) booking_edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
+    pub(super) booking_edits: HashMap<(OpeningId, BookingId), Vec<(Offset, BookingEdit)>>,
     pub(super) settlements: Vec<(OpeningId, HoldId, PaymentReference, SettlementView)>,
     pub(super) staff_actions: Vec<(OpeningId, Offset, StaffAction)>,
     pub(super) seat_history: Vec<SeatHistoryRow>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
-    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp)>,
+    pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp, Offset)>,
     /// A hall change, which is applied after all other rows.
     pub(super) hall_change: Option<(OpeningId, HallChanged)>,
 }
 
 impl BookingRows {
     /// Groups the rows that `events` change, in order. Each hall change ends a group, because it replaces the
-    /// showing's seats.
+    /// showing's seats. A group's refunds record whether their showing is cancelled, so it ends before a showing changes.
     pub(super) fn from_events(events: &[PositionedEvent]) -> Vec<Self> {
         let (mut parts, mut rows) = (Vec::new(), Self::default());
         for located in events {
             let mut incremented_showings = Vec::new();
             for (nth, change) in (0..).zip(Change::from_event(located)) {
+                if !rows.refunds.is_empty() && matches!(change, Change::ShowingIs(_)) {
+                    parts.push(std::mem::take(&mut rows));
+                }
                 rows.add(&located.opening, (located.offset, nth), change, &mut incremented_showings);
             }
             if rows.hall_change.is_some() {
@@ -111,13 +114,13 @@ impl BookingRows {
             },
             Change::Booking(booking) => drop(self.bookings.insert((opening, booking.booking), booking)),
             Change::BookingEdit(booking, edit) => {
-                self.booking_edits.entry((opening, booking)).or_default().push(edit)
+                self.booking_edits.entry((opening, booking)).or_default().push((at.0, edit))
             }
             Change::Settlement(hold, payment, settlement) => {
                 self.settlements.push((opening, hold, payment, settlement));
             }
             Change::Refund(refund) => self.refunds.push((opening, refund)),
-            Change::RefundPaid(refund, paid_at) => self.refunds_paid.push((opening, refund, paid_at)),
+            Change::RefundPaid(refund, paid_at) => self.refunds_paid.push((opening, refund, paid_at, at.0)),
             Change::Operated(action) => self.staff_actions.push((opening, at.0, action)),
         }
     }

@@ -99,7 +99,7 @@ impl FunnelTracker {
     }
 
     fn advance_to(&mut self, ticket: Ticket, stage: FunnelStage) {
-        if ticket != Ticket::HOUSE && self.stage(&ticket) < stage {
+        if !ticket.is_reserved() && self.stage(&ticket) < stage {
             self.stages.insert(ticket, stage);
             self.course.funnel[stage as usize] += 1;
         }

@@ -211,9 +211,13 @@ impl QueueChange {
             | Event::TicketsRemoved(event::TicketsRemoved { visits, .. }) => {
                 tickets(visits.iter().map(|visit| ticket_change(visit.ticket, visit.state)).collect())
             }
-            // The house's ticket is never in the queue.
-            Event::SeatsHeld(event::SeatsHeld { ticket: Ticket::HOUSE, .. })
-            | Event::HoldExtended(event::HoldExtended { ticket: Ticket::HOUSE, .. }) => None,
+            // The house and sales channels are never in the queue.
+            Event::SeatsHeld(event::SeatsHeld { ticket, .. })
+            | Event::HoldExtended(event::HoldExtended { ticket, .. })
+                if ticket.is_reserved() =>
+            {
+                None
+            }
             Event::SeatsHeld(event) => {
                 let deadline = Deadline { at: event.leave_by, given: offset };
                 tickets(vec![with_deadline(event.ticket, TicketState::Inside, deadline)])

@@ -47,7 +47,7 @@ impl MessageEnricher {
         Self { seat_names: Arc::clone(names), started_at: Timestamp::now() }
     }
 
-    /// Returns the message's body with `places` and `amount`, or `None` if the caller should retry because
+    /// Returns the message's body with `places`, `amount` and a refund's `cause`, or `None` if the caller should retry because
     /// the views are lagging or being rebuilt. After `max_wait`, the message is sent with whatever they have.
     pub(super) async fn enriched_body(
         &self,
@@ -84,6 +84,11 @@ impl MessageEnricher {
         // Omit a refund's amount if the view is lagging, because it could be wrong.
         if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
             add_places_and_amount(data, message.kind, &hall, hold, fares);
+        }
+        if let Some(refund) = parse_field(data, "refund")
+            && let Ok(Some(refund)) = self.seat_names.refund(opening, refund).await
+        {
+            data["cause"] = json!(refund.cause());
         }
         Some(body.to_string())
     }

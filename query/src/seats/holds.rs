@@ -52,13 +52,17 @@ struct HoldDocument {
     /// The resulting booking; null until booked.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
+    /// The sales channel that made the sale; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    channel: Option<String>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
 /// Get a hold.
 ///
-/// Callers other than its visitor, the merchant and the operator get 404.
+/// Callers other than its visitor or sales channel, the merchant and staff get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats", operation_id = "read_hold",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
@@ -104,6 +108,7 @@ async fn get_hold(
         seats: view.seats,
         places: view.fares.priced(places.unwrap_or_default()),
         booking: view.booking,
+        channel: view.ticket.channel(),
         as_of: AsOf::one(partition, found.position),
     })
 }
@@ -133,6 +138,10 @@ struct BookingDocument {
     reference: Option<String>,
     /// Whether the payment arrived after the hold expired.
     late: bool,
+    /// The sales channel that made the sale; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    channel: Option<String>,
     /// The booking's check-ins, if any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
@@ -177,7 +186,7 @@ impl<'de> Deserialize<'de> for BookingKey {
 
 /// Get a booking by id or reference.
 ///
-/// Callers other than its visitor, the merchant and the operator get 404.
+/// Callers other than its visitor or sales channel, the merchant and staff get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "booking", tag = "seats",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
@@ -224,6 +233,7 @@ async fn get_booking(
         payment_reference: view.payment_reference,
         reference: view.reference,
         late: view.late,
+        channel: view.ticket.channel(),
         check_ins: view.check_ins.into_iter().map(Into::into).collect(),
         as_of: AsOf::one(partition, found.position),
     })

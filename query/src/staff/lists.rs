@@ -2,6 +2,8 @@
 //! a page and its columns; this module does the rest.
 
 pub(crate) mod bookings;
+pub(crate) mod channels;
+mod cursor;
 pub(crate) mod holds;
 mod refunds;
 mod routes;
@@ -9,6 +11,8 @@ mod seat_details;
 mod visitors;
 #[cfg(feature = "xlsx")]
 mod workbook;
+
+use std::fmt::Display;
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -18,10 +22,12 @@ use axum::response::{IntoResponse, Response};
 use futures::{StreamExt, stream};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use usher_events::ids::OpeningId;
+use usher_events::ids::{OpeningId, Ticket};
 use usher_http::as_of::AsOf;
+use usher_http::auth::{Caller, Scope};
 use usher_http::body::Query;
 use usher_http::problem::Problem;
+use usher_log::record::Offset;
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
@@ -40,16 +46,19 @@ const EXPORT_PAGE_SIZE: usize = 5_000;
 pub(crate) type PageResult<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
 /// An export column's heading, and the function that formats its cell.
 type Column<Row> = (&'static str, fn(&Row, DecimalSeparator) -> String);
+type LastChange<Row> = fn(&Row) -> Offset;
 
 /// A staff list, implemented by the type that holds its filters.
 pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     /// The key by which rows are ordered.
-    type Id: DeserializeOwned + Copy + Send + Sync + 'static;
+    type Id: DeserializeOwned + Display + Copy + Send + Sync + 'static;
     type Row: Send + 'static;
     /// The name of the list's export file, without an extension.
     const FILE_STEM: &'static str;
     const REQUIRED_VIEWS: RequiredViews = RequiredViews::Booking;
     const COLUMNS: &'static [Column<Self::Row>];
+    /// Returns the log offset of a row's last change. `None` if the list cannot be read in order of change.
+    const LAST_CHANGE: Option<LastChange<Self::Row>> = None;
 
     fn read_page(
         &self,
@@ -59,6 +68,11 @@ pub(crate) trait StaffList: DeserializeOwned + Send + Sync + 'static {
     ) -> impl Future<Output = PageResult<Self::Row>> + Send;
 
     fn row_id(row: &Self::Row) -> Self::Id;
+
+    /// The filter by the ticket that owns the rows. `None` if sales channels have no rows in this list.
+    fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
+        None
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -77,6 +91,11 @@ struct ListParams {
     limit: Option<usize>,
     /// Where the page starts: the `next` value of the previous page
     cursor: Option<String>,
+    /// `start`, or the `as_of` of an earlier read's last page: list only the rows that have changed since, in order of
+    /// change. Not for visitors
+    changed_after: Option<String>,
+    /// Filter by the name of a sales channel. Not for visitors
+    channel: Option<String>,
     /// Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
     /// references and seat labels as text
     #[param(value_type = Option<String>)]
@@ -89,7 +108,8 @@ struct ListParams {
     after: Option<AsOf>,
 }
 
-const COMMON_PARAM_NAMES: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
+const COMMON_PARAM_NAMES: [&str; 7] =
+    ["limit", "cursor", "changed_after", "channel", "format", "decimal", "after"];
 
 /// A list request: the list's filters and the common parameters.
 struct ListRequest<L: StaffList>(L, ListParams);
@@ -111,13 +131,41 @@ impl<L: StaffList> FromRequestParts<QueryState> for ListRequest<L> {
 }
 
 impl<L: StaffList> ListRequest<L> {
+    /// Applies the `channel` parameter. A sales channel may list its own rows, and any other caller must pass
+    /// `authorize`.
+    fn restricted_for(
+        mut self,
+        caller: &Caller,
+        opening: &OpeningId,
+        authorize: fn(&Caller, &OpeningId) -> Result<(), Problem>,
+    ) -> Result<Self, Problem> {
+        let own = caller.channel_ticket(Scope::Read, opening)?.filter(|_| self.0.owner_filter().is_some());
+        if own.is_none() {
+            authorize(caller, opening)?;
+        }
+        let invalid = |problem| Problem::invalid("channel", problem);
+        if let Some(name) = &self.1.channel {
+            let ticket =
+                Ticket::for_channel(name).ok_or_else(|| invalid("expected the name of an API key"))?;
+            let filter =
+                self.0.owner_filter().ok_or_else(|| invalid("channels have no rows in this list"))?;
+            if filter.replace(ticket).is_some() {
+                return Err(invalid("send either `channel` or `ticket`"));
+            }
+        }
+        if let Some((own, filter)) = own.zip(self.0.owner_filter()) {
+            caller.authorize_ticket_read(opening, filter.get_or_insert(own))?;
+        }
+        Ok(self)
+    }
+
     async fn respond<Document: Serialize>(
         self,
         state: QueryState,
         opening: OpeningId,
-        document: impl FnOnce(Page<L::Row>, Option<L::Id>, AsOf) -> Document,
+        document: impl FnOnce(Page<L::Row>, Option<String>, AsOf) -> Document,
     ) -> Result<Response, Problem> {
-        let Self(list, ListParams { limit, cursor, format, decimal, after }) = self;
+        let Self(list, ListParams { limit, cursor, changed_after, format, decimal, after, .. }) = self;
         let limit = limit.unwrap_or(MAX_PAGE_SIZE);
         if !(1..=MAX_PAGE_SIZE).contains(&limit) {
             return Err(Problem::invalid(
@@ -125,12 +173,16 @@ impl<L: StaffList> ListRequest<L> {
                 format!("a page has from 1 to {MAX_PAGE_SIZE} {}", L::FILE_STEM),
             ));
         }
-        let behind = cursor.map(|cursor| serde_json::from_value(cursor.into())).transpose();
-        let behind = behind.map_err(|error| {
-            Problem::malformed(format!("query parameters: {error}")).with("field", "cursor")
-        })?;
+        if changed_after.is_some() && L::LAST_CHANGE.is_none() {
+            return Err(Problem::invalid(
+                "changed_after",
+                "only bookings, holds and refunds can be read in order of change",
+            ));
+        }
         let is_file = matches!(format, Some(ResponseFormat::Csv | ResponseFormat::Xlsx));
-        let paging = Paging { behind, limit: if is_file { EXPORT_PAGE_SIZE } else { limit } };
+        let limit = if is_file { EXPORT_PAGE_SIZE } else { limit };
+        let paging =
+            cursor::parse(cursor.as_deref(), changed_after.as_deref(), state.partition_of(&opening), limit)?;
         let (partition, at_least) =
             AfterParam::new(after).wait_for_views(&state, &opening, L::REQUIRED_VIEWS).await?;
         let found = state
@@ -138,7 +190,7 @@ impl<L: StaffList> ListRequest<L> {
             .await?;
         if format == Some(ResponseFormat::Xlsx) {
             #[cfg(feature = "xlsx")]
-            return workbook::xlsx_response(list, state, opening, found.value).await;
+            return workbook::xlsx_response(list, state, opening, found.value, paging).await;
             #[cfg(not(feature = "xlsx"))]
             return Err(Problem::invalid(
                 "format",
@@ -151,10 +203,11 @@ impl<L: StaffList> ListRequest<L> {
                 state,
                 opening,
                 &found.value,
+                paging,
                 decimal.unwrap_or(DecimalSeparator::Point),
             ));
         }
-        let next = next_cursor::<L>(&found.value, limit);
+        let next = cursor::next::<L>(&found.value, paging).and_then(cursor::format);
         private_json(&document(found.value, next, AsOf::one(partition, found.position)))
     }
 }
@@ -168,10 +221,6 @@ pub(crate) async fn first_row<L: StaffList>(
     Ok(list.read_page(state, opening, Paging::first(1)).await.map_err(view_unavailable)?.value.rows.pop())
 }
 
-fn next_cursor<L: StaffList>(page: &Page<L::Row>, limit: usize) -> Option<L::Id> {
-    page.rows.last().filter(|_| page.rows.len() == limit).map(L::row_id)
-}
-
 /// Streams all rows as CSV, page by page. An error aborts the response, so that a partial file is not
 /// mistaken for a complete one.
 fn csv_response<L: StaffList>(
@@ -179,6 +228,7 @@ fn csv_response<L: StaffList>(
     state: QueryState,
     opening: OpeningId,
     first: &Page<L::Row>,
+    paging: Paging<L::Id>,
     decimal: DecimalSeparator,
 ) -> Response {
     let encode_page = move |page: &Page<L::Row>| -> Vec<u8> {
@@ -187,13 +237,11 @@ fn csv_response<L: StaffList>(
     };
     let head = spreadsheet::encode_row(L::COLUMNS.iter().map(|(name, _)| name));
     let begin = [spreadsheet::UTF16_BOM.to_vec(), head, encode_page(first)].concat();
-    let from = (list, state, opening, next_cursor::<L>(first, EXPORT_PAGE_SIZE));
-    let rest = stream::try_unfold(from, move |(list, state, opening, behind)| async move {
-        if behind.is_none() {
-            return Ok::<_, ViewError>(None);
-        }
-        let page = list.read_page(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE }).await?.value;
-        Ok(Some((encode_page(&page), (list, state, opening, next_cursor::<L>(&page, EXPORT_PAGE_SIZE)))))
+    let from = (list, state, opening, cursor::next::<L>(first, paging));
+    let rest = stream::try_unfold(from, move |(list, state, opening, next)| async move {
+        let Some(paging) = next else { return Ok::<_, ViewError>(None) };
+        let page = list.read_page(&state, &opening, paging).await?.value;
+        Ok(Some((encode_page(&page), (list, state, opening, cursor::next::<L>(&page, paging)))))
     });
     let disposition = format!("attachment; filename=\"{}.csv\"", L::FILE_STEM);
     let headers = [

@@ -20,6 +20,7 @@ use utoipa_axum::routes;
 
 use crate::response::private_json;
 use crate::seats::only::ShowingFilterQuery;
+use crate::staff::lists::channels::{ChannelSales, channel_sales};
 use crate::staff::sales::{SalesTotal, ShowingSales};
 use crate::state::{QueryState, view_unavailable};
 use crate::views::after::{AfterParam, RequiredViews};
@@ -86,6 +87,10 @@ struct RefundCounts {
 struct OpeningReport<'a> {
     total: &'a SalesTotal,
     showings: &'a [ShowingSales],
+    /// The part of `total` that each sales channel sold, ordered by name. Omitted if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    channels: Vec<ChannelSales>,
     funnel: Funnel,
     /// Refused commands by reason, most frequent first. The counts are updated about once a minute.
     refusals: Vec<RefusalCount>,
@@ -139,6 +144,7 @@ async fn get_report(
     private_json(&OpeningReport {
         total: &sales.value.total,
         showings: &sales.value.filtered(&only).showings,
+        channels: channel_sales(&state, &opening).await.map_err(view_unavailable)?,
         funnel: Funnel { joined, admitted, entered, held, booked },
         refusals,
         sell_through,

@@ -44,6 +44,10 @@ struct SeatEventDocument {
     /// The queue ticket that took or released the seat; all zeros for the house.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     ticket: Option<Ticket>,
+    /// The sales channel that `ticket` belongs to; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    channel: Option<String>,
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
     /// Name of the staff key that performed the action.
@@ -55,7 +59,7 @@ struct SeatEventDocument {
 
 impl From<SeatHistoryEntry> for SeatEventDocument {
     fn from(SeatHistoryEntry { at, what, state, ticket, booking, by, reason }: SeatHistoryEntry) -> Self {
-        Self { at, event: what, state, ticket, booking, by, reason }
+        Self { at, event: what, state, ticket, channel: ticket.and_then(|it| it.channel()), booking, by, reason }
     }
 }
 

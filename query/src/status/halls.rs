@@ -85,6 +85,26 @@ pub(crate) struct ShowingDocument {
     prices: Prices,
 }
 
+impl From<&Showing> for ShowingDocument {
+    fn from(showing: &Showing) -> Self {
+        Self {
+            showing: showing.showing.to_string(),
+            title: showing.title.clone(),
+            titles: showing.titles.clone(),
+            starts_at: showing.starts_at,
+            time_zone: showing.time_zone.clone(),
+            plan: showing.plan.to_string(),
+            cancelled: showing.cancelled,
+            released: showing.released.clone(),
+            ends_at: showing.ends_at,
+            venue: showing.venue.clone(),
+            region: showing.region.clone(),
+            external_id: showing.external_id.clone(),
+            prices: showing.prices.clone(),
+        }
+    }
+}
+
 /// An opening's showings, with their serialised form.
 #[derive(Debug)]
 pub(crate) struct ShowingList {
@@ -99,22 +119,7 @@ impl ShowingList {
     pub(crate) fn serialise<'a>(
         showings: impl Iterator<Item = &'a Showing>,
     ) -> Result<Box<RawValue>, Problem> {
-        let document = |showing: &Showing| ShowingDocument {
-            showing: showing.showing.to_string(),
-            title: showing.title.clone(),
-            titles: showing.titles.clone(),
-            starts_at: showing.starts_at,
-            time_zone: showing.time_zone.clone(),
-            plan: showing.plan.to_string(),
-            cancelled: showing.cancelled,
-            released: showing.released.clone(),
-            ends_at: showing.ends_at,
-            venue: showing.venue.clone(),
-            region: showing.region.clone(),
-            external_id: showing.external_id.clone(),
-            prices: showing.prices.clone(),
-        };
-        let listed: Vec<_> = showings.map(document).collect();
+        let listed: Vec<_> = showings.map(ShowingDocument::from).collect();
         serde_json::value::to_raw_value(&listed).map_err(Problem::internal)
     }
 

@@ -52,6 +52,8 @@ struct HoldFields {
     opening: String,
     /// The visitor's queue ticket.
     ticket: String,
+    /// The sales channel that made the sale, if any. `ticket` is then the channel's.
+    channel: Option<String>,
     hold: Uuid,
 }
 
@@ -62,6 +64,8 @@ struct BookingFields {
     opening: String,
     /// The visitor's queue ticket.
     ticket: String,
+    /// The sales channel that made the sale, if any. `ticket` is then the channel's.
+    channel: Option<String>,
     booking: Uuid,
 }
 
@@ -137,6 +141,8 @@ struct BookingCancelledData {
     /// The refund's id; null if nothing was paid.
     #[schema(required = true)]
     refund: Option<String>,
+    /// Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if the views were unavailable.
+    cause: Option<String>,
     /// The amount to refund. If `refund` is set but `amount` is not, refund what you charged for `freed`.
     amount: Option<Money>,
 }
@@ -177,6 +183,9 @@ struct RefundDueData {
     /// Why the payment could not be booked: seats-taken, too-late, hold-released, already-booked, other-seats
     /// or too-many-seats.
     reason: String,
+    /// The same as `reason`, or showing-cancelled where that is why it is too-late. Omitted if the views were
+    /// unavailable.
+    cause: Option<String>,
     /// The amount to refund. If null or omitted, refund the whole payment.
     amount: Option<Money>,
     /// The showing's id. Omitted if the views were unavailable.

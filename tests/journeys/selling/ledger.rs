@@ -1,10 +1,13 @@
 //! Runs random sales that use every command, and checks that all data sources report the same figures: the
 //! query API, the lists, SQL views, exports, webhooks, the audit report, and the shop's own books.
 
+mod changes;
 mod figures;
 mod history;
 
 use serde_json::Value;
+use sha2::{Digest, Sha256};
+use usher_events::ids::Hash;
 use usher_testing::{OPERATOR_KEY, Process, succeeds, until};
 use uuid::Uuid;
 
@@ -17,7 +20,10 @@ use crate::support::servers::Deployment;
 use crate::support::shop::WebhookReceiver;
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
-const ANALYTICS_TABLES: [&str; 9] = [
+/// The names and keys of two sales channels.
+const CHANNELS: [(&str, &str); 2] =
+    [("kiosk-1", "a-key-of-the-first-kiosk-in-the-foyer"), ("app", "a-key-of-the-chains-own-app-server")];
+const ANALYTICS_TABLES: [&str; 10] = [
     "sales_v1",
     "holds_v2",
     "sell_through_v2",
@@ -27,6 +33,7 @@ const ANALYTICS_TABLES: [&str; 9] = [
     "refunds_v1",
     "check_ins_v1",
     "showings_v1",
+    "channels_v1",
 ];
 
 /// The HTTP API of one opening.
@@ -141,6 +148,7 @@ async fn assert_sources_agree(
         disagreements.extend(
             sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
         );
+        history.synced_lists.assert_complete(api, &history.final_log_position).await;
         accepted.extend(history.accepted_commands);
     }
     assert!(disagreements.is_empty(), "{}", disagreements.join("\n"));
@@ -155,6 +163,10 @@ fn with_shop_settings(
 ) -> Vec<(String, String)> {
     environment
         .extend([shop.receiver_setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]);
+    let keys = CHANNELS.map(|(name, key)| {
+        format!(r#"{{name = "{name}", kind = "channel", sha256 = "{}"}}"#, Hash(Sha256::digest(key).into()))
+    });
+    environment.push(("USHER_AUTH__KEYS".to_owned(), format!("[{}]", keys.join(", "))));
     environment
 }
 

@@ -75,10 +75,12 @@ async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
     let (id, ticket) = (Uuid::new_v4().to_string(), Visitor::new().ticket.to_string());
     let refund = format!("{id}.0");
     let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals", "/source-reports"];
-    for (role, allowed_paths) in [
-        ("reader", &["/vitals", "/source-reports"][..]),
-        ("door", &["/check-ins/"]),
-        ("box-office", &selling),
+    let move_booking = "PATCH openings/{opening}/bookings/{booking}";
+    for (role, allowed_paths, except) in [
+        ("reader", &["/vitals", "/source-reports"][..], None),
+        ("door", &["/check-ins/"], None),
+        ("box-office", &selling, None),
+        ("channel", &["/holds/", "/bookings/", "/refunds/"], Some(move_booking)),
     ] {
         let key = create_key(role, &usher).await;
         for (path, methods) in described["paths"].as_object().unwrap() {
@@ -94,11 +96,66 @@ async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
                 if method != "get" && operation["security"].to_string().contains("operator") {
                     let route = format!("{} {filled}", method.to_uppercase());
                     let status = send(&usher, &key, &route, NO_BODY).await.status();
-                    let is_allowed = allowed_paths.iter().any(|part| path.contains(part));
+                    let is_allowed = allowed_paths.iter().any(|part| path.contains(part))
+                        && except != Some(&format!("{} {}", method.to_uppercase(), &path["/v1/".len()..]));
                     assert_eq!(status != 403, is_allowed, "{role}: {method} {path} is {status}");
                 }
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn a_channel_reads_its_own_sales_and_nothing_else_that_needs_a_key() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let usher = start_serve(&dir).await;
+    let client = ApiClient::new(vec![usher.url()], usher.url(), "journey");
+    client.schedule_in(600, 4, 4).await;
+    client.open_now().await;
+    let (kiosk, till) = (create_key("channel", &usher).await, create_key("box-office", &usher).await);
+    let call = async |status, key: &str, method: &str, path: &str, body: &Value| {
+        send_expecting(status, &usher, key, &format!("{method} openings/journey/{path}"), body).await
+    };
+    for (key, seat, status) in [(&till, "S1", 404), (&kiosk, "S2", 200)] {
+        let (hold, booking) = (Uuid::new_v4(), Uuid::new_v4());
+        call(201, key, "PUT", &format!("holds/{hold}"), &json!({"showing": "evening", "seats": [seat]}))
+            .await;
+        call(
+            201,
+            key,
+            "PUT",
+            &format!("bookings/{booking}"),
+            &json!({"hold": hold, "payment_reference": seat}),
+        )
+        .await;
+        let cancelled = call(200, key, "DELETE", &format!("bookings/{booking}"), NO_BODY).await;
+        for path in [format!("holds/{hold}"), format!("bookings/{booking}"), format!("refunds/{booking}.0")] {
+            let path = format!("{path}?after={}", cancelled["as_of"].as_str().unwrap());
+            call(200, &till, "GET", &path, NO_BODY).await;
+            let row = call(status, &kiosk, "GET", &path, NO_BODY).await;
+            assert_eq!(row["channel"], json!((status == 200).then_some("channel-1")));
+        }
+    }
+    for list in ["holds", "bookings", "refunds"] {
+        let own = call(200, &kiosk, "GET", list, NO_BODY).await;
+        assert_eq!(
+            (&own["total"], &own[list][0]["seats"].get(0).is_none_or(|it| it == "S2")),
+            (&json!(1), &true)
+        );
+        assert_eq!(
+            call(200, &till, "GET", &format!("{list}?channel=channel-1"), NO_BODY).await[list],
+            own[list]
+        );
+        for filter in ["channel=another".to_owned(), format!("ticket={}", "0".repeat(64))] {
+            call(403, &kiosk, "GET", &format!("{list}?{filter}"), NO_BODY).await;
+        }
+    }
+    for path in ["visitors", "sales", "report", "acts", "flow", "webhooks", "showings/evening/seats/S1"] {
+        call(403, &kiosk, "GET", path, NO_BODY).await;
+    }
+    for route in ["GET keys", "GET console", "GET vitals"] {
+        send_expecting(403, &usher, &kiosk, route, NO_BODY).await;
     }
 }
 

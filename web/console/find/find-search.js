@@ -19,7 +19,7 @@ import { hasMany as hasManyShowings, listed as listedShowings } from "../showing
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{name: string, how: string, ticket: string, booking?: string, payment?: string, reference?: string | null}} Match
+ * @typedef {{name: string, how: string, ticket: string, channel?: string, booking?: string, payment?: string, reference?: string | null}} Match
  *   A search result. `name` is its title and `how` its subtitle.
  */
 
@@ -37,9 +37,9 @@ const fetchListRows = async (shell, list, filter) =>
 
 /** Converts a booking or refund row to a search result. @param {Booking} row @returns {Match} */
 const toSearchResult = (
-  { reference, ticket, booking, places, payment_reference: payment },
+  { reference, ticket, channel, booking, places, payment_reference: payment },
   description = placeNames(places),
-) => ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
+) => ({ name: reference ?? payment, how: description, ticket, channel, booking, payment, reference });
 
 /** @param {Shell} shell @param {string} text */
 async function searchByBooking(shell, text) {
@@ -81,8 +81,8 @@ async function matchesForSeat(shell, showing, seat) {
   const seatDescription = `${seat.label}, ${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`;
   const formerHolders = history
     .toReversed()
-    .flatMap(({ ticket, at }) =>
-      ticket && ticket !== STAFF_TICKET && ticket !== booking?.ticket
+    .flatMap(({ ticket, channel, at }) =>
+      ticket && !channel && ticket !== STAFF_TICKET && ticket !== booking?.ticket
         ? [
             {
               name: localize(

@@ -42,7 +42,7 @@ import { story as describeHistory } from "../../waiting-room/story.js";
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("./find-search.js").Match} Match
- * @typedef {{refund: string, state: string, reason: string, amount: import("../localization/localization.js").Price | null, paid_at: string | null}} Refund
+ * @typedef {{refund: string, state: string, reason: string, cause?: string, amount: import("../localization/localization.js").Price | null, paid_at: string | null}} Refund
  * @typedef {{booking?: import("../bookings/booking-actions.js").Booking, refunds: Refund[], unpaid: import("../bookings/booking-actions.js").Hold[], types: string,
  *   history: import("../../waiting-room/story.js").History | null, isLive: boolean}} VisitorRecord
  */
@@ -50,22 +50,22 @@ import { story as describeHistory } from "../../waiting-room/story.js";
 const ACTIVE_TICKET_STATES = ["lobby", "waiting", "away", "admitted", "inside"];
 
 /** @param {Shell} shell @param {Match} match @returns {Promise<VisitorRecord>} */
-async function loadVisitorRecord(shell, { ticket, booking, payment, reference }) {
-  // All staff bookings share one placeholder queue ticket, so it identifies no visitor.
-  const isStaffBooking = ticket === STAFF_TICKET;
+async function loadVisitorRecord(shell, { ticket, channel, booking, payment, reference }) {
+  // All bookings of staff or of one sales channel share a placeholder queue ticket, so it identifies no visitor.
+  const isDirectSale = ticket === STAFF_TICKET || Boolean(channel);
   const [{ bookings }, { refunds }, { holds }, history, queueTicket] = await Promise.all([
     shell.fresh("/bookings", { ticket, payment_reference: payment, reference }),
-    shell.fresh("/refunds", { ticket, payment_reference: isStaffBooking ? payment : null }),
-    isStaffBooking ? { holds: [] } : shell.fresh("/holds", { ticket, state: "live" }),
-    isStaffBooking ? null : shell.fresh(`/tickets/${ticket}/history`).catch(ignoreApiError),
-    isStaffBooking ? null : shell.fresh(`/tickets/${ticket}`).catch(ignoreApiError),
+    shell.fresh("/refunds", { ticket, payment_reference: isDirectSale ? payment : null }),
+    isDirectSale ? { holds: [] } : shell.fresh("/holds", { ticket, state: "live" }),
+    isDirectSale ? null : shell.fresh(`/tickets/${ticket}/history`).catch(ignoreApiError),
+    isDirectSale ? null : shell.fresh(`/tickets/${ticket}`).catch(ignoreApiError),
   ]);
   const isMatchingBooking = (/** @type {{booking: string, state: string}} */ row) =>
     booking ? row.booking === booking : row.state === "booked";
   const matchingBooking = bookings.find(isMatchingBooking);
   return {
     booking: matchingBooking,
-    refunds: isStaffBooking ? refunds.filter(isMatchingBooking) : refunds,
+    refunds: isDirectSale ? refunds.filter(isMatchingBooking) : refunds,
     history,
     isLive: ACTIVE_TICKET_STATES.includes(queueTicket?.state),
     unpaid: holds.filter((/** @type {VisitorRecord["unpaid"][number]} */ hold) => hold.pay_by),
@@ -74,10 +74,11 @@ async function loadVisitorRecord(shell, { ticket, booking, payment, reference })
 }
 
 /** @param {Shell} shell @param {Refund} refund */
-function refundText({ zone }, { reason, amount, paid_at: paidAt }) {
+function refundText({ zone }, { reason, cause = reason, amount, paid_at: paidAt }) {
   const reasonText =
     {
       cancelled: localize("Seats were cancelled.", "좌석이 취소되었습니다."),
+      "showing-cancelled": localize("The showing was cancelled.", "회차가 취소되었습니다."),
       "seats-taken": localize(
         "The payment came late, and the seats were gone.",
         "결제가 늦게 도착했고 좌석은 이미 팔렸습니다.",
@@ -90,7 +91,7 @@ function refundText({ zone }, { reason, amount, paid_at: paidAt }) {
       "already-booked": localize("It was paid twice.", "두 번 결제되었습니다."),
       "other-seats": localize("The payment was for other seats.", "다른 좌석에 대한 결제였습니다."),
       "too-many-seats": localize("It was more seats than one person may have.", "1인 최대 좌석 수를 넘었습니다."),
-    }[reason] ?? "";
+    }[cause] ?? "";
   const sum = formatTotals([amount]) || localize("The money", "결제 금액");
   return `${reasonText} ${
     paidAt
@@ -212,12 +213,14 @@ function renderVisitorRecord(shell, match, record) {
       }),
   ].filter(Boolean);
   const waitlisted = history?.events.findLast(({ event }) => event === "VisitorWaitlisted");
+  const seller = match.channel
+    ? localize(`The sales channel ${match.channel} sold this.`, `판매 창구 ${match.channel}에서 판매했습니다.`)
+    : match.ticket === STAFF_TICKET && localize("Staff booked this.", "직원이 예매했습니다.");
   const source =
-    match.ticket === STAFF_TICKET
-      ? localize("Staff booked this.", "직원이 예매했습니다.")
-      : history
-        ? localize("As their own page tells it:", "방문자의 화면에는 이렇게 나옵니다.")
-        : localize("Their history cannot be read now.", "지금은 이력을 읽을 수 없습니다.");
+    seller ||
+    (history
+      ? localize("As their own page tells it:", "방문자의 화면에는 이렇게 나옵니다.")
+      : localize("Their history cannot be read now.", "지금은 이력을 읽을 수 없습니다."));
   return {
     answer: [
       html("h2", {}, summary),
@@ -234,7 +237,7 @@ function renderVisitorRecord(shell, match, record) {
         [localize("At the door", "입장"), booking && checkInSummary(booking, shell.zone)],
         [localize("Number", "대기 번호"), history?.number && number(history.number)],
         [localize("Joined the waitlist", "취소표 대기 신청"), waitlisted && formatDateTime(waitlisted.at, shell.zone)],
-        [localize("Queue ticket", "대기표"), match.ticket !== STAFF_TICKET && html("code", {}, match.ticket)],
+        [localize("Queue ticket", "대기표"), !seller && html("code", {}, match.ticket)],
       ]),
       html(
         "p",

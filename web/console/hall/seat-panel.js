@@ -34,7 +34,7 @@ import { showTicket } from "../bookings/ticket-actions.js";
 
 /**
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{at: string, event: string, state: string, ticket: string | null, by: string | null, reason: string | null}} SeatHistoryEntry
+ * @typedef {{at: string, event: string, state: string, ticket: string | null, channel?: string, by: string | null, reason: string | null}} SeatHistoryEntry
  * @typedef {{place: {seat: string}, reason: string | null, sold_from: string | null, booking: Booking | null,
  *   hold: import("../bookings/booking-actions.js").Hold | null, history: SeatHistoryEntry[]}} SeatDetails
  * @typedef {import("./seat-actions.js").SeatSelection & {hall: import("../../seats/hall.js").Hall, look: import("./hall-drawing.js").SeatClassifier,
@@ -102,7 +102,7 @@ function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, his
       ? [
           [
             localize("Held by", "선점"),
-            held.ticket === STAFF_TICKET ? localize("staff", "직원") : visitorLink(panel, held.ticket),
+            held.channel ?? (held.ticket === STAFF_TICKET ? localize("staff", "직원") : visitorLink(panel, held.ticket)),
           ],
           [localize("Seats", "좌석"), seatNames(hall.seatsOf(held.seats))],
           [localize("Ticket type", "권종"), typeCounts(prices.ticket_types, held.places)],
@@ -204,7 +204,7 @@ export function seatPanel(panel) {
         html("h3", {}, localize("History", "좌석 이력")),
         timelineList(
           history.map((step) => {
-            const actor = step.by ?? (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));
+            const actor = step.by ?? step.channel ?? (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));
             return [
               formatShortTime(step.at, shell.zone),
               [historyText(step), step.reason && !isWithheld(step) && `: ${step.reason}`, actor && [" (", actor, ")"]],

@@ -18,6 +18,7 @@ const roleLabels = () => ({
   reader: localize("reader", "열람"),
   operator: localize("operator", "운영자"),
   merchant: localize("shop", "예매 사이트"),
+  channel: localize("sales channel", "판매 창구"),
 });
 
 const permissionLabels = () => ({

@@ -61,6 +61,7 @@ const columnValueLabels = () =>
     },
     why: {
       cancelled: localize("the booking was cancelled", "예매 취소"),
+      "showing-cancelled": localize("the showing was cancelled", "회차 취소"),
       "seats-taken": localize("paid late, and the seats were gone", "늦은 결제, 좌석이 이미 팔림"),
       "too-late": localize("paid too late", "결제 시간 초과"),
       "hold-released": localize("seats released while paying", "결제 중에 좌석을 포기함"),
@@ -101,8 +102,8 @@ export function listDefinitions(shell) {
     [localize("Amount", "금액"), (row) => formatTotals([row.amount]), "n"],
     [
       localize("Visitor", "방문자"),
-      ({ ticket }) =>
-        ticket === STAFF_TICKET ? localize("the house", "극장") : searchLink(ticket, ticket.slice(0, 12)),
+      ({ ticket, channel }) =>
+        channel ?? (ticket === STAFF_TICKET ? localize("the house", "극장") : searchLink(ticket, ticket.slice(0, 12))),
     ],
   ];
 
@@ -161,7 +162,7 @@ export function listDefinitions(shell) {
       columns: [
         [payment, (row) => searchLink(row.payment_reference)],
         amount,
-        [localize("Reason", "사유"), (row) => labels.why[row.reason] ?? row.reason],
+        [localize("Reason", "사유"), (row) => labels.why[row.cause ?? row.reason] ?? row.reason],
         [seats[0], seats[1], "wider"],
         [localize("Since", "발생"), (row) => timeText(row.due_at), "wider"],
         [state, refundState],

@@ -55,6 +55,7 @@ amount = { $currency ->
 actor = { $kind ->
     [operator] operator { $name }
     [merchant] shop { $name }
+    [channel] sales channel { $name }
     [visitor] the visitor
     [timer] timer
    *[other] { $kind } { $name }
@@ -315,7 +316,8 @@ money-question = What happened to the payments?
 payments-held = Each payment was settled once.
 payments-broken = Not every payment was settled as promised.
 money-all = Reported
-money-kept = Visitors’ current bookings
+money-kept = Customers’ current bookings
+money-channel = Of these, sold by { $name }
 money-house = Booked by staff
 money-due = Refunds due
 money-refunded = Reported as refunded

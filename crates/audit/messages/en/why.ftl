@@ -12,6 +12,7 @@ why-unknown-booking = no booking has the reference, id or payment reference `{ $
 why-box-office = the box office
 why-unnumbered = ticket { $ticket }...
 why-numbered = number { $number }
+why-channel = sales channel `{ $name }`
 why-merchant = shop `{ $name }`
 why-operator = operator `{ $name }`
 why-system = the server

@@ -49,6 +49,7 @@ amount = { $currency ->
 actor = { $kind ->
     [operator] 운영자 { $name }
     [merchant] 판매처 { $name }
+    [channel] 판매 창구 { $name }
     [visitor] 방문자 본인
     [timer] 자동 실행
    *[other] { $kind } { $name }
@@ -300,7 +301,8 @@ money-question = 결제는 어떻게 처리되었나?
 payments-held = 모든 결제가 한 번씩 처리되었습니다.
 payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
 money-all = 보고된 결제
-money-kept = 유지 중인 방문자 예매
+money-kept = 유지 중인 고객 예매
+money-channel = 그중 { $name } 판매분
 money-house = 직원 예매
 money-due = 환불 예정
 money-refunded = 환불 완료로 보고됨

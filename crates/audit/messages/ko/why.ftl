@@ -12,6 +12,7 @@ why-unknown-booking = 예매 번호, 예매 ID, 결제 번호 중 `{ $name }`에
 why-box-office = 매표소
 why-unnumbered = 대기표 { $ticket }... 방문자
 why-numbered = { $number }번 방문자
+why-channel = `{ $name }` 판매 창구
 why-merchant = `{ $name }` 예매 사이트
 why-operator = `{ $name }` 운영자
 why-system = 서버

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use usher_events::event::RefundReason;
-use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, SeatId};
+use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, SeatId, Ticket};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::Money;
 use usher_events::prices::Fares;
@@ -33,8 +33,10 @@ pub enum HoldEnd {
 #[derive(Debug, Clone)]
 pub struct Hold {
     pub id: HoldId,
-    /// The visitor's index, or `None` for a hold by the box office.
+    /// The visitor's index, or `None` for a hold by the box office or a sales channel.
     pub visitor: Option<u32>,
+    /// The ticket of the sales channel that made the hold, if any.
+    pub channel: Option<Box<Ticket>>,
     pub showing: u32,
     /// The hold's initial seats, followed by its seats after each swap.
     pub spans: Vec<HoldSpan>,
@@ -50,6 +52,16 @@ pub struct Hold {
 }
 
 impl Hold {
+    /// Returns whether the box office made the hold.
+    pub fn is_house(&self) -> bool {
+        self.visitor.is_none() && self.channel.is_none()
+    }
+
+    /// Returns the name of the sales channel that made the hold, if any.
+    pub fn channel_name(&self) -> Option<String> {
+        self.channel.as_ref()?.channel()
+    }
+
     /// Returns when the hold was created.
     pub fn created_at(&self) -> EventTime {
         self.spans.first().map(|span| span.from).unwrap_or_default()
@@ -222,6 +234,7 @@ impl Sales {
             self.holds.push(Hold {
                 id,
                 visitor,
+                channel: entry.ticket.filter(Ticket::is_channel).map(Box::new),
                 showing,
                 spans: vec![HoldSpan { from: when, seats: seat_indexes(halls, showing, entry.seats).into() }],
                 expires_at: entry.deadline?,

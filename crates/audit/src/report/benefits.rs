@@ -272,7 +272,7 @@ impl<'a> BenefitFinder<'a> {
         let history = self.history;
         for booking in &history.sales.bookings {
             let hold = history.sales.hold_by_index(booking.hold);
-            if hold.visitor.is_none() || booking.actor.starts_with("operator:") {
+            if hold.is_house() || booking.actor.starts_with("operator:") {
                 // Attribute the booking to whoever created the hold, because the shop may confirm a hold that
                 // an operator made.
                 let actor = self.event_at(hold.created_at()).map_or(&booking.actor, |act| &act.actor);
@@ -292,11 +292,11 @@ impl<'a> BenefitFinder<'a> {
     /// does.
     fn scan_ended_holds(&mut self) {
         let (history, mut ended) = (self.history, BTreeMap::<_, Vec<u32>>::new());
-        for hold in history.sales.holds.iter().filter(|hold| hold.visitor.is_none()) {
+        for hold in history.sales.holds.iter().filter(|hold| hold.is_house()) {
             self.holders_by_showing.entry(hold.showing).or_insert_with(|| history.all_holders(hold.showing));
         }
         for (seat, holders) in self.holders_by_showing.values().flat_map(|seats| (0..).zip(seats)) {
-            for holder in holders.iter().filter(|it| history.sales.hold_by_index(it.hold).visitor.is_none()) {
+            for holder in holders.iter().filter(|it| history.sales.hold_by_index(it.hold).is_house()) {
                 if let Some(until) = holder.until {
                     ended.entry((until, holder.hold)).or_default().push(seat);
                 }

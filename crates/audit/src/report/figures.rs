@@ -1,5 +1,7 @@
 //! The report's figures. They are the JSON output, and the HTML page also uses them.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 use usher_events::ids::ActorHeader;
 use usher_events::time::{Timestamp, rfc3339};
@@ -9,7 +11,9 @@ use super::benefits::{Benefit, find_benefits};
 use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use crate::evidence::Evidence;
-use crate::history::{CurrencyTotals, SeatCounts, TransitionCause, add_totals, currency_totals};
+use crate::history::{
+    Booking, CurrencyTotals, History, SeatCounts, TransitionCause, add_totals, currency_totals,
+};
 use crate::rule_checker::{AuditTotals, Rule, Violation};
 
 /// Maximum number of examples listed for a violated rule.
@@ -74,8 +78,11 @@ pub struct ReportFigures {
     pub sold_out_at: Option<Timestamp>,
     /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
     pub payments: PaymentTotals,
-    /// Payments for visitors' bookings that have not been cancelled.
+    /// Payments for visitors' and sales channels' bookings that have not been cancelled.
     pub kept: PaymentTotals,
+    /// The part of `kept` that each sales channel sold, by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub channels: BTreeMap<String, PaymentTotals>,
     /// Payments for box office bookings that have not been cancelled.
     pub house: PaymentTotals,
     /// Refunds that are still due.
@@ -157,6 +164,7 @@ impl ReportFigures {
             payments,
             kept,
             house,
+            channels: channel_totals(report),
             back,
             refunded,
             outages: history.outages.iter().map(|(from, to)| Outage { from: *from, to: *to }).collect(),
@@ -182,6 +190,25 @@ impl ReportFigures {
     }
 }
 
+fn channel_totals(report: &Report<'_>) -> BTreeMap<String, PaymentTotals> {
+    let (history, mut all) = (report.history, BTreeMap::<_, PaymentTotals>::new());
+    for booking in &history.sales.bookings {
+        if let Some(name) = history.sales.hold_by_index(booking.hold).channel_name()
+            && let Some(total) = total_still_booked(history, booking)
+        {
+            all.entry(name).or_default().add_payment(&total);
+        }
+    }
+    all
+}
+
+/// Returns what was paid for the seats that are still booked, or `None` if the booking is cancelled.
+fn total_still_booked(history: &History, booking: &Booking) -> Option<CurrencyTotals> {
+    let (seats, mut total) = (history.paid_per_seat(booking), CurrencyTotals::new());
+    seats.iter().for_each(|(_, paid)| add_totals(&mut total, &currency_totals(paid.as_ref())));
+    (!seats.is_empty()).then_some(total)
+}
+
 /// Returns the totals `payments`, `kept`, `house`, `back` and `refunded` of [`ReportFigures`], in that order.
 fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
     let (history, sales) = (report.history, &report.history.sales);
@@ -194,10 +221,8 @@ fn payment_totals(report: &Report<'_>) -> [PaymentTotals; 5] {
             continue;
         }
         all.count += 1;
-        let (seats, mut total) = (history.paid_per_seat(booking), CurrencyTotals::new());
-        seats.iter().for_each(|(_, paid)| add_totals(&mut total, &currency_totals(paid.as_ref())));
-        if !seats.is_empty() {
-            if sales.hold_by_index(booking.hold).visitor.is_some() { &mut kept } else { &mut house }
+        if let Some(total) = total_still_booked(history, booking) {
+            if sales.hold_by_index(booking.hold).is_house() { &mut house } else { &mut kept }
                 .add_payment(&total);
         }
     }

@@ -43,9 +43,15 @@ impl ReportPage<'_> {
         let mut totals = vec![("money-all", &figures.payments), ("money-kept", &figures.kept)];
         totals.extend((figures.house.count > 0).then_some(("money-house", &figures.house)));
         totals.extend([("money-due", &figures.back), ("money-refunded", &figures.refunded)]);
-        let row = |(id, payments): (&str, &PaymentTotals)| {
+        let mut totals: Vec<_> = totals.into_iter().map(|(id, payments)| (t!(self, id), payments)).collect();
+        let channels = figures.channels.iter();
+        totals.splice(
+            2..2,
+            channels.map(|(name, paid)| (t!(self, "money-channel", name = name.as_str()), paid)),
+        );
+        let row = |(label, payments): (String, &PaymentTotals)| {
             html! {
-                th scope="row" { (t!(self, id)) } td.n { (format_count(payments.count)) }
+                th scope="row" { (label) } td.n { (format_count(payments.count)) }
                 td.n { (self.format_amounts(&payments.amounts)) }
             }
         };

@@ -52,15 +52,14 @@ impl ReportPage<'_> {
         let (mut sold, mut bookings, mut seats, mut house) = (String::new(), 0_usize, 0, Vec::new());
         for booking in sales.bookings.iter().filter(|it| sales.hold_by_index(it.hold).showing == at) {
             let booked_seats: Vec<u32> = booking.booked_seats().collect();
-            if sales.hold_by_index(booking.hold).visitor.is_none() {
+            if sales.hold_by_index(booking.hold).is_house() {
                 house.extend(booked_seats);
             } else if !booked_seats.is_empty() {
                 (bookings, seats) = (bookings + 1, seats + booked_seats.len());
                 drawing.append_bars(&booked_seats, &mut sold);
             }
         }
-        let held =
-            sales.holds.iter().filter(|it| it.showing == at && it.visitor.is_none() && it.ended.is_none());
+        let held = sales.holds.iter().filter(|it| it.showing == at && it.is_house() && it.ended.is_none());
         house.extend(held.flat_map(|hold| hold.seats().iter().copied()));
         let states = (0..).zip(self.history.seats_at(at, self.history.last.0.offset + 1));
         let blocked: Vec<u32> =
@@ -182,9 +181,10 @@ impl ReportPage<'_> {
             held += &bar(holder.from.at);
             booked.extend(holder.booked.map(|booked| bar(booked.at.min(until))));
             let (from, to) = (axis.width_fraction_of(holder.from.at), axis.width_fraction_of(until));
-            let name = match self.history.sales.hold_by_index(holder.hold).visitor {
+            let hold = self.history.sales.hold_by_index(holder.hold);
+            let name = match hold.visitor {
                 Some(visitor) => self.history.visitors[visitor as usize].number.to_string(),
-                None => t!(self, "staff"),
+                None => hold.channel_name().unwrap_or_else(|| t!(self, "staff")),
             };
             // Label a bar only if it is wider than the label.
             if to - from > 0.08 {

@@ -248,8 +248,8 @@ impl SaleState {
                     booking.details().check_ins.iter().any(is_checked_in) && !check.is_legacy_release;
                 check.require(!is_used, "seats that are not checked in");
             }
-            ActorKind::Operator | ActorKind::Merchant | ActorKind::Unknown => {
-                check.require_actor(&[ActorKind::Operator, ActorKind::Merchant])
+            ActorKind::Operator | ActorKind::Merchant | ActorKind::Channel(_) | ActorKind::Unknown => {
+                check.require_actor(&ActorKind::sellers_for(&event.ticket))
             }
         }
     }
@@ -378,7 +378,7 @@ impl SaleState {
         check: &mut EventCheck<'_>,
         event: &CodeReplaced,
     ) -> Option<()> {
-        check.require_actor(&[ActorKind::Operator, ActorKind::Merchant]);
+        check.require_actor(&ActorKind::sellers_for(&event.ticket));
         self.check_next_reference(check, Some(&event.reference));
         let named = (event.booking, &event.ticket, &event.showing);
         let index = self.find_booking(check, named, Some(&event.payment_reference))?;

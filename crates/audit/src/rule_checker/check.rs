@@ -19,6 +19,8 @@ pub(super) enum ActorKind {
     Visitor(u64),
     Operator,
     Merchant,
+    /// A sales channel, identified by its ticket.
+    Channel(Ticket),
     Timer,
     Unknown,
 }
@@ -29,6 +31,7 @@ impl ActorKind {
             Some(("visitor", name)) => u64::from_str_radix(name, 16).map_or(Self::Unknown, Self::Visitor),
             Some(("operator", _)) => Self::Operator,
             Some(("merchant", _)) => Self::Merchant,
+            Some(("channel", name)) => Ticket::for_channel(name).map_or(Self::Unknown, Self::Channel),
             Some(("timer", _)) => Self::Timer,
             _ => Self::Unknown,
         }
@@ -39,9 +42,18 @@ impl ActorKind {
     }
 
     /// Returns the actor who may hold seats with `ticket`: an operator for the box office's ticket, and
-    /// otherwise its visitor.
+    /// otherwise its channel or visitor.
     pub(super) fn holder_of(ticket: &Ticket) -> Self {
-        if *ticket == Ticket::HOUSE { Self::Operator } else { Self::visitor(ticket) }
+        match *ticket {
+            Ticket::HOUSE => Self::Operator,
+            _ if ticket.is_channel() => Self::Channel(*ticket),
+            _ => Self::visitor(ticket),
+        }
+    }
+
+    /// Returns the actors who may manage the payments and bookings of `ticket`: the shop, staff, and a channel its own.
+    pub(super) fn sellers_for(ticket: &Ticket) -> [Self; 3] {
+        [Self::Merchant, Self::Operator, Self::Channel(*ticket)]
     }
 
     pub(super) fn is_visitor(self) -> bool {

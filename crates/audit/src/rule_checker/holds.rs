@@ -37,6 +37,9 @@ pub(super) struct Hold {
     pub(super) max_seats: u32,
     /// The hash of the payment reference, once the hold is booked.
     pub(super) payment_reference_hash: u64,
+    pub(super) extension_count: u16,
+    /// Whether a slow payment is under way, or was when the hold ended.
+    pub(super) has_slow_payment: bool,
     details: Option<Box<HoldDetails>>,
 }
 
@@ -144,8 +147,8 @@ impl SaleState {
         let hold = &self.holds.list[index];
         let person = self.tickets.list[hold.owner].first_ticket_index;
         let held = self.holds.by_person.entry(person).or_default();
-        let is_holding =
-            |held: &PersonHolds| usize::from(person != BOX_OFFICE_INDEX && !held.in_visit.is_empty());
+        let is_visitor = self.tickets.is_visitor(person);
+        let is_holding = |held: &PersonHolds| usize::from(is_visitor && !held.in_visit.is_empty());
         self.holds.visitors_with_holds -= is_holding(held);
         held.in_visit.retain(|other| *other != index);
         held.awaiting_slow_payment.retain(|other| *other != index);
@@ -175,9 +178,12 @@ impl SaleState {
     }
 
     /// Checks that `ticket` may choose seats, and returns its index. Visitors may do so while inside and
-    /// until the opening closes, and the box office at any time.
+    /// until the opening closes, and the box office and channels at any time.
     fn check_seat_choice(&mut self, check: &mut EventCheck<'_>, ticket: Ticket) -> Option<u32> {
         check.require_actor(&[ActorKind::holder_of(&ticket)]);
+        if ticket.is_channel() {
+            return Some(self.tickets.channel_index(&ticket));
+        }
         let owner = self.tickets.find_owner(&ticket);
         match owner.map(|index| self.tickets.list[index].state) {
             _ if owner == Some(BOX_OFFICE_INDEX) => {}
@@ -204,7 +210,7 @@ impl SaleState {
     }
 
     /// Checks `max_seats` against all seats that a person holds or has booked, except those of the `swapped`
-    /// hold.
+    /// hold. For a channel, the limit applies to each hold.
     pub(super) fn require_within_max_seats(
         &self,
         check: &mut EventCheck<'_>,
@@ -215,7 +221,8 @@ impl SaleState {
         if owner == BOX_OFFICE_INDEX {
             return;
         }
-        let held = self.holds_of_person(owner);
+        let held =
+            if self.tickets.list[owner].is_channel { &NO_PERSON_HOLDS } else { self.holds_of_person(owner) };
         let others =
             held.in_visit.iter().chain(&held.awaiting_slow_payment).filter(|index| Some(**index) != swapped);
         let held: usize = others.map(|index| self.holds.list[*index].seats.len()).sum();
@@ -256,6 +263,7 @@ impl SaleState {
         check.require(!seats.is_empty(), "at least one seat");
         self.require_visit_time(check, owner);
         self.require_within_max_seats(check, owner, seats.len(), None);
+        self.require_no_visitor_ahead(check, owner, seats.len());
         self.require_on_sale(check, owner, showing);
         self.require_seats_allowed(check, owner, showing, &seats);
         check.expect_time("expires_at", event.expires_at, check.at.plus_s(self.policy.hold_for_s));
@@ -274,6 +282,8 @@ impl SaleState {
             expires_at: event.expires_at,
             max_seats: self.policy.max_seats,
             payment_reference_hash: 0,
+            extension_count: 0,
+            has_slow_payment: false,
             details: None,
         });
         if !event.fares.is_empty() {
@@ -301,14 +311,15 @@ impl SaleState {
         let freed: Vec<u32> = hold.seats.iter().copied().filter(|seat| !seats.contains(seat)).collect();
         check.expect_field("freed", &event.freed, &shown.hall.seat_ids(&freed));
         check.expect_field("fares", &event.fares, &shown.expected_fares(&seats, &event.fares, Some(hold)));
-        let takes_more = seats.iter().any(|seat| !hold.seats.contains(seat));
-        if takes_more {
+        let taken = seats.iter().filter(|seat| !hold.seats.contains(seat)).count();
+        if taken > 0 {
+            self.require_no_visitor_ahead(check, owner, taken);
             self.require_on_sale(check, owner, showing);
             if self.policy.return_within_s.is_some() {
                 self.require_visit_time(check, owner);
             }
         }
-        if takes_more || !freed.is_empty() {
+        if taken > 0 || !freed.is_empty() {
             self.require_seats_allowed(check, owner, showing, &seats);
         } else {
             check.require(event.fares != hold.details().fares, "a change");
@@ -324,8 +335,11 @@ impl SaleState {
         Some(())
     }
 
-    fn can_extend(&self, owner: u32) -> bool {
-        self.tickets.visit(owner).is_some_and(|visit| visit.extension_count < self.policy.max_extensions)
+    /// Checks `max_extensions`, which applies to a visitor's visit or to a channel's hold.
+    fn can_extend(&self, hold: &Hold) -> bool {
+        let of_channel = self.tickets.list[hold.owner].is_channel.then_some(hold.extension_count.into());
+        let used = of_channel.or(self.tickets.visit(hold.owner).map(|visit| visit.extension_count));
+        used.is_some_and(|used| used < self.policy.max_extensions)
     }
 
     /// Returns whether a timer extends the hold instead of expiring it, because a payment is in progress.
@@ -334,7 +348,7 @@ impl SaleState {
         !hold.details().payments.is_empty()
             && hold.details().slow_payments.is_none()
             && !self.seats.showing(hold.showing).showing.cancelled
-            && self.can_extend(hold.owner)
+            && self.can_extend(hold)
     }
 
     fn holds_due(&self, now: Timestamp) -> impl Iterator<Item = u32> {
@@ -364,11 +378,13 @@ impl SaleState {
         let hold = &self.holds.list[index];
         let owner = hold.owner;
         check.require(hold.details().slow_payments.is_none(), "a hold without a slow payment");
-        check.require(owner == BOX_OFFICE_INDEX || self.can_extend(owner), "room under `max_extensions`");
+        check.require(owner == BOX_OFFICE_INDEX || self.can_extend(hold), "room under `max_extensions`");
         check.expect_time("expires_at", event.expires_at, hold.expires_at.plus_s(self.policy.hold_for_s));
         check.expect_time("leave_by", event.leave_by, self.tickets.leave_by(owner, event.expires_at));
         self.holds.set_deadline(index, event.expires_at);
         self.tickets.set_deadline(owner, event.leave_by);
+        let hold = &mut self.holds.list[index];
+        hold.extension_count = hold.extension_count.saturating_add(1);
         if let Some(visit) = self.tickets.window_places.get_mut(&owner) {
             visit.extension_count += 1;
         }

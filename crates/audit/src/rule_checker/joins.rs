@@ -134,7 +134,8 @@ impl SaleState {
     fn add_ticket(&mut self, check: &mut EventCheck<'_>, ticket: &Ticket) -> Option<u32> {
         check.require_actor(&[ActorKind::visitor(ticket)]);
         check.require_some(
-            self.tickets.find_owner(ticket).is_none().then_some(()),
+            (self.tickets.find_owner(ticket).is_none() && (check.is_before_0_4 || !ticket.is_channel()))
+                .then_some(()),
             "a ticket that was not used before",
         )?;
         if self.state == OpeningState::Scheduled {

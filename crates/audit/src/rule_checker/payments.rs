@@ -5,7 +5,7 @@ use std::hash::BuildHasher;
 use usher_events::event::{
     BookingConfirmed, PaymentEnded, PaymentStarted, RefundDue, RefundPaid, RefundReason, TicketState,
 };
-use usher_events::ids::{PaymentReference, RefundId, SeatId};
+use usher_events::ids::{PaymentReference, RefundId, SeatId, Ticket};
 use usher_events::policy::Payment;
 use usher_events::prices::{Fare, Fares};
 use usher_events::states::HoldState;
@@ -18,6 +18,7 @@ use super::holds::{Hold, SlowPayments};
 use super::sale::SaleState;
 use super::seats::FREE;
 use super::tickets::BOX_OFFICE_INDEX;
+use crate::deadlines::allows_slow_payment;
 
 /// Whether two lists have the same seats, in any order.
 pub(super) fn are_same_seats(one: &[SeatId], other: &[SeatId]) -> bool {
@@ -55,7 +56,7 @@ impl SaleState {
                 ActorKind::Merchant,
                 ActorKind::Operator,
             ]),
-            None => check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]),
+            None => check.require_actor(&ActorKind::sellers_for(&event.ticket)),
         }
         self.mark_id_used(check, event.payment.0.as_bytes());
         self.count_seat_choice(check, owner);
@@ -79,6 +80,13 @@ impl SaleState {
             (ordinary_deadline..=latest.max(ordinary_deadline)).contains(&pay_by),
             "a `pay_by` between the hold's deadline and the end of `max_payment_s`",
         );
+        let showing = &self.seats.showing(self.holds.list[at].showing).showing;
+        let last_moment = if pay_by > ordinary_deadline { Timestamp(pay_by.0 - 1) } else { check.at };
+        check.require(
+            check.is_before_0_4 || allows_slow_payment(&self.policy, showing, last_moment),
+            "a `pay_by` no later than the end of the showing",
+        );
+        self.holds.list[at].has_slow_payment = true;
         self.holds.set_deadline(at, pay_by);
         self.update_person_holds(at);
         Some(())
@@ -89,10 +97,10 @@ impl SaleState {
         check: &mut EventCheck<'_>,
         event: &PaymentEnded,
     ) -> Option<()> {
-        check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]);
+        check.require_actor(&ActorKind::sellers_for(&event.ticket));
         let at = self.live_hold(check, event.hold, &event.ticket)?;
         let hold = &mut self.holds.list[at];
-        let is_inside = hold.owner == BOX_OFFICE_INDEX || self.tickets.visit(hold.owner).is_some();
+        let is_inside = !self.tickets.is_visitor(hold.owner) || self.tickets.visit(hold.owner).is_some();
         let details = hold.details_mut();
         check.require(details.payments.contains(&event.payment), "a payment that is under way");
         details.payments.retain(|payment| *payment != event.payment);
@@ -104,6 +112,7 @@ impl SaleState {
             last.map(|slow| if is_inside { slow.ordinary_deadline.max(check.at) } else { check.at });
         check.expect_field("expires_at", &event.expires_at, &expires_at);
         if let Some(expires_at) = expires_at {
+            self.holds.list[at].has_slow_payment = false;
             self.holds.set_deadline(at, expires_at);
             self.update_person_holds(at);
         }
@@ -111,12 +120,25 @@ impl SaleState {
     }
 
     /// Returns why a payment cannot book the hold, or `None` if it can.
-    fn refund_reason(&self, hold: &Hold, at: Timestamp, is_for_other_seats: bool) -> Option<RefundReason> {
+    fn refund_reason(
+        &self,
+        check: &EventCheck<'_>,
+        hold: &Hold,
+        is_for_other_seats: bool,
+    ) -> Option<RefundReason> {
+        let at = check.at;
         let (shown, is_expired) = (self.seats.showing(hold.showing), hold.state == HoldState::Expired);
         Some(match hold.state {
             HoldState::Booked => RefundReason::AlreadyBooked,
             HoldState::Released => RefundReason::HoldReleased,
             _ if shown.showing.cancelled || hold.seats.is_empty() => RefundReason::TooLate,
+            // Releases before 0.4.0 booked slow payments after the showing had ended.
+            _ if hold.has_slow_payment
+                && !check.is_before_0_4
+                && !allows_slow_payment(&self.policy, &shown.showing, at) =>
+            {
+                RefundReason::TooLate
+            }
             _ if is_for_other_seats => RefundReason::OtherSeats,
             _ if is_expired && at > hold.expires_at.plus_s(self.policy.late_payment_grace_s) => {
                 RefundReason::TooLate
@@ -166,7 +188,7 @@ impl SaleState {
         check.expect_field("showing", &event.showing, shown.id());
         check.expect_field("seats", &event.seats, &held);
         // Ignore `TooManySeats` here: a booking over the seat limit is reported under its own rule, below.
-        let reason = self.refund_reason(hold, check.at, false).filter(|it| *it != RefundReason::TooManySeats);
+        let reason = self.refund_reason(check, hold, false).filter(|it| *it != RefundReason::TooManySeats);
         check.require(
             reason.is_none(),
             "a hold that is live or within its grace period, in a showing that takes place",
@@ -191,20 +213,29 @@ impl SaleState {
         let person = self.tickets.person_mut(owner);
         (person.booked_seat_count, person.had_showing_cancelled) =
             (u16::try_from(booked).unwrap_or(u16::MAX), false);
-        if event.visit_ended && owner != BOX_OFFICE_INDEX {
+        if event.visit_ended && self.tickets.is_visitor(owner) {
             self.set_state(check, owner, TicketState::Done);
         }
         self.add_booking(check, event, at, seats);
         Some(())
     }
 
-    /// Checks who confirmed a booking. The shop always may. Staff may confirm box office holds, and visitors
-    /// their own if no payment is required.
-    fn check_confirmer(&self, check: &mut EventCheck<'_>, event: &BookingConfirmed, hold: &Hold) {
-        if hold.owner == BOX_OFFICE_INDEX || self.policy.payment == Payment::None {
-            check.require_actor(&[ActorKind::Merchant, ActorKind::holder_of(&event.ticket)]);
+    /// Checks who reported a payment. The shop always may, and a channel for its own holds. Staff may for box office
+    /// holds and slow payments.
+    fn check_payment_reporter(check: &mut EventCheck<'_>, ticket: &Ticket, hold: &Hold) {
+        if hold.owner == BOX_OFFICE_INDEX || hold.has_slow_payment {
+            check.require_actor(&ActorKind::sellers_for(ticket));
         } else {
-            check.require_actor(&[ActorKind::Merchant]);
+            check.require_actor(&[ActorKind::Merchant, ActorKind::Channel(*ticket)]);
+        }
+    }
+
+    /// Checks who confirmed a booking. Visitors may confirm their own holds if no payment is required.
+    fn check_confirmer(&self, check: &mut EventCheck<'_>, event: &BookingConfirmed, hold: &Hold) {
+        if check.actor_kind.is_visitor() && self.policy.payment == Payment::None {
+            check.require_actor(&[ActorKind::holder_of(&event.ticket)]);
+        } else {
+            Self::check_payment_reporter(check, &event.ticket, hold);
         }
         if check.actor_kind.is_visitor() && event.late {
             self.require_within_max_seats(check, hold.owner, hold.seats.len(), None);
@@ -224,18 +255,14 @@ impl SaleState {
         self.mark_id_used(check, event.booking.0.as_bytes());
         let hold = &self.holds.list[at];
         self.tickets.require_owner(check, hold.owner, &event.ticket);
-        check.require_actor(if hold.owner == BOX_OFFICE_INDEX {
-            &[ActorKind::Merchant, ActorKind::Operator]
-        } else {
-            &[ActorKind::Merchant]
-        });
+        Self::check_payment_reporter(check, &event.ticket, hold);
         // Releases 0.1.0 and 0.2.0 did not record which seats a refunded payment was for.
         let is_for_other_seats = if check.is_legacy_release {
             reason == RefundReason::OtherSeats
         } else {
             self.check_refunded_seats_and_fares(check, event, hold)
         };
-        if self.refund_reason(hold, check.at, is_for_other_seats) != Some(reason) {
+        if self.refund_reason(check, hold, is_for_other_seats) != Some(reason) {
             check.report(refused());
         }
         let refund = RefundId { booking: event.booking, seats_left: 0 };
@@ -283,7 +310,7 @@ impl SaleState {
     }
 
     pub(super) fn on_refund_paid(&mut self, check: &mut EventCheck<'_>, event: &RefundPaid) -> Option<()> {
-        check.require_actor(&[ActorKind::Merchant, ActorKind::Operator]);
+        check.require_actor(&ActorKind::sellers_for(&event.ticket));
         let owed = self.bookings.unpaid_refunds.remove(&event.refund);
         let (owner, payment) = check.require_some(owed, "a refund that is owed and was not paid before")?;
         self.tickets.require_owner(check, owner, &event.ticket);

@@ -33,6 +33,8 @@ pub(super) struct TicketEntry {
     /// Stays set during the ticket's turn, because a requeued visitor returns to the waitlist.
     pub(super) is_waitlisted: bool,
     pub(super) is_removed: bool,
+    /// Whether this is a sales channel's ticket, which never queues.
+    pub(super) is_channel: bool,
 }
 
 impl Keyed for TicketEntry {
@@ -102,14 +104,28 @@ impl Tickets {
         (u128::from(ticket_prefix(ticket)) << 64 | u128::from(self.hasher.hash_one(ticket))).to_be_bytes()
     }
 
-    /// Returns the index of a visitor's ticket or of the box office's.
+    /// Returns the index of a visitor's ticket, a channel's or the box office's.
     pub(super) fn find_owner(&self, ticket: &Ticket) -> Option<u32> {
         self.list.find(&self.key(ticket))
     }
 
-    /// Returns the index of a visitor's ticket, excluding the box office's.
+    /// Returns the index of a visitor's ticket.
     pub(super) fn find(&self, ticket: &Ticket) -> Option<u32> {
-        self.find_owner(ticket).filter(|index| *index != BOX_OFFICE_INDEX)
+        self.find_owner(ticket).filter(|index| self.is_visitor(*index))
+    }
+
+    pub(super) fn is_visitor(&self, index: u32) -> bool {
+        index != BOX_OFFICE_INDEX && !self.list[index].is_channel
+    }
+
+    /// Returns the index of a channel's ticket, which is added on first use.
+    pub(super) fn channel_index(&mut self, ticket: &Ticket) -> u32 {
+        self.find_owner(ticket).unwrap_or_else(|| {
+            let index = self.add(ticket);
+            (self.list[index].state, self.list[index].is_channel) = (TicketState::Done, true);
+            self.live_count -= 1;
+            index
+        })
     }
 
     pub(super) fn state(&self, ticket: &Ticket) -> Option<TicketState> {
@@ -134,6 +150,7 @@ impl Tickets {
             missed_admission_count: 0,
             is_waitlisted: false,
             is_removed: false,
+            is_channel: false,
         })
     }
 
@@ -146,9 +163,10 @@ impl Tickets {
         &mut self.list[person]
     }
 
-    /// Returns how many seats the ticket's person has booked, across all of their tickets.
+    /// Returns how many seats the ticket's person has booked, across all of their tickets. A channel's earlier sales
+    /// do not count.
     pub(super) fn booked_seats(&self, index: u32) -> u32 {
-        self.person(index).booked_seat_count.into()
+        if self.list[index].is_channel { 0 } else { self.person(index).booked_seat_count.into() }
     }
 
     /// Assigns a ticket its queue number, which moves a ticket in the lobby to waiting.

@@ -1,6 +1,6 @@
 //! Builds the tables of bookings, refunds and check-ins, and their totals by showing.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use usher_events::ids::{BookingId, RefundId, SeatId};
 use usher_events::plan::Money;
@@ -17,13 +17,25 @@ use crate::history::{Booking, History, Hold};
 /// The start of year 1. The SQL views show no earlier times, but old logs may contain them.
 const MIN_SQL_TIME: Timestamp = Timestamp(-62_135_596_800_000);
 
+/// Returns the ticket of the visitor or sales channel that made `hold`, or NULL for the house.
+pub(super) fn ticket_cell(history: &History, hold: &Hold) -> Cell {
+    let visitor = hold.visitor.and_then(|at| history.visitors.get(at as usize));
+    visitor.map(|visitor| &visitor.ticket).or(hold.channel.as_deref()).map(ToString::to_string).into()
+}
+
+pub(super) fn channels_table(history: &History) -> Table<'_> {
+    let tickets: BTreeSet<_> =
+        history.sales.holds.iter().filter_map(|hold| hold.channel.as_deref()).collect();
+    let rows = tickets.into_iter().map(|ticket| vec![ticket.channel().into(), ticket.to_string().into()]);
+    Table::new(history, "channels_v1", &[("channel", Text), ("ticket", Text)], rows)
+}
+
 /// Returns the cells for the columns `showing`, `hold` and `ticket`.
 fn hold_cells(history: &History, hold: &Hold) -> Row {
-    let visitor = hold.visitor.and_then(|at| history.visitors.get(at as usize));
     vec![
         history.halls.showing_at(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
         hold.id.to_string().into(),
-        visitor.map(|visitor| visitor.ticket.to_string()).into(),
+        ticket_cell(history, hold),
     ]
 }
 
@@ -70,7 +82,7 @@ impl TableSource {
             let (hold, seats) =
                 (self.history.sales.hold_by_index(booking.hold), self.booked_seat_ids(booking));
             let guests = &mut all[hold.showing as usize];
-            *if hold.visitor.is_some() { &mut guests.sold } else { &mut guests.house_booked } += seats.len();
+            *if hold.is_house() { &mut guests.house_booked } else { &mut guests.sold } += seats.len();
             guests.checked_in += self.checked_in_count(booking, &seats);
         }
         all

@@ -24,7 +24,7 @@ fn sold_seat_changes(history: &History) -> Vec<(crate::history::EventTime, u32, 
     let mut sold = Vec::new();
     for booking in &history.sales.bookings {
         let hold = history.sales.hold_by_index(booking.hold);
-        if hold.visitor.is_none() {
+        if hold.is_house() {
             continue;
         }
         sold.extend(booking.seats.iter().map(|seat| (booking.when, hold.showing, *seat, 1)));
@@ -41,7 +41,7 @@ fn net_moves_by_minute(history: &History) -> BTreeMap<(u32, String, i64), i64> {
     let mut moved = BTreeMap::new();
     for booking in &history.sales.bookings {
         let hold = history.sales.hold_by_index(booking.hold);
-        for stay in booking.stays.iter().filter(|_| hold.visitor.is_some()) {
+        for stay in booking.stays.iter().filter(|_| !hold.is_house()) {
             let came = (stay.from != booking.when).then_some((stay.from, 1));
             let went = stay
                 .until

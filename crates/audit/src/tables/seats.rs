@@ -32,11 +32,10 @@ pub(super) fn holds_table(history: &History) -> Table<'_> {
         let ended = booking.map(|booking| booking.when.at).or(hold.ended.map(|(moment, _)| moment.at));
         let names =
             history.halls.seat_ids(hold.showing, seats).into_iter().map(ToString::to_string).collect();
-        let ticket = hold.visitor.and_then(|at| history.visitors.get(at as usize));
         let row: Row = vec![
             history.halls.showing_at(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
             hold.id.to_string().into(),
-            ticket.map(|visitor| visitor.ticket.to_string()).into(),
+            super::bookings::ticket_cell(history, hold),
             Cell::List(names),
             outcome.into(),
             kept.into(),
@@ -77,7 +76,7 @@ pub(super) fn demand_table(history: &History) -> Table<'_> {
             }
         }
         let mut held: BTreeMap<u32, (usize, Timestamp)> = BTreeMap::new();
-        let visitors = history.sales.holds.iter().filter(|hold| hold.showing == at && hold.visitor.is_some());
+        let visitors = history.sales.holds.iter().filter(|hold| hold.showing == at && !hold.is_house());
         for hold in visitors {
             let mut seats: Vec<(u32, Timestamp)> = Vec::new();
             for (seat, since) in
@@ -136,7 +135,7 @@ pub(super) fn sales_by_category(history: &History) -> BTreeMap<CategoryKey, Cate
     let mut sold = BTreeMap::new();
     for booking in &history.sales.bookings {
         let hold = history.sales.hold_by_index(booking.hold);
-        let paid = history.paid_per_seat(booking).into_iter().filter(|_| hold.visitor.is_some());
+        let paid = history.paid_per_seat(booking).into_iter().filter(|_| !hold.is_house());
         sold.extend(paid.map(|(seat, paid)| ((hold.showing, seat), paid)));
     }
     for (at, shown) in (0_u32..).zip(&history.halls.showings) {

@@ -56,7 +56,7 @@ impl LocalizedExplainer<'_> {
             "why-booking-title",
             name = name,
             opening = self.opening_id(),
-            who = self.visitor_name(visitor)
+            who = self.holder_name(sales.hold_by_index(hold))
         );
         Ok(Explanation { title, told, ends: ends.into_iter().collect() })
     }

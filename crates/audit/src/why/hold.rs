@@ -21,9 +21,9 @@ impl LocalizedExplainer<'_> {
         let (event, id) = match (&record.change, record.deadline) {
             (HoldChange::SeatsChosen(hall, chosen), _) => {
                 seats = self.seat_labels_in_hall(hall, hold.showing, chosen);
-                match (record.when == hold.created_at(), hold.visitor) {
-                    (true, Some(_)) => ("SeatsHeld", "why-held"),
-                    (true, None) => ("SeatsHeld", "why-held-by-staff"),
+                match (record.when == hold.created_at(), hold.is_house()) {
+                    (true, false) => ("SeatsHeld", "why-held"),
+                    (true, true) => ("SeatsHeld", "why-held-by-staff"),
                     (false, _) => ("HoldSwapped", "why-swapped"),
                 }
             }

@@ -83,7 +83,7 @@ impl LocalizedExplainer<'_> {
     /// Explains how a holder got the seat, and whether they booked it.
     fn explain_acquisition(&self, holder: &SeatHolder) -> Vec<Statement> {
         let (hold, booking) = (self.history.sales.hold_by_index(holder.hold), self.booking_of(holder));
-        let who = || self.visitor_name(hold.visitor);
+        let who = || self.holder_name(hold);
         if let Some(actor) = booking.and_then(|booking| self.moved_by(booking, holder.from)) {
             let says = say!(self.language, "why-seat-moved-in", who = who(), actor = self.actor_name(actor));
             return vec![statement(holder.from, "BookingMoved", self.with_reason(says, actor))];
@@ -93,7 +93,7 @@ impl LocalizedExplainer<'_> {
         for record in self.history.hold_records(hold).filter(|record| during(record.when)) {
             if record.when == holder.from {
                 let event = if record.when == hold.created_at() { "SeatsHeld" } else { "HoldSwapped" };
-                let id = if hold.visitor.is_some() { "why-seat-held" } else { "why-seat-held-by-staff" };
+                let id = if hold.is_house() { "why-seat-held-by-staff" } else { "why-seat-held" };
                 let says = say!(self.language, id, who = who(), actor = self.actor_name(&record.actor));
                 told.push(statement(record.when, event, self.with_reason(says, &record.actor)));
             } else if record.deadline.is_some() && !matches!(record.change, HoldChange::SeatsChosen(..)) {
@@ -101,7 +101,7 @@ impl LocalizedExplainer<'_> {
             }
         }
         if let Some(booking) = booking {
-            let id = if hold.visitor.is_some() { "why-seat-booked" } else { "why-seat-booked-by-staff" };
+            let id = if hold.is_house() { "why-seat-booked-by-staff" } else { "why-seat-booked" };
             let says = say!(self.language, id, who = who(), actor = self.actor_name(&booking.actor));
             told.push(self.explain_confirmation(booking, says));
         }
@@ -132,8 +132,7 @@ impl LocalizedExplainer<'_> {
             }
         };
         let duration = self.format_duration(until.at.ms_since(holder.from.at));
-        let had =
-            say!(self.language, "why-seat-had", who = self.visitor_name(hold.visitor), duration = duration);
+        let had = say!(self.language, "why-seat-had", who = self.holder_name(hold), duration = duration);
         Some((statement(until, event, join_sentences([Some(cause), Some(had)])), actor))
     }
 
@@ -159,7 +158,7 @@ impl LocalizedExplainer<'_> {
                     when.at,
                     self.history.began_at()
                 ),
-                who = self.visitor_name(self.history.sales.hold_by_index(next.hold).visitor),
+                who = self.holder_name(self.history.sales.hold_by_index(next.hold)),
                 duration = self.format_duration(next.from.at.ms_since(when.at)),
             );
             Some(join_sentences([Some(says)]))
@@ -189,7 +188,7 @@ impl LocalizedExplainer<'_> {
         let has = |it: &&SeatHolder| it.from.at <= at && it.until.is_none_or(|until| until.at > at);
         let describe = |holder: &SeatHolder| {
             let is_booked = holder.booked.is_some_and(|booked| booked.at <= at);
-            let who = self.visitor_name(self.history.sales.hold_by_index(holder.hold).visitor);
+            let who = self.holder_name(self.history.sales.hold_by_index(holder.hold));
             let id = if is_booked { "why-at-booked" } else { "why-at-held" };
             let span = match holder.until {
                 Some(until) => {

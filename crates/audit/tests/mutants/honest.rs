@@ -118,7 +118,8 @@ impl HistoryGenerator {
     /// Tries a command as each actor who may send it, in random order. Returns whether it was accepted.
     fn send_as_any_actor(&mut self, ticket: Ticket, command: &Command) -> bool {
         let (staff, shop) = (Actor::Operator("kim".into()), Actor::Merchant("shop".into()));
-        let mut actors = [Actor::Visitor(ticket), staff, shop, Actor::Timer(command.name())];
+        let mut actors =
+            [Actor::Visitor(ticket), Actor::Channel(ticket), staff, shop, Actor::Timer(command.name())];
         actors.shuffle(&mut self.rng);
         actors.iter().any(|actor| may_send(actor, command) && self.submit(actor, command))
     }
@@ -213,7 +214,10 @@ impl HistoryGenerator {
         let ticket_types: BTreeMap<_, _> = typed.map(|seat| (seat.clone(), kind.to_owned())).collect();
         if self.rng.random_bool(0.4) {
             let house = self.rng.random_bool(0.1).then_some(Ticket::HOUSE);
-            let ticket = house.or_else(|| self.random_ticket_in_states(&[TicketState::Inside]))?;
+            let name = ["kiosk-1", "kiosk-2"].choose(&mut self.rng)?;
+            let channel = Ticket::for_channel(name).filter(|_| self.rng.random_bool(0.3));
+            let ticket =
+                house.or(channel).or_else(|| self.random_ticket_in_states(&[TicketState::Inside]))?;
             let (hold, showing) = (HoldId(id), self.random_showing());
             let relax =
                 *[Relaxation::Nothing, Relaxation::Single, Relaxation::Split].choose(&mut self.rng)?;
@@ -333,6 +337,14 @@ impl HistoryGenerator {
             26 => changed(ShowingPatch { prices: Some(venue::random_prices(rng)), ..no_patch }),
             27 => changed(ShowingPatch { cancelled: Some(true), ..no_patch }),
             28..32 => changed(ShowingPatch { cancelled: Some(false), ..no_patch }),
+            44 => {
+                let starts_at = self.now.plus_s(rng.random_range(10..60));
+                changed(ShowingPatch {
+                    starts_at: Some(starts_at),
+                    ends_at: Some(Some(starts_at.plus_s(1))),
+                    ..no_patch
+                })
+            }
             32 => changed(ShowingPatch {
                 starts_at: Some(venue::time_at(rng.random_range(900..1_100))),
                 ..no_patch

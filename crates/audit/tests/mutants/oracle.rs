@@ -40,10 +40,13 @@ pub(crate) struct Oracle {
 /// Whether the HTTP API or the writer sends `command` for `actor`.
 pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
     use Command::*;
-    let is = |ticket: &Ticket| *ticket != Ticket::HOUSE && *actor == Actor::Visitor(*ticket);
+    let is = |ticket: &Ticket| !ticket.is_reserved() && *actor == Actor::Visitor(*ticket);
     let (staff, shop) = (matches!(actor, Actor::Operator(_)), matches!(actor, Actor::Merchant(_)));
     let timer = matches!(actor, Actor::Timer(_));
-    let holds = |ticket: &Ticket| is(ticket) || staff && *ticket == Ticket::HOUSE;
+    let channel = matches!(actor, Actor::Channel(own) if own.is_channel());
+    let holds = |ticket: &Ticket| {
+        is(ticket) || staff && *ticket == Ticket::HOUSE || channel && *actor == Actor::Channel(*ticket)
+    };
     match command {
         JoinWith { ticket, .. }
         | JoinWaitlist { ticket }
@@ -54,9 +57,9 @@ pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
         Hold { ticket, .. } | HoldBest { ticket, .. } | Swap { ticket, .. } => holds(ticket),
         Extend { ticket, .. } | Release { ticket, .. } => holds(ticket) || shop,
         StartPayment { .. } | Confirm { .. } | Cancel { .. } => {
-            !timer && *actor != Actor::Visitor(Ticket::HOUSE)
+            staff || shop || channel || matches!(actor, Actor::Visitor(own) if is(own))
         }
-        EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop,
+        EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop || channel,
         // The API verifies the randomness beacon's signature, so only the real value is accepted.
         BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::beacon_round(),
         CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
@@ -152,6 +155,7 @@ impl Oracle {
         match step.actor.split_once(':')? {
             ("operator", name) => Some(Actor::Operator(name.into())),
             ("merchant", name) => Some(Actor::Merchant(name.into())),
+            ("channel", name) => Ticket::for_channel(name).map(Actor::Channel),
             ("timer", _) => Some(Actor::Timer("any")),
             _ => {
                 let mut tickets = Vec::new();

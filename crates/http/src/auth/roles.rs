@@ -17,6 +17,8 @@ pub enum KeyKind {
     Door,
     /// Has read-only access to what operators see.
     Reader,
+    /// A kiosk or a server that sells without a queue ticket, and manages its own sales.
+    Channel,
 }
 
 /// A subset of a role's permissions, to which a key can be restricted.
@@ -57,10 +59,11 @@ impl KeyKind {
             Self::BoxOffice => "box-office",
             Self::Door => "door",
             Self::Reader => "reader",
+            Self::Channel => "channel",
         }
     }
 
-    /// The role's staff permissions. A merchant has none, because its routes check for that role directly.
+    /// The role's staff permissions. Merchants and channels have none, because their routes check for the role.
     pub(super) fn rights(self) -> &'static [Right] {
         use Right::{CheckIn, Guests, Keys, Manage, See, Sell};
         match self {
@@ -68,7 +71,7 @@ impl KeyKind {
             Self::BoxOffice => &[See, Guests, Sell],
             Self::Door => &[Guests, CheckIn],
             Self::Reader => &[See, Guests],
-            Self::Merchant => &[],
+            Self::Merchant | Self::Channel => &[],
         }
     }
 }

@@ -16,8 +16,11 @@ pub(crate) struct ProblemFields {
     field: Option<String>,
     /// In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
     /// `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
-    /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`.
+    /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `queue-first`, one of
+    /// `not-open`, `restricted`, `visitors-waiting` and `visitors-choosing`.
     reason: Option<String>,
+    /// In `refund-due` problems, the same as `reason`, or `showing-cancelled` where that is why it is `too-late`.
+    cause: Option<String>,
     /// In `refund-due` problems, the refund's id, as in the `refund.due` webhook and the list of refunds.
     refund: Option<String>,
     /// In `refund-due` problems, the amount to refund. If null, refund the whole payment.

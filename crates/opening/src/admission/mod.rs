@@ -21,7 +21,7 @@ impl Opening {
     }
 
     /// How many visitors are admitted or inside without a hold. Each is assumed to take one seat.
-    fn choosing_count(&self) -> usize {
+    pub(crate) fn choosing_count(&self) -> usize {
         self.queue.admitted_or_inside_count().saturating_sub(self.customers.holding_count()) as usize
     }
 

@@ -59,10 +59,9 @@ impl Visits {
         }
     }
 
-    /// The remaining hold extensions of `ticket`. `None` for the venue's own ticket, which has no limit.
-    pub(crate) fn extensions_left(&self, ticket: &Ticket, policy: &Policy) -> Option<u32> {
-        let left = |visit: &Visit| policy.max_extensions.saturating_sub(visit.extensions);
-        (*ticket != Ticket::HOUSE).then(|| self.0.get(ticket).map_or(0, left))
+    /// The remaining hold extensions of the visit of `ticket`.
+    pub(crate) fn extensions_left(&self, ticket: &Ticket, policy: &Policy) -> u32 {
+        self.0.get(ticket).map_or(0, |visit| policy.max_extensions.saturating_sub(visit.extensions))
     }
 
     // --- applying events ---

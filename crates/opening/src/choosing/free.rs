@@ -24,44 +24,48 @@ pub(crate) struct FreeSeats<'a> {
 
 impl FreeSeats<'_> {
     /// Finds the `count` seats closest to the ideal spot: central and two thirds of the way back. Wheelchair
-    /// spaces on general sale are chosen last.
+    /// spaces on general sale are chosen last. The seats are in `categories`, unless that is empty.
     pub(crate) fn best_choice(
         &self,
         count: usize,
-        category: Option<u16>,
+        categories: &[u16],
         relax: Relaxation,
     ) -> Option<SeatChoice> {
-        self.closest_choice(count, category, relax, self.vacancy.focal_distances(self.geometry))
+        self.closest_choice(count, categories, relax, self.vacancy.focal_distances(self.geometry))
     }
 
     /// The smallest compromise ([`Relaxation`]) with which `count` seats are available, if any.
-    pub(crate) fn required_relaxation(&self, count: usize, category: Option<u16>) -> Option<Relaxation> {
+    pub(crate) fn required_relaxation(&self, count: usize, categories: &[u16]) -> Option<Relaxation> {
         if self.needs_wheelchair_space {
-            return self.best_choice(count, category, Relaxation::Split).map(|choice| choice.relaxation());
+            return self.best_choice(count, categories, Relaxation::Split).map(|choice| choice.relaxation());
         }
-        self.search_passes(count, category).find_map(|ask| ask.min_relaxation())
+        self.search_passes(count, categories).find_map(|ask| ask.min_relaxation())
     }
 
     fn closest_choice(
         &self,
         count: usize,
-        category: Option<u16>,
+        categories: &[u16],
         relax: Relaxation,
         far: Distances<'_>,
     ) -> Option<SeatChoice> {
         if self.needs_wheelchair_space {
-            return self.best_with_wheelchair_space(count, category, relax, far);
+            return self.best_with_wheelchair_space(count, categories, relax, far);
         }
-        self.search_passes(count, category).find_map(|ask| ask.best_choice(relax, far))
+        self.search_passes(count, categories).find_map(|ask| ask.best_choice(relax, far))
     }
 
     /// The searches to try in order: ordinary seats only, then also special seats on general sale.
-    fn search_passes(&self, count: usize, category: Option<u16>) -> impl Iterator<Item = SeatRequest<'_>> {
+    fn search_passes<'a>(
+        &'a self,
+        count: usize,
+        categories: &'a [u16],
+    ) -> impl Iterator<Item = SeatRequest<'a>> {
         let is_opened = || self.geometry.reserved().iter().any(|seat| self.is_unrestricted_special(*seat));
         let ask = move |reserved| SeatRequest {
             free_seats: self,
             seat_count: count,
-            category,
+            categories,
             allow_special: reserved,
         };
         [false, true].into_iter().filter(move |reserved| !reserved || is_opened()).map(ask)
@@ -71,7 +75,7 @@ impl FreeSeats<'_> {
     fn best_with_wheelchair_space(
         &self,
         count: usize,
-        category: Option<u16>,
+        categories: &[u16],
         relax: Relaxation,
         far: Distances<'_>,
     ) -> Option<SeatChoice> {
@@ -85,7 +89,7 @@ impl FreeSeats<'_> {
             let is_eligible =
                 |seat| seat == *place || party.contains(&seat) && !floor.is_wheelchair_place(seat);
             let free = |seat| self.is_free_ordinary(seat) || self.is_free(seat) && is_eligible(seat);
-            SeatSearch::around_seat(*place, floor, category, |seat| far.seats[seat], free)
+            SeatSearch::around_seat(*place, floor, categories, |seat| far.seats[seat], free)
         };
         let surveys: Vec<SeatSearch<'_>> = places.iter().map(around).collect();
         let best = |surveys: &[SeatSearch<'_>], relax| {
@@ -112,9 +116,9 @@ impl FreeSeats<'_> {
         let far = self.geometry.distances_from_seats(seats, |seat| self.is_free(seat));
         let rows = self.vacancy.min_distance_per_row(self.geometry, &far);
         let far = Distances { seats: &far, rows: &rows };
-        let best = |category| self.closest_choice(seats.len(), category, Relaxation::Split, far);
+        let best = |categories: &[u16]| self.closest_choice(seats.len(), categories, Relaxation::Split, far);
         let category = self.geometry.common_category(seats);
-        let found = category.and_then(|category| best(Some(category))).or_else(|| best(None))?.into_seats();
+        let found = category.and_then(|category| best(&[category])).or_else(|| best(&[]))?.into_seats();
         // An alternative needs at least as many wheelchair spaces as were requested.
         let enough = !self.needs_wheelchair_space
             || self.count_wheelchair_spaces(&found) >= self.count_wheelchair_spaces(seats);
@@ -133,7 +137,7 @@ impl FreeSeats<'_> {
             SeatSearch::over_range(
                 floor,
                 floor.seats_in_row(row),
-                None,
+                &[],
                 |_| 0,
                 |seat| self.is_free_ordinary(seat),
             )
@@ -141,15 +145,20 @@ impl FreeSeats<'_> {
         let singles: Vec<u32> =
             rows.into_iter().flat_map(|row| survey(row).seats_left_isolated(seats)).collect();
         let another = || match self.needs_wheelchair_space {
-            true => self.best_choice(count, category, Relaxation::Nothing).is_some(),
-            false => SeatRequest { free_seats: self, seat_count: count, category, allow_special: false }
-                .is_satisfiable_at(Relaxation::Nothing),
+            true => self.best_choice(count, category.as_slice(), Relaxation::Nothing).is_some(),
+            false => SeatRequest {
+                free_seats: self,
+                seat_count: count,
+                categories: category.as_slice(),
+                allow_special: false,
+            }
+            .is_satisfiable_at(Relaxation::Nothing),
         };
         if singles.is_empty() || another() { singles } else { Vec::new() }
     }
 
     /// The number of seats that the requester can choose from.
-    pub(crate) fn selectable_count(&self, category: Option<u16>) -> u32 {
+    pub(crate) fn selectable_count(&self, categories: &[u16]) -> u32 {
         let floor = self.geometry;
         let is_eligible = |seat: &usize| match self.needs_wheelchair_space {
             true => self.is_free(*seat) && floor.is_wheelchair_or_companion(*seat),
@@ -158,10 +167,9 @@ impl FreeSeats<'_> {
         if self.needs_wheelchair_space && !floor.wheelchair_places().any(|place| self.is_free(place)) {
             return 0;
         }
-        let wanted =
-            |seat: &usize| category.is_none_or(|wanted_category| wanted_category == floor.category_of(*seat));
+        let wanted = |seat: &usize| floor.is_in_any(categories, *seat);
         let reserved = floor.reserved().iter().filter(|seat| wanted(seat) && is_eligible(seat)).count();
-        self.vacancy.free_ordinary_count(category) + u32::try_from(reserved).unwrap_or(u32::MAX)
+        self.vacancy.free_ordinary_count(categories) + u32::try_from(reserved).unwrap_or(u32::MAX)
     }
 
     fn is_free(&self, seat: usize) -> bool {

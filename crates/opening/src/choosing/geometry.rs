@@ -154,8 +154,8 @@ impl SeatGeometry {
     }
 
     /// Whether a row may have seats of a category.
-    pub(super) fn row_may_have_category(&self, row: usize, category: u16) -> bool {
-        self.row_categories[row].is_none_or(|all| all == category)
+    pub(super) fn row_may_have_any(&self, row: usize, categories: &[u16]) -> bool {
+        categories.is_empty() || self.row_categories[row].is_none_or(|all| categories.contains(&all))
     }
 
     /// Groups the free seats in `seats` into runs of adjacent ones.
@@ -188,6 +188,16 @@ impl SeatGeometry {
     pub(crate) fn category_index(&self, name: &str) -> Option<u16> {
         let known = self.categories.iter().position(|known| text::eq_normalized(known, name));
         known.and_then(|at| u16::try_from(at).ok())
+    }
+
+    /// The indexes of the price categories whose names satisfy `is_wanted`.
+    pub(crate) fn categories_where(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<u16> {
+        (0..).zip(&self.categories).filter(|(_, name)| is_wanted(name)).map(|(index, _)| index).collect()
+    }
+
+    /// Whether `seat` is in one of `categories`. An empty list means any.
+    pub(super) fn is_in_any(&self, categories: &[u16], seat: usize) -> bool {
+        categories.is_empty() || categories.contains(&self.category_of(seat))
     }
 
     /// The number of price categories.

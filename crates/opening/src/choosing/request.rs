@@ -12,7 +12,8 @@ const RELAXATION_LEVELS: [Relaxation; 3] = [Relaxation::Nothing, Relaxation::Sin
 pub(super) struct SeatRequest<'a> {
     pub(super) free_seats: &'a FreeSeats<'a>,
     pub(super) seat_count: usize,
-    pub(super) category: Option<u16>,
+    /// The price categories that the seats may be in. Empty means any.
+    pub(super) categories: &'a [u16],
     /// Whether wheelchair, companion and house seats on general sale may be chosen as a last resort.
     pub(super) allow_special: bool,
 }
@@ -56,7 +57,7 @@ impl SeatRequest<'_> {
         let level = if self.allow_special { level.max(Relaxation::Single) } else { level };
         (0..rows)
             .filter(move |row| vacancy.row_capacity(*row, self.allow_special).may_fit(self.seat_count, level))
-            .filter(move |row| self.category.is_none_or(|wanted| floor.row_may_have_category(*row, wanted)))
+            .filter(move |row| floor.row_may_have_any(*row, self.categories))
     }
 
     /// The best seats in `row` or, for a party split across two rows, in `row` and the next.
@@ -65,7 +66,7 @@ impl SeatRequest<'_> {
         let is_free =
             |seat| free.is_free_ordinary(seat) || self.allow_special && free.is_unrestricted_special(seat);
         let distance = |seat| if floor.is_ordinary(seat) { far.seats[seat] } else { MAX_DISTANCE };
-        let survey = |seats| SeatSearch::over_range(floor, seats, self.category, distance, is_free);
+        let survey = |seats| SeatSearch::over_range(floor, seats, self.categories, distance, is_free);
         let choice = match level {
             Relaxation::Split => survey(floor.seats_in_row(row).start..floor.seats_in_row(row + 1).end)
                 .best_in_two_rows(self.seat_count),

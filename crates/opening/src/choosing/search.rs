@@ -54,7 +54,7 @@ pub(super) struct SeatSearch<'a> {
     free_runs: Vec<Range<usize>>,
     /// Prefix sums of the seats' distances from the target point, to score any block in constant time.
     distance_sums: Vec<u32>,
-    /// Prefix counts of the seats outside the requested category.
+    /// Prefix counts of the seats outside the requested categories.
     wrong_category_sums: Vec<u32>,
     /// A seat that every choice must include, if any.
     required_seat: Option<usize>,
@@ -93,20 +93,20 @@ impl<'a> SeatSearch<'a> {
     pub(super) fn around_seat(
         seat: usize,
         floor: &'a SeatGeometry,
-        category: Option<u16>,
+        categories: &[u16],
         distance_of: impl Fn(usize) -> u16,
         is_free: impl Fn(usize) -> bool,
     ) -> Self {
-        let survey = Self::over_range(floor, floor.nearby_rows(seat), category, distance_of, is_free);
+        let survey = Self::over_range(floor, floor.nearby_rows(seat), categories, distance_of, is_free);
         let home = survey.run_containing(seat).cloned().unwrap_or_default();
         Self { required_seat: Some(seat), anchor_range: home, ..survey }
     }
 
-    /// Prepares a search for the closest free seats of `category` in the range `seats`.
+    /// Prepares a search for the closest free seats of `categories` in the range `seats`.
     pub(super) fn over_range(
         floor: &'a SeatGeometry,
         seats: Range<usize>,
-        category: Option<u16>,
+        categories: &[u16],
         distance_of: impl Fn(usize) -> u16,
         is_free: impl Fn(usize) -> bool,
     ) -> Self {
@@ -119,7 +119,7 @@ impl<'a> SeatSearch<'a> {
             all_far.push(far);
             all_unwanted.push(unwanted);
             far += u32::from(distance_of(seat));
-            unwanted += u32::from(category.is_some_and(|wanted| wanted != floor.category_of(seat)));
+            unwanted += u32::from(!floor.is_in_any(categories, seat));
         }
         all_far.push(far);
         all_unwanted.push(unwanted);

@@ -276,7 +276,7 @@ proptest! {
         let vacancy = build_vacancy(&floor, &exhaustive);
         let category = prime.then(|| floor.category_index("Prime").unwrap());
         let seats = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: false };
-        let found = seats.best_choice(count, category, relax);
+        let found = seats.best_choice(count, category.as_slice(), relax);
         let mut best = exhaustive.best_score(count, prime, relax);
         if best.is_none() {
             for seat in 0..exhaustive.seats.len() {
@@ -322,7 +322,7 @@ proptest! {
         let category = prime.then(|| floor.category_index("Prime").unwrap());
         let rules = SeatRules::default();
         let seats = FreeSeats { geometry: &floor, rules, vacancy: &vacancy, needs_wheelchair_space: true };
-        let found = seats.best_choice(count, category, relax);
+        let found = seats.best_choice(count, category.as_slice(), relax);
         let mut best = None;
         for place in floor.wheelchair_places() {
             let mut exhaustive = BruteForce::new(&hall);
@@ -457,8 +457,8 @@ proptest! {
             SeatSearch::over_range(&floor, 0..floor.len(), category, far, is_free).best_choice(count, relax)
         };
         let expected = |relax| whole(false, relax).or_else(|| whole(true, relax));
-        prop_assert_eq!(free.best_choice(count, category, relax), expected(relax));
-        prop_assert_eq!(free.required_relaxation(count, category), expected(Relaxation::Split).map(|choice| choice.relaxation()));
+        prop_assert_eq!(free.best_choice(count, category.as_slice(), relax), expected(relax));
+        prop_assert_eq!(free.required_relaxation(count, category.as_slice()), expected(Relaxation::Split).map(|choice| choice.relaxation()));
     }
 
     #[test]

@@ -139,24 +139,24 @@ impl Vacancy {
         self.is_free(seat) && floor.is_ordinary(seat)
     }
 
-    /// The number of free ordinary seats, in one category or in all.
-    pub(super) fn free_ordinary_count(&self, category: Option<u16>) -> u32 {
-        match category {
-            Some(category) => self.by_category[usize::from(category)],
-            None => self.by_category.iter().sum(),
+    /// The number of free ordinary seats, in `categories` or, if that is empty, in all.
+    pub(super) fn free_ordinary_count(&self, categories: &[u16]) -> u32 {
+        match categories {
+            [] => self.by_category.iter().sum(),
+            _ => categories.iter().map(|category| self.by_category[usize::from(*category)]).sum(),
         }
     }
 
     /// The number of free seats that any visitor may hold.
     pub(crate) fn available_count(&self, floor: &SeatGeometry, rules: SeatRules) -> usize {
         let free = floor.reserved().iter().filter(|seat| self.is_free(**seat));
-        self.free_ordinary_count(None) as usize
+        self.free_ordinary_count(&[]) as usize
             + free.filter(|seat| rules.is_open_to_anyone(floor, self, **seat)).count()
     }
 
     /// Whether [`Self::available_count`] is above zero.
     pub(crate) fn has_available(&self, floor: &SeatGeometry, rules: SeatRules) -> bool {
-        self.free_ordinary_count(None) > 0 || self.available_count(floor, rules) > 0
+        self.free_ordinary_count(&[]) > 0 || self.available_count(floor, rules) > 0
     }
 
     /// The party sizes that a row can fit, with or without its wheelchair, companion and house seats.

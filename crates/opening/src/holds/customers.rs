@@ -11,7 +11,7 @@ use crate::joining::Person;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Customers {
     by_person: HashMap<Person, Customer>,
-    /// The number of people with a hold that ends with their visit, excluding the venue's own ticket.
+    /// The number of people with a hold that ends with their visit, excluding the venue and its sales channels.
     holding: u32,
 }
 
@@ -52,7 +52,7 @@ impl Customers {
     /// Adds a hold that `person` made with `ticket`.
     pub(super) fn add_visit_hold(&mut self, person: Person, ticket: Ticket, id: HoldId) {
         let customer = self.by_person.entry(person).or_default();
-        self.holding += u32::from(customer.visit_holds.is_empty() && ticket != Ticket::HOUSE);
+        self.holding += u32::from(customer.visit_holds.is_empty() && !ticket.is_reserved());
         customer.visit_holds.push(id);
     }
 
@@ -71,7 +71,7 @@ impl Customers {
 
     fn remove_hold(&mut self, person: Person, ticket: Ticket, id: HoldId) -> &mut Customer {
         let customer = self.by_person.entry(person).or_default();
-        let was_holding = !customer.visit_holds.is_empty() && ticket != Ticket::HOUSE;
+        let was_holding = !customer.visit_holds.is_empty() && !ticket.is_reserved();
         customer.visit_holds.retain(|hold| *hold != id);
         customer.slow_holds.retain(|hold| *hold != id);
         self.holding -= u32::from(was_holding && customer.visit_holds.is_empty());

@@ -29,7 +29,7 @@ impl Opening {
     }
 
     pub(crate) fn apply_hold_extended(&mut self, event: &HoldExtended) -> Result<(), ApplyError> {
-        self.holds.move_deadline(event.hold, event.expires_at)?;
+        self.holds.apply_extended(event)?;
         self.visits.record_extension(&event.ticket);
         self.queue.set_deadline_of(&event.ticket, event.leave_by);
         Ok(())

@@ -10,7 +10,7 @@ use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use super::same_seats;
-use super::slow_payments::SlowPayments;
+use super::slow_payments::{SlowPayments, showing_over_at};
 use crate::indexes::{SeatIndex, ShowingIndex};
 use crate::inventory::{Inventory, Reseating};
 use crate::{CommandResult, Refusal};
@@ -23,6 +23,7 @@ pub(crate) struct Hold {
     seats: Vec<SeatIndex>,
     state: HoldState,
     expires_at: Timestamp,
+    extensions: u32,
     /// The policy's seat limit per person at the time that the seats were chosen.
     max_seats: u32,
     /// The payments in progress.
@@ -36,7 +37,7 @@ pub(crate) struct Hold {
     /// hold began.
     repriced: Repriced,
     fares: Fares,
-    /// The hold's slow payments, such as bank transfers, while any is in progress.
+    /// The hold's slow payments, such as bank transfers, while any is in progress or was when the hold ended.
     slow: Option<Box<SlowPayments>>,
     /// The hold's seat labels, saved if the showing moved to another hall. `seats` is then empty.
     former_labels: Box<[SeatLabel]>,
@@ -77,6 +78,10 @@ impl Hold {
         self.expires_at
     }
 
+    pub(super) fn extensions(&self) -> u32 {
+        self.extensions
+    }
+
     pub(crate) fn was_swapped(&self) -> bool {
         self.swapped
     }
@@ -85,7 +90,7 @@ impl Hold {
         !self.payments.is_empty()
     }
 
-    pub(super) fn has_slow_payment(&self) -> bool {
+    pub(crate) fn has_slow_payment(&self) -> bool {
         self.slow.is_some()
     }
 
@@ -133,16 +138,22 @@ impl Hold {
         self.ticket == Ticket::HOUSE || booked as usize + self.seats.len() <= max_seats as usize
     }
 
-    /// The hold's deadline for a slow payment that is due by `pay_by`. The deadline never moves earlier.
+    /// The hold's deadline for a slow payment that is due by `pay_by`, or by the showing's end if that is sooner. The
+    /// deadline never moves earlier.
     pub(super) fn slow_payment_deadline(
         &self,
         now: Timestamp,
         actor: &Actor,
         pay_by: Timestamp,
+        inventory: &Inventory,
         policy: &Policy,
     ) -> Result<Timestamp, Refusal> {
         SlowPayments::check_deadline(self.slow.as_deref(), now, actor, pay_by, policy)?;
-        Ok(pay_by.max(self.expires_at))
+        let over_at = showing_over_at(inventory.showing(self.showing), policy);
+        if over_at <= now {
+            return Err(Refusal::invalid("pay_by", "the showing has ended"));
+        }
+        Ok(pay_by.min(over_at).max(self.expires_at))
     }
 
     /// Ends `payment`, if it is under way. After the last slow payment the ordinary deadline applies again, or the
@@ -154,7 +165,7 @@ impl Hold {
         payment: PaymentId,
         is_inside: bool,
     ) -> Option<PaymentEnded> {
-        let can_keep_hold = is_inside || self.ticket == Ticket::HOUSE;
+        let can_keep_hold = is_inside || self.ticket.is_reserved();
         let ordinary = self.slow.as_ref().and_then(|slow| slow.restored_deadline_after(payment));
         let expires_at = ordinary.map(|deadline| if can_keep_hold { deadline.max(now) } else { now });
         let ended = PaymentEnded { at: now, hold: id, ticket: self.ticket, payment, expires_at };
@@ -177,6 +188,12 @@ impl Hold {
             HoldState::Released => Err(RefundReason::HoldReleased),
             // A hold has no seats if its showing moved to another hall.
             _ if inventory.showing(self.showing).cancelled || self.seats.is_empty() => {
+                Err(RefundReason::TooLate)
+            }
+            // The grace period may outlast the showing, and the showing may have been moved to an earlier time.
+            _ if self.has_slow_payment()
+                && now >= showing_over_at(inventory.showing(self.showing), policy) =>
+            {
                 Err(RefundReason::TooLate)
             }
             _ if paid.is_some_and(|paid| !same_seats(paid, &self.seat_ids(inventory))) => {
@@ -250,6 +267,7 @@ impl Hold {
             seats,
             state: HoldState::Live,
             expires_at: event.expires_at,
+            extensions: 0,
             max_seats: policy.max_seats,
             payments: Vec::new(),
             swapped: false,
@@ -310,6 +328,10 @@ impl Hold {
         } else if let Some(slow) = &mut self.slow {
             slow.remove(event.payment);
         }
+    }
+
+    pub(super) fn extended(&mut self) {
+        self.extensions += 1;
     }
 
     pub(super) fn set_deadline(&mut self, expires_at: Timestamp) {

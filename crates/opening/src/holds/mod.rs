@@ -1,5 +1,6 @@
 //! Holds: seats reserved for one visitor until a deadline.
 
+mod channels;
 mod customers;
 mod fold;
 mod hold;
@@ -40,7 +41,7 @@ impl Opening {
     ///
     /// Refuses if the visitor is not inside the seat window, a seat is not free (all such seats are listed),
     /// a seating rule is broken, or the policy's limit is exceeded. The venue's own ticket needs no visit and
-    /// has no limit.
+    /// has no limit. A sales channel needs no visit either, but must not jump the queue.
     pub(crate) fn hold(
         &self,
         now: Timestamp,
@@ -52,6 +53,7 @@ impl Opening {
         self.check_may_hold(now, &ticket)?;
         check_seat_count("seats", seats.len(), MAX_SEATS_PER_HOLD)?;
         self.check_seat_limit(&ticket, seats.len(), None)?;
+        self.check_channel_may_take(now, &ticket, seats.len())?;
         let (at, indexes) = self.inventory.require_seats(showing, seats)?;
         self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
         let fares = self.inventory.fares(at, &indexes, ticket_types, None)?;
@@ -77,7 +79,9 @@ impl Opening {
             return Err(Refusal::invalid("best.ticket_types", "expected one type for each seat"));
         }
         self.check_seat_limit(&ticket, count, None)?;
-        let (at, indexes) = self.inventory.choose_best(showing, best, ticket, now, &self.policy)?;
+        self.check_channel_may_take(now, &ticket, count)?;
+        let (at, indexes) =
+            self.inventory.choose_best(showing, best, ticket_types, ticket, now, &self.policy)?;
         let seats = self.inventory.seat_ids(at, &indexes);
         let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
         let fares =
@@ -109,10 +113,10 @@ impl Opening {
         self.queue.get(ticket).map_or(expires_at, |entry| entry.deadline.max(expires_at))
     }
 
-    /// Refuses unless the visitor is inside the seat window and the opening is not closed. The box office may
-    /// always choose seats.
+    /// Refuses unless the visitor is inside the seat window and the opening is not closed. The box office and
+    /// sales channels have no visit.
     fn check_may_choose(&self, ticket: &Ticket) -> Result<(), Refusal> {
-        if *ticket == Ticket::HOUSE {
+        if ticket.is_reserved() {
             return Ok(());
         }
         self.lifecycle.check_not_closed()?;
@@ -129,7 +133,7 @@ impl Opening {
     }
 
     /// Refuses unless the person may have `requested` more seats. All their held and booked seats count,
-    /// except those of the `replaced` hold.
+    /// except those of the `replaced` hold. A channel sells to many people, so its limit applies to each hold.
     pub(crate) fn check_seat_limit(
         &self,
         ticket: &Ticket,
@@ -155,6 +159,9 @@ impl Opening {
     }
 
     fn held_seat_count(&self, ticket: &Ticket, except: Option<HoldId>) -> u32 {
+        if ticket.is_channel() {
+            return 0;
+        }
         let person = self.person_of(ticket);
         let lists = [self.customers.visit_holds(person), self.customers.slow_payment_holds(person)];
         let holds =
@@ -162,9 +169,9 @@ impl Opening {
         holds.map(|(_, hold)| u32::try_from(hold.seats().len()).unwrap_or(u32::MAX)).sum()
     }
 
-    /// How many seats the person with `ticket` has booked, with any of their tickets.
+    /// How many seats the person with `ticket` has booked, with any of their tickets. 0 for a channel.
     pub(crate) fn booked_seat_count(&self, ticket: &Ticket) -> u32 {
-        self.customers.booked_seat_count(self.person_of(ticket))
+        if ticket.is_channel() { 0 } else { self.customers.booked_seat_count(self.person_of(ticket)) }
     }
 
     /// Replaces the seats of a live hold with `seats`, which may include some of them. The showing and the deadline
@@ -192,7 +199,9 @@ impl Opening {
             return Ok(Decision::Already);
         }
         // A swap that only drops seats is allowed after the sale has ended.
-        if indexes.iter().any(|seat| !held.contains(seat)) {
+        let taken = seats_except(&indexes, held).len();
+        if taken > 0 {
+            self.check_channel_may_take(now, &ticket, taken)?;
             self.inventory.check_on_sale(at, ticket, now, &self.policy)?;
             // Returned seats are withheld until current visits end, so an extended hold must not take new
             // seats after its visit's time limit.
@@ -229,10 +238,22 @@ impl Opening {
         if found.has_slow_payment() {
             return Err(Refusal::PaymentUnderWay { hold });
         }
-        if self.visits.extensions_left(&ticket, &self.policy) == Some(0) {
+        if self.extensions_left(found) == Some(0) {
             return Err(Refusal::NoMoreExtensions { max_extensions: self.policy.max_extensions });
         }
         Ok(self.accept_extension(now, hold, found, extension))
+    }
+
+    /// How often `hold` may still be extended: a visitor's limit is for the visit, and a channel's for the hold. `None`
+    /// for the venue's own holds, which have no limit.
+    fn extensions_left(&self, hold: &Hold) -> Option<u32> {
+        match hold.ticket() {
+            Ticket::HOUSE => None,
+            ticket if ticket.is_channel() => {
+                Some(self.policy.max_extensions.saturating_sub(hold.extensions()))
+            }
+            ticket => Some(self.visits.extensions_left(&ticket, &self.policy)),
+        }
     }
 
     fn accept_extension(&self, now: Timestamp, id: HoldId, hold: &Hold, extension: ExtensionId) -> Decision {
@@ -284,7 +305,7 @@ impl Opening {
 
     pub(crate) fn hold_result(&self, id: HoldId, extension: Option<ExtensionId>) -> Option<CommandResult> {
         let hold = self.holds.get(id)?;
-        let extensions_left = self.visits.extensions_left(&hold.ticket(), &self.policy);
+        let extensions_left = self.extensions_left(hold);
         Some(hold.command_result(id, extension, extensions_left, &self.inventory))
     }
 }

@@ -29,7 +29,9 @@ impl Opening {
             return Err(self.too_many_seats_refusal(&ticket, Some(hold)));
         }
         let pay_by = pay_by
-            .map(|requested| found.slow_payment_deadline(now, actor, requested, &self.policy))
+            .map(|requested| {
+                found.slow_payment_deadline(now, actor, requested, &self.inventory, &self.policy)
+            })
             .transpose()?;
         Ok(Decision::Accepted(PaymentStarted { at: now, hold, ticket, payment, pay_by }.into()))
     }
@@ -38,10 +40,11 @@ impl Opening {
     pub(crate) fn end_payment(
         &self,
         now: Timestamp,
+        actor: &Actor,
         hold: HoldId,
         payment: PaymentId,
     ) -> Result<Decision, Refusal> {
-        let found = self.holds.get(hold).ok_or(Refusal::UnknownHold)?;
+        let found = self.holds.visible_to(actor, hold)?;
         let ended = found.end_payment(now, hold, payment, self.visits.contains(&found.ticket()));
         Ok(ended.map_or(Decision::Repeated, |ended| Decision::Accepted(ended.into())))
     }
@@ -57,7 +60,7 @@ impl Opening {
         hold.is_paying()
             && !hold.has_slow_payment()
             && !self.inventory.showing(hold.showing()).cancelled
-            && self.visits.extensions_left(&hold.ticket(), &self.policy).is_some_and(|left| left > 0)
+            && self.extensions_left(hold).is_some_and(|left| left > 0)
     }
 
     pub(crate) fn extend_for_payment(&self, now: Timestamp, hold: HoldId) -> Result<Decision, Refusal> {

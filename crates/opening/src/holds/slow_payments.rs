@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{Actor, PaymentId};
+use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
@@ -16,6 +17,11 @@ pub(super) struct SlowPayments {
     /// The hold's deadline before the first slow payment.
     ordinary_deadline: Timestamp,
     payments: Vec<PaymentId>,
+}
+
+/// When `showing` is over for slow payments. Without an end time, that is when its sale ends, but not before it starts.
+pub(super) fn showing_over_at(showing: &Showing, policy: &Policy) -> Timestamp {
+    showing.ends_at.unwrap_or_else(|| policy.sold_until(showing.starts_at).max(showing.starts_at))
 }
 
 impl SlowPayments {

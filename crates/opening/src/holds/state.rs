@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{HoldSwapped, PaymentEnded, PaymentStarted};
+use usher_events::event::{HoldExtended, HoldSwapped, PaymentEnded, PaymentStarted};
 use usher_events::ids::{Actor, HoldId, Ticket};
 use usher_events::policy::Policy;
 use usher_events::states::HoldState;
@@ -31,11 +31,11 @@ impl Holds {
         ids.iter().filter_map(|id| Some((*id, self.get(*id)?)))
     }
 
-    /// Looks up a hold for `actor`. Another visitor's hold is reported as unknown, so that neither its
+    /// Looks up a hold for `actor`. To a visitor or a channel, anybody else's hold is unknown, so that neither its
     /// existence nor its settlement leaks.
     pub(crate) fn visible_to(&self, actor: &Actor, id: HoldId) -> Result<&Hold, Refusal> {
         match actor {
-            Actor::Visitor(ticket) => self.owned_by(*ticket, id),
+            Actor::Visitor(ticket) | Actor::Channel(ticket) => self.owned_by(*ticket, id),
             _ => self.get(id).ok_or(Refusal::UnknownHold),
         }
     }
@@ -92,8 +92,13 @@ impl Holds {
         self.require_mut(event.hold).map(|hold| hold.swapped(event, seats, inventory, policy))
     }
 
+    pub(super) fn apply_extended(&mut self, event: &HoldExtended) -> Result<(), ApplyError> {
+        self.require_mut(event.hold)?.extended();
+        self.move_deadline(event.hold, event.expires_at).map(drop)
+    }
+
     /// Changes a hold's deadline and returns the hold's owner.
-    pub(super) fn move_deadline(&mut self, id: HoldId, expires_at: Timestamp) -> Result<Ticket, ApplyError> {
+    fn move_deadline(&mut self, id: HoldId, expires_at: Timestamp) -> Result<Ticket, ApplyError> {
         let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
         self.deadlines.remove(&(hold.expires_at(), id));
         self.deadlines.insert((expires_at, id));

@@ -101,11 +101,12 @@ impl Inventory {
         Err(Refusal::PlaceRule { showing: id(), rule, seats, alternative: alternative() })
     }
 
-    /// Chooses the best free seats. If none match, the refusal says what the request would have to relax.
+    /// Chooses the best free seats on which all `ticket_types` are sold. If none match, the refusal says what the request would have to relax.
     pub(crate) fn choose_best(
         &self,
         showing: &ShowingId,
         best: &BestSeatsRequest,
+        ticket_types: &[String],
         ticket: Ticket,
         now: Timestamp,
         policy: &Policy,
@@ -115,21 +116,29 @@ impl Inventory {
             let unknown = || Refusal::invalid("best.category", format!("unknown category `{name}`"));
             hall.floor.category_index(name).ok_or_else(unknown)
         });
-        let (count, category) = (best.count as usize, category.transpose()?);
+        let prices = &self.showing(at).prices;
+        let sells_all = |name: &str| ticket_types.iter().all(|kind| prices.sells(&hall.prices, name, kind));
+        // If no category sells them all, any seats are chosen, and pricing them reports the ticket type.
+        let categories = match category.transpose()? {
+            Some(category) => vec![category],
+            None if ticket_types.is_empty() => Vec::new(),
+            None => hall.floor.categories_where(sells_all),
+        };
+        let count = best.count as usize;
         self.check_on_sale(at, ticket, now, policy)?;
         let (rules, vacancy) = (self.rules_for(at, ticket, now, policy), &*self.showing_seats(at).vacancy);
         let free =
             FreeSeats { geometry: &hall.floor, rules, vacancy, needs_wheelchair_space: best.wheelchair };
-        match free.best_choice(count, category, best.relax) {
+        match free.best_choice(count, &categories, best.relax) {
             Some(choice) => Ok((at, choice.into_seats())),
             None => Err(Refusal::NoSuchChoice {
                 showing: showing.clone(),
                 count: best.count,
-                free: free.selectable_count(category),
+                free: free.selectable_count(&categories),
                 would_do: if best.relax == Relaxation::Split {
                     None
                 } else {
-                    free.required_relaxation(count, category)
+                    free.required_relaxation(count, &categories)
                 },
             }),
         }

@@ -59,7 +59,7 @@ impl Opening {
     /// Joins the lobby, or the back of the queue once the lobby has closed. A person who already has a place
     /// takes it over instead.
     pub(crate) fn join(&self, now: Timestamp, ticket: Ticket, joiner: &Joiner) -> Result<Decision, Refusal> {
-        if ticket == Ticket::HOUSE {
+        if ticket.is_reserved() {
             return Err(Refusal::invalid("ticket", "this ticket is reserved"));
         }
         if self.queue.get(&ticket).is_some() {

@@ -10,12 +10,14 @@ use crate::schedule::checks::check_text;
 use crate::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
-    /// Refuses another person's booking as unknown, so that its existence is not revealed. Its owner may use any of
+    /// Refuses another person's or channel's booking as unknown, so that its existence is not revealed. Its owner may use any of
     /// their tickets.
     pub(crate) fn check_booking_access(&self, actor: &Actor, booking: BookingId) -> Result<(), Refusal> {
         let owner = self.bookings.owning_ticket(booking)?;
         match actor {
-            Actor::Visitor(ticket) if self.person_of(ticket) != self.person_of(&owner) => {
+            Actor::Visitor(ticket) | Actor::Channel(ticket)
+                if self.person_of(ticket) != self.person_of(&owner) =>
+            {
                 Err(Refusal::UnknownBooking)
             }
             _ => Ok(()),

@@ -81,20 +81,20 @@ impl Opening {
             return Ok(Decision::Repeated);
         }
         match actor {
-            Actor::Merchant(_) => {}
+            Actor::Merchant(_) | Actor::Channel(_) => {}
             Actor::Visitor(_) if self.policy.payment == Payment::None => {}
-            // Operators confirm the venue's own holds.
-            Actor::Operator(_) if found.ticket() == Ticket::HOUSE => {}
+            // Staff confirm the venue's own holds, and slow payments, which may be made at the box office.
+            Actor::Operator(_) if found.ticket() == Ticket::HOUSE || found.has_slow_payment() => {}
             _ => return Err(Refusal::MerchantConfirms),
         }
-        let paid_for = found.ticket() != Ticket::HOUSE && matches!(actor, Actor::Merchant(_));
+        let by_visitor = matches!(actor, Actor::Visitor(_));
+        let paid_for = found.ticket() != Ticket::HOUSE && !by_visitor;
         if self.policy.booking_names_seats && paid_for && seats.is_none() {
             return Err(Refusal::invalid(
                 "seats",
                 "this opening requires the list of seats that were paid for",
             ));
         }
-        let by_visitor = matches!(actor, Actor::Visitor(_));
         let fares = match payment.amounts.is_empty() {
             true => found.fares().clone(),
             false if by_visitor => {
@@ -201,6 +201,8 @@ impl Opening {
     }
 
     pub(crate) fn apply_refund_due(&mut self, event: &RefundDue) {
-        self.settlements.apply_refund_due(event, self.refund_amount(event));
+        let hold = self.holds.get(event.hold);
+        let is_showing_cancelled = hold.is_some_and(|hold| self.inventory.showing(hold.showing()).cancelled);
+        self.settlements.apply_refund_due(event, self.refund_amount(event), is_showing_cancelled);
     }
 }

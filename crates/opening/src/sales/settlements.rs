@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{BookingCancelled, BookingConfirmed, RefundDue, RefundPaid, RefundReason};
-use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, Ticket};
+use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, Ticket};
+use usher_events::ledger::refund_cause;
 use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
@@ -22,8 +23,15 @@ pub(crate) struct Settlements {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Settlement {
     booking: BookingId,
-    /// The refund's reason and amount, if the payment did not become a booking.
-    refund: Option<(RefundReason, Option<Money>)>,
+    /// Set if the payment did not become a booking.
+    refund: Option<UnbookedPayment>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct UnbookedPayment {
+    reason: RefundReason,
+    amount: Option<Money>,
+    was_showing_cancelled: bool,
 }
 
 /// Money owed for a payment that booked nothing, or for cancelled seats.
@@ -39,10 +47,19 @@ impl Settlements {
         self.payments.contains_key(&(hold, payment_reference.clone()))
     }
 
-    /// Records that a refund was paid. Later reports change nothing, whoever sends them.
-    pub(crate) fn record_refund_paid(&self, now: Timestamp, refund: RefundId) -> Result<Decision, Refusal> {
+    /// Records that a refund was paid. Later reports change nothing, whoever sends them. A channel sees only its
+    /// own refunds.
+    pub(crate) fn record_refund_paid(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        refund: RefundId,
+    ) -> Result<Decision, Refusal> {
         let Refund { ticket, payment_reference, paid_at } =
             self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
+        if matches!(actor, Actor::Channel(own) if *own != ticket) {
+            return Err(Refusal::UnknownRefund);
+        }
         Ok(match paid_at {
             Some(_) => Decision::Repeated,
             None => Decision::Accepted(RefundPaid { at: now, refund, ticket, payment_reference }.into()),
@@ -57,9 +74,12 @@ impl Settlements {
         booking_resource: impl FnOnce(BookingId) -> Option<CommandResult>,
     ) -> Option<CommandResult> {
         let Settlement { booking, refund } = self.payments.get(&(hold, payment_reference.clone()))?.clone();
-        let Some((reason, amount)) = refund else { return booking_resource(booking) };
+        let Some(UnbookedPayment { reason, amount, was_showing_cancelled }) = refund else {
+            return booking_resource(booking);
+        };
+        let cause = refund_cause(Some(reason), was_showing_cancelled);
         let (refund, payment_reference) = (RefundId { booking, seats_left: 0 }, payment_reference.clone());
-        Some(CommandResult::Refund { refund, booking, hold, payment_reference, reason, amount })
+        Some(CommandResult::Refund { refund, booking, hold, payment_reference, reason, cause, amount })
     }
 
     pub(crate) fn paid_refund_result(&self, refund: RefundId) -> Option<CommandResult> {
@@ -73,8 +93,14 @@ impl Settlements {
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
     }
 
-    pub(super) fn apply_refund_due(&mut self, event: &RefundDue, amount: Option<Money>) {
-        let settlement = Settlement { booking: event.booking, refund: Some((event.reason, amount)) };
+    pub(super) fn apply_refund_due(
+        &mut self,
+        event: &RefundDue,
+        amount: Option<Money>,
+        was_showing_cancelled: bool,
+    ) {
+        let refund = Some(UnbookedPayment { reason: event.reason, amount, was_showing_cancelled });
+        let settlement = Settlement { booking: event.booking, refund };
         self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
         self.add_refund(
             RefundId { booking: event.booking, seats_left: 0 },

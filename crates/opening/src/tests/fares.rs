@@ -12,7 +12,7 @@ use usher_events::time::Timestamp;
 use super::fixtures::*;
 use super::staff::move_booking_command;
 use super::{Command, CommandResult, Refusal, Scenario, given};
-use crate::ShowingPatch;
+use crate::{BestSeatsRequest, Relaxation, ShowingPatch};
 
 fn korean_won(amount: u64) -> Money {
     Money { amount, currency: "KRW".to_owned() }
@@ -233,4 +233,26 @@ fn a_sale_at_plan_prices_is_written_in_log_format_1() {
     let events = [hold(1, ANN, &["A1"]), confirm(1, 1, "card"), cancel(1), confirm(2, 1, "again")]
         .map(|it| sale.execute(it));
     assert_eq!(events.each_ref().map(Event::format), [1; 4]);
+}
+
+#[test]
+fn best_seats_are_chosen_among_those_on_which_the_ticket_types_are_sold() {
+    let best = |types: &[&str]| Command::HoldBest {
+        hold: hold_id(1),
+        ticket: ANN,
+        showing: showing_id(EVENING_SHOWING),
+        best: BestSeatsRequest { count: 2, category: None, relax: Relaxation::Single, wheelchair: false },
+        ticket_types: types.iter().map(|name| (*name).to_owned()).collect(),
+    };
+    let row_for = |sale: &Scenario, types| match sale.when(best(types)).then_accepted() {
+        Event::SeatsHeld(held) => held.seats[0].as_str()[..1].to_owned(),
+        other => panic!("{other:?}"),
+    };
+    let mut sale = priced_sale_scenario();
+    assert_eq!([row_for(&sale, &["Adult", "Adult"]), row_for(&sale, &["Adult", "Youth"])], ["A", "B"]);
+    sale.when(best(&["Adult", "Senior"])).then_invalid("best.ticket_types");
+
+    sale.execute(hold(2, BEN, &["B1", "B2"]));
+    let refused = sale.when(best(&["Adult", "Youth"])).decision;
+    assert!(matches!(refused, Err(Refusal::NoSuchChoice { free: 1, .. })), "{refused:?}");
 }

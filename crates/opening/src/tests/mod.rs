@@ -4,6 +4,7 @@ mod admission;
 mod availability;
 mod beacon;
 mod best;
+mod channels;
 mod claims;
 mod door;
 mod draw;
@@ -263,7 +264,13 @@ fn default_actor(command: &Command) -> Actor {
         | Command::HoldBest { ticket, .. }
         | Command::Swap { ticket, .. }
         | Command::Extend { ticket, .. }
-        | Command::Release { ticket, .. } => Actor::Visitor(*ticket),
+        | Command::Release { ticket, .. } => {
+            if ticket.is_channel() {
+                Actor::Channel(*ticket)
+            } else {
+                Actor::Visitor(*ticket)
+            }
+        }
         Command::Confirm { .. } | Command::Cancel { .. } => Actor::Merchant("shop".into()),
         _ => Actor::Operator("desk".into()),
     }

@@ -1,13 +1,14 @@
 //! Tests of slow payments, such as bank transfers, whose deadline is after the end of the visit.
 
 use serde_json::json;
-use usher_events::event::{Event, TicketState};
+use usher_events::event::{Event, RefundReason, TicketState};
 use usher_events::ids::{Actor, PaymentId};
 use usher_events::states::HoldState;
 use uuid::Uuid;
 
 use super::fixtures::*;
 use super::{Command, CommandResult, Refusal, Scenario, at, given};
+use crate::ShowingPatch;
 
 const DAY_S: i64 = 86_400;
 
@@ -121,4 +122,41 @@ fn the_shop_releases_a_hold_only_while_it_waits_for_a_slow_payment() {
         .when_by(shop_actor(), release())
         .then_refused(Refusal::VisitorReleases { hold: hold_id(1) });
     awaiting_bank_transfer().when_by(shop_actor(), release()).then(released_event(at(2), 1, ANN, &["A1"]));
+}
+
+/// Moves the evening showing so that it ends at second `ends_at`.
+fn end_showing_at(ends_at: i64) -> Command {
+    let (starts_at, ends_at) = (Some(at(ends_at - 100)), Some(Some(at(ends_at))));
+    let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
+    Command::ChangeShowing { showing: showing_id(EVENING_SHOWING), patch }
+}
+
+#[test]
+fn pay_by_is_shortened_to_the_end_of_the_showing() {
+    let mut sale = ann_holding_one_seat();
+    sale.execute_with_fresh_id(end_showing_at(1_000));
+    let started = sale.execute_as(shop_actor(), start_slow_payment_command(1, DAY_S));
+    assert!(matches!(started, Event::PaymentStarted(started) if started.pay_by == Some(at(1_000))));
+}
+
+#[test]
+fn a_slow_payment_after_the_end_of_the_showing_is_refunded() {
+    let mut within_grace = ann_holding_one_seat();
+    within_grace.execute_with_fresh_id(end_showing_at(1_000));
+    within_grace.execute_as(shop_actor(), start_slow_payment_command(1, DAY_S));
+    let mut brought_forward = awaiting_bank_transfer();
+    brought_forward.execute_with_fresh_id(end_showing_at(1_000));
+    for (mut sale, state) in [(within_grace, HoldState::Expired), (brought_forward, HoldState::Live)] {
+        assert_eq!(sale.hold_state_at(1_000), state);
+        let settled = sale.execute(confirm(1, 1, "transfer"));
+        assert!(matches!(settled, Event::RefundDue(due) if due.reason == RefundReason::TooLate));
+    }
+}
+
+#[test]
+fn the_box_office_can_confirm_a_visitors_hold_only_with_a_slow_payment() {
+    let staff = || Actor::Operator("till".into());
+    ann_holding_one_seat().when_by(staff(), confirm(1, 1, "cash")).then_refused(Refusal::MerchantConfirms);
+    let booked = awaiting_bank_transfer().execute_as(staff(), confirm(1, 1, "cash"));
+    assert!(matches!(booked, Event::BookingConfirmed(booked) if booked.ticket == ANN));
 }

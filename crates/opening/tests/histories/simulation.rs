@@ -46,7 +46,7 @@ pub(crate) struct Simulation {
 /// The decision and the command result of one simulation step.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StepOutcome {
-    decision: Option<Result<Decision, Refusal>>,
+    pub(crate) decision: Option<Result<Decision, Refusal>>,
     command_result: Option<CommandResult>,
 }
 

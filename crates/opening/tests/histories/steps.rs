@@ -144,9 +144,13 @@ fn sent_by_holder(command: Command) -> Step {
     send_command_step(holding_actor(*ticket), command)
 }
 
-/// The actor for `ticket`'s holds: its visitor, or an operator for the venue's own ticket.
+/// The actor for `ticket`'s holds: its visitor or channel, or an operator for the venue's own ticket.
 pub(crate) fn holding_actor(ticket: Ticket) -> Actor {
-    if ticket == Ticket::HOUSE { Actor::Operator("desk".into()) } else { Actor::Visitor(ticket) }
+    match ticket {
+        Ticket::HOUSE => Actor::Operator("desk".into()),
+        _ if ticket.is_channel() => Actor::Channel(ticket),
+        _ => Actor::Visitor(ticket),
+    }
 }
 
 /// The actor to report to the rule checker. Staff commands are attributed to an operator, because the HTTP
@@ -161,7 +165,8 @@ pub(crate) fn audited_actor(request: &Request) -> String {
         request.command,
         Hold { .. } | HoldBest { .. } | Swap { .. } | Extend { .. } | Release { .. }
     );
-    let is_paying = matches!(request.command, StartPayment { .. } | Confirm { .. } | Cancel { .. });
+    let is_paying =
+        matches!(request.command, StartPayment { .. } | EndPayment { .. } | Confirm { .. } | Cancel { .. });
     let is_kept =
         is_queueing || is_visiting || is_holding || is_paying || matches!(request.actor, Actor::Timer(_));
     if is_kept { request.actor.to_string() } else { "operator:desk".to_owned() }

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::HallChanged;
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::Showing;
+use usher_log::record::Offset;
 use usher_shelf::{Extent, SpillError, SpillFile, SpillHandle};
 
 use super::super::counts::SeatStateCounts;
@@ -174,9 +175,15 @@ impl Bookings {
         Ok(())
     }
 
-    /// Applies one validated change. `bumped` lists the showings whose version the current event has already
+    /// Applies one validated change of the event at `offset`. `bumped` lists the showings whose version the current event has already
     /// incremented.
-    pub(super) fn apply(&mut self, change: Change, houses: &PlanCache, bumped: &mut Vec<ShowingId>) {
+    pub(super) fn apply(
+        &mut self,
+        change: Change,
+        offset: Offset,
+        houses: &PlanCache,
+        bumped: &mut Vec<ShowingId>,
+    ) {
         match change {
             Change::Plan(name, plan) => {
                 let house = houses.intern(*plan);
@@ -206,16 +213,20 @@ impl Bookings {
                 }
                 if let Some(existing) = self.bookings.get_mut(&booking) {
                     existing.edit(edit);
+                    existing.changed = offset;
                 }
             }
             Change::Refund(due) => {
                 if !self.refunds.contains_key(&due.refund) {
-                    self.refunds.insert(due.refund, due);
+                    let summary =
+                        self.refunded_hold(&due).and_then(|it| self.brief.showing_summary(&it.showing));
+                    let was_showing_cancelled = summary.is_some_and(|summary| summary.showing.cancelled);
+                    self.refunds.insert(due.refund, Refund { was_showing_cancelled, ..due });
                 }
             }
             Change::RefundPaid(refund, at) => {
                 if let Some(existing) = self.refunds.get_mut(&refund) {
-                    existing.paid_at = Some(at);
+                    (existing.paid_at, existing.changed) = (Some(at), offset);
                 }
             }
             Change::Settlement(hold, payment, settlement) => {

@@ -2,22 +2,29 @@
 
 use std::collections::BTreeMap;
 
-use usher_events::ids::{ShowingId, Ticket};
+use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 
-use super::super::{GuestCounts, Refund, RefundView};
+use super::super::{GuestCounts, HoldView, Refund, RefundView};
 use super::bookings::Bookings;
 
 impl Bookings {
-    /// Returns all refunds, in arbitrary order.
-    pub(super) fn refund_views(&self) -> impl Iterator<Item = RefundView> {
-        self.refunds.iter().filter_map(|(_, refund)| self.refund_view(refund))
+    /// Returns the refund `only` or, without it, all refunds in arbitrary order.
+    pub(super) fn refund_views(&self, only: Option<RefundId>) -> impl Iterator<Item = RefundView> {
+        let all = only.is_none().then(|| self.refunds.iter().map(|(_, refund)| refund));
+        let selected = only.and_then(|id| self.refunds.get(&id));
+        all.into_iter().flatten().chain(selected).filter_map(|refund| self.refund_view(refund))
+    }
+
+    /// The hold that the refunded payment was for.
+    pub(super) fn refunded_hold(&self, due: &Refund) -> Option<&HoldView> {
+        let of_booking = || Some(self.bookings.get(&due.refund.booking)?.hold);
+        self.holds.get(&due.unbooked.map(|(hold, _)| hold).or_else(of_booking)?)
     }
 
     fn refund_view(&self, due: &Refund) -> Option<RefundView> {
         let booking = self.bookings.get(&due.refund.booking);
-        let (hold, reason) = due.unbooked.unzip();
-        let hold = self.holds.get(&hold.or(booking.map(|booking| booking.hold))?)?;
+        let (hold, reason) = (self.refunded_hold(due)?, due.unbooked.map(|(_, reason)| reason));
         let listed = due.seats.as_deref().unwrap_or_default();
         let (seats, fares) = ledger::refunded(reason, listed, &due.fares, &hold.seats);
         Some(RefundView {
@@ -32,6 +39,8 @@ impl Bookings {
             former_plan: hold.former_plan.clone(),
             due_at: Some(due.due_at),
             paid_at: due.paid_at,
+            was_showing_cancelled: due.was_showing_cancelled,
+            changed: due.changed,
         })
     }
 

@@ -20,6 +20,17 @@ use crate::checkpoints::{from_bigint, to_bigint};
 use crate::page::Paging;
 use crate::view_queries::{Query, decode_id, decode_json, decode_ticket, paged, with_checkpoint};
 
+/// Builds a page's query, ordered by id or by change. The two stay separate statements, so that the first can use the
+/// primary key.
+macro_rules! paged_by_id_or_change {
+    ($paging:expr, $id:literal > $id_behind:literal, $change:literal > $change_behind:literal, $all:literal) => {
+        match $paging.changed_from {
+            None => paged!("booking", $id > $id_behind, $all),
+            Some(_) => paged!("booking", $change > $change_behind, $all),
+        }
+    };
+}
+
 /// Builds list queries for one opening and its partition.
 pub(super) struct ListQueries<'a>(pub(super) &'a OpeningId, pub(super) Partition);
 
@@ -48,16 +59,17 @@ impl<'a> ListQueries<'a> {
     }
 
     pub(super) fn bookings(self, filter: &BookingFilter, paging: Paging<BookingId>) -> Query<'a> {
-        let query = paged!(
-            "booking", "booking" > "$4",
+        let query = paged_by_id_or_change!(
+            paging, "booking" > "$4", "changed, booking" > "$14, $4",
             "SELECT booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
                     late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references
+                    former_references::text AS former_references, changed
              FROM bookings
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
-                   AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)"
+                   AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)
+                   AND ($14 IS NULL OR changed >= $14) AND ($15 IS NULL OR substring(ticket FOR 2) = $15)"
         );
         self.bind_common_params(query, paging.limit, paging.behind.map(|booking| booking.0), &filter.about)
             .bind(filter.state.map(|state| state == BookingState::Cancelled))
@@ -66,37 +78,40 @@ impl<'a> ListQueries<'a> {
             .bind(filter.checked_in.is_none())
             .bind(i64::from(*filter.check_in_range().start()))
             .bind(i64::from(*filter.check_in_range().end()))
+            .bind(paging.changed_from.map(to_bigint))
+            .bind(filter.has_channel_prefix.then_some(Ticket::CHANNEL_PREFIX))
     }
 
     pub(super) fn holds(self, filter: &HoldFilter, paging: Paging<HoldId>) -> Query<'a> {
-        let query = paged!(
-            "booking",
-            "hold" > "$4",
+        let query = paged_by_id_or_change!(
+            paging, "hold" > "$4", "changed, hold" > "$9, $4",
             "SELECT hold, ticket, showing, seats::text AS seats, state, expires_at, given, former_plan,
-                    fares::text AS fares, slow,
+                    fares::text AS fares, slow, changed,
                     (SELECT booking FROM settlements
                      WHERE opening = $2 AND hold = holds.hold AND refund IS NULL LIMIT 1) AS booking
              FROM holds
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
-                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8)"
+                   AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR state = $8) AND ($9 IS NULL OR changed >= $9)"
         );
         self.bind_common_params(query, paging.limit, paging.behind.map(|hold| hold.0), &filter.about)
             .bind(filter.state.map(hold_state_code))
+            .bind(paging.changed_from.map(to_bigint))
     }
 
     pub(super) fn refunds(self, filter: &RefundFilter, paging: Paging<RefundId>) -> Query<'a> {
-        let query = paged!(
-            "booking", "booking, seats_left" > "$4, $10",
+        let query = paged_by_id_or_change!(
+            paging, "booking, seats_left" > "$4, $10", "changed, booking, seats_left" > "$11, $4, $10",
             "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
                     holds.showing, former_plan, due.cancelled::text AS listed, holds.seats::text AS held,
-                    due.fares::text AS fares,
+                    due.fares::text AS fares, due.changed, showing_cancelled,
                     (SELECT refund FROM settlements
                      WHERE opening = $2 AND hold = due.hold AND payment_reference = due.payment_reference) AS reason
              FROM refunds AS due LEFT JOIN bookings USING (opening, booking)
              JOIN holds ON holds.opening = $2 AND holds.hold = COALESCE(due.hold, bookings.hold)
              WHERE due.opening = $2 AND ($5 IS NULL OR holds.showing = $5) AND ($6 IS NULL OR holds.ticket = $6)
                    AND ($7 IS NULL OR COALESCE(due.cancelled, holds.seats) ? $7)
-                   AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)"
+                   AND ($8 IS NULL OR (paid_at IS NULL) = $8) AND ($9 IS NULL OR due.payment_reference = $9)
+                   AND ($11 IS NULL OR due.changed >= $11) AND ($12 IS NULL OR (due.booking, seats_left) = ($12, $13))"
         );
         self.bind_common_params(
             query,
@@ -107,6 +122,9 @@ impl<'a> ListQueries<'a> {
         .bind(filter.state.map(|state| state == RefundState::Due))
         .bind(optional_text(&filter.payment_reference))
         .bind(paging.behind.map(|refund| i64::from(refund.seats_left)))
+        .bind(paging.changed_from.map(to_bigint))
+        .bind(filter.refund.map(|refund| refund.booking.0))
+        .bind(filter.refund.map(|refund| i64::from(refund.seats_left)))
     }
 
     pub(super) fn guest_counts(self) -> Query<'a> {
@@ -143,6 +161,8 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
         former_plan: former_plan_from_row(row)?,
         due_at: time("due_at")?,
         paid_at: time("paid_at")?,
+        was_showing_cancelled: row.try_get("showing_cancelled")?,
+        changed: from_bigint(row.try_get("changed")?),
     })
 }
 

@@ -71,6 +71,7 @@ fn hold_from_row(row: &PgRow) -> Result<HoldView, sqlx::Error> {
         former_plan: former_plan_from_row(row)?,
         fares: json_or_default(row, "fares")?,
         slow: row.try_get("slow")?,
+        changed: from_bigint(row.try_get("changed")?),
     })
 }
 
@@ -90,6 +91,7 @@ pub(super) fn booking_from_row(row: &PgRow) -> Result<BookingView, sqlx::Error> 
         check_ins: decode_json(row.try_get("check_ins")?)?,
         fares: json_or_default(row, "fares")?,
         former_references: json_or_default(row, "former_references")?,
+        changed: from_bigint(row.try_get("changed")?),
     })
 }
 
@@ -285,7 +287,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, ticket, showing, seats::text AS seats, state, expires_at, given, booking,
-                    hold, former_plan, fares::text AS fares, slow
+                    hold, former_plan, fares::text AS fares, slow, changed
              FROM holds
              LEFT JOIN (SELECT opening, hold, booking FROM settlements WHERE refund IS NULL) AS booked
                        USING (opening, hold)
@@ -305,7 +307,7 @@ impl BookingReader for PostgresBookings {
         let query = with_checkpoint!(
             "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
                     payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references
+                    former_references::text AS former_references, changed
              FROM bookings WHERE opening = $2 AND booking = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(booking.0);
@@ -321,7 +323,7 @@ impl BookingReader for PostgresBookings {
         let query = with_checkpoint!(
             "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
                     payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                    former_references::text AS former_references
+                    former_references::text AS former_references, changed
              FROM bookings WHERE opening = $2 AND reference = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(reference.to_string());

@@ -64,11 +64,15 @@ pub(super) async fn write_rows(
         add_refunds(connection, &rows.refunds).await?;
     }
     // A refund that predates the `refunds` table may have no row, which must not halt the view.
-    for (opening, refund, at) in &rows.refunds_paid {
-        let update =
-            "UPDATE refunds SET paid_at = $4 WHERE opening = $1 AND booking = $2 AND seats_left = $3";
+    for (opening, refund, at, offset) in &rows.refunds_paid {
+        let update = "UPDATE refunds SET paid_at = $4, changed = $5 WHERE opening = $1 AND booking = $2 AND seats_left = $3";
         let update = sqlx::query(update).bind(opening.as_str()).bind(refund.booking.0);
-        update.bind(i64::from(refund.seats_left)).bind(at.0).execute(&mut *connection).await?;
+        update
+            .bind(i64::from(refund.seats_left))
+            .bind(at.0)
+            .bind(to_bigint(*offset))
+            .execute(&mut *connection)
+            .await?;
     }
     if !rows.settlements.is_empty() {
         add_settlements(connection, &rows.settlements).await?;
@@ -120,11 +124,11 @@ async fn add_holds(
     rows: &[((OpeningId, usher_events::ids::HoldId), HoldView)],
 ) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
-        "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)
-         SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given, fares::jsonb, slow
+        "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow, changed)
+         SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given, fares::jsonb, slow, changed
          FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::text[], $5::text[], $6::smallint[], $7::bigint[], $8::bigint[],
-                     $9::text[], $10::boolean[])
-              AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)",
+                     $9::text[], $10::boolean[], $11::bigint[])
+              AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow, changed)",
     );
     let insert = insert
         .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
@@ -136,7 +140,8 @@ async fn add_holds(
         .bind(column_values(rows, |(_, hold)| hold.expires_at.at.0))
         .bind(column_values(rows, |(_, hold)| to_bigint(hold.expires_at.given)))
         .bind(fares_column(rows, |(_, hold)| &hold.fares)?)
-        .bind(column_values(rows, |(_, hold)| hold.slow));
+        .bind(column_values(rows, |(_, hold)| hold.slow))
+        .bind(column_values(rows, |(_, hold)| to_bigint(hold.changed)));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -159,10 +164,11 @@ async fn change_holds(
              slow = COALESCE(new.slow, holds.slow),
              expires_at = GREATEST(COALESCE(new.expires_at, holds.expires_at),
                                    CASE WHEN COALESCE(new.given, holds.given) < new.takeover THEN new.floor END),
-             given = COALESCE(new.given, holds.given)
+             given = COALESCE(new.given, holds.given),
+             changed = new.changed
          FROM UNNEST($1::text[], $2::uuid[], $3::smallint[], $4::text[], $5::bigint[], $6::bigint[], $7::text[],
-                     $8::boolean[], $9::bigint[], $10::bigint[])
-              AS new (opening, hold, state, seats, expires_at, given, fares, slow, takeover, floor)
+                     $8::boolean[], $9::bigint[], $10::bigint[], $11::bigint[])
+              AS new (opening, hold, state, seats, expires_at, given, fares, slow, takeover, floor, changed)
          WHERE holds.opening = new.opening AND holds.hold = new.hold",
     );
     let update = update
@@ -179,7 +185,8 @@ async fn change_holds(
         }))
         .bind(column_values(rows, |(_, patch)| {
             patch.takeover_at_end.map(|takeover| takeover.at.plus_s(TAKEOVER_GRACE_S).0)
-        }));
+        }))
+        .bind(column_values(rows, |(_, patch)| to_bigint(patch.changed)));
     require_row_count(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
 }
 
@@ -189,13 +196,13 @@ async fn add_bookings(
 ) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
         "INSERT INTO bookings (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late,
-                               reference, booked_at, fares)
+                               reference, booked_at, fares, changed)
          SELECT opening, booking, ticket, hold, showing, seats::jsonb, cancelled, payment_reference, late, reference,
-                booked_at, fares::jsonb
+                booked_at, fares::jsonb, changed
          FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::uuid[], $5::text[], $6::text[], $7::boolean[], $8::text[], $9::boolean[],
-                     $10::text[], $11::bigint[], $12::text[])
+                     $10::text[], $11::bigint[], $12::text[], $13::bigint[])
               AS new (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late, reference,
-                      booked_at, fares)",
+                      booked_at, fares, changed)",
     );
     let insert = insert
         .bind(column_values(rows, |((opening, _), _)| opening.to_string()))
@@ -209,7 +216,8 @@ async fn add_bookings(
         .bind(column_values(rows, |(_, booking)| booking.late))
         .bind(column_values(rows, |(_, booking)| booking.reference.clone()))
         .bind(column_values(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
-        .bind(fares_column(rows, |(_, booking)| &booking.fares)?);
+        .bind(fares_column(rows, |(_, booking)| &booking.fares)?)
+        .bind(column_values(rows, |(_, booking)| to_bigint(booking.changed)));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -217,14 +225,14 @@ async fn add_bookings(
 /// Reads the bookings, applies the same edits as the in-memory view, and writes them back.
 async fn edit_bookings(
     connection: &mut PgConnection,
-    mut edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
+    mut edits: HashMap<(OpeningId, BookingId), Vec<(Offset, BookingEdit)>>,
 ) -> Result<(), TableWriteError> {
     let (openings, ids): (Vec<_>, Vec<_>) =
         edits.keys().map(|(opening, booking)| (opening.to_string(), booking.0)).unzip();
     let query = sqlx::query(
         "SELECT opening, booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
                 late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
-                former_references::text AS former_references
+                former_references::text AS former_references, changed
          FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
     );
     let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
@@ -234,16 +242,19 @@ async fn edit_bookings(
         let (opening, mut booking) =
             (decode_id(OpeningId::new(row.try_get("opening")?))?, booking_from_row(&row)?);
         let own = edits.remove(&(opening.clone(), booking.booking)).unwrap_or_default();
-        own.into_iter().for_each(|edit| booking.edit(edit));
+        for (offset, edit) in own {
+            booking.edit(edit);
+            booking.changed = offset;
+        }
         rows.push((opening, booking));
     }
     let update = sqlx::query(
         "UPDATE bookings SET seats = new.seats::jsonb, cancelled = new.cancelled, reference = new.reference,
              check_ins = new.check_ins::jsonb, fares = new.fares::jsonb, seats_in = new.seats_in, scans = new.scans,
-             former_references = nullif(new.former, '[]')::jsonb
+             former_references = nullif(new.former, '[]')::jsonb, changed = new.changed
          FROM UNNEST($1::text[], $2::uuid[], $3::text[], $4::boolean[], $5::text[], $6::text[], $7::text[], $8::bigint[],
-                     $9::bigint[], $10::text[])
-              AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former)
+                     $9::bigint[], $10::text[], $11::bigint[])
+              AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former, changed)
          WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
     );
     // Store a booking's check-in counts only if it has per-seat check-ins, because a 0.2.0 projector may add
@@ -267,7 +278,8 @@ async fn edit_bookings(
         .bind(fares_column(&rows, |(_, booking)| &booking.fares)?)
         .bind(if_by_seat(BookingView::checked_in_seats))
         .bind(if_by_seat(BookingView::max_check_ins))
-        .bind(json_column(&rows, |(_, booking)| &booking.former_references)?);
+        .bind(json_column(&rows, |(_, booking)| &booking.former_references)?)
+        .bind(column_values(&rows, |(_, booking)| to_bigint(booking.changed)));
     update.execute(connection).await?;
     Ok(())
 }
@@ -318,11 +330,16 @@ async fn add_refunds(
     rows: &[(OpeningId, Refund)],
 ) -> Result<(), TableWriteError> {
     let insert = sqlx::query(
-        "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares)
+        "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed,
+                              showing_cancelled)
          SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at,
-                fares::jsonb
-         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::text[])
-              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares)
+                fares::jsonb, changed,
+                EXISTS (SELECT FROM showings WHERE opening = new.opening AND showings.cancelled AND showing = COALESCE(
+                    (SELECT showing FROM holds WHERE opening = new.opening AND hold = new.hold),
+                    (SELECT showing FROM bookings WHERE opening = new.opening AND booking = new.booking)))
+         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::text[],
+                     $9::bigint[])
+              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares, changed)
          ON CONFLICT DO NOTHING",
     );
     let insert = insert
@@ -333,7 +350,8 @@ async fn add_refunds(
         .bind(column_values(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
         .bind(json_column(rows, |(_, due)| &due.seats)?)
         .bind(column_values(rows, |(_, due)| due.due_at.0))
-        .bind(fares_column(rows, |(_, due)| &due.fares)?);
+        .bind(fares_column(rows, |(_, due)| &due.fares)?)
+        .bind(column_values(rows, |(_, due)| to_bigint(due.changed)));
     insert.execute(connection).await?;
     Ok(())
 }

@@ -174,7 +174,8 @@ pub(crate) async fn query_results(view: &dyn BookingReader) -> Vec<String> {
         common_filters.iter().cloned().map(|about| HoldFilter { about, state: None }).chain([expired])
     {
         for behind in [None, Some(hold_id(2))] {
-            let page = view.holds(opening_id, PARTITION, &filter, Paging { behind, limit: 2 }).await;
+            let page =
+                view.holds(opening_id, PARTITION, &filter, Paging { behind, ..Paging::first(2) }).await;
             lines.push(format!("{:?}", page.unwrap()));
         }
     }

@@ -5,12 +5,13 @@ use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatI
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_log::record::Offset;
 use usher_projector::booking::{BookingFilter, BookingView, CheckIn, CheckInFilter, CommonFilter};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
-use super::{Column, PageResult, StaffList};
+use super::{Column, LastChange, PageResult, StaffList};
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
@@ -40,6 +41,9 @@ pub(crate) struct BookingList {
     /// Filter by whether the booking was checked in: `yes`, `no` or `twice`
     #[param(value_type = Option<String>)]
     checked_in: Option<CheckInFilter>,
+    #[serde(skip)]
+    #[param(ignore)]
+    has_channel_prefix: bool,
 }
 
 /// A booking in a list.
@@ -54,12 +58,18 @@ pub(crate) struct ListedBooking {
     #[schema(value_type = String, example = "booked")]
     state: BookingState,
     #[serde(flatten)]
-    seated: PricedSeats,
+    pub(super) seated: PricedSeats,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
+    /// The sales channel that made the sale; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    pub(super) channel: Option<String>,
+    #[serde(skip)]
+    changed: Offset,
     /// Whether the payment arrived after the hold expired.
     late: bool,
     /// When the booking was made. Null if an older release stored it without the time.
@@ -86,6 +96,8 @@ impl ListedBooking {
             seated,
             payment_reference,
             ticket,
+            channel: ticket.channel(),
+            changed: view.changed,
             late,
             booked_at,
             check_ins,
@@ -137,6 +149,11 @@ impl TryFrom<String> for ReferenceParam {
 }
 
 impl BookingList {
+    /// Returns a filter for the active bookings that may be a sales channel's.
+    pub(super) fn for_channels() -> Self {
+        Self { state: Some(BookingState::Booked), has_channel_prefix: true, ..Self::default() }
+    }
+
     /// Returns a filter for the booking that has this seat.
     pub(crate) fn for_seat(showing: &ShowingId, seat: &SeatId) -> Self {
         Self { showing: Some(showing.clone()), seat: Some(seat.clone()), ..Self::default() }
@@ -162,7 +179,9 @@ impl StaffList for BookingList {
         ("checked_in_at", |row, _| format_time_cell(row.first_check_in().map(|first| first.at))),
         ("door", |row, _| format_cell(&row.first_check_in().map(|first| &first.door))),
         ("ticket_types", |row, _| row.seated.ticket_types()),
+        ("channel", |row, _| format_cell(&row.channel)),
     ];
+    const LAST_CHANGE: Option<LastChange<ListedBooking>> = Some(|row| row.changed);
 
     async fn read_page(
         &self,
@@ -178,6 +197,7 @@ impl StaffList for BookingList {
             payment_reference: self.payment_reference.clone(),
             reference: self.reference.map(|typed| typed.0),
             checked_in: self.checked_in,
+            has_channel_prefix: self.has_channel_prefix,
         };
         let found = state.bookings.bookings(opening, state.partition_of(opening), &filter, paging).await?;
         state
@@ -188,6 +208,10 @@ impl StaffList for BookingList {
                 ListedBooking::new,
             )
             .await
+    }
+
+    fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
+        Some(&mut self.ticket)
     }
 
     fn row_id(row: &ListedBooking) -> BookingId {

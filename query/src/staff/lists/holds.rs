@@ -4,12 +4,13 @@ use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
+use usher_log::record::Offset;
 use usher_projector::booking::{CommonFilter, HoldFilter, HoldView};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seat_details::PricedSeats;
-use super::{Column, PageResult, StaffList};
+use super::{Column, LastChange, PageResult, StaffList};
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
 use crate::state::QueryState;
 
@@ -43,6 +44,12 @@ pub(crate) struct ListedHold {
     /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
+    /// The sales channel that made the sale; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    channel: Option<String>,
+    #[serde(skip)]
+    changed: Offset,
     #[serde(flatten)]
     seated: PricedSeats,
     #[serde(with = "rfc3339")]
@@ -85,7 +92,9 @@ impl StaffList for HoldList {
         ("hold", |row, _| format_cell(&row.hold)),
         ("booking", |row, _| format_cell(&row.booking)),
         ("ticket_types", |row, _| row.seated.ticket_types()),
+        ("channel", |row, _| format_cell(&row.channel)),
     ];
+    const LAST_CHANGE: Option<LastChange<ListedHold>> = Some(|row| row.changed);
 
     async fn read_page(
         &self,
@@ -99,9 +108,19 @@ impl StaffList for HoldList {
         let found = state.bookings.holds(opening, state.partition_of(opening), &filter, paging).await?;
         let takeover = found.takeover;
         let row = |view: HoldView, seated| {
-            let HoldView { hold, state, ticket, booking, .. } = view;
+            let HoldView { hold, state, ticket, booking, changed, .. } = view;
             let (expires_at, pay_by) = (view.deadline(takeover), view.pay_by(takeover));
-            ListedHold { hold, state, ticket, seated, expires_at, pay_by, booking }
+            ListedHold {
+                hold,
+                state,
+                ticket,
+                channel: ticket.channel(),
+                changed,
+                seated,
+                expires_at,
+                pay_by,
+                booking,
+            }
         };
         state
             .with_priced_seats(
@@ -111,6 +130,10 @@ impl StaffList for HoldList {
                 row,
             )
             .await
+    }
+
+    fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
+        Some(&mut self.ticket)
     }
 
     fn row_id(row: &ListedHold) -> HoldId {

@@ -1,16 +1,31 @@
-//! The staff list of due and paid refunds.
+//! The staff list of due and paid refunds, and the route for one of them.
 
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
+use usher_http::as_of::AsOf;
+use usher_http::body::{Path, Query};
+use usher_http::problem::Problem;
+use usher_log::record::Offset;
 use usher_projector::booking::{CommonFilter, RefundFilter, RefundState, RefundView};
 use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
 use super::seat_details::PricedSeats;
-use super::{Column, PageResult, StaffList};
+use super::{Column, LastChange, PageResult, StaffList};
+use crate::response::private_json;
 use crate::staff::spreadsheet::{format_cell, format_time_cell};
-use crate::state::QueryState;
+use crate::state::{QueryState, view_unavailable};
+use crate::views::after::{AfterParam, RequiredViews};
+
+pub(super) fn routes() -> OpenApiRouter<QueryState> {
+    OpenApiRouter::new().routes(routes!(get_refund))
+}
 
 /// Refund filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
@@ -32,6 +47,9 @@ pub(crate) struct RefundList {
     /// Filter by payment reference
     #[param(value_type = Option<String>)]
     payment_reference: Option<PaymentReference>,
+    #[serde(skip)]
+    #[param(ignore)]
+    refund: Option<RefundId>,
 }
 
 /// A refund in a list.
@@ -47,6 +65,9 @@ pub(crate) struct ListedRefund {
     /// `refund-due` error.
     #[schema(example = "seats-taken")]
     reason: String,
+    /// The same as `reason`, or `showing-cancelled` where that is why it is `cancelled` or `too-late`.
+    #[schema(example = "seats-taken")]
+    cause: &'static str,
     /// Booking id, or the id of the failed booking request.
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
@@ -56,6 +77,12 @@ pub(crate) struct ListedRefund {
     /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
+    /// The sales channel that made the sale; otherwise omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "kiosk-1")]
+    channel: Option<String>,
+    #[serde(skip)]
+    changed: Offset,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     #[serde(flatten)]
@@ -72,10 +99,25 @@ pub(crate) struct ListedRefund {
 
 impl ListedRefund {
     fn new(view: RefundView, seated: PricedSeats) -> Self {
-        let (state, booking) = (view.state(), view.refund.booking);
+        let (state, booking, cause) = (view.state(), view.refund.booking, view.cause());
         let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), format_cell);
-        let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, .. } = view;
-        Self { refund, state, reason, booking, reference, ticket, payment_reference, seated, due_at, paid_at }
+        let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, changed, .. } = view;
+        let channel = ticket.channel();
+        Self {
+            refund,
+            state,
+            reason,
+            cause,
+            booking,
+            reference,
+            ticket,
+            channel,
+            changed,
+            payment_reference,
+            seated,
+            due_at,
+            paid_at,
+        }
     }
 }
 
@@ -96,7 +138,10 @@ impl StaffList for RefundList {
         ("due_at", |row, _| format_time_cell(row.due_at)),
         ("paid_at", |row, _| format_time_cell(row.paid_at)),
         ("refund", |row, _| format_cell(&row.refund)),
+        ("channel", |row, _| format_cell(&row.channel)),
+        ("cause", |row, _| row.cause.to_owned()),
     ];
+    const LAST_CHANGE: Option<LastChange<ListedRefund>> = Some(|row| row.changed);
 
     async fn read_page(
         &self,
@@ -106,8 +151,12 @@ impl StaffList for RefundList {
     ) -> PageResult<ListedRefund> {
         let about =
             CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
-        let filter =
-            RefundFilter { about, state: self.state, payment_reference: self.payment_reference.clone() };
+        let filter = RefundFilter {
+            about,
+            refund: self.refund,
+            state: self.state,
+            payment_reference: self.payment_reference.clone(),
+        };
         let found = state.bookings.refunds(opening, state.partition_of(opening), &filter, paging).await?;
         let row = ListedRefund::new;
         state
@@ -120,7 +169,50 @@ impl StaffList for RefundList {
             .await
     }
 
+    fn owner_filter(&mut self) -> Option<&mut Option<Ticket>> {
+        Some(&mut self.ticket)
+    }
+
     fn row_id(row: &ListedRefund) -> RefundId {
         row.refund
     }
+}
+
+/// A refund's current state.
+#[derive(Serialize, ToSchema)]
+struct RefundDocument {
+    #[serde(flatten)]
+    refund: ListedRefund,
+    #[schema(value_type = String, example = "3.1042")]
+    as_of: AsOf,
+}
+
+/// Get a refund.
+///
+/// Callers other than its visitor or sales channel, the merchant and staff get 404.
+#[utoipa::path(
+    get, path = "/v1/openings/{opening}/refunds/{refund}", tag = "seats",
+    security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
+    params(
+        ("opening" = String, Path), ("refund" = String, Path, description = "Id from a webhook, a problem or the list"),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
+    ),
+    responses(
+        (status = 200, description = "The current state", body = RefundDocument),
+        (status = 404, description = "Problem `not-found`: no such refund is visible to the caller at `as_of`")
+    )
+)]
+async fn get_refund(
+    State(state): State<QueryState>,
+    Path((opening, refund)): Path<(OpeningId, RefundId)>,
+    Query(after): Query<AfterParam>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let caller = state.api_keys.caller(&headers)?;
+    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+    let list = RefundList { refund: Some(refund), ..RefundList::default() };
+    let mut found = list.read_page(&state, &opening, Paging::first(1)).await.map_err(view_unavailable)?;
+    let readable = found.value.rows.pop().filter(|row| caller.can_read(&opening, &row.ticket));
+    let refund = readable.ok_or_else(|| state.not_found_as_of("refund", partition, found.position))?;
+    private_json(&RefundDocument { refund, as_of: AsOf::one(partition, found.position) })
 }

@@ -4,8 +4,9 @@ use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
-use usher_events::ids::{BookingId, HoldId, OpeningId, RefundId, Ticket};
+use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
+use usher_http::auth::Caller;
 use usher_http::body::Path;
 use usher_http::problem::Problem;
 use usher_projector::page::Page;
@@ -24,6 +25,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new()
         .routes(routes!(bookings))
         .routes(routes!(refunds))
+        .merge(super::refunds::routes())
         .routes(routes!(holds))
         .routes(routes!(visitors))
 }
@@ -35,15 +37,15 @@ macro_rules! endpoint {
         $(#[$($summary:tt)*])*
         $name:ident($List:ident), path = $path:tt, tag = $tag:tt, permission = $permission:ident;
         $(#[$($page_doc:tt)*])*
-        $Document:ident($Row:ident, $Id:ident)
+        $Document:ident($Row:ident)
     ) => {
         $(#[$($page_doc)*])*
         #[derive(Serialize, ToSchema)]
         struct $Document {
             $name: Vec<$Row>,
             /// The `cursor` of the next page; null on the last page.
-            #[schema(value_type = Option<String>, required = true, example = json!(null))]
-            next: Option<$Id>,
+            #[schema(required = true, example = json!(null))]
+            next: Option<String>,
             /// Total number of rows across all pages. Only on the first page.
             #[serde(skip_serializing_if = "Option::is_none")]
             total: Option<u64>,
@@ -57,7 +59,7 @@ macro_rules! endpoint {
             security(("merchant" = []), ("operator" = [])),
             params(("opening" = String, Path), $List, ListParams),
             responses(
-                (status = 200, description = "Current state, ordered by id",
+                (status = 200, description = "Current state, ordered by id or, with `changed_after`, by last change",
                  content(($Document = "application/json"), (String = "text/csv"),
                          (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"))),
                 (status = 403, description = "Problem `forbidden`"),
@@ -70,7 +72,7 @@ macro_rules! endpoint {
             request: ListRequest<$List>,
             headers: HeaderMap,
         ) -> Result<Response, Problem> {
-            state.api_keys.caller(&headers)?.$permission(&opening)?;
+            let request = request.restricted_for(&state.api_keys.caller(&headers)?, &opening, Caller::$permission)?;
             let document = |Page { rows, total }, next, as_of| $Document { $name: rows, next, total, as_of };
             request.respond(state, opening, document).await
         }
@@ -81,26 +83,26 @@ endpoint! {
     /// List an opening's bookings, for staff, doors and the shop.
     bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = authorize_guest_list_read;
     /// A page of bookings.
-    BookingsDocument(ListedBooking, BookingId)
+    BookingsDocument(ListedBooking)
 }
 
 endpoint! {
     /// List an opening's refunds: every cancellation, and every payment that booked nothing.
     refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = authorize_opening_read;
     /// A page of refunds.
-    RefundsDocument(ListedRefund, RefundId)
+    RefundsDocument(ListedRefund)
 }
 
 endpoint! {
     /// List an opening's holds, for staff and the shop.
     holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", permission = authorize_opening_read;
     /// A page of holds.
-    HoldsDocument(ListedHold, HoldId)
+    HoldsDocument(ListedHold)
 }
 
 endpoint! {
     /// List an opening's visitors. A visitor whose place was transferred to a new ticket is listed once.
     visitors(VisitorList), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = authorize_opening_read;
     /// A page of visitors.
-    VisitorsDocument(ListedVisitor, Ticket)
+    VisitorsDocument(ListedVisitor)
 }

@@ -23,7 +23,7 @@ pub(crate) struct PricedSeats {
     #[serde(skip)]
     pub(super) title: String,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
-    seats: Vec<SeatId>,
+    pub(super) seats: Vec<SeatId>,
     /// Each seat's label, ticket type and price.
     places: Vec<SeatLabel>,
     /// Sum of the seats' prices; null if they are unknown.

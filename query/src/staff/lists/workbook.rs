@@ -8,7 +8,7 @@ use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 
-use super::{EXPORT_PAGE_SIZE, StaffList, next_cursor};
+use super::{StaffList, cursor};
 use crate::staff::spreadsheet::DecimalSeparator;
 use crate::state::{QueryState, view_unavailable};
 
@@ -25,6 +25,7 @@ pub(super) async fn xlsx_response<L: StaffList>(
     state: QueryState,
     opening: OpeningId,
     mut page: Page<L::Row>,
+    mut paging: Paging<L::Id>,
 ) -> Result<Response, Problem> {
     let mut rows: Vec<Vec<String>> = Vec::new();
     loop {
@@ -35,12 +36,9 @@ pub(super) async fn xlsx_response<L: StaffList>(
         let cells =
             |row| L::COLUMNS.iter().map(|(_, cell)| cell(row, DecimalSeparator::Point)).collect::<Vec<_>>();
         rows.extend(page.rows.iter().map(cells));
-        let behind @ Some(_) = next_cursor::<L>(&page, EXPORT_PAGE_SIZE) else { break };
-        page = list
-            .read_page(&state, &opening, Paging { behind, limit: EXPORT_PAGE_SIZE })
-            .await
-            .map_err(view_unavailable)?
-            .value;
+        let Some(next) = cursor::next::<L>(&page, paging) else { break };
+        paging = next;
+        page = list.read_page(&state, &opening, paging).await.map_err(view_unavailable)?.value;
     }
     let columns: Vec<&str> = L::COLUMNS.iter().map(|(name, _)| *name).collect();
     let written = tokio::task::spawn_blocking(move || write_workbook(L::FILE_STEM, &columns, rows)).await;

@@ -69,6 +69,7 @@ impl FigureSources {
         );
         self.compare_seats(&mut found);
         self.compare_totals(&mut found);
+        self.compare_channels(&mut found);
         self.compare_refunds(history, &mut found);
         self.compare_tables(&mut found);
         found.0
@@ -88,7 +89,7 @@ impl FigureSources {
                 .collect();
             bookings.insert(
                 data["booking"].to_string(),
-                json!({"showing": data["showing"], "ticket": data["ticket"], "places": places}),
+                json!({"showing": data["showing"], "ticket": data["ticket"], "channel": data["channel"], "places": places}),
             );
         }
         bookings.into_values().collect()
@@ -209,11 +210,46 @@ impl FigureSources {
         );
     }
 
+    /// Compares the revenue of each sales channel.
+    fn compare_channels(&self, found: &mut Disagreements) {
+        fn by_channel<'a>(
+            rows: impl Iterator<Item = &'a Value>,
+            amount: impl Fn(&Value) -> u64,
+        ) -> BTreeMap<String, u64> {
+            sum_by_key(rows.filter_map(|row| Some((row["channel"].as_str()?.to_owned(), amount(row)))))
+        }
+        let of_places = |row: &Value| sum_field(json_items(&row["places"]), "/price/amount");
+        let exported = |channel: &Value| {
+            sum_field(self.exports[5].iter().filter(|it| it["ticket"] == channel["ticket"]), "/amount")
+        };
+        let audited = self.audit["channels"].as_object().into_iter().flatten();
+        found.compare(
+            "channels",
+            &[
+                ("/bookings", by_channel(json_items(&self.bookings["bookings"]), of_places)),
+                (
+                    "/report",
+                    by_channel(json_items(&self.report["channels"]), |it| {
+                        sum_field(json_items(&it["revenue"]), "/amount")
+                    }),
+                ),
+                ("webhooks", by_channel(self.bookings_from_webhooks().iter(), of_places)),
+                ("export", by_channel(self.exports[9].iter(), exported)),
+                (
+                    "audit",
+                    sum_by_key(
+                        audited.map(|(name, paid)| (name.clone(), u64_or_zero(&paid["amounts"]["KRW"]))),
+                    ),
+                ),
+            ],
+        );
+    }
+
     fn compare_refunds(&self, history: &RandomSale, found: &mut Disagreements) {
         let all = || json_items(&self.refunds["refunds"]);
         let by_id = |rows: Vec<&Value>| -> BTreeMap<String, Value> {
             let owed = rows.into_iter().filter(|row| !row["refund"].is_null());
-            owed.map(|row| (row["refund"].to_string(), row["amount"].clone())).collect()
+            owed.map(|row| (row["refund"].to_string(), json!([row["amount"], row["cause"]]))).collect()
         };
         let from_webhooks = by_id(self.webhook_data(&["refund.due", "booking.cancelled"]).collect());
         found.compare("refunds", &[("/refunds", by_id(all().collect())), ("webhooks", from_webhooks)]);
@@ -221,6 +257,16 @@ impl FigureSources {
         found.compare(
             "unbooked",
             &[("/refunds", unbooked), ("409", by_id(history.refund_problems.iter().collect()))],
+        );
+        let causes = |rows: Vec<&Value>, field: &str| {
+            sum_by_key(rows.iter().map(|row| (format!("{} {}", row["refund"], row[field]), 1)))
+        };
+        found.compare(
+            "causes",
+            &[
+                ("/refunds", causes(all().collect(), "cause")),
+                ("export", causes(self.exports[6].iter().collect(), "reason")),
+            ],
         );
         for (state, figure) in [("due", "back"), ("paid", "refunded")] {
             let (listed, audit) = (all().filter(|refund| refund["state"] == state), &self.audit[figure]);
@@ -260,7 +306,7 @@ impl FigureSources {
 
     /// Compares exports with SQL views. Times are left out, because SQL and JSON format them differently.
     fn compare_tables(&self, found: &mut Disagreements) {
-        let columns: [&[&str]; 9] = [
+        let columns: [&[&str]; 10] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
             &["showing", "category", "booked", "cancelled", "sold", "seats"],
@@ -270,6 +316,7 @@ impl FigureSources {
             &["refund", "booking", "hold", "reason", "currency", "amount"],
             &["check_in", "booking", "door", "guests"],
             &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
+            &["channel", "ticket"],
         ];
         for (((name, columns), exported), sql) in
             ANALYTICS_TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())

@@ -10,17 +10,19 @@ use usher_events::time::Timestamp;
 use usher_testing::{OPERATOR_KEY, Visitor, until};
 use uuid::Uuid;
 
-use super::{MERCHANT_KEY, OpeningApi};
+use super::changes::SyncedLists;
+use super::{CHANNELS, MERCHANT_KEY, OpeningApi};
 
 const STEPS_PER_SALE: usize = 300;
 const SHOWING_IDS: [&str; 3] = ["early", "late", "spare"];
 /// The showing title that the last command of every sale sets, so that the last webhook is recognisable.
 pub(super) const FINAL_SHOWING_TITLE: &str = "The end";
 /// The commands that a sale tries, with their relative weights.
-pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 23] = [
+pub(super) const WEIGHTED_COMMANDS: [(&str, u32); 24] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
+    ("hold for a channel", 6),
     ("swap", 5),
     ("extend", 1),
     ("release", 3),
@@ -61,12 +63,13 @@ pub(super) struct RandomSale {
     holds: Vec<TrackedHold>,
     bookings: Vec<(Value, String)>,
     check_ins: Vec<Uuid>,
-    /// The amounts that the shop and the box office collected, by payment reference.
+    /// The amounts that the shop, the channels and the box office collected, by payment reference.
     pub(super) payments_taken: BTreeMap<String, u64>,
     /// The `refund-due` error responses that booking attempts received.
     pub(super) refund_problems: Vec<Value>,
     pub(super) accepted_commands: BTreeSet<&'static str>,
     pub(super) final_log_position: String,
+    pub(super) synced_lists: SyncedLists,
 }
 
 fn krw(amount: u64) -> Value {
@@ -102,10 +105,14 @@ impl RandomSale {
             refund_problems: Vec::new(),
             accepted_commands: BTreeSet::new(),
             final_log_position: String::new(),
+            synced_lists: SyncedLists::default(),
         };
         sale.schedule().await;
         sale.let_holds_expire().await;
-        for _ in 0..STEPS_PER_SALE {
+        for step in 0..STEPS_PER_SALE {
+            if step % 30 == 0 {
+                sale.synced_lists.sync(&sale.api, "").await;
+            }
             let (command, _) =
                 *WEIGHTED_COMMANDS.choose_weighted(&mut sale.rng, |(_, weight)| *weight).unwrap();
             if sale.try_command(command).await.is_some() {
@@ -231,8 +238,8 @@ impl RandomSale {
     async fn confirm_hold(&mut self, at: usize) -> Option<Value> {
         let TrackedHold { last_response: state, bearer_token: key, ticket_path: ticket, .. } =
             &self.holds[at];
-        let (state, own_key, is_house) = (state.clone(), key.clone(), ticket.is_none());
-        let is_unpaid = self.is_free && !is_house && self.rng.random_bool(0.7);
+        let (state, own_key, is_direct) = (state.clone(), key.clone(), ticket.is_none());
+        let is_unpaid = self.is_free && !is_direct && self.rng.random_bool(0.7);
         let reference = format!("{}-{}", if is_unpaid { "unpaid" } else { "paid" }, Uuid::new_v4());
         let mut body =
             json!({"hold": state["hold"], "payment_reference": reference, "seats": state["seats"]});
@@ -250,7 +257,7 @@ impl RandomSale {
             paid.values_mut().for_each(|amount| *amount = *amount / 10 * self.rng.random_range(0..10));
             body["paid"] = paid.iter().map(|(seat, amount)| (seat.clone(), krw(*amount))).collect();
         }
-        let key = if is_house || is_unpaid { &own_key } else { MERCHANT_KEY };
+        let key = if is_direct || is_unpaid { &own_key } else { MERCHANT_KEY };
         let (status, response) = self.api.send(key, &format!("PUT /bookings/{}", Uuid::new_v4()), body).await;
         let is_due = response["type"] == "urn:usher:problem:refund-due";
         if !is_unpaid && (status == 201 || is_due) {
@@ -275,6 +282,11 @@ impl RandomSale {
             "hold for the house" => {
                 let body = self.with_random_seats(json!({"showing": showing}));
                 self.hold_as(OPERATOR_KEY.to_owned(), None, body).await
+            }
+            "hold for a channel" => {
+                let body = self.with_random_seats(json!({"showing": showing}));
+                let (_, key) = CHANNELS.choose(&mut self.rng)?;
+                self.hold_as((*key).to_owned(), None, body).await
             }
             "block" => {
                 let (seats, frees) = (self.random_seats(1), self.rng.random_bool(0.5));

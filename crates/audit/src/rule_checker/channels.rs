@@ -1,0 +1,25 @@
+//! Checks that sales channels never take seats ahead of a visitor.
+
+use usher_events::policy::Join;
+use usher_events::states::OpeningState;
+
+use super::check::EventCheck;
+use super::sale::SaleState;
+
+impl SaleState {
+    /// Checks that `owner` may take `count` more seats, if it is a channel.
+    pub(super) fn require_no_visitor_ahead(&self, check: &mut EventCheck<'_>, owner: u32, count: usize) {
+        if !self.tickets.list[owner].is_channel {
+            return;
+        }
+        let is_public = self.policy.join == Join::Anyone && self.policy.groups.is_empty();
+        check.require(self.state == OpeningState::Open && is_public, "a sale that is open to everyone");
+        check.require(self.tickets.present_by_number.is_empty(), "that no visitor is waiting");
+        let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
+        let available = self.seats.showings.iter().map(|shown| shown.available_count(&self.policy, check.at));
+        check.require(
+            choosing == 0 || available.sum::<usize>() >= choosing + count,
+            "a seat left for each admitted visitor",
+        );
+    }
+}

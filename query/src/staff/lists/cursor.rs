@@ -1,0 +1,58 @@
+//! Where a page of a list starts: the parameters `cursor` and `changed_after`.
+
+use std::fmt::Display;
+
+use serde::de::DeserializeOwned;
+use usher_http::as_of::AsOf;
+use usher_http::problem::Problem;
+use usher_log::Partition;
+use usher_log::record::Offset;
+use usher_projector::page::{Page, Paging};
+
+use super::StaffList;
+
+/// In order of change, a cursor is the offset of a row's last change, this separator, and the row's id.
+const SEPARATOR: char = '_';
+
+/// Parses the parameters that select a page of at most `limit` rows.
+pub(super) fn parse<Id: DeserializeOwned>(
+    cursor: Option<&str>,
+    changed_after: Option<&str>,
+    partition: Partition,
+    limit: usize,
+) -> Result<Paging<Id>, Problem> {
+    let changed_from = changed_after.map(|token| first_offset_after(token, partition)).transpose()?;
+    let Some(cursor) = cursor else { return Ok(Paging { behind: None, limit, changed_from }) };
+    let malformed = |error: &dyn Display| {
+        Problem::malformed(format!("query parameters: {error}")).with("field", "cursor")
+    };
+    let (changed_from, id) = match (changed_from, cursor.split_once(SEPARATOR)) {
+        (None, None) => (None, cursor),
+        (Some(_), Some((offset, id))) => (Some(offset.parse().map_err(|error| malformed(&error))?), id),
+        _ => return Err(malformed(&"send the same `changed_after` as for the page that gave this cursor")),
+    };
+    let behind = serde_json::from_value(id.into()).map_err(|error| malformed(&error))?;
+    Ok(Paging { behind: Some(behind), limit, changed_from })
+}
+
+fn first_offset_after(token: &str, partition: Partition) -> Result<Offset, Problem> {
+    if token == "start" {
+        return Ok(0);
+    }
+    let as_of = token.parse::<AsOf>().ok().filter(|it| it.positions().iter().any(|(of, _)| *of == partition));
+    let invalid =
+        || Problem::invalid("changed_after", "expected `start`, or an `as_of` token of this opening");
+    Ok(as_of.ok_or_else(invalid)?.position(partition))
+}
+
+/// The page that follows `page`, which was read with `paging`. `None` after the last page.
+pub(super) fn next<L: StaffList>(page: &Page<L::Row>, paging: Paging<L::Id>) -> Option<Paging<L::Id>> {
+    let last = page.rows.last().filter(|_| page.rows.len() == paging.limit)?;
+    let changed_from = paging.changed_from.and(L::LAST_CHANGE).map(|last_change| last_change(last));
+    Some(Paging { behind: Some(L::row_id(last)), changed_from, ..paging })
+}
+
+/// The `cursor` that selects `paging`.
+pub(super) fn format<Id: Display>(Paging { behind, changed_from, .. }: Paging<Id>) -> Option<String> {
+    behind.map(|id| changed_from.map_or_else(|| id.to_string(), |offset| format!("{offset}{SEPARATOR}{id}")))
+}
