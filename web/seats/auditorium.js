@@ -16,6 +16,7 @@ export class Auditorium {
   #showings;
   #status = null;
   #needsHall = true;
+  #isStopped = false;
   showing = null;
   /** The selected showing's hall; null until its seat states have loaded. */
   hall = null;
@@ -73,6 +74,12 @@ export class Auditorium {
     this.#showings.follow(status);
     if (!needsHall || !this.showing) this.#selectShowing();
     else if (hasRecovered && !this.hall) this.#seatFeed.wake();
+  }
+
+  /** Stops following the seats for good. */
+  stop() {
+    this.#isStopped = true;
+    this.#seatFeed?.stop();
   }
 
   /** Applies staff changes to the selected showing: another plan, new prices or released house seats. */
@@ -141,7 +148,7 @@ export class Auditorium {
 
   /** Selects a showing, loads its hall and subscribes to its seat changes. */
   async look(showing) {
-    if (showing === this.showing) return;
+    if (this.#isStopped || showing === this.showing) return;
     this.#seatFeed?.stop();
     Object.assign(this, { showing, hall: null });
     this.#hasFailed = false;

@@ -1,5 +1,6 @@
 // The checkout flow from hold to booking: payment, extension, release, cancellation and expiry.
 
+import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
@@ -8,23 +9,19 @@ import { clock as formatDuration } from "../shared/words.js";
 
 /** The visitor is warned once, this long before a hold expires. */
 const EXPIRY_WARNING_MS = 60_000;
-/** The shortest interval between checks for a payment at the merchant's site. */
-const PAYMENT_POLL_MS = 5_000;
-/** Bookings and slow payments are polled slowly, because they rarely change and many pages stay open showing one. */
-const RELOAD_HOLDS_EVERY_MS = 30_000;
 /** The largest expected error in the page's estimate of the server's time. */
 const MAX_CLOCK_SKEW_MS = 60_000;
 
 export class Checkout {
   busy = false;
-  #lastPaymentPollAt = 0;
-  #lastHoldsReloadAt = Date.now();
+  #schedule;
   #holdsWarnedOfExpiry = new Set();
 
   /** `page` is the seat window's controller, which renders the state and announces messages. */
   constructor(session, page) {
     Object.assign(this, { session, page });
     this.holds = new Holds(session, page.onTrouble);
+    this.#schedule = new HoldSchedule(session, this.holds);
   }
 
   #seatNames(holdRecord) {
@@ -188,14 +185,7 @@ export class Checkout {
 
   #handleEndedHold(holdRecord, previousState) {
     const sinceExpiryMs = this.session.now() - Date.parse(holdRecord.expiresAt);
-    // Keep an expired hold during the grace period if a payment was started, since it may still arrive and book the
-    // seats.
-    if (
-      holdRecord.state === "released" ||
-      !holdRecord.wasPaying ||
-      sinceExpiryMs > this.page.status.rules.late_payment_grace_s * 1_000
-    )
-      this.holds.forget(holdRecord);
+    this.#schedule.forgetIfFinal(holdRecord, this.page.status);
     if (previousState === holdRecord.state) return;
     // Cancelling a showing expires its holds ahead of time.
     const isCutShort =
@@ -207,25 +197,17 @@ export class Checkout {
 
   /** Reloads all holds and bookings, to pick up changes made by staff or the shop. */
   review() {
-    this.#lastHoldsReloadAt = Date.now();
-    const isOpen = ({ booking }) => booking?.state !== "cancelled";
-    // Skip a hold whose creation is still in flight: it has no state yet.
-    const reviewable = this.holds.all.filter(
-      (holdRecord) => isOpen(holdRecord) && !(this.busy && holdRecord.state === "unknown"),
-    );
     return Promise.all([
-      ...reviewable.map((holdRecord) => this.look(holdRecord)),
-      ...this.holds.found.filter(isOpen).map(({ code }) => this.find(code.code)),
+      ...this.#schedule.startReview(this.busy).map((holdRecord) => this.look(holdRecord)),
+      ...this.holds.found
+        .filter(({ booking }) => booking.state !== "cancelled")
+        .map(({ code }) => this.find(code.code)),
     ]);
   }
 
   /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
-    if (
-      !document.hidden &&
-      Date.now() - this.#lastHoldsReloadAt > Math.max(RELOAD_HOLDS_EVERY_MS, this.page.status.poll_after_ms)
-    )
-      this.review();
+    if (this.#schedule.isReviewDue(this.page.status)) this.review();
     const now = this.session.now();
     const live = isInside ? this.holds.live : [];
     for (const holdRecord of live) {
@@ -235,17 +217,7 @@ export class Checkout {
         this.page.say(this.page.words.lastMinute(formatDuration(remainingMs)));
       }
     }
-    const due = [
-      ...live.filter(({ expiresAt }) => this.page.status.rules.payment === "merchant" || Date.parse(expiresAt) < now),
-      // An outage has kept the page from loading these.
-      ...this.holds.all.filter(
-        ({ state, booking, isDelayed }) => isDelayed && !booking && ["unknown", "booked"].includes(state),
-      ),
-    ];
-    if (due.length > 0 && Date.now() - this.#lastPaymentPollAt > PAYMENT_POLL_MS && !this.busy) {
-      this.#lastPaymentPollAt = Date.now();
-      due.forEach((holdRecord) => this.look(holdRecord));
-    }
+    if (!this.busy) this.#schedule.startPoll(this.page.status, isInside).forEach((holdRecord) => this.look(holdRecord));
   }
 
   /** Starts the payment, which locks the hold's seats, and redirects to the organiser's site. */

@@ -2,7 +2,7 @@
 // kept on this device before they are sent, so that an answer that was lost,
 // or a reload, loses nothing: the same request again has no second effect.
 
-import { isOlder } from "../shared/as-of.js";
+import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
 import { Problem } from "../shared/session.js";
 
@@ -66,7 +66,9 @@ export class Holds {
     try {
       this.#told(kept, await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body));
     } catch (problem) {
-      this.forget(kept);
+      // Without a definite response the hold may exist, and `look` finds out.
+      if (problem.passing) kept.isDelayed = true;
+      else this.forget(kept);
       throw problem;
     }
     this.session.remember("held", true);
@@ -100,9 +102,18 @@ export class Holds {
     return answer;
   }
 
-  async changeType(kept, seat, type) {
-    const body = { seats: kept.seats, ticket_types: { [seat]: type } };
+  changeType(kept, seat, type) { return this.swap(kept, { seats: kept.seats, ticket_types: { [seat]: type } }); }
+
+  async swap(kept, body) {
     this.#told(kept, await this.#change(kept, "PATCH", `/holds/${kept.hold}`, body));
+  }
+
+  /** Takes over the holds that another tab has stored. `look` then loads them, as of `asOf` or later. */
+  adopt(asOf) {
+    this.all = (this.session.recall("holds") ?? []).map((stored) => {
+      const kept = this.all.find(({ hold }) => hold === stored.hold) ?? { state: "unknown", seats: [], places: [] };
+      return Object.assign(kept, stored, { paying: stored.wasPaying, asOf: newest(kept.asOf, asOf) });
+    });
   }
 
   forget(kept) {

@@ -93,9 +93,17 @@ export class Session {
   /** The booking frontend's word on who this is; null when there is none. */
   #claim = null;
 
-  constructor(opening) {
+  #stopped = new AbortController();
+  /** Whether a response has shown its `Date`. Another origin sees it only if CORS exposes it. */
+  #hasSeenDate = false;
+  #largestOffsetMs = -Infinity;
+
+  /** `baseUrl` is usher's, for a page of another origin. A command is retried for at most `retryForMs`. */
+  constructor(opening, { baseUrl = "", retryForMs = Infinity } = {}) {
     this.opening = opening;
-    this.base = `/v1/openings/${encodeURIComponent(opening)}`;
+    this.baseUrl = baseUrl;
+    this.retryForMs = retryForMs;
+    this.base = `${baseUrl}/v1/openings/${encodeURIComponent(opening)}`;
     this.key = `usher:${opening}`;
     /** Server time minus this device's, in milliseconds. */
     this.clockOffsetMs = 0;
@@ -110,6 +118,12 @@ export class Session {
     history.replaceState(history.state, "", `${location.pathname}${location.search}`);
     return true;
   }
+
+  /** Sets the entry claim for the next join. */
+  useClaim(claim) { this.#claim = claim; }
+
+  /** Makes all further requests fail without being sent. */
+  stop() { this.#stopped.abort(); }
 
   /** Whether the place survives a reload. */
   get isSaved() { return !unsaved.has(this.key); }
@@ -169,6 +183,7 @@ export class Session {
   /** One request. `mine` sends the secret along, or an earlier `secret`. What the browser
    * has is asked about again each time: then it may be old, but is still true. */
   async request(method, url, { mine = false, secret = this.secret, key, body, fresh = false, onDate = () => {} } = {}) {
+    if (this.#stopped.signal.aborted) throw new Problem(0);
     const options = { method, headers: {}, signal: within(TIMEOUT_MS), credentials: "omit" };
     options.cache = fresh ? "no-store" : "no-cache";
     if (mine) options.headers.authorization = `Bearer ${secret}`;
@@ -185,6 +200,7 @@ export class Session {
     }
     const date = Date.parse(answer.headers.get("date") ?? "");
     if (!Number.isNaN(date)) {
+      this.#hasSeenDate = true;
       this.#setClock(date + Number(answer.headers.get("age") ?? 0) * 1_000);
       onDate(date);
     }
@@ -204,18 +220,29 @@ export class Session {
     if (Math.abs(offset - this.clockOffsetMs) > 1_500) this.clockOffsetMs = offset;
   }
 
+  /** Sets the clock from a status, unless `Date` does. A status may come from a cache, so the one that
+   * puts the clock furthest ahead is the most accurate. */
+  noteServerTime(serverTime) {
+    if (this.#hasSeenDate) return;
+    this.#largestOffsetMs = Math.max(this.#largestOffsetMs, Date.parse(serverTime) - Date.now());
+    this.clockOffsetMs = this.#largestOffsetMs;
+  }
+
   /** A command, sent again until its answer is definite: the same request
    * again never has a second effect. `onTrouble` hears of each failure. */
   async send(method, url, { mine = true, secret, body, onTrouble = () => {} } = {}) {
     // Other methods name what they create, or are idempotent by themselves.
     const key = method === "PATCH" ? uuid() : undefined;
+    const [deadline, { signal }] = [Date.now() + this.retryForMs, this.#stopped];
     for (let turn = 0; ; turn++) {
       try {
         return await this.request(method, url, { mine, secret, key, body });
       } catch (problem) {
         if (!(problem instanceof Problem) || !problem.passing) throw problem;
         onTrouble(problem);
-        await pause(spread(Math.max((problem.retryAfterS ?? 0) * 1_000, Math.min(500 * 2 ** turn, 15_000))));
+        const wait = spread(Math.max((problem.retryAfterS ?? 0) * 1_000, Math.min(500 * 2 ** turn, 15_000)));
+        if (signal.aborted || Date.now() + wait > deadline) throw problem;
+        await pause(wait, signal);
       }
     }
   }
@@ -261,7 +288,7 @@ export class Session {
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }
   receipt() { return this.command("POST", "/receipt", { body: {} }); }
-  receiptKeys() { return this.request("GET", "/.well-known/usher-receipts.json"); }
+  receiptKeys() { return this.request("GET", `${this.baseUrl}/.well-known/usher-receipts.json`); }
   draw(after) { return this.request("GET", `${this.base}/draw${after ? `?after=${encodeURIComponent(after)}` : ""}`); }
   proof(after) { return this.request("GET", `${this.place}/proof?after=${encodeURIComponent(after)}`, { fresh: true }); }
 }

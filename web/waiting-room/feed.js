@@ -33,10 +33,6 @@ export class Feed {
   start() {
     this.#poll();
     setTimeout(() => { if (!this.#source) this.watch(null); }, LISTEN_MS);
-    addEventListener("online", () => this.look());
-    document.addEventListener("visibilitychange", () => {
-      if (document.visibilityState === "visible") this.look();
-    });
   }
 
   stop() {
@@ -61,11 +57,11 @@ export class Feed {
 
   /** Whether events come. */
   get live() {
-    return this.#source?.readyState === EventSource.OPEN;
+    return this.#source !== null && this.#source.readyState === EventSource.OPEN;
   }
 
   #listen() {
-    if (typeof EventSource === "undefined") return;
+    if (this.#stopped || typeof EventSource === "undefined") return;
     const watched = this.#watched;
     const asked = new URLSearchParams({ compact: "true" });
     if (watched) asked.set("showing", watched.showing);
@@ -118,6 +114,7 @@ export class Feed {
         const backoff = Math.min(spread(Math.min(1_000 * 2 ** failed, SLOWEST_MS)), longestPollIn(this.#status));
         wait = Math.max(spread((problem.retryAfterS ?? 0) * 1_000), backoff);
       }
+      if (this.#stopped) return;
       this.#wake = new AbortController();
       await pause(wait, this.#wake.signal);
     }

@@ -9,6 +9,7 @@ export class Heartbeat {
   #wakeController = new AbortController();
   #nextHeartbeatAt = Infinity;
   #isFirstHeartbeat = true;
+  #isStopped = false;
   /** The last heartbeat's outcome; null without a live queue ticket. @type {"answered" | "failed" | null} */
   outcome = null;
 
@@ -24,13 +25,18 @@ export class Heartbeat {
   }
 
   async start() {
-    for (;;) {
+    while (!this.#isStopped) {
       // Reset the wake-up signal before sending, so that `beat()` during the request still triggers another heartbeat.
       [this.#wakeController, this.#nextHeartbeatAt] = [new AbortController(), Infinity];
       const wait = Math.min(withJitter(await this.#send()) * 0.95, this.place.views.maxHeartbeatGapMs());
       this.#nextHeartbeatAt = Date.now() + wait;
       await pause(wait, this.#wakeController.signal);
     }
+  }
+
+  stop() {
+    this.#isStopped = true;
+    this.#wakeController.abort();
   }
 
   /** Sends the next heartbeat immediately. */

@@ -51,6 +51,7 @@ export class Place {
   /** When the ticket was first known to exist, by the server's clock. */
   #knownAt = null;
   #hasDeferred = false;
+  #isStopped = false;
   /** Set while the first request after the draw is postponed: the lowest plausible number, and when it was estimated. */
   #deferral = null;
   /** The live ticket that this device knew before the page was loaded, until the server has confirmed or denied it. */
@@ -75,6 +76,11 @@ export class Place {
   told(ticket) {
     this.#told += 1;
     this.#take(ticket);
+  }
+
+  stop() {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
   }
 
   /** A new visitor has no ticket yet. */
@@ -262,7 +268,7 @@ export class Place {
         return draw.order_root ? draw : null;
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
-        if (!problem.passing) return null;
+        if (!problem.passing || this.#isStopped) return null;
         this.onTrouble(problem);
         await pause(this.#retryWaitMs(problem));
       }
@@ -285,7 +291,7 @@ export class Place {
   }
 
   #askIn(ms, after) {
-    if (Date.now() + ms >= this.#dueAt) return;
+    if (this.#isStopped || Date.now() + ms >= this.#dueAt) return;
     this.#dueAt = Date.now() + ms;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.ask(after), ms);

@@ -3,18 +3,15 @@
 
 import { Attention } from "./attention.js";
 import { DrawCheck } from "./draw-check.js";
-import { Feed } from "./feed.js";
 import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
-import { Heartbeat } from "./heartbeat.js";
-import { Place } from "./place.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
 import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
-import { StatusCopy } from "./status-copy.js";
 import { StoryDialog } from "./story.js";
 import { troubleNotice } from "./trouble.js";
+import { Visit } from "./visit.js";
 import { Auditorium } from "../seats/auditorium.js";
 import { Changes } from "../seats/changes.js";
 import { SeatWindow } from "../seats/seats.js";
@@ -37,23 +34,21 @@ const opening = decodeURIComponent(location.pathname.split("/")[2] ?? "");
 const session = new Session(opening);
 const gate = Gate.of(opening);
 const attention = new Attention();
-const place = new Place(session, { onTicket, onTrouble: trouble });
-const heartbeat = new Heartbeat(session, place, render);
-const statusCopy = new StatusCopy(session);
+const visit = new Visit(session, { onStatus, onStoredStatus, onTicket, onHeartbeat: render, onViewHealth, onTrouble: trouble });
+const { place, heartbeat, feed } = visit;
 const refusal = new Refusal(session, () => acts.join());
 const removal = new Removal(session, render);
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
 const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
-const feed = new Feed(session, { onStatus, onTrouble: statusTrouble, onBeat: () => heartbeat.beatIfDue() });
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
 const changes = new Changes(session);
 const hallView = new HallView(auditorium, changes);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: refreshTicket, onChange: render, sure });
-const model = { status: null, missing: false, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
+const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
+const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
 
@@ -77,40 +72,20 @@ function onTicket() {
     model.isDrawn = true;
     setTimeout(() => acts.look(), DRAWN_MS);
   }
-  if (model.status) {
-    checkDraw();
-    statusCopy.update(model.status, place.isLive);
-  }
-  useStatusCopy();
+  if (model.status) checkDraw();
   receipts.follow(place.ticket);
   removal.follow(place.ticket);
   render();
 }
 
-/** Finds out what a command has done to the ticket: from the view or, failing that, from a heartbeat. */
-async function refreshTicket(asOf) {
-  if (!await place.askBriefly(asOf)) heartbeat.beat();
-}
-
-/** After a reload in an outage, the stored status lets the page act on the ticket that a heartbeat has confirmed. */
-function useStatusCopy() {
-  const { stored } = statusCopy;
-  if (model.status || !stored || !place.ticket || !place.views.isDown) return;
-  model.status = stored;
-  place.views.noteStatus(stored);
+function onStoredStatus(stored) {
   if (!model.onward) auditorium.follow(stored, !place.isOver);
-}
-
-function onViewHealth() {
-  heartbeat.hurry();
-  useStatusCopy();
-  if (!place.views.isDown) seatWindow.review();
   render();
 }
 
-function statusTrouble(problem) {
-  place.views.noteOutcome("status", problem);
-  trouble(problem);
+function onViewHealth() {
+  if (!place.views.isDown) seatWindow.review();
+  render();
 }
 
 /** A place that is used up has no number to check. */
@@ -120,9 +95,7 @@ function checkDraw() {
 }
 
 function onStatus(status) {
-  Object.assign(model, { status, missing: false });
-  if (place.ticket) statusCopy.update(status, place.isLive);
-  place.follow(status);
+  model.missing = false;
   refusal.follow(status);
   checkDraw();
   // Who chooses seats elsewhere needs no hall here, and whose visit is over none that changes.
@@ -169,10 +142,7 @@ async function doing(act) {
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     if (problem.kind in REFUSED) refusal.note(problem);
-    else {
-      feed.look();
-      await refreshTicket(problem.document.as_of);
-    }
+    else await visit.refreshAfter(problem);
   } finally {
     model.busy = false;
     hindered(null);
@@ -185,19 +155,11 @@ function hindered(problem) {
   trouble(problem);
 }
 
-async function join() {
-  const joined = await session.join(hindered);
-  refusal.settle();
-  place.told(joined);
-  heartbeat.beat();
-  // The lobby has no positions to ask for.
-  if (joined.state !== "lobby") await place.askBriefly(joined.as_of);
-}
+const join = () => visit.join(hindered, () => refusal.settle());
 
 /** In, and on to the organiser's site if the seats are chosen there. */
 async function enter() {
-  const { state, leave_by, as_of, pass } = await session.enter(hindered);
-  place.told({ state, leave_by, as_of });
+  const pass = await visit.enter(hindered);
   const address = onward("continue", { opening, language: tag });
   if (gate && pass) gate.enter(pass);
   else if (address && pass) goOn(address, pass);
@@ -246,7 +208,7 @@ const acts = {
   },
   onward: () => doing(enter),
   askGate: () => gate.askAgain(),
-  decline: () => doing(async () => refreshTicket(await place.decline(hindered))),
+  decline: () => doing(() => visit.decline(hindered)),
   leaveWindow,
 };
 
@@ -443,9 +405,7 @@ async function start() {
   });
   $("notify").addEventListener("click", () => acts.notify());
   document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState !== "visible") return;
-    heartbeat.beat();
-    seatWindow.review();
+    if (document.visibilityState === "visible") seatWindow.review();
   });
   // A link of the organiser's to the page that is open already.
   addEventListener("hashchange", () => {
@@ -454,16 +414,12 @@ async function start() {
     refusal.clear();
     render();
   });
-  addEventListener("online", () => heartbeat.beat());
   addEventListener("offline", () => trouble(null));
   // Another tab may have begun a new place.
   addEventListener("storage", (event) => {
     if (event.key === session.key) location.reload();
   });
-  place.views.onChange = onViewHealth;
-  if (session.known) await (place.isLive ? place.askBriefly() : place.ask());
-  feed.start();
-  heartbeat.start();
+  await visit.start();
   setInterval(() => {
     seatWindow.tick();
     if (["admitted", "inside", "done"].includes(place.ticket?.state)) auditorium.ensureShowings();

@@ -1,0 +1,145 @@
+// @ts-check
+// One visitor's side of the queue protocol, without any UI: it connects the status feed, the queue ticket and the
+// heartbeats. The waiting room page and the SDK in client/ both run on it.
+
+import { Feed } from "./feed.js";
+import { Heartbeat } from "./heartbeat.js";
+import { Place } from "./place.js";
+import { StatusCopy } from "./status-copy.js";
+
+/**
+ * @typedef {import("../shared/session.js").Problem} Problem
+ * @typedef {((problem: Problem) => void) | undefined} OnRetry Called with each failed attempt of a command.
+ *
+ * @typedef {object} VisitListeners
+ * @property {(status: any) => void} onStatus A status has arrived from the server.
+ * @property {(status: any) => void} onStoredStatus The views are down, and the device's copy of the status stands in.
+ * @property {() => void} onTicket The queue ticket has changed.
+ * @property {() => void} onHeartbeat The outcome of heartbeats has changed.
+ * @property {() => void} onViewHealth The views have gone down or recovered.
+ * @property {(problem: Problem | null) => void} onTrouble A read has failed, or null after a successful one.
+ */
+
+export class Visit {
+  /** The opening's latest status; null until one is known. @type {any} */
+  status = null;
+  #listeners;
+  #statusCopy;
+  #stopController = new AbortController();
+
+  /**
+   * @param {import("../shared/session.js").Session} session
+   * @param {VisitListeners} listeners
+   */
+  constructor(session, listeners) {
+    this.session = session;
+    this.#listeners = listeners;
+    this.#statusCopy = new StatusCopy(session);
+    this.place = new Place(session, { onTicket: () => this.#onTicket(), onTrouble: listeners.onTrouble });
+    this.heartbeat = new Heartbeat(session, this.place, listeners.onHeartbeat);
+    this.feed = new Feed(session, {
+      onStatus: (/** @type {any} */ status) => this.#onStatus(status),
+      onTrouble: (/** @type {Problem | null} */ problem) => {
+        this.place.views.noteOutcome("status", problem);
+        listeners.onTrouble(problem);
+      },
+      onBeat: () => this.heartbeat.beatIfDue(),
+    });
+    this.place.views.onChange = () => {
+      this.heartbeat.hurry();
+      this.#useStatusCopy();
+      listeners.onViewHealth();
+    };
+  }
+
+  /** Loads the queue ticket that this device may have, then starts polling and heartbeats. The session must have
+   * begun. */
+  async start() {
+    const { place, feed, heartbeat } = this;
+    const { signal } = this.#stopController;
+    const catchUp = () => {
+      heartbeat.beat();
+      feed.look();
+    };
+    const onVisibilityChange = () => {
+      if (document.visibilityState === "visible") catchUp();
+    };
+    globalThis.addEventListener?.("online", catchUp, { signal });
+    globalThis.document?.addEventListener("visibilitychange", onVisibilityChange, { signal });
+    if (this.session.known) await (place.isLive ? place.askBriefly() : place.ask());
+    if (signal.aborted) return;
+    feed.start();
+    void heartbeat.start();
+  }
+
+  /** Ends all requests and timers. The visitor keeps their place until they are marked away. */
+  stop() {
+    this.#stopController.abort();
+    for (const part of [this.session, this.feed, this.heartbeat, this.place]) part.stop();
+  }
+
+  /** Finds out what a command has done to the queue ticket: from the view or, failing that, from a heartbeat.
+   * @param {string} [asOf] */
+  async refreshTicket(asOf) {
+    if (!(await this.place.askBriefly(asOf))) this.heartbeat.beat();
+  }
+
+  /** A refusal shows that the status or the queue ticket is out of date here, so this reloads both.
+   * @param {Problem} refusal */
+  async refreshAfter(refusal) {
+    this.feed.look();
+    await this.refreshTicket(refusal.document.as_of);
+  }
+
+  /**
+   * @param {OnRetry} onRetry
+   * @param {() => void} [onAccepted] Called before the new queue ticket is announced.
+   */
+  async join(onRetry, onAccepted) {
+    const joined = await this.session.join(onRetry);
+    onAccepted?.();
+    this.place.told(joined);
+    this.heartbeat.beat();
+    // The lobby has no positions to ask for.
+    if (joined.state !== "lobby") await this.place.askBriefly(joined.as_of);
+  }
+
+  /**
+   * Enters the seat window, or renews the pass of a visitor who is inside.
+   * @param {OnRetry} onRetry
+   * @returns {Promise<string>} The pass.
+   */
+  async enter(onRetry) {
+    const { state, leave_by, as_of, pass } = await this.session.enter(onRetry);
+    this.place.told({ state, leave_by, as_of });
+    return pass;
+  }
+
+  /** @param {OnRetry} onRetry */
+  async decline(onRetry) {
+    await this.refreshTicket(await this.place.decline(onRetry));
+  }
+
+  /** @param {any} status */
+  #onStatus(status) {
+    this.status = status;
+    if (this.place.ticket) this.#statusCopy.update(status, this.place.isLive);
+    this.place.follow(status);
+    this.#listeners.onStatus(status);
+  }
+
+  #onTicket() {
+    if (this.place.ticket && this.status) this.#statusCopy.update(this.status, this.place.isLive);
+    this.#listeners.onTicket();
+    this.#useStatusCopy();
+  }
+
+  /** After a reload in an outage, the stored status lets the visitor act on the ticket that a heartbeat has confirmed. */
+  #useStatusCopy() {
+    const { stored } = this.#statusCopy;
+    if (this.status || !stored || !this.place.ticket || !this.place.views.isDown) return;
+    this.status = stored;
+    this.place.views.noteStatus(stored);
+    this.#listeners.onStoredStatus(stored);
+  }
+}
