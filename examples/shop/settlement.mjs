@@ -2,8 +2,8 @@
 // Processes payments: takes an order from the charge to the booking, and pays its refunds. Requests, callbacks,
 // webhooks and timers all call `advance`. Any error leaves the order at its current step, to be retried.
 
+import { UsherError } from "usher-client/server";
 import { totalOf } from "./prices.mjs";
-import { UsherError } from "./usher.mjs";
 
 /** @typedef {import("./orders.mjs").Order} Order */
 
@@ -19,7 +19,7 @@ export class Settlement {
 
   /**
    * @param {import("./orders.mjs").Orders} orders
-   * @param {import("./usher.mjs").Usher} usher
+   * @param {import("usher-client/server").Merchant} usher
    * @param {import("./provider.mjs").Provider} provider
    */
   constructor(orders, usher, provider) {
@@ -108,8 +108,8 @@ export class Settlement {
       case "paid":
         return { state: (await this.#book(order)) ? "booked" : "unbooked" };
       case "ending":
-        if (order.slow) await this.#usher.endPayment(order, order.slow.payment);
-        await this.#usher.endPayment(order, order.payment);
+        if (order.slow) await this.#usher.endPayment({ ...order, payment: order.slow.payment });
+        await this.#usher.endPayment(order);
         return { state: "declined" };
       default:
         return null;
@@ -122,8 +122,9 @@ export class Settlement {
    * @param {Order} order
    */
   async #holdForTransfer(order) {
+    const { payment, pay_by } = /** @type {NonNullable<Order["slow"]>} */ (order.slow);
     try {
-      const hold = await this.#usher.startSlowPayment(order, /** @type {NonNullable<Order["slow"]>} */ (order.slow));
+      const hold = await this.#usher.startSlowPayment({ ...order, payment }, pay_by);
       return hold.state === "live";
     } catch (error) {
       if (error instanceof UsherError && [409, 422].includes(error.status)) return false;
@@ -133,8 +134,9 @@ export class Settlement {
 
   /** @param {Order} order */
   async #book(order) {
+    const { hold, charge, reference, paid } = order;
     try {
-      await this.#usher.book(order);
+      await this.#usher.confirm(order, { hold, payment_reference: charge ?? reference, paid });
       return true;
     } catch (error) {
       if (!(error instanceof UsherError)) throw error;
@@ -168,7 +170,7 @@ export class Settlement {
       this.#orders.updateRefund({ refund, state, amount });
     }
     if (state === "sent") {
-      await this.#usher.markRefundPaid(order.opening, refund);
+      await this.#usher.markRefundPaid({ opening: order.opening, refund });
       this.#orders.updateRefund({ refund, state: "marked", amount });
     }
   }

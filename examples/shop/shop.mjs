@@ -6,19 +6,19 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Webhook } from "standardwebhooks";
+import { UsherError, VerificationError, createMerchant, createWebhookVerifier } from "usher-client/server";
 import { HttpError, parseFields, serve } from "./http.mjs";
 import { Orders } from "./orders.mjs";
 import { DISCOUNTS, discountedAmounts, formatMoney, totalOf } from "./prices.mjs";
 import { CARDS, Provider } from "./provider.mjs";
 import { REPORTING_MARGIN_MS, Settlement } from "./settlement.mjs";
-import { Usher, UsherError } from "./usher.mjs";
 import { Waitlist } from "./waitlist.mjs";
 
 /** @typedef {import("./http.mjs").Incoming} Incoming */
 
 const {
   USHER = "http://127.0.0.1:8080",
+  RETURN_URL = `${USHER}/openings/{opening}`,
   MERCHANT_KEY,
   WEBHOOK_SECRET,
   PORT = "3000",
@@ -45,11 +45,15 @@ const DISCOUNT_CODES = [...DISCOUNTS.keys()];
 const orders = new Orders(join(DATA_DIR, "orders.db"));
 const provider = new Provider(join(DATA_DIR, "provider.db"));
 const waitlist = new Waitlist(join(DATA_DIR, "waitlist.db"));
-const usher = new Usher(USHER, MERCHANT_KEY);
+// One attempt per call: the shop retries by itself, which also works across its restarts.
+const usher = createMerchant({ baseUrl: USHER, key: MERCHANT_KEY, attempts: 1 });
 const settlement = new Settlement(orders, usher, provider);
-const webhookVerifier = new Webhook(WEBHOOK_SECRET);
+const verifyWebhook = createWebhookVerifier({ secret: WEBHOOK_SECRET });
 const paymentPage = readFileSync(new URL("shop.html", import.meta.url));
 const waitlistPage = readFileSync(new URL("waitlist.html", import.meta.url));
+
+/** The page on which the visitor queues and chooses seats. @param {string} opening */
+const returnUrl = (opening) => RETURN_URL.replaceAll("{opening}", opening);
 
 /** @param {string} reference */
 function requireOrder(reference) {
@@ -71,7 +75,7 @@ async function checkout(request) {
     discount: DISCOUNT_CODES,
   });
   const hold = await usher.startPayment(ids, pass).catch((error) => {
-    throw error instanceof UsherError && error.status < 500
+    throw error instanceof UsherError && !error.isRetryable
       ? new HttpError(error.status, error.problem.title ?? "Refused")
       : error;
   });
@@ -120,13 +124,13 @@ async function pay(request) {
 }
 
 /**
- * Returns the order fields that the visitor may see. `back` is the URL of usher's page, which waits for the booking.
+ * Returns the order fields that the visitor may see. `back` is the URL of the page that waits for the booking.
  * @param {import("./orders.mjs").Order} order
  */
 function publicOrderView({ reference, opening, state, slow }) {
   const result = state === "ending" || state === "declined" ? "#payment=declined" : "";
   const transferBy = slow && state === "pending" ? new Date(Date.parse(slow.pay_by) - REPORTING_MARGIN_MS) : null;
-  return { reference, state, back: `${USHER}/openings/${opening}${result}`, transfer_by: transferBy };
+  return { reference, state, back: returnUrl(opening) + result, transfer_by: transferBy };
 }
 
 /**
@@ -146,7 +150,7 @@ async function addContact(request) {
     ticket: TICKET_ID_PATTERN,
     email: EMAIL_PATTERN,
   });
-  const { state } = await usher.ticket(visitor).catch((error) => {
+  const { state } = await usher.queueTicket(visitor).catch((error) => {
     throw error instanceof UsherError && error.status === 404
       ? new HttpError(404, "There is no such queue ticket")
       : error;
@@ -154,7 +158,7 @@ async function addContact(request) {
   // If the visitor is no longer waiting, no address is stored: usher's page shows their current state.
   if (state === "waiting" && !waitlist.add({ ...visitor, email }))
     throw new HttpError(409, "This queue ticket has too many addresses");
-  return { back: `${USHER}/openings/${visitor.opening}` };
+  return { back: returnUrl(visitor.opening) };
 }
 
 /**
@@ -165,7 +169,7 @@ async function addContact(request) {
 const notifyAdmitted = (admitted) =>
   waitlist.notify(admitted, async (email) => {
     console.log(
-      `mail to ${email}: It is your turn. Open ${USHER}/openings/${admitted.opening} in the browser that you queued with, by ${admitted.enter_by}.`,
+      `mail to ${email}: It is your turn. Open ${returnUrl(admitted.opening)} in the browser that you queued with, by ${admitted.enter_by}.`,
     );
   });
 
@@ -177,9 +181,9 @@ const notifyAdmitted = (admitted) =>
 async function handleUsherWebhook({ text, headers }) {
   let event;
   try {
-    event = /** @type {{type: string, data: any}} */ (webhookVerifier.verify(text, headers));
-  } catch {
-    throw new HttpError(401, "Invalid signature");
+    event = verifyWebhook(text, headers);
+  } catch (error) {
+    throw error instanceof VerificationError ? new HttpError(401, "Invalid signature") : error;
   }
   if (event.type === "visitor.admitted") return notifyAdmitted(event.data);
   if (event.type !== "refund.due" && event.type !== "booking.cancelled") return;

@@ -1,0 +1,192 @@
+import type { UsherError } from "./errors.js";
+import type { components } from "./schema.js";
+
+export { UsherError } from "./errors.js";
+
+type Schemas = components["schemas"];
+export type Status = Schemas["StatusDocument"];
+export type Showing = Schemas["ShowingDocument"];
+/** The amount is in minor units, such as cents. */
+export type Price = Schemas["Price"];
+/** A held or booked seat, with its ticket type and price. */
+export type Place = Schemas["Place"];
+
+/** Fits React's `useSyncExternalStore` and Svelte's store contract. No method needs `this`. */
+export interface Store<State> {
+  /** Calls `listener` at once and after each change, and returns a function that unsubscribes. */
+  subscribe(listener: (state: State) => void): () => void;
+  /** Returns the same object until something changes. Do not modify it. */
+  getSnapshot(): State;
+}
+
+export interface Activity {
+  /** Whether a command is in flight. Disable the buttons meanwhile. */
+  isBusy: boolean;
+  /** Why the last command failed, until the next one starts. The command also rejects with it. */
+  error: UsherError | null;
+}
+
+export interface QueueOptions {
+  /** usher's URL, such as `https://tickets.example`. The page's origin must be in `http.allowed_origins`. */
+  baseUrl: string;
+  opening: string;
+  /** How long a command is retried while usher is unavailable. The default is two minutes. */
+  retryForMs?: number;
+}
+
+/** `outside` means that the visitor has no queue ticket. The later values are the ticket's states. */
+export type Phase =
+  "loading" | "outside" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent";
+
+export interface QueueState extends Activity {
+  phase: Phase;
+  /** The opening's title, state, times, rules and message. */
+  status: Status | null;
+  /** The visitor's public queue ticket. */
+  ticket: string | null;
+  /** The rank in the queue; null before the draw. */
+  number: number | null;
+  /** An approximate rank, while the exact one is postponed after the draw of a large lobby. */
+  estimatedNumber: number | null;
+  /** How many present visitors are ahead. */
+  ahead: number | null;
+  eta: Schemas["Eta"] | null;
+  /** The deadline to enter when admitted, and to leave when inside. Compare it with `queue.now()`. */
+  deadline: string | null;
+  isWaitlisted: boolean;
+  /** Whether the visitor has declined the free seats and waits for others. */
+  hasDeclined: boolean;
+  /** False if the browser blocks storage, so that a reload loses the place. */
+  isSaved: boolean;
+  /** Why the state may be out of date, such as `no-response`. The SDK keeps trying, and clears it on recovery. */
+  connectionError: UsherError | null;
+}
+
+export interface Queue extends Store<QueueState> {
+  /** Joins, with an entry claim if the opening needs one. After a finished visit, it starts a new one. */
+  join(options?: { claim?: string }): Promise<void>;
+  /** Enters the seat window once admitted, and resolves to a pass. Call it again to renew the pass. */
+  enter(): Promise<string>;
+  /** Gives the turn back and keeps the number, if `status.rules.decline` allows it. */
+  decline(): Promise<void>;
+  joinWaitlist(): Promise<void>;
+  /** Gives up the place in the queue, or ends the visit and releases its holds. */
+  leave(): Promise<void>;
+  /** The server's time, in milliseconds since 1970. */
+  now(): number;
+  /** Stops this queue and its seats for good. The place stays stored for a new queue. */
+  close(): void;
+}
+
+/** Creates a visitor's queue. It sends nothing before the first subscription or command, so a server can render it. */
+export function createQueue(options: QueueOptions): Queue;
+
+export interface Seat {
+  id: string;
+  /** Such as `G7`. It includes the zone if two seats would share a label. */
+  label: string;
+  zone: string;
+  row: string;
+  number: string;
+  /** The centre, in the plan's units. */
+  x: number;
+  y: number;
+  category: string;
+  kind: "wheelchair" | "companion" | "restricted_view" | null;
+  /** House seats that are not on sale are `blocked`. */
+  state: "free" | "held" | "booked" | "blocked";
+  /** Whether it is in one of this visitor's holds or bookings. */
+  isMine: boolean;
+  /** The price of the default ticket type in this showing. */
+  price: Price | null;
+  /** The ticket types that are sold for this seat, the default first. Empty if the showing has none. */
+  fares: { type: string; price: Price | null }[];
+  /** Whether this visitor may hold it now. Rules about a whole selection, such as `no_single_seat`, can still refuse. */
+  canHold: boolean;
+  /** Why not. `seat-limit` still allows a swap. */
+  obstacle: "taken" | "blocked" | "sale-over" | "not-inside" | "seat-limit" | null;
+}
+
+export interface Hall {
+  name: string;
+  /** The box around the seats' centres and the drawn areas. */
+  bounds: { left: number; top: number; right: number; bottom: number };
+  /** The side of the square that a seat can fill. */
+  seatSize: number;
+  /** The side that the audience faces: `top`, `bottom`, `left`, `right` or `middle`. */
+  front: string;
+  categories: { name: string; color: string; price: Price | null }[];
+  ticketTypes: { name: string; titles?: Record<string, string> }[];
+  /** The stage and other shapes, in pretix's seating plan format, with absolute positions. */
+  areas: Record<string, unknown>[];
+}
+
+export interface Hold {
+  id: string;
+  showing: string;
+  places: Place[];
+  expiresAt: string;
+  /** Whether a payment is under way, which locks the seats. */
+  isPaying: boolean;
+  /** The deadline of a slow payment, such as a bank transfer. */
+  payBy: string | null;
+}
+
+export interface Booking {
+  id: string;
+  /** The code that people read out, such as `K7M-4QXA`. */
+  reference: string | null;
+  state: "booked" | "cancelled";
+  showing: string;
+  places: Place[];
+  /** The admission code, and its QR code as an SVG path to stroke in a square of `size` units. */
+  code: { text: string; qr: string; size: number } | null;
+  /** True for the copy on this device, until usher has confirmed it since the page loaded. */
+  isSavedCopy: boolean;
+}
+
+export interface SeatsState extends Activity {
+  showings: Showing[];
+  /** The selected showing; null once the visit is over. */
+  showing: Showing | null;
+  /** The selected showing's hall; null until it has loaded. */
+  hall: Hall | null;
+  /** A seat keeps its object until it changes, so memoised components skip the others. */
+  seats: Seat[];
+  /** How many more seats the visitor may hold. */
+  seatsAllowed: number;
+  /** The live holds. One that expires, is released or is booked leaves the list. */
+  holds: Hold[];
+  bookings: Booking[];
+  /** Whether a stored hold has not loaded yet. It may have been booked. */
+  isLoadingHolds: boolean;
+}
+
+/** What a shop's server needs for `merchant.startPayment`. */
+export interface Payment {
+  opening: string;
+  hold: string;
+  payment: string;
+  /** Send it in a body, a header or a URL fragment, never in a query string. */
+  pass: string;
+}
+
+export interface Seats extends Store<SeatsState> {
+  /** Switches the seat map to one of `showings`. */
+  select(showing: string): void;
+  /** Holds `seats`, or the `best` ones. `showing` defaults to the selected one. */
+  hold(request: Partial<Schemas["HoldBody"]>): Promise<Hold>;
+  /** Replaces a hold's seats or ticket types. If it is refused, the hold keeps its seats. */
+  swap(hold: string, request: Schemas["SwapBody"]): Promise<Hold>;
+  extend(hold: string): Promise<Hold>;
+  release(hold: string): Promise<void>;
+  /** Locks the seats for your shop, or continues the payment under way. Set `isRetry` after one has failed. */
+  startPayment(hold: string, options?: { isRetry?: boolean }): Promise<Payment>;
+  /** Books a hold in an opening that takes no payment. */
+  confirm(hold: string): Promise<Booking>;
+  /** Cancels a booking, if `status.rules.cancel_until_s` allows it. */
+  cancel(booking: string): Promise<Booking>;
+}
+
+/** Returns the seats, holds and bookings of a queue's visitor. A queue has one such store. */
+export function createSeats(queue: Queue): Seats;

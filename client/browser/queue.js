@@ -1,0 +1,174 @@
+// @ts-check
+// The queue store: the state and commands of a `Visit`, kept consistent across a browser's tabs.
+
+import { Session } from "../../web/shared/session.js";
+import { aheadNow } from "../../web/waiting-room/place.js";
+import { Visit } from "../../web/waiting-room/visit.js";
+import { Store, reuse, toUsherError } from "./store.js";
+
+/** @import { Queue, QueueOptions, QueueState } from "../browser.js" */
+/** @import { Problem } from "../../web/shared/session.js" */
+
+/** @type {WeakMap<Queue, QueueController>} Lets `createSeats` reach the protocol objects behind a queue. */
+export const controllers = new WeakMap();
+
+export class QueueController {
+  /** Called with each status, and with the stored one that stands in during an outage. */
+  onStatus = (/** @type {any} */ _status) => {};
+  #closeController = new AbortController();
+  closed = this.#closeController.signal;
+  /** @type {QueueState["connectionError"]} */
+  #connectionError = null;
+  /** @type {Promise<void> | null} */
+  #joining = null;
+  #hasStarted = false;
+
+  /** @param {QueueOptions} options */
+  constructor({ baseUrl, opening, retryForMs = 120_000 }) {
+    if (typeof baseUrl !== "string" || !opening) throw new TypeError("`createQueue` needs `baseUrl` and `opening`.");
+    this.session = new Session(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs });
+    /** @type {Store<Omit<QueueState, "isBusy" | "error">>} */
+    this.store = new Store(
+      (previous) => this.#read(previous),
+      () => this.#start(),
+    );
+    const { publish } = this.store;
+    const announce = (/** @type {any} */ status) => {
+      this.onStatus(status);
+      publish();
+    };
+    this.visit = new Visit(this.session, {
+      onStatus: (status) => {
+        this.session.noteServerTime(status.server_time);
+        announce(status);
+      },
+      onStoredStatus: announce,
+      onTicket: publish,
+      onHeartbeat: publish,
+      onViewHealth: publish,
+      onTrouble: this.onTrouble,
+    });
+  }
+
+  /** The latest known fields of the queue ticket, or null. @returns {any} */
+  get ticket() {
+    return this.visit.place.ticket;
+  }
+
+  onTrouble = (/** @type {Problem | null} */ problem) => {
+    this.#connectionError = problem && toUsherError(problem);
+    this.store.publish();
+  };
+
+  /** Calls `listener` when another tab stores a new value under the session's key plus `suffix`.
+   * @param {string} suffix @param {() => void} listener */
+  onOtherTab(suffix, listener) {
+    const onStorage = (/** @type {StorageEvent} */ { key }) => key === this.session.key + suffix && listener();
+    globalThis.addEventListener?.("storage", onStorage, { signal: this.closed });
+  }
+
+  /** Runs a command, and has the other tabs reload the queue ticket. @template T @param {() => Promise<T>} command */
+  run(command) {
+    return this.store.run(
+      async () => {
+        const result = await command();
+        this.onTrouble(null);
+        this.session.remember("ticket-as-of", this.ticket?.as_of);
+        return result;
+      },
+      (refusal) => this.visit.refreshAfter(refusal),
+    );
+  }
+
+  /** Concurrent calls share one join, because each could otherwise create a secret and a place. @param {string} [claim] */
+  join(claim) {
+    this.#joining ??= this.run(async () => {
+      if (this.visit.place.isOver) {
+        await this.session.beginAnew();
+        this.visit.place.forget();
+      }
+      if (claim) this.session.useClaim(claim);
+      await this.visit.join(this.onTrouble);
+    }).finally(() => {
+      this.#joining = null;
+    });
+    return this.#joining;
+  }
+
+  async leave() {
+    const { session, onTrouble } = this;
+    const isInside = this.ticket?.state === "inside";
+    this.visit.place.told(await (isInside ? session.leaveWindow(onTrouble) : session.leave(onTrouble)));
+  }
+
+  close() {
+    this.#closeController.abort();
+    this.visit.stop();
+  }
+
+  async #start() {
+    const { session, visit } = this;
+    let secretLoaded = session.begin();
+    this.onOtherTab("", () => {
+      const formerTicket = session.ticket;
+      secretLoaded = session.begin().then(() => {
+        // The other tab has joined again after a finished visit.
+        if (session.ticket !== formerTicket) visit.place.forget();
+        this.store.publish();
+      });
+    });
+    this.onOtherTab(":ticket-as-of", () =>
+      secretLoaded.then(() => visit.refreshTicket(session.recall("ticket-as-of"))),
+    );
+    await secretLoaded;
+    await visit.start();
+    this.#hasStarted = true;
+    this.store.publish();
+  }
+
+  /** @param {Pick<QueueState, "eta">} [previous] */
+  #read(previous) {
+    const { ticket } = this;
+    const { status, place } = this.visit;
+    const isLoading = !status || !this.#hasStarted || (!ticket && place.isLive);
+    const phase = isLoading ? "loading" : (ticket?.state ?? "outside");
+    // The fields of an earlier state stay in the ticket until the view replaces them.
+    const isQueued = phase === "waiting" || phase === "away";
+    const deadline = phase === "admitted" ? ticket.enter_by : phase === "inside" ? ticket.leave_by : null;
+    const hasPosition = isQueued && typeof ticket.ahead === "number";
+    return {
+      phase,
+      status,
+      ticket: ticket ? (this.session.ticket ?? null) : null,
+      number: ticket?.number ?? null,
+      estimatedNumber: ticket?.number ? null : place.estimatedNumber,
+      ahead: hasPosition ? aheadNow(ticket, place.served, status.serving_number) : null,
+      eta: reuse(previous?.eta, (isQueued && !place.views.isDown && ticket.eta) || null),
+      deadline: deadline ?? null,
+      isWaitlisted: isQueued && place.isWaitlisted,
+      hasDeclined: isQueued && place.hasDeclined,
+      isSaved: this.session.isSaved,
+      connectionError: this.#connectionError,
+    };
+  }
+}
+
+/** @type {typeof import("../browser.js").createQueue} */
+export function createQueue(options) {
+  const controller = new QueueController(options);
+  const { store, session, visit, onTrouble } = controller;
+  /** @type {Queue} */
+  const queue = {
+    subscribe: store.subscribe,
+    getSnapshot: store.getSnapshot,
+    join: ({ claim } = {}) => controller.join(claim),
+    enter: () => controller.run(() => visit.enter(onTrouble)),
+    decline: () => controller.run(() => visit.decline(onTrouble)),
+    joinWaitlist: () => controller.run(() => visit.place.joinWaitlist(onTrouble)),
+    leave: () => controller.run(() => controller.leave()),
+    now: () => session.now(),
+    close: () => controller.close(),
+  };
+  controllers.set(queue, controller);
+  return queue;
+}

@@ -1,0 +1,200 @@
+// @ts-check
+// The seats store: the selected showing's live seats, and the visitor's holds and bookings.
+
+import { Auditorium } from "../../web/seats/auditorium.js";
+import { Purchases, describeBooking, describeHold } from "./purchases.js";
+import { controllers } from "./queue.js";
+import { SeatList } from "./seat-list.js";
+import { Store, reuse } from "./store.js";
+
+/** @import { Queue, Seats, SeatsState, Showing } from "../browser.js" */
+/** @import { Problem } from "../../web/shared/session.js" */
+/** @typedef {Omit<SeatsState, "isBusy" | "error">} State */
+
+const TICK_MS = 1_000;
+
+class SeatsController {
+  #seatList = new SeatList();
+  #wasStreaming = false;
+  #wasInside = false;
+
+  /** @param {import("./queue.js").QueueController} queue */
+  constructor(queue) {
+    this.queue = queue;
+    /** @type {Store<State>} */
+    this.store = new Store(
+      (previous) => this.#read(previous),
+      () => this.#start(),
+    );
+    const { publish } = this.store;
+    this.purchases = new Purchases(queue, publish);
+    this.auditorium = new Auditorium(queue.session, queue.visit.feed, {
+      onHall: publish,
+      onShowings: publish,
+      onSeats: (/** @type {{id: string}[]} */ seats) => this.#onSeats(seats),
+      onTrouble: queue.onTrouble,
+    });
+  }
+
+  get #isInside() {
+    return this.queue.ticket?.state === "inside";
+  }
+
+  /**
+   * Runs a command on a hold, and brings the seats, the queue ticket and the other tabs up to date.
+   * @param {() => Promise<any>} command Resolves to the hold's record.
+   */
+  run(command) {
+    const { queue, auditorium, purchases, store } = this;
+    return store.run(
+      async () => {
+        const record = await command();
+        queue.onTrouble(null);
+        queue.session.remember("holds-as-of", record.asOf);
+        if (!queue.visit.feed.live) void auditorium.refresh(record.asOf);
+        if (record.booking) purchases.noteBooking(record);
+        // A booking can end the visit.
+        if (record.booking && this.#isInside) await queue.visit.refreshTicket(record.asOf);
+        return record;
+      },
+      async (/** @type {Problem} */ { kind, document }) => {
+        purchases.review(true);
+        if (["gone", "not-inside", "wrong-state"].includes(kind)) await queue.visit.refreshTicket(document.as_of);
+        if (kind === "seats-taken") await auditorium.refresh(document.as_of);
+      },
+    );
+  }
+
+  /**
+   * @param {"hold" | "booking"} kind
+   * @param {string} id
+   * @param {(record: any) => Promise<unknown>} change
+   */
+  change(kind, id, change) {
+    return this.run(async () => {
+      const record = this.purchases.require(kind, id);
+      await change(record);
+      return record;
+    });
+  }
+
+  async #start() {
+    const { queue, auditorium, purchases, store } = this;
+    await queue.store.start();
+    if (queue.closed.aborted) return;
+    queue.onStatus = (status) => auditorium.follow(status, !queue.visit.place.isOver);
+    if (queue.visit.status) queue.onStatus(queue.visit.status);
+    queue.store.subscribe(() => this.#onQueueChange());
+    queue.onOtherTab(":holds-as-of", () => purchases.load(queue.session.recall("holds-as-of")));
+    purchases.load();
+
+    const timer = setInterval(() => this.#tick(), TICK_MS);
+    const onVisible = () => document.hidden || purchases.review(store.isBusy);
+    globalThis.document?.addEventListener("visibilitychange", onVisible, { signal: queue.closed });
+    queue.closed.addEventListener("abort", () => {
+      clearInterval(timer);
+      auditorium.stop();
+    });
+  }
+
+  #onQueueChange() {
+    // Leaving releases the holds.
+    const hasLeft = this.#wasInside && !this.#isInside;
+    this.#wasInside = this.#isInside;
+    this.auditorium.hurries = this.#isInside;
+    if (hasLeft) this.purchases.load(this.queue.ticket?.as_of);
+    this.store.publish();
+  }
+
+  /** A held seat that changes state shows that its hold has ended, sooner than the next poll would.
+   * @param {{id: string}[]} changed */
+  #onSeats(changed) {
+    const { auditorium, purchases, store } = this;
+    store.publish();
+    if (store.isBusy) return;
+    const ended = new Set(changed.filter((seat) => auditorium.stateOf(seat) !== "held").map(({ id }) => id));
+    for (const record of purchases.holds.live) {
+      const hasEnded = record.seats.some((/** @type {string} */ id) => ended.has(id));
+      if (hasEnded && record.showing === auditorium.showing) void purchases.reload(record);
+    }
+  }
+
+  #tick() {
+    const { auditorium, purchases, store } = this;
+    const { status, feed } = this.queue.visit;
+    if (!status) return;
+    // Beside an event stream, seats are polled rarely. Resetting `hurries` ends that wait when the stream is lost.
+    if (this.#wasStreaming && !feed.live) auditorium.hurries = false;
+    this.#wasStreaming = feed.live;
+    auditorium.hurries = this.#isInside;
+    if (["admitted", "inside"].includes(this.queue.ticket?.state)) auditorium.ensureShowings();
+    if (purchases.schedule.isReviewDue(status)) purchases.review(store.isBusy);
+    if (store.isBusy) return;
+    for (const record of purchases.schedule.startPoll(status, this.#isInside)) void purchases.reload(record);
+  }
+
+  /** @param {State} [previous] @returns {State} */
+  #read(previous) {
+    const { auditorium, purchases } = this;
+    const { status } = this.queue.visit;
+    const holds = purchases.holds.live.map(describeHold);
+    const { bookings } = purchases;
+    const own = [...holds, ...bookings.filter(({ state }) => state === "booked")];
+    const seatsAllowed = Math.max((status?.rules.max_seats ?? 0) - own.flatMap(({ places }) => places).length, 0);
+    const ownHere = own.filter(({ showing }) => showing === auditorium.showing).flatMap(({ places }) => places);
+    const isSaleOver = auditorium.isOff || status?.state === "closed";
+    const obstacle = isSaleOver ? "sale-over" : !this.#isInside ? "not-inside" : seatsAllowed ? null : "seat-limit";
+    this.#seatList.update(auditorium, new Set(ownHere.map(({ seat }) => seat)), obstacle);
+    return {
+      showings: /** @type {Showing[]} */ (auditorium.showings),
+      showing: /** @type {Showing | undefined} */ (auditorium.showingOf(auditorium.showing)) ?? null,
+      hall: this.#seatList.hall,
+      seats: this.#seatList.seats,
+      seatsAllowed,
+      holds: reuse(previous?.holds, holds),
+      bookings: reuse(previous?.bookings, bookings),
+      isLoadingHolds: purchases.isLoading && !this.store.isBusy,
+    };
+  }
+}
+
+/** @type {WeakMap<Queue, Seats>} Two stores of one queue would overwrite each other's stored holds. */
+const stores = new WeakMap();
+
+/** @type {typeof import("../browser.js").createSeats} */
+export function createSeats(queue) {
+  const queueController = controllers.get(queue);
+  if (!queueController) throw new TypeError("`createSeats` needs the result of `createQueue`.");
+  const seats = stores.get(queue) ?? seatsOf(new SeatsController(queueController));
+  stores.set(queue, seats);
+  return seats;
+}
+
+/** @param {SeatsController} controller @returns {Seats} */
+function seatsOf(controller) {
+  const { store, auditorium, queue } = controller;
+  const { holds } = controller.purchases;
+  return {
+    subscribe: store.subscribe,
+    getSnapshot: store.getSnapshot,
+    select(showing) {
+      if (!auditorium.showingOf(showing)) throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
+      void auditorium.look(showing);
+    },
+    hold: (request) => controller.run(() => holds.take({ showing: auditorium.showing, ...request })).then(describeHold),
+    swap: (id, request) => controller.change("hold", id, (record) => holds.swap(record, request)).then(describeHold),
+    extend: (id) => controller.change("hold", id, (record) => holds.extend(record)).then(describeHold),
+    release: async (id) => void (await controller.change("hold", id, (record) => holds.release(record))),
+    async startPayment(id, { isRetry = false } = {}) {
+      let pass = "";
+      const { paymentId } = await controller.change("hold", id, async (record) => {
+        if (isRetry) holds.forgetPayments();
+        await holds.startPayment(record);
+        pass = await queue.visit.enter(queue.onTrouble);
+      });
+      return { opening: queue.session.opening, hold: id, payment: paymentId, pass };
+    },
+    confirm: (id) => controller.change("hold", id, (record) => holds.confirm(record)).then(describeBooking),
+    cancel: (id) => controller.change("booking", id, (record) => holds.cancel(record)).then(describeBooking),
+  };
+}

@@ -1,0 +1,65 @@
+// @ts-check
+// The calls that a shop's server makes: payments, bookings, refunds and lists. Each is idempotent.
+
+import { createClient } from "./client.js";
+import { UsherError } from "./errors.js";
+import { fetchWithRetries } from "./retries.js";
+
+const HOLD = "/v1/openings/{opening}/holds/{hold}";
+const PAYMENT = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
+const BOOKING = "/v1/openings/{opening}/bookings/{booking}";
+
+/**
+ * @template T
+ * @param {Promise<{data?: T, error?: unknown, response: Response}>} call
+ */
+async function unwrap(call) {
+  const { data, error, response } = await call.catch((cause) => {
+    throw new UsherError(0, undefined, { cause });
+  });
+  // The types of the lists include strings, because these routes can also return CSV.
+  if (!response.ok || !data || typeof data === "string") throw new UsherError(response.status, error);
+  return /** @type {Exclude<T, string>} */ (data);
+}
+
+/** @type {typeof import("./server.js").createMerchant} */
+export function createMerchant({ baseUrl, key, attempts, timeoutMs = 15_000 }) {
+  if (!key) throw new TypeError("`key` is missing. Create one with `usher key merchant`.");
+  /** @param {string} credential */
+  const clientFor = (credential) =>
+    createClient({ baseUrl, credential, fetch: (request) => fetchWithRetries(request, { attempts, timeoutMs }) });
+  const api = clientFor(key);
+
+  /** @param {"bookings" | "holds" | "refunds"} list */
+  const paginate = (list) =>
+    /** @param {string} opening @param {{cursor?: string}} [filter] */
+    async function* (opening, filter = {}) {
+      let { cursor } = filter;
+      do {
+        const params = { path: { opening }, query: { ...filter, cursor } };
+        /** @type {any} */
+        const page = await unwrap(api.GET(`/v1/openings/{opening}/${list}`, { params }));
+        yield* page[list];
+        cursor = page.next;
+      } while (cursor);
+    };
+
+  return {
+    api,
+    // `async`, so that a pass that is not a valid header value rejects instead of throwing.
+    startPayment: async (path, pass) => unwrap(clientFor(pass).PUT(PAYMENT, { params: { path }, body: {} })),
+    startSlowPayment: (path, payBy) => unwrap(api.PUT(PAYMENT, { params: { path }, body: { pay_by: payBy } })),
+    endPayment: (path) => unwrap(api.DELETE(PAYMENT, { params: { path } })),
+    extendHold: (path) => unwrap(api.PUT(`${HOLD}/extensions/{extension}`, { params: { path }, body: {} })),
+    releaseHold: (path) => unwrap(api.DELETE(HOLD, { params: { path } })),
+    confirm: (path, body) => unwrap(api.PUT(BOOKING, { params: { path }, body })),
+    cancelBooking: (path) => unwrap(api.DELETE(BOOKING, { params: { path } })),
+    cancelSeat: (path) => unwrap(api.DELETE(`${BOOKING}/seats/{seat}`, { params: { path } })),
+    doorCode: (path) => unwrap(api.POST(`${BOOKING}/code`, { params: { path }, body: {} })),
+    markRefundPaid: (path) => unwrap(api.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path } })),
+    queueTicket: (path) => unwrap(api.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } })),
+    bookings: paginate("bookings"),
+    holds: paginate("holds"),
+    refunds: paginate("refunds"),
+  };
+}

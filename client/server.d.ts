@@ -1,0 +1,80 @@
+import type { Client } from "openapi-fetch";
+import type { components, operations, paths, webhooks } from "./schema.js";
+
+export { UsherError, VerificationError } from "./errors.js";
+
+type Schemas = components["schemas"];
+/** The ids in a route's path. */
+type Ids<Name extends string> = Record<"opening" | Name, string>;
+type Filter<List extends keyof operations> = Omit<
+  NonNullable<operations[List]["parameters"]["query"]>,
+  "format" | "decimal"
+>;
+
+export interface MerchantOptions {
+  /** usher's URL, such as `https://tickets.example`. */
+  baseUrl: string;
+  /** A merchant key. Never send it to a browser. */
+  key: string;
+  /** The most attempts for a request that fails with a network error, 429 or 503. The default is 5. */
+  attempts?: number;
+  /** The time limit of each attempt. The default is 15,000. */
+  timeoutMs?: number;
+}
+
+/** Every method fails with an `UsherError`. Store new ids before you send them, so that a retry has no second effect. */
+export interface Merchant {
+  /** The typed client with the same key, for all other routes. */
+  readonly api: Client<paths>;
+  /** Locks the hold's seats. The visitor's `pass` proves that the hold is theirs. Charge only if `paying` is true. */
+  startPayment(ids: Ids<"hold" | "payment">, pass: string): Promise<Schemas["HoldAnswer"]>;
+  /** Keeps the hold until `payBy` (RFC 3339), even after the visit. Needs a payment id of its own. */
+  startSlowPayment(ids: Ids<"hold" | "payment">, payBy: string): Promise<Schemas["HoldAnswer"]>;
+  /** Reports that a payment has failed for good. */
+  endPayment(ids: Ids<"hold" | "payment">): Promise<Schemas["HoldAnswer"]>;
+  extendHold(ids: Ids<"hold" | "extension">): Promise<Schemas["HoldAnswer"]>;
+  /** Releases a hold that waits for a slow payment. */
+  releaseHold(ids: Ids<"hold">): Promise<Schemas["HoldAnswer"]>;
+  /** Books a paid hold. Refund the payment only if this fails with the kind `refund-due`. */
+  confirm(ids: Ids<"booking">, payment: Schemas["BookingBody"]): Promise<Schemas["BookingAnswer"]>;
+  cancelBooking(ids: Ids<"booking">): Promise<Schemas["BookingAnswer"]>;
+  cancelSeat(ids: Ids<"booking" | "seat">): Promise<Schemas["BookingAnswer"]>;
+  /** The booking's admission code, as text and as a QR code. */
+  doorCode(ids: Ids<"booking">): Promise<Schemas["CodeAnswer"]>;
+  markRefundPaid(ids: Ids<"refund">): Promise<Schemas["PaidBackAnswer"]>;
+  queueTicket(ids: Ids<"ticket">): Promise<Schemas["TicketDocument"]>;
+  /** Iterates over all pages, requesting each when it is reached. `limit` is the size of a page. */
+  bookings(opening: string, filter?: Filter<"bookings">): AsyncGenerator<Schemas["ListedBooking"], void>;
+  holds(opening: string, filter?: Filter<"holds">): AsyncGenerator<Schemas["ListedHold"], void>;
+  refunds(opening: string, filter?: Filter<"refunds">): AsyncGenerator<Schemas["ListedRefund"], void>;
+}
+
+export function createMerchant(options: MerchantOptions): Merchant;
+
+type WebhookBody<Type extends keyof webhooks> = NonNullable<webhooks[Type]["post"]["requestBody"]>["content"];
+
+/** Checking `type` narrows `data`. Ignore types that you do not know: later releases add some. */
+export type WebhookEvent = {
+  [Type in keyof webhooks]: WebhookBody<Type>[keyof WebhookBody<Type>] & { type: Type };
+}[keyof webhooks];
+
+/** Creates a function that checks a webhook's signature and age, and returns its event or throws a
+ * `VerificationError`. It needs the raw body. */
+export function createWebhookVerifier(options: {
+  secret: string;
+}): (body: string | Uint8Array, headers: Headers | Record<string, string | string[] | undefined>) => WebhookEvent;
+
+export interface Pass {
+  opening: string;
+  /** The visitor's public queue ticket, which is constant throughout the visit. */
+  ticket: string;
+  maxSeats: number;
+  expiresAt: Date;
+}
+
+/** Creates a function that checks that a pass admits its bearer to `opening`, or fails with a `VerificationError`. It
+ * caches usher's public keys, so create it once. `issuer` is the setting `pass.issuer`. */
+export function createPassVerifier(options: {
+  baseUrl: string;
+  issuer?: string;
+}): (pass: string, opening: string) => Promise<Pass>;
