@@ -1,0 +1,22 @@
+import { Basket } from "./Basket";
+import { SeatPicker } from "./SeatPicker";
+import { Tickets } from "./Tickets";
+import { WaitingRoom } from "./WaitingRoom";
+import { useQueue, useSeats } from "./usher";
+
+export function App() {
+  const { status, phase, error: queueError, connectionError } = useQueue();
+  const { holds, isLoadingHolds, error: seatsError } = useSeats();
+  return (
+    <>
+      <h1>{status?.title ?? "Tickets"}</h1>
+      <p role="alert">{(connectionError ?? queueError ?? seatsError)?.message}</p>
+      <Tickets />
+      <WaitingRoom />
+      {holds.map((hold) => (
+        <Basket key={hold.id} hold={hold} />
+      ))}
+      {phase === "inside" && holds.length === 0 && !isLoadingHolds && <SeatPicker />}
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+import { Action } from "./Action";
+import { Countdown } from "./Countdown";
+import { queue, useQueue } from "./usher";
+
+export function WaitingRoom() {
+  const { phase, status, ahead, deadline } = useQueue();
+  const timeLeft = deadline && <Countdown until={deadline} />;
+  switch (phase) {
+    case "loading":
+      return <p>Loading…</p>;
+    case "lobby":
+      return <p>Your place is drawn in {status && <Countdown until={status.opens_at} />}</p>;
+    case "waiting":
+    case "away":
+      return <p>You are in the queue. People ahead of you: {ahead ?? "…"}</p>;
+    case "admitted":
+      return (
+        <p>
+          It is your turn. {timeLeft} <Action run={queue.enter}>Choose seats</Action>
+        </p>
+      );
+    case "inside":
+      return (
+        <p>
+          Time left: {timeLeft} <Action run={queue.leave}>Leave</Action>
+        </p>
+      );
+    default:
+      return <Action run={queue.join}>Join the queue</Action>;
+  }
+}

@@ -1,0 +1,20 @@
+// Connects the app to usher and to the shop.
+
+import { useSyncExternalStore } from "react";
+import { createQueue, createSeats } from "usher-client/browser";
+
+const { VITE_USHER_URL = "http://127.0.0.1:8080", VITE_SHOP_URL = "http://127.0.0.1:3000" } = import.meta.env;
+const opening = new URLSearchParams(location.search).get("opening") ?? "concert";
+
+export const queue = createQueue({ baseUrl: VITE_USHER_URL, opening });
+export const seats = createSeats(queue);
+export const useQueue = () => useSyncExternalStore(queue.subscribe, queue.getSnapshot);
+export const useSeats = () => useSyncExternalStore(seats.subscribe, seats.getSnapshot);
+
+/** The shop sends the visitor back with `#payment=declined` if the payment has failed. */
+export const hasPaymentFailed = location.hash.startsWith("#payment=");
+
+export async function pay(hold: string) {
+  const { pass, ...ids } = await seats.startPayment(hold, { isRetry: hasPaymentFailed });
+  location.assign(`${VITE_SHOP_URL}/pay?${new URLSearchParams(ids)}#pass=${pass}`);
+}
