@@ -74,7 +74,8 @@ export function pause(ms, signal) {
  * has none of its own. */
 export function within(ms) {
   const late = new AbortController();
-  setTimeout(() => late.abort(), ms);
+  // In Node, the timer must not keep the process alive.
+  setTimeout(() => late.abort(), ms).unref?.();
   return late.signal;
 }
 

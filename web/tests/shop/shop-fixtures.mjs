@@ -16,12 +16,12 @@ export const WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 export const webhookReceiversSetting = (base) =>
   `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
 
-/** @param {string} directory @param {string} usherUrl */
-export const startShop = (directory, usherUrl) =>
+/** @param {string} directory @param {string} usherUrl @param {Record<string, string>} [settings] */
+export const startShop = (directory, usherUrl, settings = {}) =>
   startServer(
     process.execPath,
     [SHOP_SCRIPT],
-    { USHER: usherUrl, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200" },
+    { USHER: usherUrl, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200", ...settings },
     /open at http:\/\/(\S+)\n/,
   );
 

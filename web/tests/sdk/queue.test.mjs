@@ -1,0 +1,133 @@
+// @ts-check
+// Tests the SDK's queue store against a real usher.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { createQueue } from "../../../client/browser.js";
+import { TIMEOUT_MS, freePort, joinQueue, waitForState } from "../support/index.mjs";
+import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
+
+const service = await startService();
+const baseUrl = service.base;
+
+test("a visitor goes from the lobby through the draw into the seat window, and leaves", async (t) => {
+  const opening = await service.schedule({ opensInS: 3_000 });
+  const queue = openQueue(t, { baseUrl: `${baseUrl}/`, opening });
+  await phaseIs(queue, "outside");
+  await queue.join();
+  assert.equal(queue.getSnapshot().phase, "lobby");
+  await service.openNow(opening);
+  const admitted = await stateWhere(queue, ({ phase, deadline }) => phase === "admitted" && deadline);
+  assert.equal(admitted.number, 1);
+  assert.match(await queue.enter(), /^[\w-]+\.[\w-]+\.[\w-]+$/);
+  assert.ok(Date.parse(String(queue.getSnapshot().deadline)) - queue.now() > 500_000, "the deadline is the visit's");
+  await queue.leave();
+  const { phase, deadline } = queue.getSnapshot();
+  assert.deepEqual([phase, deadline], ["left", null]);
+});
+
+test("a waiting visitor sees how many are ahead, cannot enter early, and keeps the place after a reload", async (t) => {
+  const opening = await service.schedule({ opensInS: 0, policy: { capacity: 1 } });
+  await waitForState(service, opening, "", "open");
+  for (let count = 0; count < 3; count += 1) await joinQueue(service, opening);
+  const queue = openQueue(t, { baseUrl, opening });
+  await queue.join();
+  const { ticket } = await stateWhere(queue, ({ ahead }) => ahead === 2);
+  await assert.rejects(queue.enter(), { name: "UsherError", kind: "not-your-turn", isRetryable: false });
+  assert.equal(queue.getSnapshot().error?.problem.number, 4);
+  queue.close();
+
+  const reloaded = await stateWhere(openQueue(t, { baseUrl, opening }), ({ phase }) => phase !== "loading");
+  assert.deepEqual([reloaded.phase, reloaded.ticket, reloaded.number], ["waiting", ticket, 4]);
+});
+
+test("joining twice at once after a finished visit takes one new place", async (t) => {
+  const { queue } = await enterSeatWindow(t, { baseUrl, opening: await service.schedule({ opensInS: 0 }) });
+  const { ticket } = queue.getSnapshot();
+  await queue.leave();
+  await Promise.all([queue.join(), queue.join()]);
+  assert.notEqual(queue.getSnapshot().ticket, ticket);
+  assert.equal(queue.getSnapshot().number, 2);
+});
+
+test("an opening that needs a claim refuses a join without one, and accepts it with one", async (t) => {
+  const opening = await service.schedule({ opensInS: 3_000, policy: { join: "claim" } });
+  const queue = openQueue(t, { baseUrl, opening });
+  await assert.rejects(queue.join(), { kind: "claim-needed" });
+  await queue.join({ claim: service.frontend.claim("kim") });
+  const { phase, error } = queue.getSnapshot();
+  assert.deepEqual([phase, error], ["lobby", null]);
+});
+
+test("a visitor who declines the seats waits again under the same number", async (t) => {
+  const opening = await service.schedule({ opensInS: 0, policy: { only_while_seats_last: true } });
+  const queue = openQueue(t, { baseUrl, opening });
+  await queue.join();
+  await phaseIs(queue, "admitted");
+  await queue.decline();
+  const { phase, number, hasDeclined, deadline } = queue.getSnapshot();
+  assert.deepEqual([phase, number, hasDeclined, deadline], ["waiting", 1, true, null]);
+});
+
+test("a visitor in a sold-out sale joins the waitlist", async (t) => {
+  const policy = { only_while_seats_last: true, waitlist_enter_within_s: 3_600 };
+  const opening = await service.schedule({ opensInS: 0, policy });
+  await service.operate("PATCH", `${opening}/showings/evening/seats`, { block: ["G6", "G7", "G8"], reason: "camera" });
+  await waitForState(service, opening, "", "open");
+  const queue = openQueue(t, { baseUrl, opening });
+  await queue.join();
+  await queue.joinWaitlist();
+  await phaseIs(queue, "waiting");
+  assert.equal(queue.getSnapshot().isWaitlisted, true);
+});
+
+test("without a response, a command gives up after `retryForMs` and names the settings to check", async (t) => {
+  const queue = openQueue(t, { baseUrl: `http://127.0.0.1:${await freePort()}`, opening: "concert", retryForMs: 700 });
+  await assert.rejects(queue.join(), { kind: "no-response", isRetryable: true, message: /http\.allowed_origins/ });
+  assert.equal(queue.getSnapshot().connectionError?.kind, "no-response");
+});
+
+test("an unknown opening is reported instead of loading silently", async (t) => {
+  const { connectionError } = await stateWhere(openQueue(t, { baseUrl, opening: "typo" }), (s) => s.connectionError);
+  assert.equal(connectionError?.status, 404);
+});
+
+for (const isDateHidden of [false, true]) {
+  test(`a device that is an hour fast gets the server's time ${isDateHidden ? "without" : "from"} \`Date\``, async (t) => {
+    const opening = await service.schedule();
+    interceptFetch(t, async (_, send) => {
+      const response = await send();
+      return isDateHidden ? new Response(response.body, { status: response.status }) : response;
+    });
+    const realNow = Date.now;
+    t.mock.method(Date, "now", () => realNow() + 3_600_000);
+    const queue = openQueue(t, { baseUrl, opening });
+    await phaseIs(queue, "outside");
+    assert.ok(Math.abs(queue.now() - realNow()) < TIMEOUT_MS);
+  });
+}
+
+test("a queue that is only rendered sends nothing, and returns the same snapshot each time", (t) => {
+  const requests = interceptFetch(t, (_, send) => send());
+  const queue = createQueue({ baseUrl, opening: "concert" });
+  assert.equal(queue.getSnapshot(), queue.getSnapshot());
+  assert.deepEqual([queue.getSnapshot().phase, requests.callCount()], ["loading", 0]);
+});
+
+test("a subscriber that throws does not stop the queue, and `close` lets the process exit", async () => {
+  const program = `
+    import { createQueue, createSeats } from ${JSON.stringify(new URL("../../../client/browser.js", import.meta.url))};
+    process.on("uncaughtException", (error) => console.log(error.message));
+    const queue = createQueue(${JSON.stringify({ baseUrl, opening: await service.schedule({ opensInS: 0 }) })});
+    queue.subscribe(({ phase }) => { if (phase !== "loading") throw new Error("a bug in the app"); });
+    const hasHall = new Promise((done) => createSeats(queue).subscribe(({ hall }) => hall && done()));
+    await queue.join();
+    await new Promise((done) => queue.subscribe(({ phase }) => phase === "admitted" && done()));
+    await hasHall;
+    queue.close();`;
+  const args = ["--input-type=module", "--eval", program];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: TIMEOUT_MS });
+  assert.deepEqual(new Set(stdout.trim().split("\n")), new Set(["a bug in the app"]));
+});

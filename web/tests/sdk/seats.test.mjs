@@ -1,0 +1,158 @@
+// @ts-check
+// Tests the SDK's seats store against a real usher.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createSeats } from "../../../client/browser.js";
+import { hallsWithTicketTypes, joinAndHold, krw, pollOpening } from "../support/index.mjs";
+import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
+
+/** @import { Place, SeatsState } from "../../../client/browser.js" */
+
+const service = await startService();
+
+const newSale = async (policy = {}) => ({
+  baseUrl: service.base,
+  opening: await service.schedule({ opensInS: 0, policy, halls: hallsWithTicketTypes() }),
+});
+/** @param {SeatsState} state @param {string} id */
+const seatIn = ({ seats }, id) => seats.find((seat) => seat.id === id);
+/** @param {{places: Place[]}} holdOrBooking */
+const seatIds = ({ places }) => places.map(({ seat }) => seat);
+
+test("a seat has its label, position and the showing's price for each ticket type", async (t) => {
+  const sale = await newSale();
+  const { seats } = await enterSeatWindow(t, sale);
+  assert.deepEqual(seatIn(seats.getSnapshot(), "G7"), {
+    id: "G7",
+    label: "G7",
+    zone: "Floor",
+    row: "G",
+    number: "7",
+    x: 200,
+    y: 225,
+    category: "Prime",
+    kind: null,
+    state: "free",
+    isMine: false,
+    price: krw(27_000),
+    fares: [
+      { type: "Adult", price: krw(27_000) },
+      { type: "Youth", price: krw(20_000) },
+    ],
+    canHold: true,
+    obstacle: null,
+  });
+  const prices = { category_prices: { Prime: krw(30_000) } };
+  await service.operate("PATCH", `${sale.opening}/showings/evening`, { prices });
+  await stateWhere(seats, (state) => seatIn(state, "G7")?.fares[0].price?.amount === 30_000);
+
+  seats.select("late");
+  assert.equal((await stateWhere(seats, ({ hall }) => hall)).seats.length, 24);
+  assert.throws(() => seats.select("typo"), /No showing typo/);
+});
+
+test("each seat says why this visitor cannot hold it", async (t) => {
+  const sale = await newSale({ max_seats: 2 });
+  await joinAndHold(service, sale.opening, ["G1"]);
+  const outside = createSeats(openQueue(t, sale));
+  assert.equal(seatIn(await stateWhere(outside, ({ hall }) => hall), "G7")?.obstacle, "not-inside");
+
+  const { seats } = await enterSeatWindow(t, sale);
+  const state = await stateWhere(seats, (latest) => seatIn(latest, "G1")?.state === "held");
+  const [house, broken] = ["A3", "A18"];
+  const obstacles = ["G1", house, broken, "G7"].map((id) => seatIn(state, id)?.obstacle);
+  assert.deepEqual(obstacles, ["taken", "blocked", "blocked", null]);
+  await seats.hold({ seats: ["G8", "G9"] });
+  assert.equal(seatIn(seats.getSnapshot(), "G7")?.obstacle, "seat-limit");
+  await service.operate("PATCH", `${sale.opening}/showings/evening`, { cancelled: true });
+  await stateWhere(seats, (latest) => seatIn(latest, "G7")?.obstacle === "sale-over" && latest.holds.length === 0);
+});
+
+test("a taken seat is refused with an alternative, and only that seat's object changes", async (t) => {
+  const sale = await newSale();
+  const { seats } = await enterSeatWindow(t, sale);
+  const before = seats.getSnapshot();
+  await joinAndHold(service, sale.opening, ["G7"]);
+  await assert.rejects(seats.hold({ seats: ["G7", "G8"] }), { kind: "seats-taken" });
+  const after = seats.getSnapshot();
+  assert.equal(after.error?.problem.alternative?.length, 2);
+  const changed = after.seats.filter((seat, index) => seat !== before.seats[index]);
+  assert.deepEqual([changed.map(({ id }) => id), after.holds], [["G7"], []]);
+});
+
+test("a hold can be swapped, extended and released, and survives a reload in between", async (t) => {
+  const sale = await newSale();
+  const first = await enterSeatWindow(t, sale);
+  const { id, expiresAt } = await first.seats.hold({ best: { count: 2 } });
+  const swapped = await first.seats.swap(id, { seats: ["C5"], ticket_types: { C5: "Youth" } });
+  assert.deepEqual(swapped.places[0].price, krw(20_000));
+  first.queue.close();
+
+  const seats = createSeats(openQueue(t, sale));
+  const reloaded = await stateWhere(seats, ({ holds, hall }) => hall && holds.length > 0);
+  assert.deepEqual([reloaded.holds, reloaded.seatsAllowed, seatIn(reloaded, "C5")?.isMine], [[swapped], 3, true]);
+  assert.ok((await seats.extend(id)).expiresAt > expiresAt);
+  await assert.rejects(seats.extend(id), { kind: "no-more-extensions" });
+  await seats.release(id);
+  assert.deepEqual(seats.getSnapshot().holds, []);
+  await stateWhere(seats, (state) => seatIn(state, "C5")?.canHold);
+  await assert.rejects(seats.extend(id), { kind: "unknown-hold" });
+});
+
+test("a hold whose response is lost until the command gives up appears once usher responds again", async (t) => {
+  const sale = await newSale();
+  const { seats } = await enterSeatWindow(t, { ...sale, retryForMs: 0 });
+  const lossy = interceptFetch(t, async (request, send) => {
+    const response = await send();
+    if (/^PUT .*\/holds\//.test(request)) throw new TypeError("fetch failed");
+    return response;
+  });
+  await assert.rejects(seats.hold({ seats: ["G7"] }), { kind: "no-response" });
+  lossy.restore();
+  const { holds } = await stateWhere(seats, (state) => state.holds.length > 0);
+  assert.deepEqual(holds.map(seatIds), [["G7"]]);
+  assert.equal((await pollOpening(service, sale.opening, "/holds")).total, 1);
+});
+
+test("a hold leaves the list when it expires, and when the visitor leaves", async (t) => {
+  const sale = await newSale({ hold_for_s: 5 });
+  const { queue, seats } = await enterSeatWindow(t, sale);
+  await seats.hold({ seats: ["G7"] });
+  await stateWhere(seats, ({ holds }) => holds.length === 0);
+  await service.operate("PATCH", `${sale.opening}/policy`, { hold_for_s: 300 });
+  await seats.hold({ seats: ["G8"] });
+  await queue.leave();
+  await stateWhere(seats, ({ holds }) => holds.length === 0);
+});
+
+test("a payment keeps its id until it is retried, and the shop's confirmation turns the hold into a booking", async (t) => {
+  const sale = await newSale({ payment: "merchant" });
+  const { queue, seats } = await enterSeatWindow(t, sale);
+  const { id } = await seats.hold({ seats: ["G7"] });
+  const { payment } = await seats.startPayment(id);
+  assert.equal((await seats.startPayment(id)).payment, payment);
+  assert.notEqual((await seats.startPayment(id, { isRetry: true })).payment, payment);
+  await assert.rejects(seats.swap(id, { seats: ["G8"] }), { kind: "payment-under-way" });
+  await service.settle(sale.opening, id);
+  const { holds, bookings } = await stateWhere(seats, (state) => state.bookings[0]?.code);
+  assert.deepEqual([holds, bookings.map(seatIds)], [[], [["G7"]]]);
+  await phaseIs(queue, "done");
+});
+
+test("a booking is shown from the device while usher is unreachable, and can be cancelled afterwards", async (t) => {
+  const sale = await newSale({ cancel_until_s: 0 });
+  const first = await enterSeatWindow(t, sale);
+  await first.seats.confirm((await first.seats.hold({ seats: ["G7"] })).id);
+  const [booking] = (await stateWhere(first.seats, ({ bookings }) => bookings[0]?.code)).bookings;
+  first.queue.close();
+
+  const offline = interceptFetch(t, () => Promise.reject(new TypeError("fetch failed")));
+  const seats = createSeats(openQueue(t, sale));
+  const { bookings } = await stateWhere(seats, (state) => state.bookings.length > 0);
+  assert.deepEqual(bookings, [{ ...booking, isSavedCopy: true }]);
+  offline.restore();
+  await stateWhere(seats, (state) => !state.bookings[0].isSavedCopy);
+  const { state, code } = await seats.cancel(booking.id);
+  assert.deepEqual([state, code], ["cancelled", null]);
+});
