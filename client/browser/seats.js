@@ -32,7 +32,8 @@ class SeatsController {
       onHall: publish,
       onShowings: publish,
       onSeats: (/** @type {{id: string}[]} */ seats) => this.#onSeats(seats),
-      onTrouble: queue.onTrouble,
+      // Failed seat requests are expected while the status has `seats_stale`, and say nothing about the connection.
+      onTrouble: (/** @type {Problem | null} */ problem) => queue.visit.status?.seats_stale || queue.onTrouble(problem),
     });
   }
 

@@ -52,7 +52,8 @@ const press = (page, name) => page.getByRole("button", { name, exact: true }).cl
 /** @param {Page} page @param {string | RegExp} text */
 const shows = (page, text) => page.getByText(text).waitFor();
 /** @param {Page} page @param {string} label @param {boolean} disabled */
-const seat = (page, label, disabled = false) => page.getByRole("checkbox", { name: new RegExp(`^${label} `), disabled });
+const seat = (page, label, disabled = false) =>
+  page.getByRole("checkbox", { name: new RegExp(`^${label} `), disabled });
 const seatStreamOpens = () =>
   waitUntil("the seats' stream is open", () => [...streams].some(({ req }) => req.url?.includes("showing=")));
 

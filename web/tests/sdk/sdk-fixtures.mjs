@@ -21,12 +21,14 @@ export async function startService(settings) {
  * @template State
  * @param {Store<State>} store
  * @param {(state: State) => unknown} predicate
+ * @returns {Promise<State>}
  */
-export function stateWhere(store, predicate) {
+export async function stateWhere(store, predicate) {
   let state = store.getSnapshot();
   const unsubscribe = store.subscribe((next) => (state = next));
   const describe = () => `${predicate}; the state is ${JSON.stringify({ ...state, seats: undefined })}`;
-  return waitUntil(describe, () => predicate(state) && state, 20).finally(unsubscribe);
+  await waitUntil(describe, () => predicate(state), 20).finally(unsubscribe);
+  return state;
 }
 
 /** @param {Store<{phase: string}>} queue @param {string} phase */

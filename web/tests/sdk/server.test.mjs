@@ -54,10 +54,7 @@ test("a shop takes a payment, books it, and pays back each cancellation across p
   const { as_of } = await merchant.cancelBooking(ids);
 
   const refunds = await collect(merchant.refunds(opening, { state: "due", limit: 1, after: as_of }));
-  assert.deepEqual(
-    new Set(refunds.map(({ amount }) => amount)),
-    new Set([krw(27_000), krw(54_000)]),
-  );
+  assert.deepEqual(new Set(refunds.map(({ amount }) => amount)), new Set([krw(27_000), krw(54_000)]));
   const paid = await merchant.markRefundPaid({ opening, refund: refunds[0].refund });
   assert.equal((await collect(merchant.refunds(opening, { state: "due", after: paid.as_of }))).length, 1);
   const rows = [...(await collect(merchant.holds(opening))), ...(await collect(merchant.bookings(opening)))];
