@@ -157,6 +157,7 @@ class SimulatedPage {
       now: () => Date.now(),
       remember: (/** @type {string} */ name, /** @type {unknown} */ value) => stored.set(name, value),
       recall: (/** @type {string} */ name) => stored.get(name) ?? null,
+      forget: (/** @type {string} */ name) => stored.delete(name),
       status: mockEndpoint("status", () => ({ status: crowd.status(), madeAt: Date.now() })),
       request: mockEndpoint("seats", () => null),
       draw: mockEndpoint("draw", () =>
