@@ -57,8 +57,7 @@ test("an opening that needs a claim refuses a join without one, and accepts it w
   const queue = openQueue(t, { baseUrl, opening });
   await assert.rejects(queue.join(), { kind: "claim-needed" });
   await queue.join({ claim: service.frontend.claim("kim") });
-  const { phase, error } = queue.getSnapshot();
-  assert.deepEqual([phase, error], ["lobby", null]);
+  assert.equal((await phaseIs(queue, "lobby")).error, null);
 });
 
 test("a visitor who declines the seats waits again under the same number", async (t) => {
@@ -81,6 +80,22 @@ test("a visitor in a sold-out sale joins the waitlist", async (t) => {
   await queue.joinWaitlist();
   await phaseIs(queue, "waiting");
   assert.equal(queue.getSnapshot().isWaitlisted, true);
+});
+
+test("after a reload while the views are down, a visitor learns of their turn from a heartbeat and enters", async (t) => {
+  const opening = await service.schedule({ opensInS: 3_000 });
+  const before = openQueue(t, { baseUrl, opening });
+  await before.join();
+  await phaseIs(before, "lobby");
+  before.close();
+  await service.openNow(opening);
+  await waitForState(service, opening, `/tickets/${before.getSnapshot().ticket}`, "admitted");
+
+  interceptFetch(t, async (request, send) => (request.startsWith("GET") ? new Response("", { status: 503 }) : send()));
+  const queue = openQueue(t, { baseUrl, opening });
+  assert.match(String((await phaseIs(queue, "admitted")).status?.title), /Northern Lights/);
+  await queue.enter();
+  assert.equal(queue.getSnapshot().phase, "inside");
 });
 
 test("without a response, a command gives up after `retryForMs` and names the settings to check", async (t) => {

@@ -7,7 +7,7 @@ import { createQueue, createSeats } from "../../../client/browser.js";
 import { Service, waitUntil } from "../support/index.mjs";
 
 /** @import { TestContext } from "node:test" */
-/** @import { QueueOptions, Store } from "../../../client/browser.js" */
+/** @import { Queue, QueueOptions, Store } from "../../../client/browser.js" */
 
 /** Starts usher for a test file. @param {Record<string, string>} [settings] */
 export async function startService(settings) {
@@ -31,7 +31,7 @@ export async function stateWhere(store, predicate) {
   return state;
 }
 
-/** @param {Store<{phase: string}>} queue @param {string} phase */
+/** @param {Queue} queue @param {string} phase */
 export const phaseIs = (queue, phase) => stateWhere(queue, (state) => state.phase === phase);
 
 /** A queue that is closed after the test. @param {TestContext} t @param {QueueOptions} options */
