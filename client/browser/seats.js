@@ -28,9 +28,14 @@ class SeatsController {
     );
     const { publish } = this.store;
     this.purchases = new Purchases(queue, publish);
+    /** @type {Auditorium} */
     this.auditorium = new Auditorium(queue.session, queue.visit.feed, {
       onHall: publish,
-      onShowings: publish,
+      onShowings: () => {
+        publish();
+        // Cancelling a showing ends its holds and bookings.
+        if (this.auditorium.showings.some(({ cancelled }) => cancelled)) this.purchases.review(this.store.isBusy);
+      },
       onSeats: (/** @type {{id: string}[]} */ seats) => this.#onSeats(seats),
       // Failed seat requests are expected while the status has `seats_stale`, and say nothing about the connection.
       onTrouble: (/** @type {Problem | null} */ problem) => queue.visit.status?.seats_stale || queue.onTrouble(problem),
