@@ -103,8 +103,8 @@ export interface Seat {
   fares: { type: string; price: Price | null }[];
   /** Whether this visitor may hold it now. Rules about a whole selection, such as `no_single_seat`, can still refuse. */
   canHold: boolean;
-  /** Why not. `seat-limit` still allows a swap. */
-  obstacle: "taken" | "blocked" | "sale-over" | "not-inside" | "seat-limit" | null;
+  /** Why not. `seat-limit` still allows a swap, and `wheelchair` a hold with `wheelchair: true`. */
+  obstacle: "taken" | "blocked" | "sale-over" | "not-inside" | "seat-limit" | "wheelchair" | null;
 }
 
 export interface Hall {

@@ -16,8 +16,9 @@ export class SeatList {
    * @param {any} auditorium
    * @param {Set<string>} ownSeatIds
    * @param {Seat["obstacle"]} visitorObstacle Why the visitor cannot hold even a free seat.
+   * @param {boolean} reservesWheelchairSpaces
    */
-  update(auditorium, ownSeatIds, visitorObstacle) {
+  update(auditorium, ownSeatIds, visitorObstacle, reservesWheelchairSpaces) {
     const { hall } = auditorium;
     if (hall?.fares !== this.#fares) {
       this.#fares = hall?.fares;
@@ -30,7 +31,8 @@ export class SeatList {
       const reported = auditorium.stateOf(seat) ?? "blocked";
       const state = reported === "free" && !auditorium.isFree(seat) ? "blocked" : reported;
       const isMine = ownSeatIds.has(seat.id);
-      const obstacle = state === "blocked" ? "blocked" : state !== "free" || isMine ? "taken" : visitorObstacle;
+      const ifFree = visitorObstacle ?? (reservesWheelchairSpaces && seat.kind === "wheelchair" ? "wheelchair" : null);
+      const obstacle = state === "blocked" ? "blocked" : state !== "free" || isMine ? "taken" : ifFree;
       const known = this.seats[index];
       if (known && known.state === state && known.isMine === isMine && known.obstacle === obstacle) return known;
       hasChanged = true;

@@ -46,6 +46,13 @@ class SeatsController {
     return this.queue.ticket?.state === "inside";
   }
 
+  get #reservesWheelchairSpaces() {
+    const showing = this.auditorium.showingOf(this.auditorium.showing);
+    const untilS = this.queue.visit.status?.rules.wheelchair_until_s;
+    if (!showing || typeof untilS !== "number") return false;
+    return this.queue.session.now() < Date.parse(showing.starts_at) - untilS * 1_000;
+  }
+
   /**
    * Runs a command on a hold, and brings the seats, the queue ticket and the other tabs up to date.
    * @param {() => Promise<any>} command Resolves to the hold's record.
@@ -150,7 +157,12 @@ class SeatsController {
     const ownHere = own.filter(({ showing }) => showing === auditorium.showing).flatMap(({ places }) => places);
     const isSaleOver = auditorium.isOff || status?.state === "closed";
     const obstacle = isSaleOver ? "sale-over" : !this.#isInside ? "not-inside" : seatsAllowed ? null : "seat-limit";
-    this.#seatList.update(auditorium, new Set(ownHere.map(({ seat }) => seat)), obstacle);
+    this.#seatList.update(
+      auditorium,
+      new Set(ownHere.map(({ seat }) => seat)),
+      obstacle,
+      this.#reservesWheelchairSpaces,
+    );
     return {
       showings: /** @type {Showing[]} */ (auditorium.showings),
       showing: /** @type {Showing | undefined} */ (auditorium.showingOf(auditorium.showing)) ?? null,

@@ -69,6 +69,17 @@ test("each seat says why this visitor cannot hold it", async (t) => {
   await stateWhere(seats, (latest) => seatIn(latest, "G7")?.obstacle === "sale-over" && latest.holds.length === 0);
 });
 
+test("a wheelchair space needs a wheelchair user only while the policy reserves it", async (t) => {
+  const sale = await newSale({ wheelchair_until_s: 3_600 });
+  const { seats } = await enterSeatWindow(t, sale);
+  assert.equal(seatIn(seats.getSnapshot(), "L1")?.obstacle, "wheelchair");
+  await assert.rejects(seats.hold({ seats: ["L1"] }), { kind: "place-rule" });
+  await seats.release((await seats.hold({ seats: ["L1"], wheelchair: true })).id);
+  // The showing starts in 24 hours.
+  await service.operate("PATCH", `${sale.opening}/policy`, { wheelchair_until_s: 25 * 3_600 });
+  await stateWhere(seats, (state) => seatIn(state, "L1")?.canHold);
+});
+
 test("a taken seat is refused with an alternative, and only that seat's object changes", async (t) => {
   const sale = await newSale();
   const { seats } = await enterSeatWindow(t, sale);
