@@ -59,7 +59,16 @@ struct SeatEventDocument {
 
 impl From<SeatHistoryEntry> for SeatEventDocument {
     fn from(SeatHistoryEntry { at, what, state, ticket, booking, by, reason }: SeatHistoryEntry) -> Self {
-        Self { at, event: what, state, ticket, channel: ticket.and_then(|it| it.channel()), booking, by, reason }
+        Self {
+            at,
+            event: what,
+            state,
+            ticket,
+            channel: ticket.and_then(|it| it.channel()),
+            booking,
+            by,
+            reason,
+        }
     }
 }
 

@@ -60,6 +60,7 @@ test("a visitor who finds nothing suitable inside waits for other seats, and can
 
   await couple.send("DELETE", `tickets/${couple.ticket}`);
   await page.click("[data-does=enter]");
+  await page.click("#best-more");
   await page.click("#best-take");
   await page.waitForSelector("#held [name^=confirm]");
   assert.equal(await page.locator("[data-does=decline]:visible").count(), 0);

@@ -454,7 +454,7 @@ proptest! {
         let far = |seat| if floor.is_ordinary(seat) { floor.far()[seat] } else { MAX_DISTANCE };
         let whole = |opened: bool, relax| {
             let is_free = |seat| free.is_free_ordinary(seat) || opened && free.is_unrestricted_special(seat);
-            SeatSearch::over_range(&floor, 0..floor.len(), category, far, is_free).best_choice(count, relax)
+            SeatSearch::over_range(&floor, 0..floor.len(), category.as_slice(), far, is_free).best_choice(count, relax)
         };
         let expected = |relax| whole(false, relax).or_else(|| whole(true, relax));
         prop_assert_eq!(free.best_choice(count, category.as_slice(), relax), expected(relax));

@@ -72,6 +72,7 @@ fn a_second_payment_for_a_booked_hold_is_refunded() {
         hold: hold_id(1),
         payment_reference: payment("p-2"),
         reason: RefundReason::AlreadyBooked,
+        cause: "already-booked",
         amount: None,
         refund: usher_events::ids::RefundId { booking: booking_id(2), seats_left: 0 },
     };
