@@ -245,7 +245,9 @@ export function scene(model, words, language, now) {
         const [headline, text] = status.only_wheelchair_spaces ? [words.wheelchairOnlyTitle, words.wheelchairOnlyText] : [words.seatsTakenTitle, words.seatsTakenText];
         // The status can be older than the admission, so the page still calls, and never declines by itself.
         const second = { does: "decline", text: words.decline };
-        return { ...shown, headline, figure: ticket.enter_by ? left(ticket.enter_by) : null, label: words.toEnter, text, news: text, action: enter, second, call: true, waits: true };
+        // Where nothing is left, a visitor who does not enter loses nothing, so the deadline is not shown.
+        const deadline = status.only_wheelchair_spaces && ticket.enter_by ? { figure: left(ticket.enter_by), label: words.toEnter } : {};
+        return { ...shown, ...deadline, headline, text, news: text, action: enter, second, call: true, waits: true };
       }
       return {
         ...shown,

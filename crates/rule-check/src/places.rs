@@ -1,5 +1,7 @@
 //! The seating rules that the audit does not check: who may hold a wheelchair space, and `no_single_seat`.
 
+use std::collections::HashMap;
+
 use usher_events::ids::SeatId;
 use usher_events::plan::{Plan, SeatDetails, SeatKind, Showing};
 use usher_events::policy::Policy;
@@ -9,6 +11,7 @@ use usher_events::time::Timestamp;
 #[derive(Debug, Clone)]
 pub(super) struct Hall {
     rows: Vec<Vec<SeatId>>,
+    categories: HashMap<SeatId, String>,
     details: SeatDetails,
 }
 
@@ -16,7 +19,8 @@ impl Hall {
     pub(super) fn new(plan: &Plan) -> Self {
         let rows = plan.seating.zones.iter().flat_map(|zone| &zone.rows);
         let rows = rows.map(|row| row.seats.iter().map(|seat| seat.seat_guid.clone()).collect());
-        Self { rows: rows.collect(), details: plan.details.clone() }
+        let categories = plan.seating.seats().map(|seat| (seat.seat_guid.clone(), seat.category.clone()));
+        Self { rows: rows.collect(), categories: categories.collect(), details: plan.details.clone() }
     }
 
     fn kind(&self, seat: &SeatId) -> Option<SeatKind> {
@@ -42,10 +46,7 @@ impl Hall {
         rule!(!is_kept || !has(SeatKind::Wheelchair), "a wheelchair place is held by who needs none");
         let usual = seats.iter().all(|seat| self.is_ordinary_seat(seat));
         let single = by.no_single_seat && usual && self.leaves_single_seat(seats, &free);
-        rule!(
-            !single || !self.can_avoid_single_seat(seats.len(), &free),
-            "a single seat is left without need"
-        );
+        rule!(!single || !self.can_avoid_single_seat(seats, &free), "a single seat is left without need");
         Ok(())
     }
 
@@ -64,10 +65,16 @@ impl Hall {
         self.free_seat_runs(free).iter().any(left)
     }
 
-    fn can_avoid_single_seat(&self, count: usize, free: &impl Fn(&SeatId) -> bool) -> bool {
+    /// Whether as many other seats leave no single one. If `seats` share a category, the others must be in it too.
+    fn can_avoid_single_seat(&self, seats: &[SeatId], free: &impl Fn(&SeatId) -> bool) -> bool {
+        let count = seats.len();
+        let is_like_first = |seat: &SeatId| self.categories.get(seat) == self.categories.get(&seats[0]);
+        let is_comparable =
+            |others: &[SeatId]| !seats.iter().all(is_like_first) || others.iter().all(is_like_first);
         let fits = |run: &&[SeatId]| {
-            (0..=run.len().saturating_sub(count))
-                .any(|before| run.len() >= count && before != 1 && run.len() - count - before != 1)
+            let mut blocks = run.windows(count).enumerate();
+            blocks
+                .any(|(before, block)| before != 1 && run.len() - count - before != 1 && is_comparable(block))
         };
         self.free_seat_runs(free).iter().any(fits)
     }

@@ -51,7 +51,10 @@ pub(crate) enum SeatsLeft {
 /// Remembers the showings whose free seats are all reserved. Checking this needs a showing's seat map, and an
 /// opening may have thousands of showings, so the cache is reused across status refreshes.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, (Offset, ReservationInputs, SeatsLeft)>>>);
+pub(crate) struct OnlyReservedCache(Arc<Mutex<HashMap<ShowingId, CachedCheck>>>);
+
+/// The log position and inputs of a check, and its result.
+type CachedCheck = (Offset, ReservationInputs, SeatsLeft);
 
 /// The inputs, besides the seat map, that decide whether a showing's free seats are all reserved.
 #[derive(Debug, PartialEq, Eq)]

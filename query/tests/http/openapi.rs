@@ -19,6 +19,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/draw",
         "/v1/openings/{opening}/draw/cohort",
         "/v1/openings/{opening}/showings",
+        "/v1/openings/{opening}/showings/{showing}",
         "/v1/openings/{opening}/showings/{showing}/seats",
         "/v1/openings/{opening}/plans/{plan}",
         "/v1/openings/{opening}/holds/{hold}",
@@ -31,6 +32,7 @@ async fn openapi_lists_exactly_the_expected_get_routes() {
         "/v1/openings/{opening}/policy",
         "/v1/openings/{opening}/holds",
         "/v1/openings/{opening}/refunds",
+        "/v1/openings/{opening}/refunds/{refund}",
         "/v1/openings/{opening}/visitors",
         "/v1/openings/{opening}/sales",
         "/v1/openings/{opening}/report",
@@ -48,7 +50,10 @@ async fn every_route_documents_its_response_and_problem_schemas() {
             let what = format!("{path} {status}: {response}");
             if status == "200" {
                 let content = response["content"].as_object().unwrap();
-                let has_type = |schema| world.spec.schema(schema)["type"].is_string();
+                let has_type = |schema| {
+                    let schema = world.spec.schema(schema);
+                    schema["type"].is_string() || schema["allOf"].is_array()
+                };
                 assert!(content.values().all(|content| has_type(&content["schema"])), "{what}");
             } else if status.starts_with(['4', '5']) {
                 let schema = &response["content"]["application/problem+json"]["schema"];

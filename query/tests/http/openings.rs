@@ -69,6 +69,26 @@ async fn opening_is_sold_out_when_only_reserved_seats_are_free() {
 }
 
 #[tokio::test]
+async fn one_showing_has_the_plans_prices_with_its_own_applied() {
+    let krw = |amount| json!({"amount": amount, "currency": "KRW"});
+    let mut scheduled = opening_scheduled();
+    scheduled.showings[0].prices =
+        serde_json::from_value(json!({"seat_prices": {"A2": krw(5_000)}})).unwrap();
+    scheduled.showings[1].prices =
+        serde_json::from_value(json!({"category_prices": {"Prime": krw(9_000)}})).unwrap();
+    let (ids, world) = (scheduled.showings.clone(), TestApp::new());
+    let as_of = world.apply_events("premiere", [Event::from(scheduled)]).await;
+    let expected = [
+        json!({"category_prices": {"Prime": krw(19_000)}, "seat_prices": {"A2": krw(5_000)}}),
+        json!({"category_prices": {"Prime": krw(9_000)}}),
+    ];
+    for (showing, prices) in ids.iter().zip(expected) {
+        let found = world.get_after(&format!("{PREMIERE_PATH}/showings/{}", showing.showing), &as_of).await;
+        assert_eq!(found["effective_prices"], prices);
+    }
+}
+
+#[tokio::test]
 async fn unknown_opening_returns_404_with_as_of() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     let problem = world.send(&get("/v1/openings/encore")).await.expect_problem(404, "not-found");

@@ -249,9 +249,10 @@ fn best_seats_are_chosen_among_those_on_which_the_ticket_types_are_sold() {
         other => panic!("{other:?}"),
     };
     let mut sale = priced_sale_scenario();
-    assert_eq!([row_for(&sale, &["Adult", "Adult"]), row_for(&sale, &["Adult", "Youth"])], ["A", "B"]);
     sale.when(best(&["Adult", "Senior"])).then_invalid("best.ticket_types");
 
+    // Two of row B's three seats leave a single one, so row A is better for those who can choose.
+    assert_eq!([row_for(&sale, &["Adult", "Adult"]), row_for(&sale, &["Adult", "Youth"])], ["A", "B"]);
     sale.execute(hold(2, BEN, &["B1", "B2"]));
     let refused = sale.when(best(&["Adult", "Youth"])).decision;
     assert!(matches!(refused, Err(Refusal::NoSuchChoice { free: 1, .. })), "{refused:?}");

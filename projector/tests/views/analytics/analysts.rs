@@ -335,7 +335,7 @@ async fn every_view_has_column_comments_and_an_as_of_column() {
             .fetch_all(&database.pool)
             .await
             .unwrap();
-    let (of_seat_events, of_outcomes) = (10, 6);
+    let (of_seat_events, of_outcomes) = (11, 6);
     assert_eq!(views.len(), ANALYTICS_VIEWS.len() + of_seat_events + of_outcomes, "{views:?}");
     database.remove().await;
 }

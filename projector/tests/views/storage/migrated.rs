@@ -47,9 +47,10 @@ async fn row_per_seat_schema(facts: &[LogEntry]) -> PostgresFixture {
     before
 }
 
-/// Removes `booked_at`, which the old tables did not store.
+/// Removes `booked_at` and `changed`, which the old tables did not store.
 fn without_booking_times(lines: Vec<String>) -> Vec<String> {
-    let strip = |line: String| line.split(", ").filter(|field| !field.starts_with("booked_at")).collect();
+    let is_stored = |field: &&str| !field.starts_with("booked_at") && !field.starts_with("changed");
+    let strip = |line: String| line.split(", ").filter(is_stored).collect();
     lines.into_iter().map(strip).collect()
 }
 
@@ -61,7 +62,7 @@ async fn migration_backfills_refunds_that_were_already_due() {
     let fixture = row_per_seat_schema(&facts).await;
     migrate(&fixture.pool).await.unwrap();
     let mut expected = all_refunds(&views_after_history(&facts).await.bookings, &Default::default()).await;
-    expected.iter_mut().for_each(|refund| refund.due_at = None);
+    expected.iter_mut().for_each(|refund| (refund.due_at, refund.changed) = (None, 0));
     assert_eq!(expected.len(), 2);
     assert_eq!(
         all_refunds(&PostgresBookings::new(fixture.pool.clone()), &Default::default()).await,

@@ -130,16 +130,15 @@ impl TurnInvariants {
                 self.next_admission_at = event.next_admission_at.max(spaced);
             }
             Event::VisitorWaitlisted(event) => {
-                drop(self.protected.entry(event.ticket).and_modify(|it| *it = true))
+                self.protected.entry(event.ticket).and_modify(|it| *it = true);
             }
             Event::VisitorsRequeued(event) => {
                 let seen = if event.skipped { self.offers(event.at) } else { BTreeSet::new() };
                 self.passed_up.extend(event.tickets().map(|ticket| (*ticket, seen.clone())));
                 self.given_up.retain(|ticket| !event.tickets().any(|requeued| requeued == ticket));
-                event
-                    .waitlisted
-                    .iter()
-                    .for_each(|ticket| drop(self.protected.entry(*ticket).and_modify(|it| *it = true)));
+                for ticket in &event.waitlisted {
+                    self.protected.entry(*ticket).and_modify(|it| *it = true);
+                }
             }
             Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) => {
                 self.released_house_seats
