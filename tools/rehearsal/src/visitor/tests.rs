@@ -360,7 +360,7 @@ fn a_visitor_retries_when_seats_are_taken_and_leaves_when_none_are_free() {
         assert_eq!(harness.next_request(), RequestKind::SeatMap, "another showing");
     }
     harness.choose_seats(&[]);
-    harness.respond(RequestKind::LeaveWindow, 200, json!({"state": "left"}));
+    harness.respond(RequestKind::Leave, 200, json!({"state": "left"}));
     assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::SoldOut));
 }
 
