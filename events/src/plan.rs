@@ -32,37 +32,47 @@ pub const MAX_SEATS: usize = 100_000;
 
 /// A seating layout, as exported by the pretix seating plan editor.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub struct Seating {
     /// The hall's name.
+    #[cfg_attr(feature = "schema", schema(example = "Lumen Gangnam, hall 1"))]
     pub name: String,
     /// Price categories, by name.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub categories: Vec<Category>,
     /// Areas of the hall, each with its rows.
     pub zones: Vec<Zone>,
     /// The width and height of the drawing.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub size: Size,
 }
 
 /// A price category.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanCategory))]
 pub struct Category {
     /// The name by which seats refer to this category.
+    #[cfg_attr(feature = "schema", schema(example = "Prime"))]
     pub name: String,
     /// The CSS colour in which the category's seats are drawn.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "#3355aa"))]
     pub color: String,
 }
 
 /// A section of the hall.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanZone))]
 pub struct Zone {
     /// The zone's name.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "Balcony"))]
     pub name: String,
     /// The zone's origin, in drawing units.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub position: Point,
     /// The zone's rows.
     pub rows: Vec<Row>,
@@ -77,9 +87,11 @@ pub struct Zone {
 
 /// A row of seats.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanRow))]
 pub struct Row {
     /// The row's label.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "G"))]
     pub row_number: String,
     /// A label template for rows that are really tables or boxes, e.g. `Table %s`, where `%s` is the row
     /// number.
@@ -98,6 +110,7 @@ pub struct Row {
     pub seat_label: Option<String>,
     /// The row's origin, relative to its zone.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub position: Point,
     /// The row's seats, left to right.
     pub seats: Vec<Seat>,
@@ -105,41 +118,53 @@ pub struct Row {
 
 /// One seat.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanSeat))]
 pub struct Seat {
     /// The seat's id, unique in its plan.
+    #[cfg_attr(feature = "schema", schema(value_type = String, example = "G7"))]
     pub seat_guid: SeatId,
     /// The seat's label in its row.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "7"))]
     pub seat_number: String,
     /// The seat's position, relative to its row.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub position: Point,
     /// The name of the seat's price category.
     #[serde(default)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "Prime"))]
     pub category: String,
 }
 
 /// A point in the drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanPoint))]
 pub struct Point {
     /// The horizontal coordinate, increasing to the right.
+    #[cfg_attr(feature = "schema", schema(example = 210.0))]
     pub x: f64,
     /// The vertical coordinate, increasing downwards.
+    #[cfg_attr(feature = "schema", schema(example = 40.0))]
     pub y: f64,
 }
 
 /// A width and height in drawing units.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanSize))]
 pub struct Size {
     /// The width in drawing units.
+    #[cfg_attr(feature = "schema", schema(example = 600.0))]
     pub width: f64,
     /// The height in drawing units.
+    #[cfg_attr(feature = "schema", schema(example = 500.0))]
     pub height: f64,
 }
 
 /// The kind of a special seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum SeatKind {
     /// A wheelchair space.
     Wheelchair,
@@ -196,20 +221,29 @@ impl fmt::Display for Money {
 /// Seat and category data that the seating format cannot express.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(example = json!({
+    "kinds": {"G8": "companion"}, "blocked": {"A1": "a pillar"},
+    "category_prices": {"Prime": {"amount": 19_000, "currency": "KRW"}}, "seat_prices": {}
+})))]
 pub struct SeatDetails {
     /// The kinds of special seats.
+    #[cfg_attr(feature = "schema", schema(required = true, value_type = BTreeMap<String, SeatKind>))]
     pub kinds: BTreeMap<SeatId, SeatKind>,
     /// Seats that are not sold, with the reason.
+    #[cfg_attr(feature = "schema", schema(required = true, value_type = BTreeMap<String, String>))]
     pub blocked: BTreeMap<SeatId, String>,
     /// Prices by category.
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub category_prices: BTreeMap<String, Money>,
     /// Prices of individual seats, which override the category's price.
+    #[cfg_attr(feature = "schema", schema(required = true, value_type = BTreeMap<String, Money>))]
     pub seat_prices: BTreeMap<SeatId, Money>,
     /// The ticket types on sale. The first is the default.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub ticket_types: Vec<TicketType>,
-    /// Seats that go on sale later, with their start times.
+    /// Seats that go on sale later, with their start times in RFC 3339.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[cfg_attr(feature = "schema", schema(value_type = BTreeMap<String, String>))]
     pub opens_at: BTreeMap<SeatId, OpensAt>,
     /// The side of the drawing that the audience faces, for plans that draw no stage.
     #[serde(skip_serializing_if = "Option::is_none")]

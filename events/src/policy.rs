@@ -8,6 +8,7 @@ use crate::time::{Timestamp, rfc3339};
 /// How a hold becomes a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PaymentMode, example = "merchant"))]
 pub enum Payment {
     /// The merchant confirms the hold with its API key after receiving the payment.
     Merchant,
@@ -73,7 +74,7 @@ pub struct Policy {
     pub max_seats: u32,
     /// Who confirms a hold: `merchant` or `none`.
     #[garde(skip)]
-    #[cfg_attr(feature = "schema", schema(required = true, value_type = String, example = "merchant"))]
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub payment: Payment,
     /// Seconds after a hold expires during which a payment can still book it, if every seat is still free.
     #[garde(range(max = 604_800))]

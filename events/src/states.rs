@@ -9,6 +9,7 @@ pub const ARCHIVED_AFTER_S: u32 = 180 * 24 * 3_600;
 /// An opening's lifecycle state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(example = "open"))]
 pub enum OpeningState {
     /// The lobby is open.
     #[default]
@@ -42,6 +43,7 @@ impl OpeningState {
 /// The state of a seat in one showing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum SeatState {
     /// The seat is available: any visitor inside the seat window may hold it.
     Free,
@@ -61,6 +63,7 @@ impl SeatState {
 /// The state of a hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum HoldState {
     /// The hold is active, and its seats are reserved.
     Live,
@@ -75,6 +78,7 @@ pub enum HoldState {
 /// The state of a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum BookingState {
     /// The seats are sold.
     Booked,

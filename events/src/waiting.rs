@@ -9,6 +9,7 @@ use crate::time::Timestamp;
 /// The state of a queue ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(example = "waiting"))]
 pub enum TicketState {
     /// The visitor joined before the opening opened, and has no number yet.
     Lobby,

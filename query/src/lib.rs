@@ -18,6 +18,7 @@ mod updates;
 mod views;
 
 use axum::Router;
+use axum::middleware::from_fn_with_state;
 use utoipa_axum::router::OpenApiRouter;
 
 pub use state::{QueryConfig, QueryState, Readers};
@@ -25,7 +26,6 @@ pub use state::{QueryConfig, QueryState, Readers};
 /// Returns the query routes and their OpenAPI document.
 pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
     let (router, mut openapi) = OpenApiRouter::new()
-        .merge(openings::routes())
         .merge(queue::tickets::routes())
         .merge(queue::history::routes())
         .merge(queue::draw::routes())
@@ -37,6 +37,9 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(staff::report::routes())
         .merge(staff::console::routes())
         .merge(staff::flow::routes())
+        .route_layer(from_fn_with_state(state.clone(), openings::unknown::name_unknown_opening))
+        // The routes below look up the opening first, so they do not need the layer.
+        .merge(openings::routes())
         .merge(openings::policy::routes())
         .merge(updates::routes())
         .with_state(state)

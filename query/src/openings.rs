@@ -3,6 +3,7 @@
 pub(crate) mod listing;
 pub(crate) mod policy;
 mod showing;
+pub(crate) mod unknown;
 
 use std::collections::BTreeMap;
 

@@ -48,8 +48,7 @@ struct SeatDocument<'a> {
     /// The seat's id: its `seat_guid` in the plan.
     #[schema(value_type = String, example = "G7")]
     seat: &'a SeatId,
-    /// The seat's state: free, held, booked or blocked.
-    #[schema(value_type = String, example = "held")]
+    /// The seat's state.
     state: SeatState,
 }
 
@@ -288,14 +287,12 @@ struct PlanDocument<'a> {
     #[schema(value_type = String, example = "gangnam-1")]
     plan: &'a PlanName,
     /// The hall's layout, in the seating-plan format of the pretix ticket shop.
-    #[schema(value_type = Map<String, Value>, example = json!({"name": "Lumen Gangnam, hall 1", "zones": []}))]
     seating: &'a Seating,
     /// Seat kinds, blocked seats, later releases and prices.
-    #[schema(value_type = Map<String, Value>, example = json!({"kinds": {"G8": "companion"}}))]
     details: &'a SeatDetails,
-    /// The side that the audience faces, if the plan specifies or draws it: `top`, `bottom`, `left`, `right` or
-    /// `middle`. If null, the first row is the front.
-    #[schema(value_type = Option<String>, required = true, example = "top")]
+    /// The side that the audience faces, if the plan specifies or draws it. If null, the first row is the
+    /// front.
+    #[schema(required = true)]
     front: Option<Front>,
     /// Whether the plan includes a shape for the stage, screen or court.
     stage_drawn: bool,

@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 use usher_events::ids::{OpeningId, PlanName, ShowingId};
 use usher_http::as_of::AsOf;
 use usher_http::auth::Keys;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
@@ -197,7 +197,7 @@ async fn invalidate_on_changes(services: Weak<QueryServices>, mut changes: Recei
 /// Logs only at debug level, because the store's monitor already reports the outage.
 pub(crate) fn view_unavailable(error: ViewError) -> Problem {
     tracing::debug!(%error, "a query failed");
-    Problem::unavailable("view-unavailable", format!("the {} cannot be read now", error.view))
+    Problem::of(ProblemType::ViewUnavailable).detail(format!("the {} cannot be read now", error.view))
 }
 
 /// Returns a 404 problem with the `as_of` position at which the resource did not exist.

@@ -50,6 +50,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     state.watch_rebuilds(queues, readiness.clone());
     state.watch_rebuilds(bookings, readiness.clone());
     state.watch_rebuilds(histories, readiness.clone());
+    let staff = StaffRoutes { views: Some(state.clone()), ..staff };
     let (routes, mut openapi) = usher_query::router(state);
     // Document the command routes too, because a proxy that routes by HTTP method sends requests for the API
     // documentation to `query`.

@@ -130,8 +130,14 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
     let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
-    let staff =
-        StaffRoutes { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates, extract_log };
+    let staff = StaffRoutes {
+        role: "serve",
+        registrar: Arc::clone(&registrar),
+        outbox,
+        views: None,
+        join_rates,
+        extract_log,
+    };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let commands = shared::with_gate(&config, &state, commands, None, stop.clone());
     let query_config = shared::query_config(&config);
@@ -145,6 +151,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
         progress,
     };
     let views = QueryState::new(readers, announcer, keys, query_config, stop.clone());
+    let staff = StaffRoutes { views: Some(views.clone()), ..staff };
     let (queries, query_openapi) = usher_query::router(views);
     openapi.merge(query_openapi);
     let demo = options.demo.then(|| Demo::new(&state, queries.clone(), listening, &dir));

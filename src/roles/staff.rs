@@ -22,6 +22,7 @@ use usher_http::openapi::{self, CommonProblems};
 use usher_http::problem::Problem;
 use usher_keys::{KeyStore, Registrar};
 use usher_projector::webhooks::Outbox;
+use usher_query::QueryState;
 #[cfg(feature = "servers")]
 use usher_reach::database::Database;
 use usher_runtime::RoleError;
@@ -46,6 +47,8 @@ pub(super) struct StaffRoutes {
     pub(super) role: &'static str,
     pub(super) registrar: Arc<Registrar>,
     pub(super) outbox: Option<Arc<dyn Outbox>>,
+    /// The views, in a role that serves queries.
+    pub(super) views: Option<QueryState>,
     /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
     /// The log from which extracts for auditors are made; `None` in a role that does not offer them.
@@ -67,6 +70,7 @@ impl StaffRoutes {
             role,
             registrar: Registrar::new(keys, database.into(), None),
             outbox,
+            views: None,
             join_rates: None,
             extract_log: None,
         })
@@ -95,7 +99,7 @@ impl StaffRoutes {
             .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
             .merge(plan_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
-            .merge(webhooks::routes(self.outbox, keys));
+            .merge(webhooks::routes(self.outbox, self.views, keys));
         let (router, mut openapi) = routes.split_for_parts();
         openapi::complete(&mut openapi, &COMMON_PROBLEMS);
         webhooks::openapi::add_webhook_schemas(&mut openapi);

@@ -18,13 +18,14 @@ use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Keys;
 use usher_http::body;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_projector::booking::SeatNames;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
     self, DeliveryQueueStatus, Dispatcher, EmbeddedOutbox, Message, Outbox, OutboxError, Receiver,
     RetryPolicy, WebhookKind,
 };
+use usher_query::QueryState;
 use usher_runtime::RoleError;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -141,22 +142,45 @@ pub(super) fn postgres_outbox(database: Database, config: &Config) -> Result<Arc
 }
 
 /// Builds the operator routes for webhooks. Without an outbox they report no receivers.
-pub(super) fn routes(outbox: Option<Arc<dyn Outbox>>, keys: Keys) -> OpenApiRouter {
-    OpenApiRouter::new()
-        .routes(routes!(webhooks))
-        .routes(routes!(redrive))
-        .with_state(WebhooksState { outbox, keys })
+pub(super) fn routes(
+    outbox: Option<Arc<dyn Outbox>>,
+    views: Option<QueryState>,
+    keys: Keys,
+) -> OpenApiRouter {
+    OpenApiRouter::new().routes(routes!(webhooks)).routes(routes!(redrive)).with_state(WebhooksState {
+        outbox,
+        views,
+        keys,
+    })
 }
 
 #[derive(Clone)]
 struct WebhooksState {
     outbox: Option<Arc<dyn Outbox>>,
+    views: Option<QueryState>,
     keys: Keys,
+}
+
+impl WebhooksState {
+    /// Returns the opening's delivery queues. Undelivered webhooks are listed even for an unknown opening,
+    /// because a restored log may lack the opening that they are about.
+    async fn queues(&self, opening: &OpeningId) -> Result<Vec<DeliveryQueueStatus>, Problem> {
+        let queues = match &self.outbox {
+            Some(outbox) => outbox.lines(opening).await.map_err(outbox_unavailable)?,
+            None => Vec::new(),
+        };
+        if let Some(views) = &self.views
+            && queues.iter().all(|queue| queue.waiting == 0 && queue.dead_count == 0)
+        {
+            views.reject_unknown_opening(opening, 0).await?;
+        }
+        Ok(queues)
+    }
 }
 
 fn outbox_unavailable(error: OutboxError) -> Problem {
     tracing::debug!(%error, "failed to query the outbox");
-    Problem::unavailable("outbox-unavailable", "the webhook outbox cannot be reached now")
+    Problem::of(ProblemType::OutboxUnavailable).detail("the webhook outbox cannot be reached now")
 }
 
 /// A pending or dead-lettered webhook.
@@ -223,6 +247,7 @@ struct WebhooksDocument {
     params(("opening" = String, Path)),
     responses(
         (status = 200, description = "One entry per configured receiver", body = WebhooksDocument),
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`"),
         (status = 503, description = "Problem `outbox-unavailable`")
     )
 )]
@@ -232,11 +257,7 @@ async fn webhooks(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let queues = match &state.outbox {
-        Some(outbox) => outbox.lines(&opening).await.map_err(outbox_unavailable)?,
-        None => Vec::new(),
-    };
-    let receivers = queues.into_iter().map(ReceiverDocument::from).collect();
+    let receivers = state.queues(&opening).await?.into_iter().map(ReceiverDocument::from).collect();
     Ok(axum::Json(WebhooksDocument { receivers }).into_response())
 }
 
@@ -257,7 +278,7 @@ struct RedriveResponse {
     params(("opening" = String, Path), ("receiver" = String, Path, description = "Receiver name from the settings")),
     responses(
         (status = 200, description = "Queued for delivery again", body = RedriveResponse),
-        (status = 404, description = "Problem `not-found`: there is no such receiver"),
+        (status = 404, description = "Problem `not-found`: there is no such opening or receiver"),
         (status = 503, description = "Problem `outbox-unavailable`")
     )
 )]
@@ -267,9 +288,9 @@ async fn redrive(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let actor = state.keys.caller(&headers)?.operator(&opening)?;
+    let queues = state.queues(&opening).await?;
     let outbox =
         state.outbox.ok_or_else(|| Problem::not_found("no receiver is configured on this instance"))?;
-    let queues = outbox.lines(&opening).await.map_err(outbox_unavailable)?;
     if !queues.iter().any(|queue| queue.receiver == receiver) {
         return Err(Problem::not_found("there is no such receiver"));
     }
@@ -320,7 +341,7 @@ mod tests {
         };
         let receivers = Arc::new(Receiver::from_configs(vec![shop]).unwrap());
         let outbox = EmbeddedOutbox::open(&dir.path().join("webhooks.redb"), Arc::clone(&receivers)).unwrap();
-        let (routes, _) = routes(Some(Arc::new(outbox)), test_keys()).split_for_parts();
+        let (routes, _) = routes(Some(Arc::new(outbox)), None, test_keys()).split_for_parts();
         let (list_path, redriven) =
             ("/v1/openings/concert/webhooks", "/v1/openings/concert/webhooks/shop/redrive");
         for (method, path, key, status, problem) in [

@@ -6,6 +6,7 @@
 
 mod failures;
 mod recovery;
+mod reference;
 mod releases;
 mod scaling;
 mod security;

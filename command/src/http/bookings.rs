@@ -29,6 +29,9 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 /// The hold to book, and its payment.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({
+    "hold": "4a3ba2e1-7c0d-4f6b-9a55-0d1f3c8e2b47", "payment_reference": "payment-4711", "seats": ["G7", "G8"]
+}))]
 struct BookingBody {
     /// Id of the hold to book.
     #[schema(value_type = uuid::Uuid)]

@@ -41,6 +41,7 @@ async fn submit_seat_choice(
 /// The seats to hold.
 #[derive(Debug, Clone, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({"showing": "gangnam-1-1900", "seats": ["G7", "G8"]}))]
 pub(super) struct HoldBody {
     /// Id of the showing in which to hold seats.
     #[schema(value_type = String, example = "gangnam-1-1900")]

@@ -7,9 +7,11 @@
 
 use std::collections::BTreeMap;
 
+use usher_events::event::TicketState;
 use usher_events::ids::MAX_REASON_CHARS;
 use usher_events::plan::SeatLabel;
 use usher_events::prices::Prices;
+use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_http::openapi::{self, CommonProblems};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
@@ -21,9 +23,8 @@ use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
 pub(super) struct OpeningResponse {
     #[schema(example = "concert-2026")]
     opening: String,
-    /// The opening's state: scheduled, drawing, open, paused, draining or closed.
-    #[schema(example = "scheduled")]
-    state: String,
+    /// The opening's state.
+    state: OpeningState,
     #[schema(example = "Northern Lights: the concert film")]
     title: String,
     /// Translations of the title, if any.
@@ -170,9 +171,8 @@ pub(super) struct AdmissionResponse {
 pub(super) struct TicketResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
-    /// The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
-    #[schema(example = "waiting")]
-    state: String,
+    /// The ticket's state.
+    state: TicketState,
     /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 1251)]
     number: Option<u32>,
@@ -199,8 +199,7 @@ pub(super) struct HeartbeatResultResponse {
     /// no-secret.
     #[schema(example = "here")]
     heard: String,
-    #[schema(example = "waiting")]
-    state: Option<String>,
+    state: Option<TicketState>,
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
@@ -217,8 +216,7 @@ pub(super) struct HeartbeatResultResponse {
 pub(super) struct PresenceResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
-    #[schema(example = "waiting")]
-    state: String,
+    state: TicketState,
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
@@ -231,12 +229,15 @@ pub(super) struct PresenceResponse {
 
 /// A visit to the seat window.
 #[derive(ToSchema)]
-#[schema(as = EntryAnswer)]
+#[schema(as = EntryAnswer, example = json!({
+    "ticket": "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc", "state": "inside",
+    "leave_by": "2026-03-01T11:20:00Z", "max_seats": 4, "pass": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSJ9...",
+    "as_of": "3.1042"
+}))]
 pub(super) struct EntryResponse {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
-    #[schema(example = "inside")]
-    state: String,
+    state: TicketState,
     /// The visit's deadline, extended while a hold lasts longer. Null once the visit has ended.
     #[schema(format = DateTime, required = true, example = "2026-03-01T11:20:00Z")]
     leave_by: Option<String>,
@@ -267,9 +268,8 @@ pub(super) struct KeySetResponse {
 #[schema(as = HoldAnswer)]
 pub(super) struct HoldResponse {
     hold: uuid::Uuid,
-    /// The hold's state: live, released, expired or booked.
-    #[schema(example = "live")]
-    state: String,
+    /// The hold's state.
+    state: HoldState,
     #[schema(example = "gangnam-1-1900")]
     showing: String,
     #[schema(example = json!(["G7", "G8"]))]
@@ -301,9 +301,8 @@ pub(super) struct HoldResponse {
 #[schema(as = BookingAnswer)]
 pub(super) struct BookingResponse {
     booking: uuid::Uuid,
-    /// The booking's state: booked or cancelled.
-    #[schema(example = "booked")]
-    state: String,
+    /// The booking's state.
+    state: BookingState,
     hold: uuid::Uuid,
     #[schema(example = "gangnam-1-1900")]
     showing: String,

@@ -65,7 +65,7 @@ struct ScheduleBody {
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"capacity": 200, "payment": "merchant"}))]
     policy: Policy,
-    /// Halls by name, in pretix's seating-plan format.
+    /// Halls by name, in pretix's seating-plan format. The schema `Seating` has the fields that usher keeps.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"gangnam-1": {
         "name": "Lumen Gangnam, hall 1",
@@ -91,6 +91,10 @@ struct ScheduleBody {
     details: BTreeMap<PlanName, SeatDetails>,
     /// The showings that the opening sells seats for.
     #[serde(default)]
+    #[schema(example = json!([{
+        "showing": "gangnam-1-1900", "title": "Lumen Gangnam, hall 1, 19:00",
+        "starts_at": "2026-03-02T10:00:00Z", "plan": "gangnam-1"
+    }]))]
     showings: Vec<ShowingBody>,
 }
 
@@ -264,6 +268,7 @@ async fn schedule_from_body(
 /// Changes to an opening. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({"closes_at": "2026-03-01T18:00:00Z"}))]
 struct RescheduleBody {
     /// The opening's new title, as shown to visitors.
     #[schema(value_type = String, required = false)]
@@ -398,7 +403,7 @@ fn check_policy_patch(state: &CommandState, patch: &Value) -> Result<(), Problem
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PlanBody {
-    /// The hall, in pretix's seating-plan format.
+    /// The hall, in pretix's seating-plan format. The schema `Seating` has the fields that usher keeps.
     #[schema(value_type = Map<String, Value>, example = json!({
         "name": "Lumen Gangnam, hall 2", "categories": [],
         "zones": [{"name": "Floor", "position": {"x": 0, "y": 0}, "rows": [{

@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use axum::http::StatusCode;
 use usher_http::as_of::AsOf;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_opening::{CommandResult, Refusal};
 
 use crate::claims::{ClaimError, SubjectKeyError};
@@ -14,8 +13,8 @@ const UPGRADE_RETRY_AFTER: Duration = Duration::from_secs(30);
 
 /// Converts a refusal into a problem document with machine-readable details.
 pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
-    let (status, title) = status_and_title(refusal);
-    let problem = Problem::new(status, refusal.kind(), title).detail(refusal.to_string());
+    let problem = Problem::of(problem_type(refusal)).detail(refusal.to_string());
+    debug_assert_eq!(problem.kind(), refusal.kind(), "reports count refusals by their problem type");
     match refusal {
         Refusal::Archived { over_at } => problem.with("over_at", over_at.to_rfc3339()),
         Refusal::AlreadyIn { reference, first } => {
@@ -41,7 +40,7 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
         }
         Refusal::NoWaitlist { reason }
         | Refusal::CannotDecline { reason }
-        | Refusal::QueueFirst { reason } => problem.with("reason", reason),
+        | Refusal::VisitorsFirst { reason } => problem.with("reason", reason),
         Refusal::TooLarge { max_bytes } => problem.with("max_bytes", max_bytes),
         Refusal::NotYourTurn { state, number, position, serving_number } => problem
             .with("state", state)
@@ -111,70 +110,70 @@ pub(super) fn from_refusal(refusal: &Refusal) -> Problem {
     }
 }
 
-fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
+fn problem_type(refusal: &Refusal) -> ProblemType {
     match refusal {
-        Refusal::UnknownOpening => (StatusCode::NOT_FOUND, "Opening not found"),
-        Refusal::Archived { .. } => (StatusCode::GONE, "The opening is archived"),
-        Refusal::UnknownPlan => (StatusCode::NOT_FOUND, "Plan not found"),
-        Refusal::UnknownShowing { .. } => (StatusCode::NOT_FOUND, "Showing not found"),
-        Refusal::SaleOver { .. } => (StatusCode::CONFLICT, "The showing is no longer on sale"),
-        Refusal::UnknownSeats { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "Unknown seats"),
-        Refusal::UnknownTicket => (StatusCode::NOT_FOUND, "Ticket not found"),
-        Refusal::UnknownHold => (StatusCode::NOT_FOUND, "Hold not found"),
-        Refusal::UnknownBooking => (StatusCode::NOT_FOUND, "Booking not found"),
-        Refusal::UnknownRefund => (StatusCode::NOT_FOUND, "Refund not found"),
-        Refusal::UnknownCheckIn => (StatusCode::NOT_FOUND, "Check-in not found"),
-        Refusal::CodeReplaced => (StatusCode::CONFLICT, "The code was replaced"),
-        Refusal::VisitorReleases { .. } => (StatusCode::FORBIDDEN, "Only the visitor can release this hold"),
-        Refusal::BookingCancelled => (StatusCode::CONFLICT, "The booking was cancelled"),
-        Refusal::AlreadyIn { .. } => (StatusCode::CONFLICT, "Already checked in"),
-        Refusal::OtherShowing { .. } => (StatusCode::CONFLICT, "The booking is for another showing"),
-        Refusal::HallInUse { .. } => (StatusCode::CONFLICT, "The seating plan is in use"),
-        Refusal::Invalid { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "Invalid field value"),
-        Refusal::IdReused => (StatusCode::UNPROCESSABLE_ENTITY, "Id reused with different content"),
-        Refusal::IdInUse => (StatusCode::CONFLICT, "The id is in use"),
-        Refusal::WrongState { .. } => (StatusCode::CONFLICT, "The opening's state does not allow this"),
-        Refusal::LobbyClosed => (StatusCode::CONFLICT, "The lobby is closed"),
-        Refusal::NoBeacon => (StatusCode::CONFLICT, "The draw does not use a beacon"),
-        Refusal::ClaimNeeded => (StatusCode::FORBIDDEN, "Entry claim required"),
-        Refusal::NotInGroup { .. } => (StatusCode::FORBIDDEN, "This phase is for other groups"),
-        Refusal::SourceLimit { .. } => (StatusCode::CONFLICT, "Too many queue tickets from this address"),
-        Refusal::SourceBlocked => (StatusCode::FORBIDDEN, "This address is blocked"),
-        Refusal::UnknownSource => (StatusCode::NOT_FOUND, "Source not found"),
-        Refusal::NoWaitlist { .. } => (StatusCode::CONFLICT, "The waitlist is not available"),
-        Refusal::CannotDecline { .. } => (StatusCode::CONFLICT, "The admission cannot be declined"),
-        Refusal::InsideElsewhere => (StatusCode::CONFLICT, "The person is inside with another ticket"),
-        Refusal::AlreadyServed { .. } => (StatusCode::CONFLICT, "The person already had their turn"),
-        Refusal::TooManyTickets { .. } => (StatusCode::CONFLICT, "The person has had too many tickets"),
-        Refusal::Full { .. } => (StatusCode::CONFLICT, "The opening is full"),
-        Refusal::NotYourTurn { .. } => (StatusCode::FORBIDDEN, "It is not this visitor's turn"),
-        Refusal::Gone { .. } => (StatusCode::GONE, "The queue ticket is no longer active"),
-        Refusal::NotInside { .. } => (StatusCode::FORBIDDEN, "The visitor is not in the seat window"),
-        Refusal::NothingToAdmit { .. } => (StatusCode::CONFLICT, "Nobody can be admitted now"),
-        Refusal::SeatsTaken { .. } => (StatusCode::CONFLICT, "Some seats are unavailable"),
-        Refusal::PlaceRule { .. } => (StatusCode::CONFLICT, "Seat rule violated"),
-        Refusal::NoSuchChoice { .. } => (StatusCode::CONFLICT, "No free seats match the request"),
-        Refusal::TooManySeats { .. } => (StatusCode::CONFLICT, "Per-visitor seat limit exceeded"),
-        Refusal::TooLateToHold { .. } => (StatusCode::CONFLICT, "The deadline for new holds has passed"),
-        Refusal::TooManyChoices { .. } => (StatusCode::CONFLICT, "Too many seat selections"),
-        Refusal::PaymentUnderWay { .. } => (StatusCode::CONFLICT, "Payment in progress"),
-        Refusal::HoldOver { .. } => (StatusCode::CONFLICT, "The hold has ended"),
-        Refusal::HoldBooked { .. } => (StatusCode::CONFLICT, "The hold is booked"),
-        Refusal::NoMoreExtensions { .. } => (StatusCode::CONFLICT, "Hold extension limit reached"),
-        Refusal::QueueFirst { .. } => (StatusCode::CONFLICT, "The queue comes first"),
-        Refusal::MerchantConfirms => (StatusCode::FORBIDDEN, "Merchant confirmation required"),
-        Refusal::MerchantCancels { .. } => (StatusCode::FORBIDDEN, "Merchant cancellation required"),
-        Refusal::TooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "The request is too large"),
-        Refusal::OlderInstances => (StatusCode::SERVICE_UNAVAILABLE, "Unavailable during the upgrade"),
-        Refusal::WrongSeed | Refusal::NotDue | Refusal::KeyNeeded => {
-            (StatusCode::CONFLICT, "The command cannot be processed now")
-        }
+        Refusal::UnknownOpening => ProblemType::UnknownOpening,
+        Refusal::Archived { .. } => ProblemType::Archived,
+        Refusal::UnknownPlan => ProblemType::UnknownPlan,
+        Refusal::UnknownShowing { .. } => ProblemType::UnknownShowing,
+        Refusal::SaleOver { .. } => ProblemType::SaleOver,
+        Refusal::UnknownSeats { .. } => ProblemType::UnknownSeats,
+        Refusal::UnknownTicket => ProblemType::UnknownTicket,
+        Refusal::UnknownHold => ProblemType::UnknownHold,
+        Refusal::UnknownBooking => ProblemType::UnknownBooking,
+        Refusal::UnknownRefund => ProblemType::UnknownRefund,
+        Refusal::UnknownCheckIn => ProblemType::UnknownCheckIn,
+        Refusal::CodeReplaced => ProblemType::CodeReplaced,
+        Refusal::VisitorReleases { .. } => ProblemType::VisitorReleases,
+        Refusal::BookingCancelled => ProblemType::BookingCancelled,
+        Refusal::AlreadyIn { .. } => ProblemType::AlreadyIn,
+        Refusal::OtherShowing { .. } => ProblemType::OtherShowing,
+        Refusal::HallInUse { .. } => ProblemType::HallInUse,
+        Refusal::Invalid { .. } => ProblemType::Invalid,
+        Refusal::IdReused => ProblemType::IdReused,
+        Refusal::IdInUse => ProblemType::IdInUse,
+        Refusal::WrongState { .. } => ProblemType::WrongState,
+        Refusal::LobbyClosed => ProblemType::LobbyClosed,
+        Refusal::NoBeacon => ProblemType::NoBeacon,
+        Refusal::ClaimNeeded => ProblemType::ClaimNeeded,
+        Refusal::KeyNeeded => ProblemType::KeyNeeded,
+        Refusal::NotInGroup { .. } => ProblemType::NotInGroup,
+        Refusal::SourceLimit { .. } => ProblemType::SourceLimit,
+        Refusal::SourceBlocked => ProblemType::SourceBlocked,
+        Refusal::UnknownSource => ProblemType::UnknownSource,
+        Refusal::NoWaitlist { .. } => ProblemType::NoWaitlist,
+        Refusal::CannotDecline { .. } => ProblemType::CannotDecline,
+        Refusal::InsideElsewhere => ProblemType::InsideElsewhere,
+        Refusal::AlreadyServed { .. } => ProblemType::AlreadyServed,
+        Refusal::TooManyTickets { .. } => ProblemType::TooManyTickets,
+        Refusal::Full { .. } => ProblemType::Full,
+        Refusal::NotYourTurn { .. } => ProblemType::NotYourTurn,
+        Refusal::Gone { .. } => ProblemType::Gone,
+        Refusal::NotInside { .. } => ProblemType::NotInside,
+        Refusal::NothingToAdmit { .. } => ProblemType::NothingToAdmit,
+        Refusal::SeatsTaken { .. } => ProblemType::SeatsTaken,
+        Refusal::PlaceRule { .. } => ProblemType::PlaceRule,
+        Refusal::NoSuchChoice { .. } => ProblemType::NoSuchChoice,
+        Refusal::TooManySeats { .. } => ProblemType::TooManySeats,
+        Refusal::TooLateToHold { .. } => ProblemType::TooLateToHold,
+        Refusal::TooManyChoices { .. } => ProblemType::TooManyChoices,
+        Refusal::PaymentUnderWay { .. } => ProblemType::PaymentUnderWay,
+        Refusal::HoldOver { .. } => ProblemType::HoldOver,
+        Refusal::HoldBooked { .. } => ProblemType::HoldBooked,
+        Refusal::NoMoreExtensions { .. } => ProblemType::NoMoreExtensions,
+        Refusal::VisitorsFirst { .. } => ProblemType::VisitorsFirst,
+        Refusal::MerchantConfirms => ProblemType::MerchantConfirms,
+        Refusal::MerchantCancels { .. } => ProblemType::MerchantCancels,
+        Refusal::TooLarge { .. } => ProblemType::TooLarge,
+        Refusal::OlderInstances => ProblemType::OlderInstances,
+        Refusal::WrongSeed => ProblemType::WrongSeed,
+        Refusal::NotDue => ProblemType::NotDue,
     }
 }
 
 /// The problem for a payment that could not be booked and must be refunded.
 pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
-    let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
+    let problem = Problem::of(ProblemType::RefundDue);
     let problem = problem.with("as_of", as_of);
     match refund {
         CommandResult::Refund { refund, booking, hold, payment_reference, reason, cause, amount } => problem
@@ -191,28 +190,25 @@ pub(super) fn refund_due(refund: &CommandResult, as_of: AsOf) -> Problem {
 
 /// The problem for a command that may or may not have been applied.
 pub(super) fn outcome_unknown() -> Problem {
-    Problem::unavailable(
-        "outcome-unknown",
-        "the command may or may not have been applied: retry with the same id",
-    )
+    Problem::of(ProblemType::OutcomeUnknown)
+        .detail("the command may or may not have been applied: retry with the same id")
 }
 
 /// The problem for a command whose partition moved to another instance while it waited.
 pub(super) fn owner_changed() -> Problem {
-    Problem::unavailable("owner-changed", "another instance now owns this opening: retry with the same id")
+    Problem::of(ProblemType::OwnerChanged)
+        .detail("another instance now owns this opening: retry with the same id")
 }
 
 /// The error response for a command that is rejected because the writer's queue is full.
 pub(super) fn overloaded() -> Problem {
-    Problem::unavailable("overloaded", "too many commands are queued for this opening")
+    Problem::of(ProblemType::Overloaded).detail("too many commands are queued for this opening")
 }
 
 /// The problem for a command whose partition owner does not respond.
 pub(super) fn owner_unreachable() -> Problem {
-    Problem::unavailable(
-        "owner-unreachable",
-        "the instance that owns this opening cannot be reached: retry with the same id",
-    )
+    Problem::of(ProblemType::OwnerUnreachable)
+        .detail("the instance that owns this opening cannot be reached: retry with the same id")
 }
 
 /// The problem for an entry claim that is invalid or cannot be verified at present.
@@ -220,18 +216,15 @@ pub(super) fn claim_refused(error: ClaimError) -> Problem {
     if error == ClaimError::KeysUnreadable {
         return claims_unavailable();
     }
-    Problem::new(StatusCode::FORBIDDEN, "claim-refused", "Entry claim rejected")
-        .with("reason", error.to_string())
+    Problem::of(ProblemType::ClaimRefused).with("reason", error.to_string())
 }
 
 /// The problem for a claim that cannot be hashed because the subject key is destroyed, missing or
 /// unavailable.
 pub(super) fn subject_key_unavailable(error: SubjectKeyError) -> Problem {
     match error {
-        SubjectKeyError::Destroyed => {
-            Problem::new(StatusCode::GONE, "subjects-destroyed", "Subject key destroyed")
-                .detail("the opening's subject key was destroyed, so it no longer accepts entry claims")
-        }
+        SubjectKeyError::Destroyed => Problem::of(ProblemType::SubjectsDestroyed)
+            .detail("the opening's subject key was destroyed, so it no longer accepts entry claims"),
         SubjectKeyError::Missing => claims_unavailable()
             .detail("the opening's subject key is missing; the operator must restore it from a backup"),
         SubjectKeyError::Store(fault) => {
@@ -242,5 +235,5 @@ pub(super) fn subject_key_unavailable(error: SubjectKeyError) -> Problem {
 }
 
 fn claims_unavailable() -> Problem {
-    Problem::unavailable("claims-unavailable", "entry claims cannot be checked now")
+    Problem::of(ProblemType::ClaimsUnavailable).detail("entry claims cannot be checked now")
 }

@@ -100,11 +100,12 @@ async fn every_request_and_response_schema_has_an_example() {
     let instance = Instance::new().await;
     let schemas = instance.api_spec.document()["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {
-        if name == "Problem" || schema.get("example").is_some() {
+        if name == "Problem" || schema.get("example").is_some() || schema.get("enum").is_some() {
             continue;
         }
         for (field, spec_entry) in schema["properties"].as_object().unwrap() {
             let has_example = spec_entry.get("example").is_some()
+                || instance.api_spec.schema(spec_entry).get("enum").is_some()
                 || spec_entry["format"] == "uuid"
                 || spec_entry["type"] == "boolean";
             let required =

@@ -19,7 +19,7 @@ use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
 
 pub use self::roles::{KeyKind, Right, Scope};
 pub use crate::deprecated::auth::*;
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 
 /// The minimum length of an API key, in characters.
 pub const MIN_KEY_CHARS: usize = 32;
@@ -207,10 +207,8 @@ impl Keys {
             }
         }
         if all.is_suspended && (found.is_some() || credential.starts_with("usher_")) {
-            return Err(Problem::unavailable(
-                "keys-unavailable",
-                "this instance has not loaded the key revocations yet",
-            ));
+            return Err(Problem::of(ProblemType::KeysUnavailable)
+                .detail("this instance has not loaded the key revocations yet"));
         }
         Ok(found.filter(|_| !all.revoked_hashes.contains(&hash)))
     }

@@ -7,7 +7,7 @@ use axum::body::Body;
 use axum::extract::path::ErrorKind;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{FromRequest, FromRequestParts, Request};
-use axum::http::{HeaderMap, StatusCode, header, request::Parts};
+use axum::http::{HeaderMap, header, request::Parts};
 use bytes::Bytes;
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
@@ -15,7 +15,7 @@ use usher_events::ids::CommandId;
 use uuid::Uuid;
 
 pub use crate::deprecated::body::*;
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 
 /// The body size limit for visitors and merchants, in bytes; more than any of their commands needs.
 pub const SMALL_LIMIT_BYTES: usize = 64 * 1024;
@@ -34,8 +34,7 @@ impl<S: Send + Sync, T: DeserializeOwned, const MAX: usize> FromRequest<S> for J
         let is_json = is_json(request.headers());
         let body = read(request.into_body(), MAX).await?;
         if !is_json && !body.is_empty() {
-            let title = "The body is not JSON";
-            return Err(Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", title)
+            return Err(Problem::of(ProblemType::UnsupportedMediaType)
                 .detail("expected `Content-Type: application/json`"));
         }
         parse(if body.is_empty() { b"{}" } else { &body }).map(Self)
@@ -46,7 +45,7 @@ impl<S: Send + Sync, T: DeserializeOwned, const MAX: usize> FromRequest<S> for J
 pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
     let read = Limited::new(body, max).collect().await;
     read.map(|body| body.to_bytes()).map_err(|fault| match fault.downcast::<LengthLimitError>() {
-        Ok(_) => Problem::new(StatusCode::PAYLOAD_TOO_LARGE, "too-large", "Request body too large"),
+        Ok(_) => Problem::of(ProblemType::TooLarge),
         Err(_) => Problem::malformed("the body ended early"),
     })
 }

@@ -1,14 +1,24 @@
 //! CORS: which other sites' pages may call the API from a browser.
 
+mod public;
+
+use std::sync::Arc;
 use std::time::Duration;
 
-use axum::http::{HeaderName, HeaderValue, Method, Uri, header};
-use axum::response::Response;
+use axum::http::{HeaderName, HeaderValue, Method, Uri};
 use tower_http::cors::{AllowOrigin, CorsLayer};
-use tower_http::set_header::SetResponseHeaderLayer;
+
+use public::PublicCorsLayer;
+pub(crate) use public::allow_any_origin;
 
 /// How long browsers may cache a preflight response. This is Chromium's maximum.
 const PREFLIGHT_MAX_AGE: Duration = Duration::from_hours(2);
+/// The request headers that another origin may set.
+const ALLOWED_HEADERS: &str =
+    "authorization,content-type,if-none-match,idempotency-key,last-event-id,x-request-id";
+/// The response headers that another origin may read. `Date` and `Age` give the server's clock when the body
+/// comes from a cache.
+const EXPOSED_HEADERS: &str = "age,date,etag,retry-after,ratelimit,ratelimit-policy,x-request-id";
 
 /// The configured text is not a valid origin.
 #[derive(Debug, thiserror::Error)]
@@ -18,7 +28,10 @@ pub struct InvalidOrigin(String);
 /// The origins whose pages may send commands and read private responses. The API accepts no cookies, so a
 /// page gains no credentials from the user who opens it.
 #[derive(Debug, Clone, Default)]
-pub struct Cors(Option<CorsLayer>);
+pub struct Cors {
+    allowed: Option<CorsLayer>,
+    public: PublicCorsLayer,
+}
 
 impl Cors {
     /// Allows the origins in `sites`, or any origin if one of them is `*`.
@@ -33,32 +46,28 @@ impl Cors {
                 sites.iter().map(|site| normalize_origin(site)).collect::<Result<Vec<_>, _>>()?,
             ),
         };
-        let names = HeaderName::from_static;
-        Ok(Self(Some(
-            CorsLayer::new()
-                .allow_origin(allowed)
-                .allow_methods([Method::GET, Method::PUT, Method::POST, Method::PATCH, Method::DELETE])
-                .allow_headers([
-                    header::AUTHORIZATION,
-                    header::CONTENT_TYPE,
-                    header::IF_NONE_MATCH,
-                    names("idempotency-key"),
-                    names("last-event-id"),
-                    names("x-request-id"),
-                ])
-                .expose_headers([
-                    header::ETAG,
-                    header::RETRY_AFTER,
-                    names("ratelimit"),
-                    names("ratelimit-policy"),
-                    names("x-request-id"),
-                ])
-                .max_age(PREFLIGHT_MAX_AGE),
-        )))
+        let names = |list: &'static str| list.split(',').map(HeaderName::from_static).collect::<Vec<_>>();
+        let layer = CorsLayer::new()
+            .allow_origin(allowed)
+            .allow_methods([Method::GET, Method::PUT, Method::POST, Method::PATCH, Method::DELETE])
+            .allow_headers(names(ALLOWED_HEADERS))
+            .expose_headers(names(EXPOSED_HEADERS))
+            .max_age(PREFLIGHT_MAX_AGE);
+        Ok(Self { allowed: Some(layer), ..Self::default() })
+    }
+
+    /// Lets any origin read `GET` responses, including errors, of the routes with these path templates.
+    #[must_use]
+    pub fn with_public_routes(self, routes: impl IntoIterator<Item = String>) -> Self {
+        Self { public: PublicCorsLayer(Arc::new(routes.into_iter().collect())), ..self }
     }
 
     pub(crate) fn layer(&self) -> Option<CorsLayer> {
-        self.0.clone()
+        self.allowed.clone()
+    }
+
+    pub(crate) fn public_layer(&self) -> PublicCorsLayer {
+        self.public.clone()
     }
 }
 
@@ -76,18 +85,6 @@ fn normalize_origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
     let authority = authority.as_str().to_lowercase();
     let origin = format!("{scheme}://{}", authority.strip_suffix(default_port).unwrap_or(&authority));
     HeaderValue::from_str(&origin).map_err(|_| refused())
-}
-
-/// A layer that lets any origin read publicly cacheable responses. The header is the same for all origins, so
-/// a shared cache cannot serve one meant for another site.
-pub(crate) type PublicCorsLayer = SetResponseHeaderLayer<fn(&Response) -> Option<HeaderValue>>;
-
-pub(crate) fn public_cors_layer() -> PublicCorsLayer {
-    fn wildcard_if_public(response: &Response) -> Option<HeaderValue> {
-        let cached = response.headers().get(header::CACHE_CONTROL)?;
-        cached.as_bytes().starts_with(b"public").then(|| HeaderValue::from_static("*"))
-    }
-    SetResponseHeaderLayer::overriding(header::ACCESS_CONTROL_ALLOW_ORIGIN, wildcard_if_public)
 }
 
 #[cfg(test)]

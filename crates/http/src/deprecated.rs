@@ -274,3 +274,14 @@ impl crate::server::Readiness {
         self.unhealthy_parts()
     }
 }
+
+impl crate::problem::Problem {
+    #[deprecated(note = "use `Problem::of`, so that the type is in the API reference")]
+    pub fn new(status: axum::http::StatusCode, kind: &'static str, title: &'static str) -> Self {
+        Self::from_parts(status, kind, title)
+    }
+    #[deprecated(note = "use `Problem::of`, so that the type is in the API reference")]
+    pub fn unavailable(kind: &'static str, detail: impl Into<String>) -> Self {
+        Self::unavailable_as(kind, detail)
+    }
+}

@@ -12,6 +12,7 @@ pub mod body;
 pub mod compressed;
 pub mod cors;
 mod deprecated;
+mod docs;
 pub mod door_code;
 pub mod etag;
 mod idle_timeout;

@@ -19,7 +19,7 @@ use futures::future::BoxFuture;
 use tower::{Layer, Service};
 use tracing::{debug, error};
 
-use crate::problem::{InternalErrorDetail, Problem};
+use crate::problem::{InternalErrorDetail, Problem, ProblemType};
 use crate::request_metrics::RequestMetrics;
 use crate::server::ApiGate;
 
@@ -146,7 +146,8 @@ fn panic_problem(payload: &(dyn Any + Send)) -> Problem {
 
 /// The problem for a request that timed out. Its command may still take effect.
 fn timeout_problem(after: Duration) -> Problem {
-    Problem::unavailable("timed-out", "the request timed out; retry, with the same id if it is a command")
+    Problem::of(ProblemType::TimedOut)
+        .detail("the request timed out; retry, with the same id if it is a command")
         .with("timeout_s", after.as_secs())
 }
 

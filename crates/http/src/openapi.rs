@@ -20,6 +20,17 @@ const CREDENTIALS_DESCRIPTION: &str = "Each route lists the roles that may call 
     bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
     `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
 
+/// The extension that lists a string's known values. Unlike `enum`, it allows others.
+pub const OPEN_ENUM_KEYWORD: &str = "x-extensible-enum";
+
+/// The problem responses that the server and its middleware can return for any route.
+const SERVER_PROBLEMS: [ResponseDoc; 2] = [
+    ("500", "Problem `internal`"),
+    ("503", "On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`"),
+];
+/// The problem of an instance that cannot tell yet whether an API key is revoked.
+const KEY_PROBLEM: ResponseDoc = ("503", "With an API key: `keys-unavailable`");
+
 /// A status code and its description.
 pub type ResponseDoc = (&'static str, &'static str);
 
@@ -84,7 +95,9 @@ pub fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
 
 fn add_problems(operation: &mut Operation, common: &CommonProblems) {
     let mut problems = common.any.to_vec();
+    problems.extend(SERVER_PROBLEMS);
     if operation.security.is_some() {
+        problems.push(KEY_PROBLEM);
         problems.extend(common.with_credentials);
     }
     if operation.request_body.is_some() {

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use axum::extract::State;
 use axum::http::{HeaderValue, StatusCode, header};
-use axum::response::{Html, IntoResponse, Response};
+use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
 use metrics_exporter_prometheus::PrometheusHandle;
@@ -98,9 +98,8 @@ pub fn operations(state: OperationsState) -> Router {
         .route("/health/ready", get(readiness_handler))
         .route("/metrics", get(metrics))
         .route("/openapi.json", get(openapi))
-        .route("/docs", get(|| async { Html(include_str!("docs.html")) }))
-        .route("/docs.js", get(docs_script))
         .with_state(state)
+        .merge(crate::docs::routes())
 }
 
 async fn readiness_handler(State(state): State<OperationsState>) -> Response {
@@ -117,11 +116,6 @@ async fn metrics(State(state): State<OperationsState>) -> Response {
 async fn openapi(State(state): State<OperationsState>) -> Response {
     let json = HeaderValue::from_static("application/json");
     ([(header::CONTENT_TYPE, json)], state.openapi.to_string()).into_response()
-}
-
-async fn docs_script() -> Response {
-    let script = HeaderValue::from_static("text/javascript; charset=utf-8");
-    ([(header::CONTENT_TYPE, script)], include_str!("docs.js")).into_response()
 }
 
 #[cfg(test)]
@@ -180,15 +174,5 @@ mod tests {
         assert!(kind.to_str().unwrap().starts_with("text/plain; version=0.0.4"));
         assert!(body.contains("usher_test_total 3"), "{body}");
         assert_eq!(get_route(&readiness, "/openapi.json").await.1, "application/json");
-    }
-
-    #[tokio::test]
-    async fn the_docs_page_loads_no_external_resources() {
-        let readiness = Readiness::default();
-        for uri in ["/docs", "/docs.js"] {
-            let (status, _, body) = get_route(&readiness, uri).await;
-            assert_eq!(status, StatusCode::OK);
-            assert!(!body.contains("http://") && !body.contains("https://"), "{uri}");
-        }
     }
 }

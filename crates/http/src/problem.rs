@@ -1,6 +1,8 @@
 //! Errors as RFC 9457 problem documents.
 
+mod catalog;
 pub(crate) mod fields;
+mod problem_type;
 
 use std::time::Duration;
 
@@ -10,10 +12,13 @@ use axum::response::IntoResponse;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
+pub use catalog::ProblemType;
 use fields::ProblemFields;
 
 /// The prefix of every problem's `type`, which is followed by its stable kind.
 pub const TYPE_PREFIX: &str = "urn:usher:problem:";
+
+const DEFAULT_RETRY_AFTER: Duration = Duration::from_secs(2);
 
 /// A problem document, with a stable `type` and machine-readable details.
 #[derive(Debug, Clone, PartialEq, Serialize, utoipa::ToSchema)]
@@ -27,7 +32,7 @@ pub const TYPE_PREFIX: &str = "urn:usher:problem:";
 pub struct Problem {
     /// `urn:usher:problem:` followed by a stable name.
     #[serde(rename = "type", serialize_with = "serialize_kind_as_urn")]
-    #[schema(value_type = String)]
+    #[schema(value_type = ProblemType)]
     kind: &'static str,
     /// Human-readable summary of the problem type.
     title: &'static str,
@@ -69,8 +74,16 @@ fn serialize_status_as_number<S: serde::Serializer>(
 }
 
 impl Problem {
-    /// Creates a problem of a stable `kind`, e.g. `seats-taken`.
-    pub fn new(status: StatusCode, kind: &'static str, title: &'static str) -> Self {
+    /// Creates a problem of a documented type. A 503 gets a default `Retry-After`.
+    pub fn of(problem_type: ProblemType) -> Self {
+        let problem = Self::from_parts(problem_type.status(), problem_type.name(), problem_type.title());
+        if problem.status == StatusCode::SERVICE_UNAVAILABLE {
+            return problem.retry_after(DEFAULT_RETRY_AFTER);
+        }
+        problem
+    }
+
+    pub(crate) fn from_parts(status: StatusCode, kind: &'static str, title: &'static str) -> Self {
         Self {
             kind,
             title,
@@ -118,41 +131,39 @@ impl Problem {
 
     /// Creates a 400 problem: the request cannot be parsed.
     pub fn malformed(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "malformed", "Malformed request").detail(detail)
+        Self::of(ProblemType::Malformed).detail(detail)
     }
 
     /// Creates a 422 problem: `field` has an invalid value.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid", "Invalid field value")
-            .detail(detail)
-            .with("field", field)
+        Self::of(ProblemType::Invalid).detail(detail).with("field", field)
     }
 
     /// Creates a 401 problem: the credentials are missing or unknown.
     pub fn unauthorized(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Authentication required").detail(detail)
+        Self::of(ProblemType::Unauthorized).detail(detail)
     }
 
     /// Creates a 403 problem: the caller lacks permission.
     pub fn forbidden(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::FORBIDDEN, "forbidden", "Permission denied").detail(detail)
+        Self::of(ProblemType::Forbidden).detail(detail)
     }
 
     /// Creates a 404 problem: there is no such resource.
     pub fn not_found(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::NOT_FOUND, "not-found", "Resource not found").detail(detail)
+        Self::of(ProblemType::NotFound).detail(detail)
     }
 
     /// Creates a 503 problem: the dependency that `kind` identifies is temporarily unavailable.
-    pub fn unavailable(kind: &'static str, detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::SERVICE_UNAVAILABLE, kind, "Service temporarily unavailable")
+    pub(crate) fn unavailable_as(kind: &'static str, detail: impl Into<String>) -> Self {
+        Self::from_parts(StatusCode::SERVICE_UNAVAILABLE, kind, "Service temporarily unavailable")
             .detail(detail)
-            .retry_after(Duration::from_secs(2))
+            .retry_after(DEFAULT_RETRY_AFTER)
     }
 
     /// Creates a 500 problem for an internal error. `detail` is logged, and not sent to the caller.
     pub fn internal(detail: impl std::fmt::Display) -> Self {
-        let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error");
+        let problem = Self::of(ProblemType::Internal);
         Self { fault: Some(InternalErrorDetail(detail.to_string().into())), ..problem }
     }
 }
@@ -189,7 +200,7 @@ mod tests {
 
     #[test]
     fn a_problem_serialises_its_type_status_and_extra_fields() {
-        let problem = Problem::new(StatusCode::CONFLICT, "seats-taken", "Some seats are unavailable")
+        let problem = Problem::of(ProblemType::SeatsTaken)
             .with("seats", [serde_json::json!({"seat": "G7", "why": "held"})]);
         insta::assert_json_snapshot!(problem, @r#"
         {
@@ -218,7 +229,7 @@ mod tests {
     fn a_401_has_www_authenticate_and_a_503_has_retry_after() {
         let unauthorized = Problem::unauthorized("").into_response();
         assert_eq!(unauthorized.headers()[header::WWW_AUTHENTICATE], "Bearer");
-        let unavailable = Problem::unavailable("x", "").retry_after(Duration::ZERO).into_response();
+        let unavailable = Problem::of(ProblemType::Overloaded).retry_after(Duration::ZERO).into_response();
         assert!(unavailable.headers().contains_key(header::RETRY_AFTER));
         assert_eq!(unavailable.headers()[header::CONTENT_TYPE], "application/problem+json");
     }
@@ -226,7 +237,7 @@ mod tests {
     #[test]
     fn retry_after_is_jittered_and_at_least_one_second() {
         let waits = |after| -> BTreeSet<u64> {
-            let problem = || Problem::unavailable("x", "").retry_after(Duration::from_secs(after));
+            let problem = || Problem::of(ProblemType::Overloaded).retry_after(Duration::from_secs(after));
             (0..1_000).map(|_| problem().retry_after_s.unwrap()).collect()
         };
         assert_eq!(waits(0), BTreeSet::from([1, 2]));

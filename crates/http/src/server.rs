@@ -9,17 +9,16 @@ use std::future::Future;
 use std::time::Duration;
 
 use axum::Router;
-use axum::http::StatusCode;
 
 use tower::util::option_layer;
 
-use crate::cors::{self, Cors};
+use crate::cors::Cors;
 #[allow(deprecated)]
 pub use crate::deprecated::Room;
 pub use crate::deprecated::server::*;
 use crate::middleware::MiddlewareLayer;
 pub use crate::operations::{OperationsState, Readiness, operations};
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 use acceptor::Acceptor;
 use connection::ConnectionServiceFactory;
 pub use connection_limit::ConnectionLimit;
@@ -30,16 +29,10 @@ pub use gate::ApiGate;
 pub fn with_middleware(router: Router, timeout: Duration, gate: ApiGate, origins: &Cors) -> Router {
     router
         .fallback(|| async { Problem::not_found("there is no such route") })
-        .method_not_allowed_fallback(|| async {
-            Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
-        })
+        .method_not_allowed_fallback(|| async { Problem::of(ProblemType::MethodNotAllowed) })
         // Add the CORS and request middleware as one layer, because each layer costs an allocation per
         // request.
-        .layer((
-            cors::public_cors_layer(),
-            option_layer(origins.layer()),
-            MiddlewareLayer::new(timeout, gate),
-        ))
+        .layer((origins.public_layer(), option_layer(origins.layer()), MiddlewareLayer::new(timeout, gate)))
 }
 
 /// Serves `router` until `stop` completes, and then finishes the requests in flight.
@@ -68,6 +61,7 @@ pub async fn serve_with_limits(
 mod tests {
     use axum::body::Body;
     use axum::extract::Request;
+    use axum::http::StatusCode;
     use axum::http::header;
     use axum::response::Response;
     use axum::routing::get;

@@ -154,7 +154,7 @@ pub enum Refusal {
         "a sales channel can take seats only while the sale is open to everyone, nobody is waiting, and a seat is \
          left for each admitted visitor; retry later"
     )]
-    QueueFirst { reason: &'static str },
+    VisitorsFirst { reason: &'static str },
     #[error("payments of this opening are confirmed by the merchant")]
     MerchantConfirms,
     #[error("visitors cannot cancel this booking now; the merchant can")]
@@ -225,7 +225,7 @@ impl Refusal {
             Self::HoldOver { .. } => "hold-over",
             Self::HoldBooked { .. } => "hold-booked",
             Self::NoMoreExtensions { .. } => "no-more-extensions",
-            Self::QueueFirst { .. } => "queue-first",
+            Self::VisitorsFirst { .. } => "visitors-first",
             Self::MerchantConfirms => "merchant-confirms",
             Self::MerchantCancels { .. } => "merchant-cancels",
             Self::TooLarge { .. } => "too-large",

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use usher_events::ids::Ticket;
 use uuid::Uuid;
 
-use crate::{OPERATOR_KEY, Wait};
+use crate::{OPERATOR_KEY, Wait, api_description, read_validated};
 
 /// How long a request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
@@ -34,7 +34,7 @@ impl ApiResponse {
 }
 
 /// A client for one opening, on one or more `command` instances and a `query` instance. Paths are relative to
-/// the opening's URL.
+/// the opening's URL. A response that differs from the API description fails the test.
 #[derive(Clone)]
 pub struct ApiClient {
     pub client: Client,
@@ -42,6 +42,8 @@ pub struct ApiClient {
     pub query: String,
     pub opening: String,
     pub stats: Arc<Mutex<RequestStats>>,
+    /// Whether an older release may respond, to which the current description does not apply.
+    pub calls_older_release: bool,
 }
 
 /// The outcomes of a client's requests so far.
@@ -60,8 +62,17 @@ pub struct RequestStats {
 
 impl ApiClient {
     pub fn new(commands: Vec<String>, query: String, opening: &str) -> Self {
+        // Load the description now, so that it does not delay the first response of a timed test.
+        api_description();
         let client = Client::builder().timeout(REQUEST_TIMEOUT).build().unwrap();
-        Self { client, commands, query, opening: opening.to_owned(), stats: Arc::default() }
+        Self {
+            client,
+            commands,
+            query,
+            opening: opening.to_owned(),
+            stats: Arc::default(),
+            calls_older_release: false,
+        }
     }
 
     /// Returns a copy of this client whose requests have `address` in `X-Forwarded-For`.
@@ -85,7 +96,8 @@ impl ApiClient {
         bearer: &str,
         body: Option<Value>,
     ) -> Option<ApiResponse> {
-        let mut request = self.client.request(method, format!("{base}/v1/openings/{}{path}", self.opening));
+        let mut request =
+            self.client.request(method.clone(), format!("{base}/v1/openings/{}{path}", self.opening));
         if !bearer.is_empty() {
             request = request.bearer_auth(bearer);
         }
@@ -109,12 +121,19 @@ impl ApiClient {
         let status = response.status().as_u16();
         let retry_after = response.headers().get("retry-after");
         let retry_after = retry_after.and_then(|seconds| seconds.to_str().ok()?.parse().ok());
-        let body: Value = response.json().await.unwrap_or(Value::Null);
+        let body = self.read_body(&method, response).await;
         if status == 503 {
             let kind = body["type"].as_str().unwrap_or("no problem document").to_owned();
             *self.stats.lock().unwrap().unavailable.entry(kind).or_default() += 1;
         }
         Some(ApiResponse { status, retry_after, body })
+    }
+
+    async fn read_body(&self, method: &Method, response: reqwest::Response) -> Value {
+        if self.calls_older_release {
+            return response.json().await.unwrap_or(Value::Null);
+        }
+        read_validated(method, response).await
     }
 
     /// Sends a command. After a 5xx or no response, retries it on the next instance.
@@ -145,7 +164,7 @@ impl ApiClient {
         let request = self.client.patch(url).bearer_auth(bearer).json(&body);
         let response = request.header("Idempotency-Key", Uuid::new_v4().to_string()).send().await.unwrap();
         let status = response.status().as_u16();
-        ApiResponse { status, retry_after: None, body: response.json().await.unwrap_or(Value::Null) }
+        ApiResponse { status, retry_after: None, body: self.read_body(&Method::PATCH, response).await }
     }
 
     pub async fn query(&self, path: &str, bearer: &str) -> ApiResponse {

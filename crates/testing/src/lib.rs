@@ -1,9 +1,10 @@
 //! Support code for usher's tests and benchmarks. Use it only as a dev-dependency.
 //!
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
-//! runs the binary and `client.rs` calls its API. `stack.rs`, `servers.rs` and `postgres_replica.rs` provide
-//! real servers, and `tcp_proxy.rs` injects network faults. `router.rs` calls a router without a socket.
-//! `events.rs`, `simulated_sale.rs` and `small_sale.rs` are fixtures.
+//! runs the binary and `client.rs` calls its API, whose responses `description.rs` validates. `stack.rs`,
+//! `servers.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects network faults.
+//! `router.rs` calls a router without a socket. `events.rs`, `simulated_sale.rs` and `small_sale.rs` are
+//! fixtures.
 //!
 //! Helpers panic on failure, which fails the calling test.
 
@@ -11,6 +12,8 @@
 
 #[cfg(feature = "client")]
 mod client;
+#[cfg(feature = "client")]
+mod description;
 pub mod events;
 #[cfg(feature = "servers")]
 mod postgres_replica;
@@ -31,7 +34,7 @@ mod usher;
 mod wait;
 
 #[cfg(feature = "client")]
-pub use self::{client::*, usher::*};
+pub use self::{client::*, description::*, usher::*};
 #[cfg(feature = "servers")]
 pub use self::{postgres_replica::*, servers::*, tcp_proxy::*};
 pub use self::{process::*, stack::*, wait::*};

@@ -10,19 +10,25 @@ use crate::text;
 /// A decorative shape, as exported by the plan editor.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanArea))]
 pub struct Area {
     /// The kind of shape: `rectangle`, `circle`, `ellipse`, `polygon` or `text`.
+    #[cfg_attr(feature = "schema", schema(required = true, example = "rectangle"))]
     pub shape: String,
     /// The area's position, relative to its zone.
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub position: Point,
     /// The rotation around the area's position, in degrees.
     #[serde(deserialize_with = "deserialize_null_as_default")]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 0.0))]
     pub rotation: f64,
     /// The fill, as a CSS colour.
     #[serde(deserialize_with = "deserialize_null_as_default")]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "#cccccc"))]
     pub color: String,
     /// The border, as a CSS colour.
     #[serde(deserialize_with = "deserialize_null_as_default")]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "#888888"))]
     pub border_color: String,
     /// A rectangle that extends right and down from the area's position.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -43,13 +49,16 @@ pub struct Area {
 
 /// The dimensions of a circular area in a plan's drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanCircle))]
 pub struct Circle {
     /// The radius in drawing units.
+    #[cfg_attr(feature = "schema", schema(example = 30.0))]
     pub radius: f64,
 }
 
 /// The dimensions of an elliptical area in a plan's drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanEllipse))]
 pub struct Ellipse {
     /// The horizontal and vertical radii.
     pub radius: Point,
@@ -57,6 +66,7 @@ pub struct Ellipse {
 
 /// The outline of a polygonal area in a plan's drawing.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanPolygon))]
 pub struct Polygon {
     /// The vertices, relative to the area's position.
     pub points: Vec<Point>,
@@ -65,13 +75,17 @@ pub struct Polygon {
 /// A text label in a plan's drawing.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 #[serde(default)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = PlanAreaText))]
 pub struct AreaText {
     /// The text to display.
+    #[cfg_attr(feature = "schema", schema(required = true, example = "Screen"))]
     pub text: String,
     /// The text's centre, relative to the area's position.
+    #[cfg_attr(feature = "schema", schema(required = true))]
     pub position: Point,
     /// The text's CSS colour.
     #[serde(deserialize_with = "deserialize_null_as_default")]
+    #[cfg_attr(feature = "schema", schema(required = true, example = "#333333"))]
     pub color: String,
     /// The font size, if specified.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -7,6 +7,7 @@ use super::{Plan, Point};
 /// The side of the seats on which the stage is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 pub enum Front {
     /// The stage is above the seats in the drawing.
     Top,

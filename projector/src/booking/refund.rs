@@ -49,7 +49,7 @@ impl Refund {
 }
 
 /// Whether a refund has been paid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum RefundState {
     /// The refund has not been marked as paid.

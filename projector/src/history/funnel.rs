@@ -13,7 +13,7 @@ use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use crate::memory_store::cow_map::CowMap;
 
 /// The furthest stage of the sale that a visitor reached.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum FunnelStage {
     /// The visitor joined the lobby or the queue.

@@ -61,7 +61,7 @@ struct HistoryEntryDocument {
     record: AsOf,
     /// The ticket's state at the time, if the event type does not imply it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>, required = false)]
+    #[schema(required = false)]
     state: Option<TicketState>,
     /// The ticket's number at the time.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -30,8 +30,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 struct TicketDocument<'a> {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: &'a Ticket,
-    /// The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
-    #[schema(value_type = String, example = "waiting")]
+    /// The ticket's state.
     state: TicketState,
     /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]

@@ -33,8 +33,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 struct HoldDocument {
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
-    /// The hold's state: live, released, expired or booked.
-    #[schema(value_type = String, example = "live")]
+    /// The hold's state.
     state: HoldState,
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
@@ -118,8 +117,7 @@ async fn get_hold(
 struct BookingDocument {
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
-    /// The booking's state: booked or cancelled.
-    #[schema(value_type = String, example = "booked")]
+    /// The booking's state.
     state: BookingState,
     /// The hold that was booked.
     #[schema(value_type = uuid::Uuid)]

@@ -101,8 +101,9 @@ struct StaffActionsDocument {
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "Newest first; empty if the opening does not exist", body = StaffActionsDocument),
-        (status = 403, description = "Problem `forbidden`")
+        (status = 200, description = "Newest first", body = StaffActionsDocument),
+        (status = 403, description = "Problem `forbidden`"),
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn staff_actions(
@@ -112,8 +113,11 @@ async fn staff_actions(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
-    let (partition, _) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
+    let (partition, at_least) = after.wait_for_views(&state, &opening, RequiredViews::Booking).await?;
     let found = state.bookings.operated(&opening, partition).await.map_err(view_unavailable)?;
+    if found.value.is_empty() {
+        state.reject_unknown_opening(&opening, at_least).await?;
+    }
     let acts = found.value.into_iter().map(|action| StaffActionDocument {
         at: action.at,
         who: action.by,
@@ -165,7 +169,8 @@ struct ViewsDocument {
     params(("opening" = String, Path)),
     responses(
         (status = 200, description = "Lag per view", body = ViewsDocument),
-        (status = 403, description = "Problem `forbidden`")
+        (status = 403, description = "Problem `forbidden`"),
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn view_lag(
@@ -177,6 +182,9 @@ async fn view_lag(
     state.api_keys.caller(&headers)?.authorize_staff_read(Some(&opening))?;
     let partition = state.partition_of(&opening);
     let progress = state.progress.progress(partition).await.map_err(view_unavailable)?;
+    // A stalled queue view may lack the opening, and its lag is then what the caller needs to see.
+    let log_end = progress.iter().filter_map(|entry| entry.end).map(|end| end.offset).max();
+    state.reject_unknown_opening(&opening, log_end.unwrap_or(0)).await?;
     let deferred = state.progress.deferred(partition).await.map_err(view_unavailable)?;
     let min_position = progress.iter().map(|entry| entry.position).min().unwrap_or(0);
     let view = |entry: Progress| {

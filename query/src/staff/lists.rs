@@ -188,6 +188,9 @@ impl<L: StaffList> ListRequest<L> {
         let found = state
             .poll_until_position(partition, at_least, || list.read_page(&state, &opening, paging))
             .await?;
+        if found.value.rows.is_empty() {
+            state.reject_unknown_opening(&opening, at_least).await?;
+        }
         if format == Some(ResponseFormat::Xlsx) {
             #[cfg(feature = "xlsx")]
             return workbook::xlsx_response(list, state, opening, found.value, paging).await;

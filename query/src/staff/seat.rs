@@ -39,7 +39,6 @@ struct SeatEventDocument {
     #[schema(example = "SeatsBlocked")]
     event: String,
     /// The seat's state after the event.
-    #[schema(value_type = String, example = "blocked")]
     state: SeatState,
     /// The queue ticket that took or released the seat; all zeros for the house.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
@@ -78,12 +77,10 @@ struct StaffSeatDocument {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
     place: SeatLabel,
-    /// The seat's state: free, held, booked or blocked.
-    #[schema(value_type = String, example = "blocked")]
+    /// The seat's state.
     state: SeatState,
-    /// The seat's kind: house, wheelchair, companion or restricted_view. Null for an ordinary seat, or a
-    /// house seat that was released for sale.
-    #[schema(value_type = Option<String>, required = true, example = json!(null))]
+    /// The seat's kind. Null for an ordinary seat, or a house seat that was released for sale.
+    #[schema(required = true)]
     kind: Option<SeatKind>,
     /// Reason why the seat is blocked.
     #[schema(required = true, example = "a camera")]

@@ -83,7 +83,6 @@ struct Estimate {
 #[derive(Serialize, ToSchema)]
 struct Rules {
     /// `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
-    #[schema(value_type = String, example = "merchant")]
     payment: Payment,
     /// Maximum number of held and booked seats per visitor.
     #[schema(example = 4)]
@@ -137,8 +136,7 @@ enum ShowingsField<'a> {
 pub(crate) struct StatusDocument<'a> {
     #[schema(value_type = String, example = "concert-2026")]
     opening: &'a OpeningId,
-    /// The opening's state: scheduled, drawing, open, paused, draining or closed.
-    #[schema(value_type = String, example = "open")]
+    /// The opening's state.
     state: OpeningState,
     #[schema(example = "Northern Lights: the concert film")]
     title: &'a str,

@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use usher_events::ids::{OpeningId, ShowingId};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 
 use super::stream::{EventStream, LastEvent, Subscription};
 
@@ -61,7 +61,8 @@ impl StreamHub {
     /// Acquires a permit for one more connection, or returns 503.
     pub(super) fn try_acquire_permit(&self) -> Result<ConnectionPermit, Problem> {
         let permit = Arc::clone(&self.connection_permits).try_acquire_owned().map_err(|_| {
-            Problem::unavailable("too-many-listeners", "too many subscribers; poll instead")
+            Problem::of(ProblemType::TooManyListeners)
+                .detail("too many subscribers; poll instead")
                 .retry_after(std::time::Duration::from_secs(10))
         })?;
         metrics::gauge!("usher_updates_connections").increment(1.0);

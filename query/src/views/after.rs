@@ -9,7 +9,7 @@ use tokio::sync::broadcast::Receiver;
 use tokio::time::Instant;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::store::{self, ViewChange, ViewError};
@@ -82,7 +82,8 @@ impl AfterParam {
 
 /// Returns the 503 problem for a view that has not reached the requested position.
 pub(crate) fn view_behind_error(partition: Partition, position: Offset) -> Problem {
-    Problem::unavailable("view-behind", "the view has not reached that position yet")
+    Problem::of(ProblemType::ViewBehind)
+        .detail("the view has not reached that position yet")
         .with("after", AsOf::one(partition, position))
 }
 

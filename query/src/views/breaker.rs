@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 
 use crate::state::QueryServices;
 
@@ -63,7 +63,7 @@ impl CircuitBreaker {
 }
 
 pub(crate) fn booking_view_unavailable() -> Problem {
-    Problem::unavailable("view-unavailable", "the booking view cannot be read now")
+    Problem::of(ProblemType::ViewUnavailable).detail("the booking view cannot be read now")
 }
 
 /// Probes the booking view until the query state is dropped.

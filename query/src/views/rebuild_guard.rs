@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::progress::Progress;
@@ -142,7 +142,7 @@ impl RebuildGuard {
 fn view_filling_error(position: Offset, mark: Offset) -> Problem {
     let percent = position.saturating_mul(100) / mark.max(1);
     let detail = format!("the view was lost and is being rebuilt: {percent} % complete");
-    Problem::unavailable("view-filling", detail)
+    Problem::of(ProblemType::ViewFilling).detail(detail)
 }
 
 impl QueryServices {

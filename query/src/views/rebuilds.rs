@@ -7,7 +7,7 @@ use std::sync::{Arc, Weak};
 
 use parking_lot::RwLock;
 use usher_events::ids::OpeningId;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_http::server::Readiness;
 use usher_log::Partition;
 use usher_projector::repair::{Generation, POLL_INTERVAL, Repair};
@@ -43,7 +43,7 @@ impl RebuildTracker {
             return Ok(());
         };
         let detail = format!("the {view} view was built from another log and is being rebuilt");
-        Err(Problem::unavailable("view-filling", detail))
+        Err(Problem::of(ProblemType::ViewFilling).detail(detail))
     }
 
     /// Returns a counter that changes whenever earlier responses about `partition` become invalid.

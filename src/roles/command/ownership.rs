@@ -11,6 +11,7 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_command::writer::WriterThreads;
+use usher_http::problem::ProblemType;
 use usher_http::server::{ApiGate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, Membership, OwnerGroup};
@@ -200,7 +201,10 @@ impl OwnershipTask {
     /// them wait for an owner.
     fn assign(&self, partitions: &[u32], is_at_risk: bool) {
         if is_at_risk {
-            self.api_gate.close("log-endangered", "refusing commands, because new records could be lost");
+            self.api_gate.close(
+                ProblemType::LogEndangered.name(),
+                "refusing commands, because new records could be lost",
+            );
             self.writers.set_wanted_partitions(&[]);
         } else {
             self.writers.assign(partitions);

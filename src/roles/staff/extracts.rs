@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use axum::body::Body;
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
 use futures::StreamExt;
 use serde::Deserialize;
@@ -21,7 +21,7 @@ use usher_events::ids::OpeningId;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{Path, Query};
 use usher_http::key_ring::PublicKey;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_http::receipt::ReceiptKeys;
 use usher_log::copy::LogSource;
 use usher_log::record::Offset;
@@ -110,10 +110,9 @@ async fn download_extract(
     let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
     let ExtractLog { log, receipts } =
         log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
-    let extract_lock = extract_lock.try_lock_owned().map_err(|_| {
-        Problem::new(StatusCode::CONFLICT, "extract-running", "Another extract is being downloaded")
-            .detail("try again when it has finished")
-    })?;
+    let extract_lock = extract_lock
+        .try_lock_owned()
+        .map_err(|_| Problem::of(ProblemType::ExtractRunning).detail("try again when it has finished"))?;
     info!(%by, %opening, "making an extract");
     let disposition = format!("attachment; filename=\"{opening}.usher\"");
     let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
@@ -171,9 +170,7 @@ async fn send_chunks(
     loop {
         let started = Instant::now();
         let chunk = extraction.next_chunk(&mut source).await.map_err(|error| match error {
-            WriteError::UnknownOpening(_) => {
-                Problem::new(StatusCode::NOT_FOUND, "unknown-opening", "Opening not found")
-            }
+            WriteError::UnknownOpening(_) => Problem::of(ProblemType::UnknownOpening),
             error => extract_unavailable(error.to_string()),
         })?;
         if chunk.trailer.is_some() {
@@ -202,5 +199,5 @@ fn public_keys(receipts: &ReceiptKeys) -> Result<Vec<PublicKey>, Problem> {
 }
 
 fn extract_unavailable(why: impl Into<String>) -> Problem {
-    Problem::unavailable("extract-unavailable", why)
+    Problem::of(ProblemType::ExtractUnavailable).detail(why)
 }

@@ -13,7 +13,7 @@ use usher_events::event::KeyAction;
 use usher_events::ids::OpeningId;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
 use usher_http::body::{Path, Query, SMALL_LIMIT_BYTES};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_keys::{KeyAuditEntry, KeyRegister, Registrar};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -98,10 +98,10 @@ fn record_created_key(
     ensure_not_revoked(register, by)?;
     // Names must be unique, because the log identifies staff only by key name.
     if all_keys(register, keys).any(|(known, _)| known.name == key.name) {
-        return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Key name already used"));
+        return Err(Problem::of(ProblemType::NameTaken));
     }
     let (created, revoked) = (register.created(), register.revoked());
-    let too_many = Problem::new(StatusCode::CONFLICT, "too-many-keys", "Too many keys");
+    let too_many = Problem::of(ProblemType::TooManyKeys);
     if created.len() >= MAX_CREATED_KEYS {
         return Err(too_many
             .detail(format!("at most {MAX_CREATED_KEYS} can ever be created: add keys to `auth.keys`")));
@@ -123,7 +123,7 @@ fn record_revocation(
 ) -> Result<(), Problem> {
     ensure_not_revoked(register, by)?;
     if name == by.name {
-        let problem = Problem::new(StatusCode::CONFLICT, "own-key", "A key cannot revoke itself");
+        let problem = Problem::of(ProblemType::OwnKey);
         return Err(problem.detail("create another operator key, and revoke this one with it"));
     }
     let named: Vec<_> =
@@ -160,6 +160,7 @@ async fn list_keys(
 /// An API key to create.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({"name": "door-1", "role": "door"}))]
 struct KeyBody {
     /// Name of the key's user, as recorded in the log: 1 to 40 characters from `[a-z0-9-]`.
     #[schema(example = "door-1")]

@@ -35,6 +35,7 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
 /// The seating plan and price files to validate, with options for reading them.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({"plan": "cm93LHNlYXQKQSwxCkEsMgo=", "hall_name": "Hall 1"}))]
 struct PlanCheckBody {
     /// The plan file (JSON, CSV or xlsx), base64-encoded.
     plan: String,

@@ -11,7 +11,6 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::{Request, State};
-use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use rustix::process::{Pid, Signal, kill_process_group, setpriority_pgrp};
 use serde::Deserialize;
@@ -25,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, info};
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 use usher_rehearsal::draft::DraftOpening;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -63,6 +62,11 @@ pub(super) fn routes(keys: Keys, data: PathBuf, stop: CancellationToken) -> Open
 /// Rehearsal parameters.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({"visitors": 100, "opening": {
+    "title": "Northern Lights",
+    "plans": {"hall": {"name": "Hall 1", "zones": [{"rows": [{"seats": [{"seat_guid": "A1"}]}]}]}},
+    "showings": [{"showing": "late", "title": "Late", "starts_at": "2099-01-01T20:00:00Z", "plan": "hall"}]
+}}))]
 struct RehearsalBody {
     /// The request body that would schedule the opening, with at most 100,000 seats.
     #[schema(value_type = Object)]
@@ -97,9 +101,7 @@ async fn rehearse(
     let body: RehearsalBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
     let visitors = require_in_range("visitors", body.visitors.unwrap_or(200), 1, MAX_VISITORS)?;
     let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_TIME_LIMIT_S)?;
-    let turn = turn.try_lock_owned().map_err(|_| {
-        Problem::new(StatusCode::CONFLICT, "rehearsal-running", "Another rehearsal is running")
-    })?;
+    let turn = turn.try_lock_owned().map_err(|_| Problem::of(ProblemType::RehearsalRunning))?;
     let starting = tokio::task::spawn_blocking(move || {
         let draft =
             DraftOpening::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;
@@ -109,7 +111,8 @@ async fn rehearse(
             return Err(Problem::invalid("opening", why));
         }
         RehearsalProcess::start(&data, body.opening.get(), visitors, seconds).map_err(|error| {
-            Problem::unavailable("rehearsal-unavailable", format!("it cannot be started here: {error}"))
+            Problem::of(ProblemType::RehearsalUnavailable)
+                .detail(format!("it cannot be started here: {error}"))
         })
     });
     let mut rehearsal = starting.await.map_err(Problem::internal)??;

@@ -232,7 +232,10 @@ async fn record_serve_fixtures(folder: &Path, binary: &str) {
     shop.refuse();
     let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
     usher.ready().await;
-    let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
+    let at = |opening: &str| ApiClient {
+        calls_older_release: true,
+        ..ApiClient::new(vec![usher.url()], usher.url(), opening)
+    };
     let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || back_up(&["--to", &full])).await);
     let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
     write_recorded(folder, "serve.json", &RecordedState { staff, format_3, ..record_scenario(at).await });
@@ -324,7 +327,10 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         let (deployment, shop) = deployment().await;
         shop.refuse();
         let mut roles = start(&binary, &deployment).await;
-        let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
+        let at = |opening: &str| ApiClient {
+            calls_older_release: true,
+            ..ApiClient::new(vec![roles[0].url()], roles[2].url(), opening)
+        };
         let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || ()).await);
         let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
         let recorded = RecordedState { staff, format_3, ..record_scenario(at).await };

@@ -49,6 +49,7 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
     for process in roles.commands.iter().chain([&older_query]) {
         process.ready().await;
     }
+    roles.includes_older_release = true;
     let mut doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
     let load = VisitorLoad::start(&doors, 8, 2_999);
@@ -91,10 +92,11 @@ async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs()
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
-    let roles = RoleProcesses::start(&deployment, 1).await;
+    let mut roles = RoleProcesses::start(&deployment, 1).await;
     let mut older = Process::start_other(&old, &["command"], &deployment.environment);
     older.ready().await;
     wait_for_component_error(&roles.commands[0], "versions").await;
+    roles.includes_older_release = true;
     let doors = roles.api_client("journey");
     doors.schedule(3_000, 200).await;
     // Accept a 404 too: the old instance may own the partition, and it has no payment route.

@@ -4,7 +4,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, read_validated};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
@@ -27,14 +27,19 @@ async fn send(instance: &Process, key: &str, route: &str, body: &Value) -> reqwe
 
 async fn send_expecting(status: u16, instance: &Process, key: &str, route: &str, body: &Value) -> Value {
     let response = send(instance, key, route, body).await;
-    let (actual_status, response) = (response.status(), response.text().await.unwrap());
-    assert_eq!(actual_status, status, "{route}: {response}");
-    serde_json::from_str(&response).unwrap()
+    let method = route.split_once(' ').unwrap().0.parse().unwrap();
+    let (actual_status, body) = (response.status(), read_validated(&method, response).await);
+    assert_eq!(actual_status, status, "{route}: {body}");
+    body
 }
 
 async fn poll_until(instance: &Process, key: &str, route: &str, condition: impl Fn(&Value) -> bool) -> Value {
     let check = async || {
-        let response = send(instance, key, route, NO_BODY).await.json().await.unwrap();
+        let response = read_validated(
+            &route.split_once(' ').unwrap().0.parse().unwrap(),
+            send(instance, key, route, NO_BODY).await,
+        )
+        .await;
         if condition(&response) { Ok(response) } else { Err(response) }
     };
     Wait::DEFAULT.until(route, check).await
@@ -198,6 +203,7 @@ async fn key_webhook_and_vitals_endpoints_work_when_roles_run_as_separate_proces
     deployment.environment.push(shop.receiver_setting());
     let _webhook_projector = Process::start(&["projector"], &deployment.environment);
 
+    ApiClient::new(vec![command.url()], query.url(), "a").schedule_in(600, 4, 4).await;
     let reader = create_key("reader", command).await;
     for role in [query, projector] {
         poll_until(role, &reader, "GET openings/a/webhooks", |body| {

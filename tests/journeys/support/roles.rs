@@ -22,6 +22,8 @@ pub(crate) struct RoleProcesses {
     pub(crate) projector: Process,
     pub(crate) query: Process,
     pub(crate) log: KafkaLog,
+    /// Whether a process runs an older release at some point in the test.
+    pub(crate) includes_older_release: bool,
 }
 
 impl RoleProcesses {
@@ -44,11 +46,19 @@ impl RoleProcesses {
             partitions: deployment.partitions(),
             ..KafkaConfig::new(&deployment.brokers)
         };
-        Self { commands, projector, query, log: KafkaLog::new(config).unwrap() }
+        Self {
+            commands,
+            projector,
+            query,
+            log: KafkaLog::new(config).unwrap(),
+            includes_older_release: binary != usher_testing::binary(),
+        }
     }
 
     pub(crate) fn api_client(&self, opening: &str) -> ApiClient {
-        ApiClient::new(self.commands.iter().map(Process::url).collect(), self.query.url(), opening)
+        let client =
+            ApiClient::new(self.commands.iter().map(Process::url).collect(), self.query.url(), opening);
+        ApiClient { calls_older_release: self.includes_older_release, ..client }
     }
 
     /// Returns the index of the `command` instance that last took over the opening's partition.

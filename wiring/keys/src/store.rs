@@ -4,9 +4,8 @@ use std::fs::File;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use axum::http::StatusCode;
 use tracing::warn;
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 #[cfg(feature = "servers")]
 use usher_reach::database::Database;
 use usher_text::text_file;
@@ -59,14 +58,13 @@ pub enum KeyRegisterError {
 impl From<KeyRegisterError> for Problem {
     fn from(error: KeyRegisterError) -> Self {
         if matches!(error, KeyRegisterError::Nowhere) {
-            return Self::new(StatusCode::CONFLICT, "keys-not-kept", "No key store is configured")
-                .detail(error.to_string());
+            return Self::of(ProblemType::KeysNotKept).detail(error.to_string());
         }
         if matches!(error, KeyRegisterError::NotLogged) {
-            return Self::unavailable("keys-unavailable", error.to_string());
+            return Self::of(ProblemType::KeysUnavailable).detail(error.to_string());
         }
         warn!(%error, "keys cannot be listed, created or revoked");
-        Self::unavailable("keys-unavailable", "the key store cannot be reached now")
+        Self::of(ProblemType::KeysUnavailable).detail("the key store cannot be reached now")
     }
 }
 

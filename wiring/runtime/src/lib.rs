@@ -9,6 +9,7 @@
 #[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
 pub mod connect;
 mod deprecated;
+mod description;
 pub mod key_rings;
 pub mod listener;
 pub mod metrics;

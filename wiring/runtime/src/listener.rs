@@ -9,11 +9,11 @@ use tracing::{info, warn};
 use usher_config::Config;
 use usher_http::cors::Cors;
 use usher_http::server::{self, ApiGate, OperationsState, Readiness};
-use utoipa::openapi::{License, OpenApi};
+use utoipa::openapi::OpenApi;
 
 pub use crate::deprecated::listener::*;
 use crate::shutdown::Shutdown;
-use crate::{RoleError, open_files};
+use crate::{RoleError, description, open_files, other_error};
 
 /// How long requests in flight may take once the role has been told to stop.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -64,11 +64,13 @@ pub async fn serve(
     shutdown: Shutdown,
 ) -> Result<(), RoleError> {
     let _stop_on_return = shutdown.stop.clone().drop_guard();
-    let openapi = with_api_info(openapi).to_json().map_err(|error| RoleError::Other(error.to_string()))?;
+    let (openapi, origins) = {
+        let document = description::publish(&openapi).map_err(other_error)?;
+        (document.to_string(), cors(config)?.with_public_routes(description::public_routes(&document)))
+    };
     let ServerLayers { readiness, gate, metrics } = layers;
     let operations = OperationsState { readiness: readiness.clone(), metrics, openapi: openapi.into() };
     let timeout = Duration::from_secs(config.http.timeout_s);
-    let origins = cors(config)?;
     let router =
         server::with_middleware(routes.merge(server::operations(operations)), timeout, gate, &origins);
     info!(address = %listener.local_addr()?, "listening");
@@ -96,23 +98,6 @@ pub async fn serve(
             Ok(())
         }
     }
-}
-
-fn with_api_info(mut openapi: OpenApi) -> OpenApi {
-    openapi.info.title = "usher".to_owned();
-    openapi.info.version = env!("CARGO_PKG_VERSION").to_owned();
-    openapi.info.description = Some(
-        "Queues and seats for ticket openings. Errors are RFC 9457 problem documents whose `type` is \
-         `urn:usher:problem:` followed by the name listed with each route. Visitors authenticate with their secret, \
-         and operators and merchants with an API key, both as `Authorization: Bearer`."
-            .to_owned(),
-    );
-    // Replace the contact and licence, which would otherwise be those of a dependency.
-    openapi.info.contact = None;
-    let mut license = License::new("Apache-2.0");
-    license.identifier = Some("Apache-2.0".to_owned());
-    openapi.info.license = Some(license);
-    openapi
 }
 
 #[cfg(test)]

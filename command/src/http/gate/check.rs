@@ -6,7 +6,7 @@ use axum::extract::{Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 
 use super::pages::{self, Notice};
 use super::request::{self, RequestKind};
@@ -78,10 +78,12 @@ pub(super) fn denied_response(site: &Site, visitor: &Parts) -> Response {
         (None, RequestKind::Form) => {
             Ok(pages::notice_page(site, origin, Notice::FormUnavailable, form_page()))
         }
-        (Some(status), _) => Err(Problem::new(StatusCode::UNAUTHORIZED, "queue-first", "Waiting room")
+        (Some(status), _) => Err(Problem::of(ProblemType::QueueFirst)
             .detail("this site admits visitors through a waiting room; open `waiting_room` in a browser")
             .with("waiting_room", pages::room_url(site, origin, &status, ""))),
-        (None, _) => Err(Problem::unavailable("queue-unavailable", "the waiting room is unavailable")),
+        (None, _) => {
+            Err(Problem::of(ProblemType::QueueUnavailable).detail("the waiting room is unavailable"))
+        }
     };
     response.into_response()
 }

@@ -5,12 +5,12 @@ use std::hash::{BuildHasher, Hash};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use axum::http::{HeaderName, HeaderValue, StatusCode};
+use axum::http::{HeaderName, HeaderValue};
 use governor::clock::{Clock, DefaultClock};
 use governor::middleware::StateInformationMiddleware;
 use governor::state::keyed::HashMapStateStore;
 use governor::{Quota, RateLimiter};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 
 /// The maximum number of addresses or openings tracked separately. Further keys share buckets, so that
 /// made-up keys cannot exhaust memory.
@@ -88,7 +88,7 @@ impl<C: Clock> RateLimit<C> {
 
     pub(super) fn refusal(&self, wait: Duration) -> Problem {
         let jitter = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.retry_jitter_s + 1));
-        Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "Join rate limit exceeded")
+        Problem::of(ProblemType::TooManyJoins)
             .detail(format!(
                 "too many joins for this {}; retrying later affects your position only once the opening is \
                  open",

@@ -9,6 +9,7 @@ use serde_json::Value;
 use usher_events::time::Timestamp;
 use utoipa::openapi::OpenApi;
 
+use super::OPEN_ENUM_KEYWORD;
 pub use crate::deprecated::openapi_check::*;
 use crate::problem::TYPE_PREFIX;
 
@@ -56,7 +57,12 @@ pub struct AnsweredRequest<'a> {
 impl ApiSpec {
     /// Creates a validator for the routes that `openapi` describes.
     pub fn new(openapi: &OpenApi) -> Self {
-        Self { document: serde_json::to_value(openapi).unwrap_or_default(), validators: Arc::default() }
+        Self::from_json(serde_json::to_value(openapi).unwrap_or_default())
+    }
+
+    /// Creates a validator from the document that a server publishes at `/openapi.json`.
+    pub fn from_json(document: Value) -> Self {
+        Self { document, validators: Arc::default() }
     }
 
     /// The OpenAPI document as JSON.
@@ -78,14 +84,18 @@ impl ApiSpec {
         named.map_or(schema, |name| self.document.pointer(name).unwrap_or(&Value::Null))
     }
 
+    /// Finds the operation that describes a request for `path`, which has no query.
+    pub fn operation(&self, method: &str, path: &str) -> Option<&Value> {
+        let method = method.to_lowercase();
+        let mut paths = object_entries(&self.document["paths"]);
+        paths
+            .find_map(|(template, methods)| methods.get(&method).filter(|_| matches_template(template, path)))
+    }
+
     /// Validates a response against its route's description, and returns the first mismatch. A response for
     /// an undocumented route, such as its 404, passes.
     pub fn check(&self, exchange: &AnsweredRequest<'_>) -> Result<(), String> {
-        let method = exchange.method.to_lowercase();
-        let is_match = |(path, route_method, _): &Route<'_>| {
-            *route_method == method && matches_template(path, exchange.path)
-        };
-        let Some((_, _, operation)) = self.operations().into_iter().find(is_match) else { return Ok(()) };
+        let Some(operation) = self.operation(exchange.method, exchange.path) else { return Ok(()) };
         self.check_operation(operation, exchange).map_err(|fault| format!("{fault}: {exchange:?}"))
     }
 
@@ -104,7 +114,7 @@ impl ApiSpec {
                 return Err(SpecError::UndocumentedProblemType(description.to_owned(), kind.to_owned()));
             }
         }
-        if !exchange.media_type.ends_with("json") {
+        if !exchange.media_type.ends_with("/json") && !exchange.media_type.ends_with("+json") {
             return Ok(());
         }
         self.validate(&content["schema"], exchange.body)
@@ -132,8 +142,9 @@ impl ApiSpec {
         Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
     }
 
-    /// Returns a stricter `schema`, with references inlined, that also rejects undocumented fields and `1.0`
-    /// as an integer. `whole` is false for a part of an `allOf`, which must allow the other parts' fields.
+    /// Returns a stricter `schema`, with references inlined, that also rejects undocumented fields, unlisted
+    /// values of an open enumeration, and `1.0` as an integer. `whole` is false for a part of an `allOf`, which
+    /// must allow the other parts' fields.
     fn strict_schema(&self, schema: &Value, whole: bool) -> Value {
         let mut schema = self.schema(schema).clone();
         let Some(keywords) = schema.as_object_mut() else { return schema };
@@ -153,6 +164,11 @@ impl ApiSpec {
         let has_fields = keywords.contains_key("properties") || keywords.contains_key("allOf");
         if whole && has_fields && !keywords.contains_key("additionalProperties") {
             keywords.insert("unevaluatedProperties".to_owned(), false.into());
+        }
+        if let Some(Value::Array(mut values)) = keywords.remove(OPEN_ENUM_KEYWORD) {
+            // `type` decides whether null is allowed.
+            values.push(Value::Null);
+            keywords.insert("enum".to_owned(), values.into());
         }
         let is_integer = |kind: &Value| {
             kind == "integer" || kind.as_array().is_some_and(|kinds| kinds.contains(&"integer".into()))
@@ -210,6 +226,7 @@ mod tests {
                 "s": {"Thing": {"type": "object", "required": ["at", "parts"], "properties": {
                     "at": {"type": ["string", "null"], "format": "date-time"},
                     "parts": {"type": "array", "items": {"oneOf": [{"type": "null"}, {"$ref": "#/s/Part"}]}},
+                    "state": {"type": "string", "x-extensible-enum": ["on", "off"]},
                     "prices": {"type": "object", "additionalProperties": {"type": "integer"}},
                     "flat": {"allOf": [
                         {"type": "object", "properties": {"a": {"type": "string", "format": "uuid"}}},
@@ -245,6 +262,7 @@ mod tests {
             (json!({"at": null, "parts": [], "prices": {"x": 3.0}}), "body/prices/x:", "float"),
             (json!({"at": null, "parts": [], "flat": {"more": 1}}), "body/flat:", "more"),
             (json!({"at": null, "parts": [], "flat": {"a": "7"}}), "body/flat/a:", "uuid"),
+            (json!({"at": null, "parts": [], "state": "dim"}), "body/state:", "dim"),
             (json!([]), "body:", "object"),
         ] {
             let error = check_get_response(200, "application/json", &body).unwrap_err();

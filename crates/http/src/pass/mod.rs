@@ -9,7 +9,6 @@ mod tests;
 
 use std::sync::Arc;
 
-use axum::http::StatusCode;
 use bytes::Bytes;
 use jsonwebtoken::{Algorithm, Validation};
 use secrecy::SecretString;
@@ -20,7 +19,7 @@ use uuid::Uuid;
 
 pub use crate::deprecated::pass::*;
 use crate::key_ring::{KeyRing, KeyRingError};
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 
 /// The maximum lifetime of a pass, in seconds.
 pub const MAX_LIFETIME_S: i64 = 60;
@@ -177,7 +176,7 @@ impl From<jsonwebtoken::errors::Error> for PassError {
 
 impl From<PassError> for Problem {
     fn from(refused: PassError) -> Self {
-        Problem::new(StatusCode::UNAUTHORIZED, "pass-refused", "Pass rejected")
+        Problem::of(ProblemType::PassRefused)
             .detail("a visitor in the seat window can get a new pass with `PUT .../entry`")
             .with("reason", refused.to_string())
     }

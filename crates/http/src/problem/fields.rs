@@ -2,8 +2,11 @@
 
 #![allow(dead_code, reason = "never constructed; the HTTP tests compare every problem with these schemas")]
 
+use usher_events::event::TicketState;
 use usher_events::plan::{Money, SeatLabel};
-use utoipa::ToSchema;
+use usher_events::states::OpeningState;
+use utoipa::openapi::{ObjectBuilder, RefOr, Schema, Type};
+use utoipa::{PartialSchema, ToSchema};
 use uuid::Uuid;
 
 /// Machine-readable details. Each field lists the problem types that have it.
@@ -16,8 +19,9 @@ pub(crate) struct ProblemFields {
     field: Option<String>,
     /// In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
     /// `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
-    /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `queue-first`, one of
-    /// `not-open`, `restricted`, `visitors-waiting` and `visitors-choosing`.
+    /// token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
+    /// one of `off`, `held-seats` and `not-admitted`. In `visitors-first`, one of `not-open`, `restricted`,
+    /// `visitors-waiting` and `visitors-choosing`.
     reason: Option<String>,
     /// In `refund-due` problems, the same as `reason`, or `showing-cancelled` where that is why it is `too-late`.
     cause: Option<String>,
@@ -49,7 +53,7 @@ pub(crate) struct ProblemFields {
     /// `alternative`.
     places: Option<Vec<SeatLabel>>,
     /// In `place-rule` problems, the first seating rule that was violated.
-    rule: Option<String>,
+    rule: Option<SeatRule>,
     /// In `hall-in-use` problems, a seat that the new plan does not preserve.
     seat: Option<String>,
     /// In `no-such-choice` problems, the number of seats requested.
@@ -74,7 +78,7 @@ pub(crate) struct ProblemFields {
     until: Option<String>,
     /// In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
     /// `already-served`, the queue ticket's state.
-    state: Option<String>,
+    state: Option<ProblemState>,
     /// In `not-your-turn` problems, the ticket's rank in the queue; null in the lobby.
     number: Option<u32>,
     /// In `not-your-turn` problems, the ticket's current position in the queue; null in the lobby.
@@ -109,7 +113,30 @@ pub(crate) struct ProblemFields {
     timeout_s: Option<u64>,
     /// In `view-behind` problems, the log position that the view has not reached.
     after: Option<String>,
+    /// In `queue-first` problems, the URL of the waiting room.
+    waiting_room: Option<String>,
 }
+
+/// The state of an opening or of a queue ticket. It is one list of values, because most generated clients
+/// cannot read a choice between two.
+struct ProblemState;
+
+impl PartialSchema for ProblemState {
+    fn schema() -> RefOr<Schema> {
+        let values =
+            [OpeningState::schema(), TicketState::schema()].into_iter().flat_map(|schema| match schema {
+                RefOr::T(Schema::Object(states)) => states.enum_values.unwrap_or_default(),
+                _ => Vec::new(),
+            });
+        ObjectBuilder::new()
+            .schema_type(Type::String)
+            .description(Some("The state of an opening or of a queue ticket."))
+            .enum_values(Some(values))
+            .into()
+    }
+}
+
+impl ToSchema for ProblemState {}
 
 /// An element of `seats` in the problems `seats-taken` and `place-rule`.
 #[derive(ToSchema)]
@@ -117,9 +144,28 @@ pub(crate) struct RefusedSeat {
     /// The seat's id: its `seat_guid` in the seating plan.
     #[schema(example = "G7")]
     seat: String,
-    /// In `seats-taken` problems, why the seat is unavailable: `held`, `booked`, `blocked` or `not_for_you`.
-    why: Option<String>,
-    /// In `place-rule` problems, the violated seating rule: `no_single_seat`, `wheelchair_kept`,
-    /// `companion_with_wheelchair` or `house_kept`.
-    rule: Option<String>,
+    /// In `seats-taken` problems, why the seat is unavailable.
+    why: Option<SeatProblem>,
+    /// In `place-rule` problems, the violated seating rule.
+    rule: Option<SeatRule>,
+}
+
+/// Why a seat cannot be held.
+#[derive(ToSchema)]
+#[schema(rename_all = "snake_case")]
+enum SeatProblem {
+    Held,
+    Booked,
+    Blocked,
+    NotForYou,
+}
+
+/// A restriction on which seats a visitor may hold.
+#[derive(ToSchema)]
+#[schema(rename_all = "snake_case")]
+enum SeatRule {
+    NoSingleSeat,
+    WheelchairKept,
+    CompanionWithWheelchair,
+    HouseKept,
 }

@@ -10,9 +10,10 @@ use axum::serve::Listener;
 use tokio::net::{TcpListener, TcpStream};
 
 use super::connection_limit::{ConnectionAllowance, ConnectionLimit, OverloadState};
+use crate::cors::allow_any_origin;
 use crate::idle_timeout::IdleTimeoutStream;
 use crate::operations::Readiness;
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 
 /// The delay before retrying a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -98,14 +99,16 @@ fn is_connection_error(error: &io::Error) -> bool {
 /// Counts a rejected connection and returns its problem document.
 pub(super) fn too_many_connections() -> Problem {
     metrics::counter!("usher_connections_refused_total").increment(1);
-    Problem::unavailable("too-many-connections", "too many connections; retry later").retry_after(RETRY_AFTER)
+    Problem::of(ProblemType::TooManyConnections)
+        .detail("too many connections; retry later")
+        .retry_after(RETRY_AFTER)
 }
 
 /// Sends a 503 without waiting for the request, and closes the connection.
 fn reject_connection(stream: TcpStream) -> io::Result<()> {
     let problem = too_many_connections();
     let body = serde_json::to_string(&problem)?;
-    let response = problem.into_response();
+    let response = allow_any_origin(problem.into_response());
     let mut text =
         format!("HTTP/1.1 {}\r\nconnection: close\r\ncontent-length: {}\r\n", response.status(), body.len());
     for (name, value) in response.headers() {

@@ -14,6 +14,7 @@ use futures::future::{BoxFuture, Either};
 use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
+use crate::cors::allow_any_origin;
 use crate::idle_timeout::PendingRequestFlag;
 use crate::middleware::{REQUEST_ID_HEADER, request_id};
 use crate::operations::Readiness;
@@ -98,7 +99,7 @@ async fn respond_and_close(
         router.call(request).await?
     } else {
         let id = request_id(request.headers_mut());
-        ([(REQUEST_ID_HEADER, id)], too_many_connections()).into_response()
+        allow_any_origin(([(REQUEST_ID_HEADER, id)], too_many_connections()).into_response())
     };
     if closes {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));

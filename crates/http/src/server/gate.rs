@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use parking_lot::RwLock;
 
-use crate::problem::Problem;
+use crate::problem::{Problem, ProblemType};
 
 /// A switch that closes the API, which is everything under `/v1/`. It is closed during startup, when partly
 /// built views would give wrong responses, and later whenever accepted commands could be lost.
@@ -22,7 +22,7 @@ struct ApiGateState {
 impl ApiGate {
     /// Creates a gate that is initially open or closed.
     pub fn new(is_open: bool) -> Self {
-        let why = RwLock::new(("starting", "the log is being replayed; retry later"));
+        let why = RwLock::new((ProblemType::Starting.name(), "the log is being replayed; retry later"));
         Self(Arc::new(ApiGateState { is_open: AtomicBool::new(is_open), closed_reason: why }))
     }
 
@@ -43,6 +43,6 @@ impl ApiGate {
             return None;
         }
         let (kind, detail) = *self.0.closed_reason.read();
-        Some(Problem::unavailable(kind, detail))
+        Some(Problem::unavailable_as(kind, detail))
     }
 }

@@ -34,6 +34,6 @@ impl Opening {
         } else {
             return Ok(());
         };
-        Err(Refusal::QueueFirst { reason })
+        Err(Refusal::VisitorsFirst { reason })
     }
 }

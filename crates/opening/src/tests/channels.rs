@@ -14,8 +14,8 @@ fn kiosk() -> Ticket {
     Ticket::for_channel("kiosk-1").unwrap()
 }
 
-fn queue_first(reason: &'static str) -> Refusal {
-    Refusal::QueueFirst { reason }
+fn visitors_first(reason: &'static str) -> Refusal {
+    Refusal::VisitorsFirst { reason }
 }
 
 /// An open sale without visitors. Its only showing has seven free seats, of which B3 is a house seat.
@@ -54,19 +54,19 @@ fn a_channel_cannot_take_house_seats() {
 #[test]
 fn a_channel_is_refused_unless_the_sale_is_open_to_everyone() {
     let take = || hold(1, kiosk(), &["A1"]);
-    given([scheduled_event()]).when(take()).then_refused(queue_first("not-open"));
+    given([scheduled_event()]).when(take()).then_refused(visitors_first("not-open"));
     for event in [paused_event(at(1)), drained_event(at(1))] {
-        quiet_sale().and(event).when(take()).then_refused(queue_first("not-open"));
+        quiet_sale().and(event).when(take()).then_refused(visitors_first("not-open"));
     }
     let mut presale = quiet_sale();
     presale.execute_with_fresh_id(change_policy(json!({"join": "claim", "groups": ["fans"]})));
-    presale.when(take()).then_refused(queue_first("restricted"));
+    presale.when(take()).then_refused(visitors_first("restricted"));
 }
 
 #[test]
 fn a_channel_is_refused_while_a_visitor_is_waiting_but_not_for_one_who_is_away() {
     let sale = quiet_sale().and(joined_event(ANN, 1));
-    sale.when(hold(1, kiosk(), &["A1"])).then_refused(queue_first("visitors-waiting"));
+    sale.when(hold(1, kiosk(), &["A1"])).then_refused(visitors_first("visitors-waiting"));
     sale.and(went_away_event(at(2), &[ANN])).when(hold(1, kiosk(), &["A1"])).then_accepted();
 }
 
@@ -74,16 +74,16 @@ fn a_channel_is_refused_while_a_visitor_is_waiting_but_not_for_one_who_is_away()
 fn a_channel_leaves_a_seat_for_each_admitted_visitor_who_holds_none() {
     let mut sale = kiosk_holding_two_seats().and(joined_event(ANN, 1)).and(joined_event(BEN, 2));
     sale.apply_event(admitted_event(at(1), &[(ANN, 1), (BEN, 2)]));
-    sale.when(hold(2, kiosk(), &["A3", "A4", "B1"])).then_refused(queue_first("visitors-choosing"));
+    sale.when(hold(2, kiosk(), &["A3", "A4", "B1"])).then_refused(visitors_first("visitors-choosing"));
     sale.execute(hold(2, kiosk(), &["A3", "A4"]));
     let sale = sale.and(entered_event(ANN, at(1))).and(held_event(at(2), 3, ANN, &["B1"]));
-    sale.when(hold(4, kiosk(), &["B2"])).then_refused(queue_first("visitors-choosing"));
+    sale.when(hold(4, kiosk(), &["B2"])).then_refused(visitors_first("visitors-choosing"));
 }
 
 #[test]
 fn while_visitors_wait_a_channel_can_complete_its_hold_but_take_no_other_seat() {
     let mut sale = kiosk_holding_two_seats().and(joined_event(ANN, 1));
-    sale.when(swap(1, kiosk(), &["A1", "A3"])).then_refused(queue_first("visitors-waiting"));
+    sale.when(swap(1, kiosk(), &["A1", "A3"])).then_refused(visitors_first("visitors-waiting"));
     sale.execute(swap(1, kiosk(), &["A1"]));
     let mut sale = sale.and(paused_event(at(2)));
     sale.execute(extend(1, kiosk(), 1));

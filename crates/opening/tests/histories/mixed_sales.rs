@@ -219,7 +219,7 @@ impl Sale {
             Step::SendCommand { actor: actor.clone(), key: self.random.random(), command: command.clone() };
         let case = match self.simulation.step(&step)?.decision {
             Some(Ok(Decision::Accepted(event))) => self.record(&actor, &command, &event),
-            Some(Err(Refusal::QueueFirst { reason })) => Some(reason),
+            Some(Err(Refusal::VisitorsFirst { reason })) => Some(reason),
             Some(Err(refusal)) => self.check_refusal_of_best(&actor, &command, &refusal).map(|()| None)?,
             _ => None,
         };

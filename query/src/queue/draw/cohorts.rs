@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use usher_events::ids::{Hash, OpeningId, Ticket};
-use usher_http::problem::Problem;
+use usher_http::problem::{Problem, ProblemType};
 
 use super::tree::MerkleTree;
 
@@ -151,7 +151,8 @@ impl CohortCache {
         roots: DrawRoots,
         lists: impl Future<Output = Result<DrawLists, Problem>>,
     ) -> Result<Arc<Cohort>, Problem> {
-        let unavailable = || Problem::unavailable("view-unavailable", "the cohort cannot be read now");
+        let unavailable =
+            || Problem::of(ProblemType::ViewUnavailable).detail("the cohort cannot be read now");
         let lists = tokio::time::timeout(READ_TIMEOUT, lists).await.map_err(|_| unavailable())??;
         // Hashing a million tickets takes a second, so keep it off the async threads.
         let built = tokio::task::spawn_blocking(move || Cohort::new(&lists)).await;

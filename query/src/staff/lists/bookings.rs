@@ -29,8 +29,7 @@ pub(crate) struct BookingList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// Filter by state: `booked` or `cancelled`
-    #[param(value_type = Option<String>)]
+    /// Filter by state
     state: Option<BookingState>,
     /// Filter by payment reference
     #[param(value_type = Option<String>)]
@@ -54,8 +53,7 @@ pub(crate) struct ListedBooking {
     /// Human-readable booking reference.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
-    /// The booking's state: booked or cancelled.
-    #[schema(value_type = String, example = "booked")]
+    /// The booking's state.
     state: BookingState,
     #[serde(flatten)]
     pub(super) seated: PricedSeats,

@@ -28,8 +28,7 @@ pub(crate) struct HoldList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// Filter by state: `live`, `released`, `expired` or `booked`
-    #[param(value_type = Option<String>)]
+    /// Filter by state
     state: Option<HoldState>,
 }
 
@@ -38,8 +37,7 @@ pub(crate) struct HoldList {
 pub(crate) struct ListedHold {
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
-    /// The hold's state: live, released, expired or booked.
-    #[schema(value_type = String, example = "live")]
+    /// The hold's state.
     state: HoldState,
     /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]

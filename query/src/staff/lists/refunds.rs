@@ -41,8 +41,7 @@ pub(crate) struct RefundList {
     /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
-    /// Filter by state: `due` or `paid`
-    #[param(value_type = Option<String>)]
+    /// Filter by state
     state: Option<RefundState>,
     /// Filter by payment reference
     #[param(value_type = Option<String>)]
@@ -58,8 +57,7 @@ pub(crate) struct ListedRefund {
     /// Refund id, used to mark it as paid.
     #[schema(value_type = String, example = "528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10.0")]
     refund: RefundId,
-    /// The refund's state: due or paid.
-    #[schema(value_type = String, example = "due")]
+    /// The refund's state.
     state: RefundState,
     /// Why the refund is owed: `cancelled`, or the reason why a payment could not be booked, as in the
     /// `refund-due` error.

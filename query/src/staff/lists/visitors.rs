@@ -18,8 +18,7 @@ use crate::views::after::RequiredViews;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct VisitorList {
-    /// Filter by the furthest stage reached: `joined`, `admitted`, `entered`, `held` or `booked`
-    #[param(value_type = Option<String>)]
+    /// Filter by the furthest stage reached
     reached: Option<FunnelStage>,
 }
 
@@ -32,10 +31,9 @@ pub(crate) struct ListedVisitor {
     #[schema(required = true, example = 2100)]
     number: Option<u32>,
     /// The ticket's state; null until the queue view has the ticket.
-    #[schema(value_type = Option<String>, required = true, example = "done")]
+    #[schema(required = true)]
     state: Option<TicketState>,
-    /// The furthest stage reached: joined, admitted, entered, held or booked.
-    #[schema(value_type = String, example = "booked")]
+    /// The furthest stage reached.
     reached: FunnelStage,
 }
 

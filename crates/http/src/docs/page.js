@@ -1,0 +1,120 @@
+// @ts-check
+// Shows the OpenAPI description in Swagger UI, grouped by reader, and lists problem types and schemas below it.
+
+/** @typedef {{name: string, description: string}} Reader */
+/** @typedef {{name: string, status: number, cause: string, remedy: string}} ProblemType */
+/** @typedef {{bearer?: string[]}} Requirement */
+/** @typedef {{tags: string[], description?: string, security?: Requirement[], "x-readers": string[]}} Operation */
+/**
+ * @typedef {{$ref?: string, type?: string | string[], format?: string, description?: string, enum?: string[],
+ *   properties?: Record<string, Schema>, required?: string[], items?: Schema, additionalProperties?: Schema,
+ *   oneOf?: Schema[], allOf?: Schema[]}} Schema
+ */
+/**
+ * @typedef {{paths: Record<string, Record<string, Operation>>, components: {schemas: Record<string, Schema>},
+ *   "x-readers": Reader[], "x-problem-types": ProblemType[]}} Description
+ */
+/**
+ * @typedef {object} Globals
+ * @property {(options: object) => unknown} SwaggerUIBundle
+ * @property {{createPolicy(name: string, rules: {createHTML(html: string): string}): unknown}} [trustedTypes]
+ */
+
+const { SwaggerUIBundle, trustedTypes } = /** @type {Globals} */ (/** @type {unknown} */ (globalThis));
+
+/** Names an operation's credentials, which Swagger UI shows only as a padlock. @param {Operation} operation */
+function describeCredentials({ security = [{}] }) {
+  const roles = security.map(({ bearer }) => (bearer ? `\`${bearer.join("`, `")}\`` : "none"));
+  return `**Credentials:** ${roles.join(", ")}`;
+}
+
+/** Creates an element from text in which backticks mark code. @param {string} tag @param {string} text */
+function element(tag, text) {
+  const parent = document.createElement(tag);
+  parent.append(...text.split("`").map((part, index) => (index % 2 ? element("code", part) : part)));
+  return parent;
+}
+
+/** @param {ProblemType} problem */
+function problemRow({ name, status, cause, remedy }) {
+  const row = Object.assign(document.createElement("tr"), { id: `problem-${name}` });
+  row.append(element("th", `\`${name}\``), ...[String(status), cause, remedy].map((text) => element("td", text)));
+  return row;
+}
+
+/**
+ * Creates a link within the page. Its class turns off Swagger UI's animated scrolling, which is slow on a long page.
+ * @param {string} id @param {string} text
+ */
+const link = (id, text) =>
+  Object.assign(document.createElement("a"), { href: `#${id}`, textContent: text, className: "noZensmooth" });
+
+/** Describes a field's type, with links to named schemas. @param {Schema} schema @returns {(string | Node)[]} */
+function describeType({ $ref, type = "any", format, items, additionalProperties, oneOf }) {
+  const name = $ref?.split("/").at(-1);
+  if (name) return [link(`schema-${name}`, name)];
+  if (oneOf) return oneOf.flatMap((choice) => [" or ", ...describeType(choice)]).slice(1);
+  const [first, ...others] = [type].flat();
+  const orNull = others.map((other) => ` or ${other}`);
+  const content = items ?? additionalProperties;
+  if (content) return [items ? "array of " : "map of ", ...describeType(content), ...orNull];
+  return [format ? `${first} (${format})` : first, ...orNull];
+}
+
+/** Lists a schema's fields, including those of its parts. @param {Schema} schema @returns {HTMLElement[]} */
+function fieldRows(schema) {
+  const {
+    properties = {},
+    required = [],
+    allOf,
+    oneOf,
+  } = api.components.schemas[schema.$ref?.split("/").at(-1) ?? ""] ?? schema;
+  const own = Object.entries(properties).map(([name, field]) => {
+    const [row, type] = [document.createElement("tr"), document.createElement("td")];
+    type.append(...describeType(field), required.includes(name) ? "" : ", optional");
+    const description = [field, ...(field.oneOf ?? [])].find((part) => part.description)?.description;
+    row.append(element("th", `\`${name}\``), type, element("td", description ?? ""));
+    return row;
+  });
+  return [...own, ...(allOf ?? oneOf ?? []).flatMap(fieldRows)];
+}
+
+/** @param {[string, Schema]} entry */
+function schemaSection([name, schema]) {
+  const table = document.createElement("table");
+  table.append(...fieldRows(schema));
+  const values = schema.enum ? ` One of \`${schema.enum.join("`, `")}\`.` : "";
+  const heading = Object.assign(element("h3", name), { id: `schema-${name}` });
+  return [heading, element("p", (schema.description ?? "") + values), table];
+}
+
+/** @type {Description} */
+const api = await (await fetch("openapi.json")).json();
+const readers = api["x-readers"];
+for (const operation of Object.values(api.paths).flatMap((methods) => Object.values(methods))) {
+  operation.tags = operation["x-readers"];
+  operation.description = `${operation.description ?? ""}\n\n${describeCredentials(operation)}`;
+}
+
+// Swagger UI sanitises Markdown with DOMPurify, but inserts the result as a plain string.
+trustedTypes?.createPolicy("default", { createHTML: (html) => html });
+SwaggerUIBundle({
+  dom_id: "#viewer",
+  spec: { ...api, tags: readers },
+  // The browser has looked for the URL's fragment before anything was rendered.
+  onComplete: () => requestAnimationFrame(() => document.getElementById(location.hash.slice(1))?.scrollIntoView()),
+  defaultModelExpandDepth: 2,
+  // Swagger UI freezes the page when it expands all schemas, so they are listed as plain tables instead.
+  defaultModelsExpandDepth: -1,
+  // The default sends the description's URL to swagger.io.
+  validatorUrl: null,
+});
+
+const readerLinks = readers.map(({ name }) => link(`operations-tag-${name.replaceAll(" ", "_")}`, name));
+document
+  .querySelector("nav")
+  ?.prepend(...readerLinks, link("problem-types", "Problem types"), link("schemas", "Schemas"));
+document.querySelector("#problem-types tbody")?.append(...api["x-problem-types"].map(problemRow));
+// Open enumerations are left out, because each field lists their values.
+const schemas = Object.entries(api.components.schemas).filter(([, schema]) => !("x-extensible-enum" in schema));
+document.querySelector("#schemas")?.append(...schemas.flatMap(schemaSection));

@@ -1,0 +1,103 @@
+//! Sends each route's example request for an opening that does not exist.
+
+use reqwest::{Method, RequestBuilder};
+use serde_json::Value;
+use usher_testing::{OPERATOR_KEY, Process, Visitor, api_description, read_validated};
+use uuid::Uuid;
+
+use crate::selling::embedded::environment;
+use crate::support::machine;
+
+const OTHER_ORIGIN: &str = "https://elsewhere.example";
+const ALLOWED_ORIGIN: &str = "https://cinema.example";
+
+async fn start_serve(dir: &tempfile::TempDir) -> Process {
+    let mut settings = environment(dir);
+    settings.push(("USHER_HTTP__ALLOWED_ORIGINS".to_owned(), format!(r#"["{ALLOWED_ORIGIN}"]"#)));
+    let usher = Process::start(&["serve"], &settings);
+    usher.ready().await;
+    usher
+}
+
+/// Builds a request for a path template, with well-formed ids that name nothing.
+fn request(usher: &Process, method: Method, template: &str, visitor: &Visitor) -> RequestBuilder {
+    let id = Uuid::new_v4().to_string();
+    let path = template.split('/').map(|part| match part {
+        "{ticket}" => visitor.ticket.to_string(),
+        "{refund}" => format!("{id}.0"),
+        "{source}" => "9f31c2aa0b8e4c9f".to_owned(),
+        part if part.starts_with('{') => id.clone(),
+        part => part.to_owned(),
+    });
+    let url = usher.url() + &path.collect::<Vec<_>>().join("/");
+    reqwest::Client::new().request(method, url).header("idempotency-key", Uuid::new_v4().to_string())
+}
+
+fn header<'a>(response: &'a reqwest::Response, name: &str) -> &'a str {
+    response.headers().get(name).map_or("", |value| value.to_str().unwrap())
+}
+
+#[tokio::test]
+async fn every_route_reports_an_unknown_opening_as_unknown() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let (usher, visitor) = (start_serve(&dir).await, Visitor::new());
+    let mut wrong = Vec::new();
+    for (path, method, operation) in api_description().operations() {
+        // Scheduling creates the opening, and a door code is refused by its signature before any lookup.
+        if !path.contains("{opening}")
+            || matches!(operation["operationId"].as_str(), Some("schedule" | "coded"))
+        {
+            continue;
+        }
+        let method: Method = method.to_uppercase().parse().unwrap();
+        let is_for_staff = operation["security"].to_string().contains("operator");
+        let mut request = request(&usher, method.clone(), path, &visitor).bearer_auth(if is_for_staff {
+            OPERATOR_KEY
+        } else {
+            &visitor.secret
+        });
+        if is_for_staff && method == Method::DELETE {
+            request = request.query(&[("reason", "a test")]);
+        }
+        if let example @ Value::Object(_) =
+            &operation["requestBody"]["content"]["application/json"]["example"]
+        {
+            request = request.json(example);
+        }
+        let problem = read_validated(&method, request.send().await.unwrap()).await;
+        let names_opening = problem["type"] == "urn:usher:problem:unknown-opening"
+            || problem["detail"].as_str().is_some_and(|detail| detail.contains("opening"));
+        if problem["status"] != 404 || !names_opening {
+            wrong.push(format!("{method} {path}: {problem}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[tokio::test]
+async fn any_origin_reads_the_errors_and_the_clock_of_public_routes_but_nothing_of_others() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let (usher, visitor) = (start_serve(&dir).await, Visitor::new());
+    for (path, method, operation) in api_description().operations() {
+        let is_public = method == "get" && operation.get("security").is_none();
+        let method = method.to_uppercase();
+        let from = |origin, method| request(&usher, method, path, &visitor).header("origin", origin);
+        let response = from(OTHER_ORIGIN, method.parse().unwrap()).send().await.unwrap();
+        let preflight = from(OTHER_ORIGIN, Method::OPTIONS).header("access-control-request-method", &method);
+        for response in [&response, &preflight.send().await.unwrap()] {
+            let expected = if is_public { "*" } else { "" };
+            assert_eq!(header(response, "access-control-allow-origin"), expected, "{method} {path}");
+        }
+
+        let readable = if is_public {
+            response
+        } else {
+            from(ALLOWED_ORIGIN, method.parse().unwrap()).send().await.unwrap()
+        };
+        assert_ne!(header(&readable, "access-control-allow-origin"), "", "{method} {path}");
+        let exposed = header(&readable, "access-control-expose-headers");
+        assert!(exposed.split(',').any(|name| name == "date"), "{method} {path}: {exposed}");
+    }
+}

@@ -1,0 +1,71 @@
+//! Publishes enumerations as strings with a list of known values.
+//!
+//! A generated client fails to parse a value that is not in an `enum`, so a new state would break it.
+
+use serde_json::{Map, Value, json};
+use usher_http::openapi::OPEN_ENUM_KEYWORD;
+
+use super::{entries_mut, items, referenced_name};
+
+/// The enumerations that releases up to 0.4.0 published as closed. Generated clients have a type for each, which
+/// opening them would remove. Do not add to this list.
+const RELEASED_AS_CLOSED: [&str; 8] = [
+    "AmountUnit",
+    "CheckedFile",
+    "DecimalMark",
+    "FileFaultCause",
+    "FileFaultKind",
+    "MappingField",
+    "Right",
+    "Role",
+];
+/// Longer lists of values are not repeated in a field's description.
+const MAX_DESCRIBED_VALUES: usize = 20;
+
+/// Opens the named enumerations, and inlines them so that every generator makes their fields plain strings.
+pub(super) fn open(document: &mut Value) {
+    let mut opened = Map::new();
+    let Some(components) = document.get_mut("components") else { return };
+    for (name, schema) in entries_mut(components, "schemas") {
+        if !RELEASED_AS_CLOSED.contains(&name.as_str())
+            && let Some(values) = schema.as_object_mut().and_then(|keywords| keywords.remove("enum"))
+        {
+            schema[OPEN_ENUM_KEYWORD] = values;
+            opened.insert(name.clone(), schema.clone());
+        }
+    }
+    inline_references(document, &opened);
+}
+
+fn inline_references(value: &mut Value, opened: &Map<String, Value>) {
+    if let Some(inlined) = inlined(value, opened) {
+        *value = inlined;
+        return;
+    }
+    match value {
+        Value::Object(members) => members.values_mut().for_each(|member| inline_references(member, opened)),
+        Value::Array(elements) => elements.iter_mut().for_each(|element| inline_references(element, opened)),
+        _ => {}
+    }
+}
+
+/// Returns the inline form of `schema`, if it is a reference to an opened enumeration or a choice between one and
+/// null.
+fn inlined(schema: &Value, opened: &Map<String, Value>) -> Option<Value> {
+    let (reference, is_nullable) = match schema["oneOf"].as_array().map(Vec::as_slice) {
+        Some([null, reference] | [reference, null]) if null["type"] == "null" => (reference, true),
+        _ => (schema, false),
+    };
+    let mut inlined = opened.get(referenced_name(reference)?)?.clone();
+    if is_nullable {
+        inlined["type"] = json!(["string", "null"]);
+    }
+    let description = [schema, reference, &inlined].into_iter().find_map(|part| part["description"].as_str());
+    let mut description = description.unwrap_or_default().to_owned();
+    let values: Vec<_> = items(&inlined[OPEN_ENUM_KEYWORD]).filter_map(Value::as_str).collect();
+    if values.len() <= MAX_DESCRIBED_VALUES {
+        description = format!("{description}\n\nKnown values: `{}`.", values.join("`, `"));
+    }
+    inlined["description"] = description.into();
+    Some(inlined)
+}

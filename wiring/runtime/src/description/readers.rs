@@ -1,0 +1,65 @@
+//! Groups operations by who calls them, according to the credentials that they accept.
+//!
+//! The groups are in `x-readers` and not in `tags`, because client generators name their classes after the tags.
+
+use serde_json::{Value, json};
+
+use super::{items, operations_mut};
+
+/// A group of operations in the API reference.
+struct Reader {
+    name: &'static str,
+    description: &'static str,
+    /// An operation belongs to the group if it accepts one of these roles.
+    roles: &'static [&'static str],
+}
+
+/// Stands for the role of a caller without credentials.
+const ANYONE: &str = "anyone";
+/// The tag of the operations that usher's instances call on each other. It stands for their role.
+const INSTANCES: &str = "between instances";
+
+const READERS: &[Reader] = &[
+    Reader {
+        name: "Booking frontends",
+        description: "Queue, choose seats and book, without credentials or with a visitor's secret or pass.",
+        roles: &[ANYONE, "visitor", "pass"],
+    },
+    Reader {
+        name: "Shops",
+        description: "Take payments, confirm bookings and pay refunds from your server, with a merchant key.",
+        roles: &["merchant"],
+    },
+    Reader {
+        name: "Operators and staff",
+        description: "Schedule and run openings, sell at the box office and check guests in, with a staff key.",
+        roles: &["operator"],
+    },
+    Reader { name: "Internal", description: "Requests between usher's instances.", roles: &[INSTANCES] },
+];
+
+/// Lists the groups in the document's `x-readers`, and each operation's groups in its own.
+pub(super) fn add(document: &mut Value) {
+    document["x-readers"] = READERS
+        .iter()
+        .map(|reader| json!({"name": reader.name, "description": reader.description}))
+        .collect();
+    for (_, operation) in operations_mut(document, "paths") {
+        let roles = accepted_roles(operation);
+        let readers = READERS.iter().filter(|reader| reader.roles.iter().any(|role| roles.contains(role)));
+        let names: Value = readers.map(|reader| reader.name).collect();
+        operation["x-readers"] = names;
+    }
+}
+
+fn accepted_roles(operation: &Value) -> Vec<&str> {
+    if items(&operation["tags"]).any(|tag| tag == INSTANCES) {
+        return vec![INSTANCES];
+    }
+    if operation.get("security").is_none() {
+        return vec![ANYONE];
+    }
+    items(&operation["security"])
+        .map(|requirement| requirement["bearer"][0].as_str().unwrap_or(ANYONE))
+        .collect()
+}
