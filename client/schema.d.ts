@@ -471,6 +471,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/gate/bypass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Let everybody through the gate of the site that uses this opening.
+         * @description Name the `opening` from `gate.sites`, also after it has closed or been replaced by a successor.
+         */
+        put: operations["start_gate_bypass"];
+        post?: never;
+        /** Stop letting everybody through the gate. */
+        delete: operations["end_gate_bypass"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/holds": {
         parameters: {
             query?: never;
@@ -909,6 +930,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/tickets/{ticket}/admission": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Decline an admission, and keep the place in the queue.
+         * @description Under `only_while_seats_last`, a visitor who is admitted or inside and has held no seats can wait for other ones.
+         *     They keep their number and their place on the waitlist, and no miss is counted. Admissions skip them until a seat
+         *     is free that was not free when they declined.
+         */
+        delete: operations["decline_admission"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/tickets/{ticket}/entry": {
         parameters: {
             query?: never;
@@ -931,7 +974,8 @@ export interface paths {
         /**
          * Leave the seat window and release active holds.
          * @description A site can end the visit with the visitor's pass or its merchant key, which makes room for another visitor
-         *     at once.
+         *     at once. Under `only_while_seats_last`, a visitor who leaves a sold-out sale without having held seats is `waiting`
+         *     again, with the same number.
          */
         delete: operations["leave_window"];
         options?: never;
@@ -1027,6 +1071,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/tickets/{ticket}/showings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List showings without a view.
+         * @description A fallback for `GET .../showings` during an outage, so that an admitted visitor can name a showing in a hold. It
+         *     lists at most 100 showings that are on sale. The request changes nothing. It is a POST because the opening's
+         *     writer answers it.
+         */
+        post: operations["list_showings"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/tickets/{ticket}/waitlist": {
         parameters: {
             query?: never;
@@ -1038,7 +1104,8 @@ export interface paths {
         /**
          * Join the waitlist.
          * @description While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
-         *     webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter.
+         *     webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter. A visitor who
+         *     is admitted or inside and finds no seats returns to their place on the waitlist.
          */
         put: operations["join_waitlist"];
         post?: never;
@@ -1597,12 +1664,23 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description The booking's state: booked or cancelled.
-             * @example booked
+             * @description The booking's state.
+             *
+             *     Known values: `booked`, `cancelled`.
              */
-            state: string;
+            state: "booked" | "cancelled" | (string & {});
         };
-        /** @description The hold to book, and its payment. */
+        /**
+         * @description The hold to book, and its payment.
+         * @example {
+         *       "hold": "4a3ba2e1-7c0d-4f6b-9a55-0d1f3c8e2b47",
+         *       "payment_reference": "payment-4711",
+         *       "seats": [
+         *         "G7",
+         *         "G8"
+         *       ]
+         *     }
+         */
         BookingBody: {
             /**
              * Format: uuid
@@ -1701,10 +1779,11 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description The booking's state: booked or cancelled.
-             * @example booked
+             * @description The booking's state.
+             *
+             *     Known values: `booked`, `cancelled`.
              */
-            state: string;
+            state: "booked" | "cancelled" | (string & {});
         };
         BookingMovedData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
             /** @description The seats that were given up. */
@@ -1719,6 +1798,8 @@ export interface components {
         BookingMovedEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["BookingMovedData"];
         };
+        /** @description The state of a booking. */
+        BookingState: "booked" | "cancelled" | (string & {});
         /** @description A page of bookings. */
         BookingsDocument: {
             /** @example 3.1042 */
@@ -1998,7 +2079,17 @@ export interface components {
              */
             seed_commitment: string;
         };
-        /** @description A visit to the seat window. */
+        /**
+         * @description A visit to the seat window.
+         * @example {
+         *       "as_of": "3.1042",
+         *       "leave_by": "2026-03-01T11:20:00Z",
+         *       "max_seats": 4,
+         *       "pass": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSJ9...",
+         *       "state": "inside",
+         *       "ticket": "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc"
+         *     }
+         */
         EntryAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -2020,8 +2111,13 @@ export interface components {
              * @example eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjYtYSJ9.eyJpc3Mi...
              */
             pass?: string | null;
-            /** @example inside */
-            state: string;
+            /**
+             * @description The state of a queue ticket.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
+             * @example waiting
+             */
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -2211,6 +2307,8 @@ export interface components {
             missed: number;
             watched: components["schemas"]["WatchedDocument"] | null;
         };
+        /** @description The side of the seats on which the stage is drawn. */
+        Front: "top" | "bottom" | "left" | "right" | "middle" | (string & {});
         /** @description Number of visitors who reached each stage, as in the analytics view `funnel_v1`. */
         Funnel: {
             /**
@@ -2239,6 +2337,15 @@ export interface components {
              * @example 4193
              */
             joined: number;
+        };
+        /** @description The furthest stage of the sale that a visitor reached. */
+        FunnelStage: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
+        /** @description The state of a gate's bypass. */
+        GateBypassResponse: {
+            /** @example 3.1042 */
+            as_of: string;
+            /** @description Whether the gate lets everybody through. */
+            bypass: boolean;
         };
         /** @description A booking's check-in details. */
         GuestsAnswer: {
@@ -2317,8 +2424,13 @@ export interface components {
             refund?: string | null;
             /** @description The affected seats. */
             seats?: components["schemas"]["ShowingSeats"][];
-            /** @description The ticket's state at the time, if the event type does not imply it. */
-            state?: string | null;
+            /**
+             * @description The ticket's state at the time, if the event type does not imply it.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
+             * @example waiting
+             */
+            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /**
              * Format: date-time
              * @description Deadline to enter, leave or pay.
@@ -2342,8 +2454,13 @@ export interface components {
              */
             next_in_s?: number | null;
             quiet?: components["schemas"]["Quiet"] | null;
-            /** @example waiting */
-            state?: string | null;
+            /**
+             * @description The state of a queue ticket.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
+             * @example waiting
+             */
+            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
         };
         /** @description The results of a batch of heartbeats. */
         HeardTogetherAnswer: {
@@ -2479,12 +2596,22 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description The hold's state: live, released, expired or booked.
-             * @example live
+             * @description The hold's state.
+             *
+             *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
         };
-        /** @description The seats to hold. */
+        /**
+         * @description The seats to hold.
+         * @example {
+         *       "seats": [
+         *         "G7",
+         *         "G8"
+         *       ],
+         *       "showing": "gangnam-1-1900"
+         *     }
+         */
         HoldBody: {
             best?: components["schemas"]["BestBody"] | null;
             /**
@@ -2545,10 +2672,11 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
             /**
-             * @description The hold's state: live, released, expired or booked.
-             * @example live
+             * @description The hold's state.
+             *
+             *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
         };
         HoldEndedData: components["schemas"]["AboutHold"] & components["schemas"]["AboutSeats"] & {
             seats: string[];
@@ -2572,6 +2700,8 @@ export interface components {
         HoldReleasedEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["HoldEndedData"];
         };
+        /** @description The state of a hold. */
+        HoldState: "live" | "released" | "expired" | "booked" | (string & {});
         /** @description A page of holds. */
         HoldsDocument: {
             /** @example 3.1042 */
@@ -2628,7 +2758,13 @@ export interface components {
             at: string;
             by: string;
         };
-        /** @description An API key to create. */
+        /**
+         * @description An API key to create.
+         * @example {
+         *       "name": "door-1",
+         *       "role": "door"
+         *     }
+         */
         KeyBody: {
             /**
              * @description Name of the key's user, as recorded in the log: 1 to 40 characters from `[a-z0-9-]`.
@@ -2671,6 +2807,17 @@ export interface components {
         KeysDocument: {
             keys: components["schemas"]["KeyDocument"][];
         };
+        /**
+         * @description Selects the showings to list.
+         * @example {}
+         */
+        ListShowingsBody: {
+            /**
+             * @description A showing to list first, even if it is no longer on sale. Ignored if there is no such showing.
+             * @example gangnam-1-1900
+             */
+            preferred?: string | null;
+        };
         /** @description A booking in a list. */
         ListedBooking: components["schemas"]["Seated"] & {
             /**
@@ -2700,10 +2847,11 @@ export interface components {
              */
             reference: string | null;
             /**
-             * @description The booking's state: booked or cancelled.
-             * @example booked
+             * @description The booking's state.
+             *
+             *     Known values: `booked`, `cancelled`.
              */
-            state: string;
+            state: "booked" | "cancelled" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -2732,10 +2880,11 @@ export interface components {
              */
             pay_by?: string | null;
             /**
-             * @description The hold's state: live, released, expired or booked.
-             * @example live
+             * @description The hold's state.
+             *
+             *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -2780,15 +2929,59 @@ export interface components {
              */
             refund: string;
             /**
-             * @description The refund's state: due or paid.
-             * @example due
+             * @description The refund's state.
+             *
+             *     Known values: `due`, `paid`.
              */
-            state: string;
+            state: "due" | "paid" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
+        };
+        /** @description A showing in a list. */
+        ListedShowing: {
+            /** @description Whether the showing is cancelled. */
+            cancelled: boolean;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T12:00:00Z
+             */
+            ends_at?: string | null;
+            /** @example 0013-20260302-01-4 */
+            external_id?: string | null;
+            /** @example gangnam-1 */
+            plan: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /** @example Seoul */
+            region?: string | null;
+            /**
+             * Format: int32
+             * @description Number of seats in the showing.
+             * @example 320
+             */
+            seats: number;
+            /** @example gangnam-1-1900 */
+            showing: string;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T10:00:00Z
+             */
+            starts_at: string;
+            /**
+             * @description The venue's time zone, if known.
+             * @example Asia/Seoul
+             */
+            time_zone?: string | null;
+            /** @example Lumen Gangnam, hall 1, 19:00 */
+            title: string;
+            /** @description Translations of the title, if any. */
+            titles?: {
+                [key: string]: string;
+            };
+            /** @example Lumen Gangnam */
+            venue?: string | null;
         };
         /** @description A visitor in a list. */
         ListedVisitor: {
@@ -2799,15 +2992,18 @@ export interface components {
              */
             number: number | null;
             /**
-             * @description The furthest stage reached: joined, admitted, entered, held or booked.
-             * @example booked
+             * @description The furthest stage reached.
+             *
+             *     Known values: `joined`, `admitted`, `entered`, `held`, `booked`.
              */
-            reached: string;
+            reached: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
             /**
              * @description The ticket's state; null until the queue view has the ticket.
-             * @example done
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
+             * @example waiting
              */
-            state: string | null;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -2880,7 +3076,7 @@ export interface components {
          * @description An empty body: send `{}` or omit it.
          * @example {}
          */
-        Nothing: Record<string, never>;
+        Nothing: Record<string, unknown>;
         /** @description An opening's current state. */
         OpeningAnswer: {
             /** @example 3.1042 */
@@ -2935,10 +3131,12 @@ export interface components {
              */
             poster?: string | null;
             /**
-             * @description The opening's state: scheduled, drawing, open, paused, draining or closed.
-             * @example scheduled
+             * @description The opening's state.
+             *
+             *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`.
+             * @example open
              */
-            state: string;
+            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
             /** @example Northern Lights: the concert film */
             title: string;
             /**
@@ -2964,6 +3162,11 @@ export interface components {
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
+        /**
+         * @description An opening's lifecycle state.
+         * @example open
+         */
+        OpeningState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
         /** @description The openings that match a list request. */
         OpeningsDocument: {
             /** @example 3.1042_7.12 */
@@ -2999,6 +3202,11 @@ export interface components {
              */
             pay_by?: string | null;
         };
+        /**
+         * @description How a hold becomes a booking.
+         * @example merchant
+         */
+        PaymentMode: "merchant" | "none" | (string & {});
         /** @description A scheduled change of who may join and of the seat limit, such as the general sale after a presale. */
         Phase: {
             /**
@@ -3073,6 +3281,81 @@ export interface components {
              */
             seats: number;
         };
+        /** @description A decorative shape, as exported by the plan editor. */
+        PlanArea: {
+            /**
+             * @description The border, as a CSS colour.
+             * @default
+             * @example #888888
+             */
+            border_color: string;
+            /** @default null */
+            circle?: components["schemas"]["PlanCircle"] | null;
+            /**
+             * @description The fill, as a CSS colour.
+             * @default
+             * @example #cccccc
+             */
+            color: string;
+            /** @default null */
+            ellipse?: components["schemas"]["PlanEllipse"] | null;
+            /** @default null */
+            polygon?: components["schemas"]["PlanPolygon"] | null;
+            /**
+             * @description The area's position, relative to its zone.
+             * @default {
+             *       "x": 0,
+             *       "y": 0
+             *     }
+             */
+            position: components["schemas"]["PlanPoint"];
+            /** @default null */
+            rectangle?: components["schemas"]["PlanSize"] | null;
+            /**
+             * Format: double
+             * @description The rotation around the area's position, in degrees.
+             * @default 0
+             * @example 0
+             */
+            rotation: number;
+            /**
+             * @description The kind of shape: `rectangle`, `circle`, `ellipse`, `polygon` or `text`.
+             * @default
+             * @example rectangle
+             */
+            shape: string;
+            /** @default null */
+            text?: components["schemas"]["PlanAreaText"] | null;
+        };
+        /** @description A text label in a plan's drawing. */
+        PlanAreaText: {
+            /**
+             * @description The text's CSS colour.
+             * @default
+             * @example #333333
+             */
+            color: string;
+            /**
+             * @description The text's centre, relative to the area's position.
+             * @default {
+             *       "x": 0,
+             *       "y": 0
+             *     }
+             */
+            position: components["schemas"]["PlanPoint"];
+            /**
+             * Format: double
+             * @description The font size, if specified.
+             * @default null
+             */
+            size?: number | null;
+            /**
+             * @description The text to display.
+             * @default
+             * @example Screen
+             */
+            text: string;
+        };
         /** @description A seating plan to add. */
         PlanBody: {
             /**
@@ -3088,7 +3371,7 @@ export interface components {
                 [key: string]: unknown;
             };
             /**
-             * @description The hall, in pretix's seating-plan format.
+             * @description The hall, in pretix's seating-plan format. The schema `Seating` has the fields that usher keeps.
              * @example {
              *       "categories": [],
              *       "name": "Lumen Gangnam, hall 2",
@@ -3121,7 +3404,26 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description The seating plan and price files to validate, with options for reading them. */
+        /** @description A price category. */
+        PlanCategory: {
+            /**
+             * @description The CSS colour in which the category's seats are drawn.
+             * @example #3355aa
+             */
+            color: string;
+            /**
+             * @description The name by which seats refer to this category.
+             * @example Prime
+             */
+            name: string;
+        };
+        /**
+         * @description The seating plan and price files to validate, with options for reading them.
+         * @example {
+         *       "hall_name": "Hall 1",
+         *       "plan": "cm93LHNlYXQKQSwxCkEsMgo="
+         *     }
+         */
         PlanCheckBody: {
             /**
              * @description Currency of the price table, if neither the table nor the plan specifies one.
@@ -3161,7 +3463,7 @@ export interface components {
             /** @description Line numbers of the price table's titles, totals and footnotes. */
             ignored_lines: number[];
             /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */
-            plan: Record<string, never> | null;
+            plan: Record<string, unknown> | null;
             /** @description The successfully parsed lines of the price table. */
             prices: components["schemas"]["PriceLine"][];
             /** @description Number of seats. */
@@ -3169,41 +3471,127 @@ export interface components {
             /** @description Categories with seats that have no price. */
             unpriced: string[];
         };
+        /** @description The dimensions of a circular area in a plan's drawing. */
+        PlanCircle: {
+            /**
+             * Format: double
+             * @description The radius in drawing units.
+             * @example 30
+             */
+            radius: number;
+        };
         /** @description A hall's seating plan. */
         PlanDocument: {
             /** @example 3.1042 */
             as_of: string;
+            /** @description Seat kinds, blocked seats, later releases and prices. */
+            details: components["schemas"]["SeatDetails"];
             /**
-             * @description Seat kinds, blocked seats, later releases and prices.
-             * @example {
-             *       "kinds": {
-             *         "G8": "companion"
-             *       }
-             *     }
+             * @description The side that the audience faces, if the plan specifies or draws it. If null, the first row is the
+             *     front.
+             *
+             *     Known values: `top`, `bottom`, `left`, `right`, `middle`.
              */
-            details: {
-                [key: string]: unknown;
-            };
-            /**
-             * @description The side that the audience faces, if the plan specifies or draws it: `top`, `bottom`, `left`, `right` or
-             *     `middle`. If null, the first row is the front.
-             * @example top
-             */
-            front: string | null;
+            front: "top" | "bottom" | "left" | "right" | "middle" | (string & {}) | null;
             /** @example gangnam-1 */
             plan: string;
-            /**
-             * @description The hall's layout, in the seating-plan format of the pretix ticket shop.
-             * @example {
-             *       "name": "Lumen Gangnam, hall 1",
-             *       "zones": []
-             *     }
-             */
-            seating: {
-                [key: string]: unknown;
-            };
+            /** @description The hall's layout, in the seating-plan format of the pretix ticket shop. */
+            seating: components["schemas"]["Seating"];
             /** @description Whether the plan includes a shape for the stage, screen or court. */
             stage_drawn: boolean;
+        };
+        /** @description The dimensions of an elliptical area in a plan's drawing. */
+        PlanEllipse: {
+            /** @description The horizontal and vertical radii. */
+            radius: components["schemas"]["PlanPoint"];
+        };
+        /** @description A point in the drawing. */
+        PlanPoint: {
+            /**
+             * Format: double
+             * @description The horizontal coordinate, increasing to the right.
+             * @example 210
+             */
+            x: number;
+            /**
+             * Format: double
+             * @description The vertical coordinate, increasing downwards.
+             * @example 40
+             */
+            y: number;
+        };
+        /** @description The outline of a polygonal area in a plan's drawing. */
+        PlanPolygon: {
+            /** @description The vertices, relative to the area's position. */
+            points: components["schemas"]["PlanPoint"][];
+        };
+        /** @description A row of seats. */
+        PlanRow: {
+            /** @description The row's origin, relative to its zone. */
+            position: components["schemas"]["PlanPoint"];
+            /**
+             * @description A label template for rows that are really tables or boxes, e.g. `Table %s`, where `%s` is the row
+             *     number.
+             */
+            row_label?: string | null;
+            /**
+             * @description The row's label.
+             * @example G
+             */
+            row_number: string;
+            /** @description A label template for the row's seats, e.g. `Chair %s`, where `%s` is the seat number. */
+            seat_label?: string | null;
+            /** @description The row's seats, left to right. */
+            seats: components["schemas"]["PlanSeat"][];
+        };
+        /** @description One seat. */
+        PlanSeat: {
+            /**
+             * @description The name of the seat's price category.
+             * @example Prime
+             */
+            category: string;
+            /** @description The seat's position, relative to its row. */
+            position: components["schemas"]["PlanPoint"];
+            /**
+             * @description The seat's id, unique in its plan.
+             * @example G7
+             */
+            seat_guid: string;
+            /**
+             * @description The seat's label in its row.
+             * @example 7
+             */
+            seat_number: string;
+        };
+        /** @description A width and height in drawing units. */
+        PlanSize: {
+            /**
+             * Format: double
+             * @description The height in drawing units.
+             * @example 500
+             */
+            height: number;
+            /**
+             * Format: double
+             * @description The width in drawing units.
+             * @example 600
+             */
+            width: number;
+        };
+        /** @description A section of the hall. */
+        PlanZone: {
+            /** @description Shapes drawn in the zone other than seats, such as a stage, a bar or a text. */
+            areas?: components["schemas"]["PlanArea"][];
+            /**
+             * @description The zone's name.
+             * @example Balcony
+             */
+            name: string;
+            /** @description The zone's origin, in drawing units. */
+            position: components["schemas"]["PlanPoint"];
+            /** @description The zone's rows. */
+            rows: components["schemas"]["PlanRow"][];
         };
         /** @description An opening's policy. */
         PolicyDocument: {
@@ -3222,8 +3610,13 @@ export interface components {
              */
             next_in_s: number;
             quiet?: components["schemas"]["Quiet"] | null;
-            /** @example waiting */
-            state: string;
+            /**
+             * @description The state of a queue ticket.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
+             * @example waiting
+             */
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -3263,21 +3656,21 @@ export interface components {
              * @description Standard prices by category.
              * @default {}
              */
-            category_prices: {
+            category_prices?: {
                 [key: string]: components["schemas"]["Price"];
             };
             /**
              * @description Prices of single seats, which apply to every ticket type.
              * @default {}
              */
-            seat_prices: {
+            seat_prices?: {
                 [key: string]: components["schemas"]["Price"];
             };
             /**
              * @description Ticket types that replace the plan's, unless the list is empty. The first is the default.
              * @default []
              */
-            ticket_types: components["schemas"]["TicketType"][];
+            ticket_types?: components["schemas"]["TicketType"][];
         };
         /**
          * @description A problem document, with a stable `type` and machine-readable details.
@@ -3410,7 +3803,8 @@ export interface components {
             /**
              * @description In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
              *     `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
-             *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`.
+             *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
+             *     one of `off`, `held-seats` and `not-admitted`.
              */
             reason?: string | null;
             /** @description In `already-in` problems, the reference of the booking that is already checked in. */
@@ -3423,8 +3817,12 @@ export interface components {
              *     `not-in-group`, when the next phase starts. Null if there is no such time.
              */
             retry_at?: string | null;
-            /** @description In `place-rule` problems, the first seating rule that was violated. */
-            rule?: string | null;
+            /**
+             * @description In `place-rule` problems, the first seating rule that was violated.
+             *
+             *     Known values: `no_single_seat`, `wheelchair_kept`, `companion_with_wheelchair`, `house_kept`.
+             */
+            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {}) | null;
             /** @description In `hall-in-use` problems, a seat that the new plan does not preserve. */
             seat?: string | null;
             /**
@@ -3442,8 +3840,10 @@ export interface components {
             /**
              * @description In `wrong-state` problems, the opening's state. In `not-your-turn`, `not-inside`, `gone` and
              *     `already-served`, the queue ticket's state.
+             *
+             *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`, `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              */
-            state?: string | null;
+            state?: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /**
              * Format: int64
              * @description In `timed-out` problems, the time limit in seconds.
@@ -3455,6 +3855,8 @@ export interface components {
              *     there is one.
              */
             until?: string | null;
+            /** @description In `queue-first` problems, the URL of the waiting room. */
+            waiting_room?: string | null;
             /** @description In `no-such-choice` problems, a value of `best.relax` with which the request would succeed, if any. */
             would_do?: string | null;
         } & {
@@ -3473,8 +3875,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: string;
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
+        /** @description The state of an opening or of a queue ticket. */
+        ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
+        /** @description `urn:usher:problem:` followed by a stable name. */
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
         ProofDocument: {
             /** @example 3.1042 */
@@ -3629,6 +4035,8 @@ export interface components {
         RefundPaidEvent: components["schemas"]["WebhookEvent"] & {
             data: components["schemas"]["RefundPaidData"];
         };
+        /** @description Whether a refund has been paid. */
+        RefundState: "due" | "paid" | (string & {});
         /** @description A page of refunds. */
         RefundsDocument: {
             /** @example 3.1042 */
@@ -3661,22 +4069,61 @@ export interface components {
         /** @description An element of `seats` in the problems `seats-taken` and `place-rule`. */
         RefusedSeat: {
             /**
-             * @description In `place-rule` problems, the violated seating rule: `no_single_seat`, `wheelchair_kept`,
-             *     `companion_with_wheelchair` or `house_kept`.
+             * @description In `place-rule` problems, the violated seating rule.
+             *
+             *     Known values: `no_single_seat`, `wheelchair_kept`, `companion_with_wheelchair`, `house_kept`.
              */
-            rule?: string | null;
+            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {}) | null;
             /**
              * @description The seat's id: its `seat_guid` in the seating plan.
              * @example G7
              */
             seat: string;
-            /** @description In `seats-taken` problems, why the seat is unavailable: `held`, `booked`, `blocked` or `not_for_you`. */
-            why?: string | null;
+            /**
+             * @description In `seats-taken` problems, why the seat is unavailable.
+             *
+             *     Known values: `held`, `booked`, `blocked`, `not_for_you`.
+             */
+            why?: "held" | "booked" | "blocked" | "not_for_you" | (string & {}) | null;
         };
-        /** @description Rehearsal parameters. */
+        /**
+         * @description Rehearsal parameters.
+         * @example {
+         *       "opening": {
+         *         "plans": {
+         *           "hall": {
+         *             "name": "Hall 1",
+         *             "zones": [
+         *               {
+         *                 "rows": [
+         *                   {
+         *                     "seats": [
+         *                       {
+         *                         "seat_guid": "A1"
+         *                       }
+         *                     ]
+         *                   }
+         *                 ]
+         *               }
+         *             ]
+         *           }
+         *         },
+         *         "showings": [
+         *           {
+         *             "plan": "hall",
+         *             "showing": "late",
+         *             "starts_at": "2099-01-01T20:00:00Z",
+         *             "title": "Late"
+         *           }
+         *         ],
+         *         "title": "Northern Lights"
+         *       },
+         *       "visitors": 100
+         *     }
+         */
         RehearsalBody: {
             /** @description The request body that would schedule the opening, with at most 100,000 seats. */
-            opening: Record<string, never>;
+            opening: Record<string, unknown>;
             /**
              * Format: int32
              * @description Time limit in seconds, which applies even if visitors are still waiting. Defaults to 60.
@@ -3688,7 +4135,12 @@ export interface components {
              */
             visitors?: number | null;
         };
-        /** @description Changes to an opening. Omitted fields are unchanged. */
+        /**
+         * @description Changes to an opening. Omitted fields are unchanged.
+         * @example {
+         *       "closes_at": "2026-03-01T18:00:00Z"
+         *     }
+         */
         RescheduleBody: {
             /**
              * Format: date-time
@@ -3754,6 +4206,11 @@ export interface components {
              */
             cancel_until_s: number | null;
             /**
+             * @description Whether a visitor who finds no suitable seats can decline them and keep their place.
+             * @example false
+             */
+            decline?: boolean;
+            /**
              * Format: int32
              * @description Maximum number of extensions per visitor, across all holds.
              * @example 1
@@ -3779,9 +4236,11 @@ export interface components {
             next_phase_at?: string | null;
             /**
              * @description `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
+             *
+             *     Known values: `merchant`, `none`.
              * @example merchant
              */
-            payment: string;
+            payment: "merchant" | "none" | (string & {});
             /** @description Whether a person can join again after their turn, while under `max_seats`. */
             rejoin: boolean;
             /**
@@ -3941,10 +4400,11 @@ export interface components {
             only_while_seats_last: boolean;
             /**
              * @description Who confirms a hold: `merchant` or `none`.
-             * @default merchant
+             *
+             *     Known values: `merchant`, `none`.
              * @example merchant
              */
-            payment: string;
+            payment: "merchant" | "none" | (string & {});
             /**
              * @description Upcoming phases, in order. When one starts, it changes this policy and leaves the list.
              * @default []
@@ -4050,7 +4510,7 @@ export interface components {
              */
             opens_at: string;
             /**
-             * @description Halls by name, in pretix's seating-plan format.
+             * @description Halls by name, in pretix's seating-plan format. The schema `Seating` has the fields that usher keeps.
              * @example {
              *       "gangnam-1": {
              *         "categories": [
@@ -4120,7 +4580,17 @@ export interface components {
             };
             /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
-            /** @description The showings that the opening sells seats for. */
+            /**
+             * @description The showings that the opening sells seats for.
+             * @example [
+             *       {
+             *         "plan": "gangnam-1",
+             *         "showing": "gangnam-1-1900",
+             *         "starts_at": "2026-03-02T10:00:00Z",
+             *         "title": "Lumen Gangnam, hall 1, 19:00"
+             *       }
+             *     ]
+             */
             showings?: components["schemas"]["ShowingBody"][];
             /**
              * @description The opening's title, as shown to visitors.
@@ -4173,6 +4643,74 @@ export interface components {
              */
             held: number;
         };
+        /**
+         * @description Seat and category data that the seating format cannot express.
+         * @example {
+         *       "blocked": {
+         *         "A1": "a pillar"
+         *       },
+         *       "category_prices": {
+         *         "Prime": {
+         *           "amount": 19000,
+         *           "currency": "KRW"
+         *         }
+         *       },
+         *       "kinds": {
+         *         "G8": "companion"
+         *       },
+         *       "seat_prices": {}
+         *     }
+         */
+        SeatDetails: {
+            /**
+             * @description Seats that are not sold, with the reason.
+             * @default {}
+             */
+            blocked: {
+                [key: string]: string;
+            };
+            /**
+             * @description Prices by category.
+             * @default {}
+             */
+            category_prices: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description The side of the drawing that the audience faces, for plans that draw no stage.
+             *
+             *     Known values: `top`, `bottom`, `left`, `right`, `middle`.
+             */
+            front?: "top" | "bottom" | "left" | "right" | "middle" | (string & {}) | null;
+            /**
+             * @description The kinds of special seats.
+             * @default {}
+             */
+            kinds: {
+                [key: string]: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {});
+            };
+            /**
+             * @description Seats that go on sale later, with their start times in RFC 3339.
+             * @default {}
+             */
+            opens_at?: {
+                [key: string]: string;
+            };
+            /**
+             * @description Prices of individual seats, which override the category's price.
+             * @default {}
+             */
+            seat_prices: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description The ticket types on sale. The first is the default.
+             * @default []
+             */
+            ticket_types?: components["schemas"]["TicketType"][];
+        } & {
+            [key: string]: unknown;
+        };
         /** @description A seat. */
         SeatDocument: {
             /**
@@ -4181,11 +4719,20 @@ export interface components {
              */
             seat: string;
             /**
-             * @description The seat's state: free, held, booked or blocked.
-             * @example held
+             * @description The seat's state.
+             *
+             *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
         };
+        /** @description The kind of a special seat. */
+        SeatKind: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {});
+        /** @description Why a seat cannot be held. */
+        SeatProblem: "held" | "booked" | "blocked" | "not_for_you" | (string & {});
+        /** @description A restriction on which seats a visitor may hold. */
+        SeatRule: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {});
+        /** @description The state of a seat in one showing. */
+        SeatState: "free" | "held" | "booked" | "blocked" | (string & {});
         /** @description An event in a seat's history. */
         SeatStepDocument: {
             /**
@@ -4212,9 +4759,10 @@ export interface components {
             reason: string | null;
             /**
              * @description The seat's state after the event.
-             * @example blocked
+             *
+             *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
             /**
              * @description The queue ticket that took or released the seat; all zeros for the house.
              * @example null
@@ -4235,6 +4783,22 @@ export interface components {
             seats: string[];
             /** @example gangnam-1-1900 */
             showing: string;
+        };
+        /** @description A seating layout, as exported by the pretix seating plan editor. */
+        Seating: {
+            /** @description Price categories, by name. */
+            categories: components["schemas"]["PlanCategory"][];
+            /**
+             * @description The hall's name.
+             * @example Lumen Gangnam, hall 1
+             */
+            name: string;
+            /** @description The width and height of the drawing. */
+            size: components["schemas"]["PlanSize"];
+            /** @description Areas of the hall, each with its rows. */
+            zones: components["schemas"]["PlanZone"][];
+        } & {
+            [key: string]: unknown;
         };
         /** @description A showing's seats, or only those that changed. */
         SeatsDocument: {
@@ -4565,6 +5129,12 @@ export interface components {
              */
             venue?: string | null;
         };
+        /** @description Showings as the writer knows them. */
+        ShowingListResponse: {
+            /** @example 3.1042 */
+            as_of: string;
+            showings: components["schemas"]["ListedShowing"][];
+        };
         /** @description A showing's sales. */
         ShowingSales: components["schemas"]["SalesTotal"] & {
             /** @description Whether the showing is cancelled. */
@@ -4724,11 +5294,11 @@ export interface components {
             history: components["schemas"]["SeatStepDocument"][];
             hold: components["schemas"]["ListedHold"] | null;
             /**
-             * @description The seat's kind: house, wheelchair, companion or restricted_view. Null for an ordinary seat, or a
-             *     house seat that was released for sale.
-             * @example null
+             * @description The seat's kind. Null for an ordinary seat, or a house seat that was released for sale.
+             *
+             *     Known values: `wheelchair`, `companion`, `restricted_view`, `house`.
              */
-            kind: string | null;
+            kind: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {}) | null;
             place: components["schemas"]["Place"];
             /**
              * @description Reason why the seat is blocked.
@@ -4744,10 +5314,11 @@ export interface components {
              */
             sold_from: string | null;
             /**
-             * @description The seat's state: free, held, booked or blocked.
-             * @example blocked
+             * @description The seat's state.
+             *
+             *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
         };
         /**
          * @description An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
@@ -4808,6 +5379,12 @@ export interface components {
              * @example null
              */
             message: string | null;
+            /**
+             * @description True if the opening is `sold_out` except for spaces that are reserved for wheelchair users; otherwise omitted.
+             *     Visitors are still admitted for those.
+             * @example false
+             */
+            only_wheelchair_spaces?: boolean;
             /** @example concert-2026 */
             opening: string;
             /**
@@ -4894,10 +5471,12 @@ export interface components {
              */
             spent: number;
             /**
-             * @description The opening's state: scheduled, drawing, open, paused, draining or closed.
+             * @description The opening's state.
+             *
+             *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`.
              * @example open
              */
-            state: string;
+            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
             /** @example Northern Lights: the concert film */
             title: string;
             /**
@@ -4947,10 +5526,12 @@ export interface components {
              */
             number: number | null;
             /**
-             * @description The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
+             * @description The ticket's state.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -5005,13 +5586,20 @@ export interface components {
              */
             position: number | null;
             /**
-             * @description The ticket's state: lobby, waiting, away, admitted, inside, done, left or spent.
+             * @description The ticket's state.
+             *
+             *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
+        /**
+         * @description The state of a queue ticket.
+         * @example waiting
+         */
+        TicketState: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description A kind of admission ticket, such as adult, youth or senior. */
         TicketType: {
             /**
@@ -5278,7 +5866,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5334,7 +5931,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5390,7 +5996,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5474,7 +6089,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5530,7 +6154,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `keys-unavailable` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `keys-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5626,7 +6259,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `keys-unavailable` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `keys-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5702,7 +6344,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `keys-unavailable` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `keys-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5769,7 +6420,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5830,7 +6490,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5941,7 +6610,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6062,7 +6740,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6086,7 +6773,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Newest first; empty if the opening does not exist */
+            /** @description Newest first */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6122,7 +6809,25 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6252,7 +6957,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6371,7 +7085,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6391,8 +7114,8 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description Filter by state: `booked` or `cancelled` */
-                state?: string;
+                /** @description Filter by state */
+                state?: "booked" | "cancelled" | (string & {});
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Filter by booking reference, as typed by a user */
@@ -6428,8 +7151,8 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BookingsDocument"];
-                    "text/csv": string;
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -6459,6 +7182,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
@@ -6468,7 +7200,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6531,7 +7272,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6661,7 +7411,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6752,7 +7511,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6874,7 +7642,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6994,7 +7771,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7094,7 +7880,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7195,7 +7990,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7222,12 +8026,6 @@ export interface operations {
         };
         requestBody: {
             content: {
-                /**
-                 * @example {
-                 *       "door": "North",
-                 *       "reference": "333-3333"
-                 *     }
-                 */
                 "application/json": components["schemas"]["CheckInBody"];
             };
         };
@@ -7331,7 +8129,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7411,7 +8218,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7532,7 +8348,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7630,7 +8455,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7751,7 +8585,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7810,7 +8653,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7869,7 +8721,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7945,7 +8806,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `extract-unavailable`: the log cannot be read now */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `extract-unavailable`: the log cannot be read now. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8014,7 +8884,232 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    start_gate_bypass: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Nothing"];
+            };
+        };
+        responses: {
+            /** @description The bypass is on */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GateBypassResponse"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    end_gate_bypass: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The bypass is off */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GateBypassResponse"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: the id is that of a successor */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8034,8 +9129,8 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description Filter by state: `live`, `released`, `expired` or `booked` */
-                state?: string;
+                /** @description Filter by state */
+                state?: "live" | "released" | "expired" | "booked" | (string & {});
                 /** @description Page size, at most 1,000 */
                 limit?: number;
                 /** @description Where the page starts: the `next` value of the previous page */
@@ -8065,8 +9160,8 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HoldsDocument"];
-                    "text/csv": string;
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -8096,6 +9191,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
@@ -8105,7 +9209,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8167,7 +9280,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8297,7 +9419,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8386,7 +9517,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8508,7 +9648,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8639,7 +9788,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8770,7 +9928,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8851,7 +10018,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8961,7 +10137,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9082,7 +10267,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9142,7 +10336,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9271,7 +10474,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9340,7 +10552,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9368,13 +10589,7 @@ export interface operations {
         /** @description The rules to change; null resets a rule to its default */
         requestBody: {
             content: {
-                /**
-                 * @example {
-                 *       "admissions_per_minute": null,
-                 *       "capacity": 300
-                 *     }
-                 */
-                "application/json": Record<string, never>;
+                "application/json": Record<string, unknown>;
             };
         };
         responses: {
@@ -9468,7 +10683,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9488,8 +10712,8 @@ export interface operations {
                 ticket?: string;
                 /** @description Filter by seat id */
                 seat?: string;
-                /** @description Filter by state: `due` or `paid` */
-                state?: string;
+                /** @description Filter by state */
+                state?: "due" | "paid" | (string & {});
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Page size, at most 1,000 */
@@ -9521,8 +10745,8 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RefundsDocument"];
-                    "text/csv": string;
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -9552,6 +10776,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
@@ -9561,7 +10794,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9651,7 +10893,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9723,7 +10974,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9844,7 +11104,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9916,7 +11185,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9979,7 +11257,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10108,7 +11395,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10230,7 +11526,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10303,7 +11608,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10331,14 +11645,6 @@ export interface operations {
         };
         requestBody: {
             content: {
-                /**
-                 * @example {
-                 *       "free": [
-                 *         "A1",
-                 *         "A2"
-                 *       ]
-                 *     }
-                 */
                 "application/json": components["schemas"]["SeatChanges"];
             };
         };
@@ -10433,7 +11739,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10505,7 +11820,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10615,7 +11939,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10727,7 +12060,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10821,7 +12163,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -10874,7 +12225,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11000,7 +12360,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11089,7 +12458,111 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decline_admission: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                ticket: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Declined, now or earlier; returns the current ticket */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `cannot-decline` with a reason: off, not-admitted or held-seats; `wrong-state` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11215,7 +12688,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11292,7 +12774,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11363,7 +12854,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11477,7 +12977,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11530,7 +13039,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11638,7 +13156,133 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_showings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                ticket: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListShowingsBody"];
+            };
+        };
+        responses: {
+            /** @description The showings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShowingListResponse"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-inside`: the ticket is not admitted, inside or done. Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11764,7 +13408,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11826,7 +13479,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `too-many-listeners`: fall back to polling. Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-many-listeners`: fall back to polling. Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11884,7 +13546,25 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -11898,8 +13578,8 @@ export interface operations {
     visitors: {
         parameters: {
             query?: {
-                /** @description Filter by the furthest stage reached: `joined`, `admitted`, `entered`, `held` or `booked` */
-                reached?: string;
+                /** @description Filter by the furthest stage reached */
+                reached?: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
                 /** @description Page size, at most 1,000 */
                 limit?: number;
                 /** @description Where the page starts: the `next` value of the previous page */
@@ -11929,8 +13609,8 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["VisitorsDocument"];
-                    "text/csv": string;
                     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -11960,6 +13640,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
@@ -11969,7 +13658,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12027,7 +13725,25 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `outbox-unavailable` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `outbox-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12087,7 +13803,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: there is no such receiver */
+            /** @description Problem `not-found`: there is no such opening or receiver */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12096,7 +13812,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `outbox-unavailable` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `outbox-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12176,6 +13901,24 @@ export interface operations {
             };
             /** @description Problem `invalid` */
             422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -12270,7 +14013,16 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `rehearsal-unavailable` */
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `rehearsal-unavailable`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -12326,6 +14078,24 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
         };
     };
     vitals_of_commands: {
@@ -12366,6 +14136,24 @@ export interface operations {
             };
             /** @description Problem `forbidden` */
             403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
                 headers: {
                     [name: string]: unknown;
                 };

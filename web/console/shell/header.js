@@ -12,7 +12,7 @@ import { SCREENS } from "../screens.js";
 
 /** @param {import("./shell.js").Status} status @param {string | undefined} zone */
 function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }, zone) {
-  const label = {
+  const label = /** @type {Record<string, string>} */ ({
     scheduled: localize(`opens ${formatShortTime(opensAt, zone)}`, `${formatShortTime(opensAt, zone)} 오픈`),
     drawing: localize("the order is drawn", "추첨 중"),
     open: localize(
@@ -22,7 +22,7 @@ function stateLabel({ state, opens_at: opensAt, closes_at: closesAt, rehearsal }
     paused: localize("paused", "입장 일시 중지"),
     draining: localize("the line is closed", "대기열 마감"),
     closed: localize("closed", "종료"),
-  }[state];
+  })[state];
   return rehearsal ? `${localize("a rehearsal, not public", "리허설, 공개되지 않음")}; ${label}` : label;
 }
 
