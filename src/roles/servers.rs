@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
+use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 use usher_command::writer::{self, StartError};
@@ -87,12 +88,17 @@ pub(crate) async fn check_partition_count(
 }
 
 /// Keeps `readiness` updated with whether the log is reachable. All partitions are checked, because each has
-/// its own leader.
-pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness, stop: CancellationToken) {
+/// its own leader. The returned channel has the same result.
+pub(crate) fn watch_log(
+    log: Arc<dyn Log>,
+    partitions: u32,
+    readiness: Readiness,
+    stop: CancellationToken,
+) -> watch::Receiver<bool> {
     spawn_reachability_monitor("kafka", Criticality::Required, readiness, stop, move || {
         let log = Arc::clone(&log);
         async move { check_log_reachable(&*log, partitions).await }
-    });
+    })
 }
 
 /// Reads every partition's end offset, and names the first that fails.
@@ -146,9 +152,11 @@ fn spawn_reachability_monitor<F>(
     readiness: Readiness,
     stop: CancellationToken,
     check: impl Fn() -> F + Send + 'static,
-) where
+) -> watch::Receiver<bool>
+where
     F: Future<Output = Result<(), String>> + Send,
 {
+    let (is_reachable, watcher) = watch::channel(true);
     readiness.set(part, Err("not reached yet".to_owned()));
     tokio::spawn(stop.run_until_cancelled_owned(async move {
         let mut was_reachable = None;
@@ -161,6 +169,7 @@ fn spawn_reachability_monitor<F>(
                     Err(reason) => warn!(part, reason, "the server cannot be reached; retrying"),
                 }
                 was_reachable = Some(result.is_ok());
+                is_reachable.send_replace(result.is_ok());
             }
             match (result, criticality) {
                 (Err(reason), Criticality::Optional) => readiness.set_degraded(part, reason),
@@ -169,6 +178,7 @@ fn spawn_reachability_monitor<F>(
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     }));
+    watcher
 }
 
 #[cfg(test)]

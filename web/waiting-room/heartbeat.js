@@ -74,7 +74,7 @@ export class Heartbeat {
     try {
       const response = await this.session.heartbeat();
       const { state, next_in_s: nextInS, as_of: asOf } = response;
-      this.#report("answered");
+      this.#report(response.interrupted ? "failed" : "answered");
       place.views.noteHeartbeat(response);
       await place.noteState(state, asOf);
       // Randomise the first interval. Otherwise a crowd that joins within a minute sends its heartbeats in waves.

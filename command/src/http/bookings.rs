@@ -59,7 +59,7 @@ struct BookingBody {
 /// visitor's request that cannot be booked is refused, because there is nothing to refund.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "confirm", tag = "seats",
-    security(("merchant" = []), ("visitor" = []), ("operator" = [])),
+    security(("merchant" = []), ("visitor" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = BookingBody,
     responses(
@@ -105,7 +105,7 @@ async fn confirm_booking(
 /// notified by webhook and is responsible for the refund.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "cancel", tag = "seats",
-    security(("merchant" = []), ("operator" = []), ("visitor" = [])),
+    security(("merchant" = []), ("operator" = []), ("visitor" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("booking" = uuid::Uuid, Path),
         ("block" = Option<String>, Query, description = "Staff only: keep the seats off sale, for this reason. \
@@ -154,7 +154,7 @@ impl CancellationParams {
 /// Cancel one seat of a booking; the others stay booked.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}/seats/{seat}", tag = "seats",
-    security(("merchant" = []), ("operator" = []), ("visitor" = [])),
+    security(("merchant" = []), ("operator" = []), ("visitor" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("seat" = String, Path),
         ("block" = Option<String>, Query, description = "Staff only: keep the seat off sale, for this reason. \
@@ -226,7 +226,7 @@ async fn move_booking(
 /// usher does not transfer money. This only removes the refund from the list of refunds due.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/refunds/{refund}/payment", operation_id = "pay_back", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
+    security(("merchant" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds")),
     responses(
         (status = 201, description = "Marked", body = RefundPaidResponse),

@@ -93,7 +93,7 @@ fn qr_svg_path(modules: &[Color], size: usize) -> String {
 /// admits whoever presents it, and the visitor can keep it or pass it on.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/bookings/{booking}/code", operation_id = "code", tag = "seats",
-    security(("visitor" = []), ("merchant" = []), ("operator" = [])),
+    security(("visitor" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
     request_body = EmptyBody,
     responses(
@@ -132,7 +132,7 @@ async fn get_door_code(
 /// webhook.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}/code", operation_id = "replace_code", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
+    security(("merchant" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     responses(
         (status = 200, description = "The booking with its new reference", body = BookingResponse),

@@ -182,15 +182,27 @@ struct HeartbeatResponse<'a> {
     ticket: &'a Ticket,
     state: TicketState,
     next_in_s: u32,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    interrupted: bool,
     as_of: AsOf,
 }
 
 /// Converts a heartbeat's outcome into the visitor's HTTP response.
-pub(super) fn heartbeat_response(ticket: &Ticket, outcome: HeartbeatOutcome) -> Result<Response, Problem> {
+pub(super) fn heartbeat_response(
+    writers: &Writers,
+    ticket: &Ticket,
+    outcome: HeartbeatOutcome,
+) -> Result<Response, Problem> {
     let refused = |refusal, as_of: AsOf| Err(problems::from_refusal(&refusal).with("as_of", as_of));
     match outcome {
         HeartbeatOutcome::Here { state, next_in_s, as_of } => {
-            let response = HeartbeatResponse { ticket, state, next_in_s, as_of };
+            let response = HeartbeatResponse {
+                ticket,
+                state,
+                next_in_s,
+                interrupted: writers.is_log_unreachable(),
+                as_of,
+            };
             Ok((StatusCode::OK, axum::Json(response)).into_response())
         }
         HeartbeatOutcome::Gone { state, as_of } => refused(Refusal::Gone { state }, as_of),

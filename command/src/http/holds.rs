@@ -95,7 +95,7 @@ struct BestSeatsBody {
 /// including house seats.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = HoldBody,
     responses(
@@ -112,7 +112,7 @@ struct BestSeatsBody {
             as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); \
             `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); \
             `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for \
-            its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`"),
+            its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel"),
         (status = 410, description = "Problem `gone`: the visit has ended"),
         (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
@@ -180,7 +180,7 @@ struct SwapBody {
 /// If any requested seat is unavailable, the hold keeps its current seats.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/holds/{hold}", operation_id = "swap", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("Idempotency-Key" = uuid::Uuid, Header)
@@ -194,7 +194,7 @@ struct SwapBody {
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` \
             as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; \
-            `hold-booked`; `id-in-use`; `wrong-state`"),
+            `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel"),
         (status = 410, description = "Problem `gone`: the visit has ended"),
         (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
@@ -217,7 +217,7 @@ async fn swap_seats(
 /// The shop and staff can release a visitor's hold while it has a payment with `pay_by`.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}", operation_id = "release", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
         (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldResponse),
@@ -242,7 +242,7 @@ async fn release_hold(
 /// a hold on the visitor's behalf.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}/extensions/{extension}", operation_id = "extend", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("extension" = uuid::Uuid, Path, description = "Client-generated id")

@@ -220,6 +220,8 @@ pub(super) struct PresenceResponse {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
+    /// True while the log cannot be reached, so that commands fail and nobody is admitted; otherwise omitted.
+    interrupted: Option<bool>,
     /// A deprecated field that is never sent.
     #[schema(deprecated)]
     quiet: Option<crate::presence::Quiet>,

@@ -36,7 +36,7 @@ struct PaymentBody {
 /// If the payment fails, the seats can be swapped again. The hold can still expire.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", operation_id = "start", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("payment" = uuid::Uuid, Path, description = "Client-generated id of one payment attempt")
@@ -69,7 +69,7 @@ async fn start_payment(
 /// once if the visit has ended.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", operation_id = "end", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
+    security(("merchant" = []), ("operator" = []), ("channel" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path), ("payment" = uuid::Uuid, Path)),
     responses(
         (status = 200, description = "Ended, now or earlier; returns the current hold", body = HoldResponse),

@@ -228,6 +228,7 @@ async fn send_heartbeat(
     Json(EmptyBody {}): Json<EmptyBody>,
 ) -> Result<Response, Problem> {
     heartbeats::heartbeat_response(
+        &state.writers,
         &ticket,
         heartbeats::deliver_heartbeat(&state, &opening, &ticket, &headers).await?,
     )

@@ -1,8 +1,8 @@
 //! Accepts commands for the writers. Each partition and priority has a bounded mailbox, and commands beyond
 //! it are refused immediately.
 
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -117,6 +117,7 @@ struct WritersInner {
     mailboxes: Vec<Mailbox>,
     presence: Arc<Presence>,
     logged_keys: watch::Sender<Option<LoggedKeys>>,
+    is_log_reachable: OnceLock<watch::Receiver<bool>>,
 }
 
 /// One partition's mailbox.
@@ -151,6 +152,7 @@ impl Writers {
                 mailboxes,
                 presence,
                 logged_keys: watch::Sender::default(),
+                is_log_reachable: OnceLock::new(),
             }),
         }
     }
@@ -287,6 +289,16 @@ impl Writers {
     pub async fn query(&self, opening: &OpeningId, command: Command) -> Reply {
         let request = Request::for_timer(opening, command, Timestamp::default(), Timestamp::default());
         self.decide(opening.clone(), request).await.unwrap_or(Reply::Unknown)
+    }
+
+    /// Supplies the result of the process's periodic check of the log. Only the first call has an effect.
+    pub fn watch_log_reachability(&self, is_reachable: watch::Receiver<bool>) {
+        self.shared.is_log_reachable.get_or_init(|| is_reachable);
+    }
+
+    /// Whether the last check of the log failed. A writer notices that only when it appends.
+    pub(crate) fn is_log_unreachable(&self) -> bool {
+        self.shared.is_log_reachable.get().is_some_and(|is_reachable| !*is_reachable.borrow())
     }
 
     /// Records a visitor's heartbeat. Returns `None` if this instance does not own the partition, and

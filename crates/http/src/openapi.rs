@@ -18,7 +18,8 @@ use crate::problem::fields::RefusedSeat;
 const BEARER_SCHEME_NAME: &str = "bearer";
 const CREDENTIALS_DESCRIPTION: &str = "Each route lists the roles that may call it. `visitor`: the visitor's secret, 32 random \
     bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
-    `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
+    `merchant`: a merchant's API key. `channel`: a sales channel's API key, for its own sales. \
+    `operator`: an operator key, or a staff key whose role has the permission.";
 
 /// The extension that lists a string's known values. Unlike `enum`, it allows others.
 pub const OPEN_ENUM_KEYWORD: &str = "x-extensible-enum";

@@ -64,7 +64,7 @@ struct HoldDocument {
 /// Callers other than its visitor or sales channel, the merchant and staff get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats", operation_id = "read_hold",
-    security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
+    security((), ("visitor" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
@@ -187,7 +187,7 @@ impl<'de> Deserialize<'de> for BookingKey {
 /// Callers other than its visitor or sales channel, the merchant and staff get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "booking", tag = "seats",
-    security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
+    security((), ("visitor" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("booking" = String, Path, description = "Booking UUID, or reference as typed \
             by a user, e.g. `K7M-4QXA`"),

@@ -69,12 +69,13 @@ impl OwnershipTask {
         if !servers::check_partition_count(&**log, kafka.partitions, stop).await? {
             return Ok(());
         }
-        servers::watch_log(
+        let is_log_reachable = servers::watch_log(
             Arc::clone(log) as Arc<dyn Log>,
             kafka.partitions,
             readiness.clone(),
             stop.clone(),
         );
+        writers.writers().watch_log_reachability(is_log_reachable);
         let mut data_loss_risk = topic::spawn_monitor(
             Arc::clone(log),
             &facts,

@@ -21,6 +21,7 @@ const ONE_SIDED: &[(&str, &str)] = &[
     ("HappenedDocument.reason", "needs a removal by staff"),
     ("HappenedDocument.refund", "needs a payment that books nothing"),
     ("Rules.decline", "only older releases omit it"),
+    ("Rules.late_payment_grace_s", "only older releases omit it"),
     ("StatusDocument.only_wheelchair_spaces", "needs a sale that is otherwise sold out"),
     ("StatusDocument.rehearsal", "needs a rehearsal"),
     ("StatusDocument.seats_stale", "needs an outage of Postgres"),
@@ -117,7 +118,7 @@ fn elaborate_opening() -> Value {
         "title": "Elaborate", "titles": {"ko": "공연"}, "poster": "https://posters.example/film.jpg",
         "opens_at": from_now(LONG_LOBBY_S), "closes_at": from_now(3_600),
         "policy": {
-            "payment": "none", "max_payment_s": 3_600, "only_while_seats_last": true,
+            "payment": "none", "max_payment_s": 3_600, "only_while_seats_last": true, "wheelchair_until_s": 60,
             "phases": [{"starts_at": from_now(3_000), "join": "anyone"}],
         },
         "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [row], "areas": areas}]}},
@@ -138,7 +139,15 @@ fn elaborate_opening() -> Value {
 async fn read_opening(client: &mut Recorder, ticket: &str) {
     let seats = "/showings/evening/seats";
     let version = client.get(seats).await["version"].clone();
-    for path in ["", "?compact=true", "/showings", "/showings?seats_left=true", "/plans/hall", ticket] {
+    for path in [
+        "",
+        "?compact=true",
+        "/showings",
+        "/showings?seats_left=true",
+        "/showings/evening",
+        "/plans/hall",
+        ticket,
+    ] {
         client.get(path).await;
     }
     for path in
@@ -184,8 +193,21 @@ async fn sell(client: &mut Recorder, opening: Value) {
     client.call(&format!("PUT /check-ins/{}", Uuid::new_v4()), OPERATOR_KEY, check_in).await;
     client.get(&booking).await;
     client.call(&format!("DELETE {ticket}/entry"), secret, none()).await;
+    sell_through_a_channel(client).await;
     client.call("PATCH /showings/evening", OPERATOR_KEY, json!({"cancelled": true})).await;
     read_opening(client, &ticket).await;
+}
+
+async fn sell_through_a_channel(client: &mut Recorder) {
+    let request = client.api.client.post(format!("{}/v1/keys", client.api.query)).bearer_auth(OPERATOR_KEY);
+    let response =
+        request.json(&json!({"name": client.api.opening, "role": "channel"})).send().await.unwrap();
+    let key = read_validated(&Method::POST, response).await["key"].as_str().unwrap().to_owned();
+    let (hold, booking) = (Uuid::new_v4(), format!("/bookings/{}", Uuid::new_v4()));
+    client.call(&format!("PUT /holds/{hold}"), &key, json!({"showing": "evening", "seats": ["S2"]})).await;
+    client.call(&format!("PUT {booking}"), &key, json!({"hold": hold, "payment_reference": "card"})).await;
+    client.get(&format!("/holds/{hold}")).await;
+    client.get(&booking).await;
 }
 
 #[tokio::test]

@@ -417,7 +417,8 @@ fn booking_explanation_names_only_the_relaxed_rules_it_relied_on() {
         s.change_policy(json!({"late_payment_grace_s": 99})).advance_to(100).pay()
     });
     assert_explained(SEAT_EXPLANATION, &["set `max_payment_s` to 999999"], |s| {
-        s.change_policy(json!({"max_payment_s": 999_999, "sold_until_s": 999_999})).start_payment(Some(500_000));
+        s.change_policy(json!({"max_payment_s": 999_999, "sold_until_s": 999_999}))
+            .start_payment(Some(500_000));
         s.pay()
     });
     assert_explained(FIRST_TICKET_EXPLANATION, &["set `books_again` to true"], |s| {

@@ -231,7 +231,7 @@ problem_types! {
     RefundDue = CONFLICT "refund-due" "Booking failed, refund due",
         cause: "The payment was recorded, but could not be booked. `reason` says why.",
         remedy: "Refund `amount` once, and report it with `PUT .../refunds/{refund}/payment`.",
-        fields: {"reason": "too-late", "refund": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0",
+        fields: {"reason": "too-late", "cause": "too-late", "refund": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0",
                  "amount": {"amount": 38000, "currency": "KRW"}};
     UnknownBooking = NOT_FOUND "unknown-booking" "Booking not found",
         cause: "The caller has no booking with this id, code or reference.",

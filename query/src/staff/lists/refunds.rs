@@ -190,7 +190,7 @@ struct RefundDocument {
 /// Callers other than its visitor or sales channel, the merchant and staff get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/refunds/{refund}", tag = "seats",
-    security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
+    security((), ("visitor" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
         ("opening" = String, Path), ("refund" = String, Path, description = "Id from a webhook, a problem or the list"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")

@@ -35,7 +35,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 macro_rules! endpoint {
     (
         $(#[$($summary:tt)*])*
-        $name:ident($List:ident), path = $path:tt, tag = $tag:tt, permission = $permission:ident;
+        $name:ident($List:ident), path = $path:tt, tag = $tag:tt, permission = $permission:ident $(, also = $role:literal)?;
         $(#[$($page_doc:tt)*])*
         $Document:ident($Row:ident)
     ) => {
@@ -56,7 +56,7 @@ macro_rules! endpoint {
         $(#[$($summary)*])*
         #[utoipa::path(
             get, path = $path, tag = $tag,
-            security(("merchant" = []), ("operator" = [])),
+            security(("merchant" = []), ("operator" = []) $(, ($role = []))?),
             params(("opening" = String, Path), $List, ListParams),
             responses(
                 (status = 200, description = "Current state, ordered by id or, with `changed_after`, by last change",
@@ -82,21 +82,21 @@ macro_rules! endpoint {
 
 endpoint! {
     /// List an opening's bookings, for staff, doors and the shop.
-    bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = authorize_guest_list_read;
+    bookings(BookingList), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = authorize_guest_list_read, also = "channel";
     /// A page of bookings.
     BookingsDocument(ListedBooking)
 }
 
 endpoint! {
     /// List an opening's refunds: every cancellation, and every payment that booked nothing.
-    refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = authorize_opening_read;
+    refunds(RefundList), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = authorize_opening_read, also = "channel";
     /// A page of refunds.
     RefundsDocument(ListedRefund)
 }
 
 endpoint! {
     /// List an opening's holds, for staff and the shop.
-    holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", permission = authorize_opening_read;
+    holds(HoldList), path = "/v1/openings/{opening}/holds", tag = "seats", permission = authorize_opening_read, also = "channel";
     /// A page of holds.
     HoldsDocument(ListedHold)
 }

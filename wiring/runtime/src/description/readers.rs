@@ -31,6 +31,11 @@ const READERS: &[Reader] = &[
         roles: &["merchant"],
     },
     Reader {
+        name: "Sales channels",
+        description: "Sell from a kiosk or your own server, without a queue ticket, with a channel key.",
+        roles: &["channel"],
+    },
+    Reader {
         name: "Operators and staff",
         description: "Schedule and run openings, sell at the box office and check guests in, with a staff key.",
         roles: &["operator"],
