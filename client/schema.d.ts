@@ -244,7 +244,7 @@ export interface paths {
         };
         /**
          * Get a booking by id or reference.
-         * @description Callers other than its visitor, the merchant and the operator get 404.
+         * @description Callers other than its visitor or sales channel, the merchant and staff get 404.
          */
         get: operations["booking"];
         /**
@@ -518,7 +518,7 @@ export interface paths {
         };
         /**
          * Get a hold.
-         * @description Callers other than its visitor, the merchant and the operator get 404.
+         * @description Callers other than its visitor or sales channel, the merchant and staff get 404.
          */
         get: operations["read_hold"];
         /**
@@ -676,6 +676,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/refunds/{refund}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a refund.
+         * @description Callers other than its visitor or sales channel, the merchant and staff get 404.
+         */
+        get: operations["get_refund"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/refunds/{refund}/payment": {
         parameters: {
             query?: never;
@@ -778,7 +798,8 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /** Get a showing, with its effective prices. */
+        get: operations["get_showing"];
         /**
          * Add a showing.
          * @description It can reuse the id of a showing that was cancelled before its first booking.
@@ -1481,12 +1502,16 @@ export interface components {
         AboutBooking: {
             /** Format: uuid */
             booking: string;
+            /** @description The sales channel that made the sale, if any. `ticket` is then the channel's. */
+            channel?: string | null;
             opening: string;
             /** @description The visitor's queue ticket. */
             ticket: string;
         };
         /** @description The hold that a webhook is about. */
         AboutHold: {
+            /** @description The sales channel that made the sale, if any. `ticket` is then the channel's. */
+            channel?: string | null;
             /** Format: uuid */
             hold: string;
             opening: string;
@@ -1713,6 +1738,8 @@ export interface components {
         };
         BookingCancelledData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
             amount?: components["schemas"]["Price"] | null;
+            /** @description Why the refund is due: cancelled or showing-cancelled. Omitted without a refund, or if the views were unavailable. */
+            cause?: string | null;
             /** @description The cancelled seats. */
             freed: string[];
             payment_reference: string;
@@ -1750,6 +1777,11 @@ export interface components {
             as_of: string;
             /** Format: uuid */
             booking: string;
+            /**
+             * @description The sales channel that made the sale; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
             /** @description The booking's check-ins, if any. */
             check_ins?: components["schemas"]["CameInDocument"][];
             /**
@@ -1863,6 +1895,27 @@ export interface components {
              * @example Prime
              */
             category: string;
+        };
+        /** @description A sales channel's bookings that have not been cancelled. */
+        ChannelSales: {
+            /**
+             * Format: int64
+             * @example 31
+             */
+            bookings: number;
+            /**
+             * @description The name of the channel's API key.
+             * @example kiosk-1
+             */
+            channel: string;
+            /** @description The amounts of the bookings that have one, for each currency. */
+            revenue: components["schemas"]["Price"][];
+            /**
+             * Format: int64
+             * @description The number of seats.
+             * @example 64
+             */
+            sold: number;
         };
         /** @description The time and door of a check-in. */
         CheckInAnswer: {
@@ -2648,6 +2701,11 @@ export interface components {
              */
             booking: string | null;
             /**
+             * @description The sales channel that made the sale; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
+            /**
              * Format: date-time
              * @example 2026-03-01T11:15:00Z
              */
@@ -2828,6 +2886,11 @@ export interface components {
             booked_at: string | null;
             /** Format: uuid */
             booking: string;
+            /**
+             * @description The sales channel that made the sale; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
             /** @description The booking's check-ins. A seat that appears in more than one was checked in twice. */
             check_ins: components["schemas"]["CameInDocument"][];
             /**
@@ -2867,6 +2930,11 @@ export interface components {
              */
             booking: string | null;
             /**
+             * @description The sales channel that made the sale; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
+            /**
              * Format: date-time
              * @example 2026-03-01T11:15:00Z
              */
@@ -2898,6 +2966,16 @@ export interface components {
              * @description Booking id, or the id of the failed booking request.
              */
             booking: string;
+            /**
+             * @description The same as `reason`, or `showing-cancelled` where that is why it is `cancelled` or `too-late`.
+             * @example seats-taken
+             */
+            cause: string;
+            /**
+             * @description The sales channel that made the sale; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
             /**
              * Format: date-time
              * @description When the refund became due. Null if an older release stored it without the time.
@@ -3153,6 +3231,8 @@ export interface components {
         OpeningReport: {
             /** @example 3.1042 */
             as_of: string;
+            /** @description The part of `total` that each sales channel sold, ordered by name. Omitted if there is none. */
+            channels?: components["schemas"]["ChannelSales"][];
             funnel: components["schemas"]["Funnel"];
             refunds: components["schemas"]["RefundCounts"];
             /** @description Refused commands by reason, most frequent first. The counts are updated about once a minute. */
@@ -3603,6 +3683,8 @@ export interface components {
         PresenceAnswer: {
             /** @example 3.1042 */
             as_of: string;
+            /** @description True while the log cannot be reached, so that commands fail and nobody is admitted; otherwise omitted. */
+            interrupted?: boolean | null;
             /**
              * Format: int32
              * @description Seconds until the next heartbeat is due.
@@ -3649,6 +3731,13 @@ export interface components {
             category: string;
         } | {
             seat: string;
+        };
+        /** @description A showing with its prices. */
+        PricedShowingDocument: components["schemas"]["ShowingDocument"] & {
+            /** @example 3.1042 */
+            as_of: string;
+            /** @description The plan's prices and ticket types, with the showing's own `prices` applied. */
+            effective_prices: components["schemas"]["Prices"];
         };
         /** @description Prices of a showing. Each entry overrides the plan's. */
         Prices: {
@@ -3708,6 +3797,8 @@ export interface components {
              * @description In `refund-due` problems, the booking id under which the payment was settled.
              */
             booking?: string | null;
+            /** @description In `refund-due` problems, the same as `reason`, or `showing-cancelled` where that is why it is `too-late`. */
+            cause?: string | null;
             /**
              * Format: int32
              * @description In `no-such-choice` problems, the number of seats requested.
@@ -3804,7 +3895,8 @@ export interface components {
              * @description In `refund-due` problems, why the payment was not booked: `seats-taken`, `too-late`, `hold-released`,
              *     `already-booked`, `other-seats` or `too-many-seats`. In `pass-refused` and `claim-refused`, why the
              *     token was rejected. In `no-waitlist`, one of `off`, `seats-left` and `not-waiting`. In `cannot-decline`,
-             *     one of `off`, `held-seats` and `not-admitted`.
+             *     one of `off`, `held-seats` and `not-admitted`. In `visitors-first`, one of `not-open`, `restricted`,
+             *     `visitors-waiting` and `visitors-choosing`.
              */
             reason?: string | null;
             /** @description In `already-in` problems, the reference of the booking that is already checked in. */
@@ -3875,12 +3967,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
         /** @description The state of an opening or of a queue ticket. */
         ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
-        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
         ProofDocument: {
             /** @example 3.1042 */
@@ -4003,8 +4095,18 @@ export interface components {
              */
             paid: number;
         };
+        /** @description A refund's current state. */
+        RefundDocument: components["schemas"]["ListedRefund"] & {
+            /** @example 3.1042 */
+            as_of: string;
+        };
         RefundDueData: components["schemas"]["AboutBooking"] & {
             amount?: components["schemas"]["Price"] | null;
+            /**
+             * @description The same as `reason`, or showing-cancelled where that is why it is too-late. Omitted if the views were
+             *     unavailable.
+             */
+            cause?: string | null;
             /** Format: uuid */
             hold: string;
             payment_reference: string;
@@ -4175,7 +4277,7 @@ export interface components {
          * @description An API key's role.
          * @enum {string}
          */
-        Role: "operator" | "merchant" | "box-office" | "door" | "reader";
+        Role: "operator" | "merchant" | "box-office" | "door" | "reader" | "channel";
         /** @description One round of the randomness beacon, as returned by drand's relays. */
         Round: {
             /**
@@ -4210,6 +4312,12 @@ export interface components {
              * @example false
              */
             decline?: boolean;
+            /**
+             * Format: int32
+             * @description Seconds after a hold expires during which a payment can still book it.
+             * @example 600
+             */
+            late_payment_grace_s?: number;
             /**
              * Format: int32
              * @description Maximum number of extensions per visitor, across all holds.
@@ -4251,6 +4359,12 @@ export interface components {
             sold_until_s: number;
             /** @description Whether visitors can join a waitlist while no seat is left. */
             waitlist: boolean;
+            /**
+             * Format: int32
+             * @description Wheelchair spaces are reserved until this many seconds before a showing. Omitted if they are not reserved.
+             * @example 3600
+             */
+            wheelchair_until_s?: number | null;
         };
         /** @description An opening's policy. Changes never move existing deadlines. */
         RulesDocument: {
@@ -4751,6 +4865,11 @@ export interface components {
              */
             by: string | null;
             /**
+             * @description The sales channel that `ticket` belongs to; otherwise omitted.
+             * @example kiosk-1
+             */
+            channel?: string | null;
+            /**
              * @description Event type, as listed in `docs/log.md`.
              * @example SeatsBlocked
              */
@@ -5133,6 +5252,18 @@ export interface components {
         ShowingListResponse: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * @example [
+             *       {
+             *         "cancelled": false,
+             *         "plan": "gangnam-1",
+             *         "seats": 320,
+             *         "showing": "gangnam-1-1900",
+             *         "starts_at": "2026-03-02T10:00:00Z",
+             *         "title": "Lumen Gangnam, hall 1, 19:00"
+             *       }
+             *     ]
+             */
             showings: components["schemas"]["ListedShowing"][];
         };
         /** @description A showing's sales. */
@@ -7127,6 +7258,13 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
+                 * @description `start`, or the `as_of` of an earlier read's last page: list only the rows that have changed since, in order of
+                 *     change. Not for visitors
+                 */
+                changed_after?: string;
+                /** @description Filter by the name of a sales channel. Not for visitors */
+                channel?: string;
+                /**
                  * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
                  *     references and seat labels as text
                  */
@@ -7144,7 +7282,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Current state, ordered by id */
+            /** @description Current state, ordered by id or, with `changed_after`, by last change */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9136,6 +9274,13 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
+                 * @description `start`, or the `as_of` of an earlier read's last page: list only the rows that have changed since, in order of
+                 *     change. Not for visitors
+                 */
+                changed_after?: string;
+                /** @description Filter by the name of a sales channel. Not for visitors */
+                channel?: string;
+                /**
                  * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
                  *     references and seat labels as text
                  */
@@ -9153,7 +9298,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Current state, ordered by id */
+            /** @description Current state, ordered by id or, with `changed_after`, by last change */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9374,7 +9519,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state` */
+            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9603,7 +9748,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state` */
+            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`; `visitors-first` for a sales channel */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10721,6 +10866,13 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
+                 * @description `start`, or the `as_of` of an earlier read's last page: list only the rows that have changed since, in order of
+                 *     change. Not for visitors
+                 */
+                changed_after?: string;
+                /** @description Filter by the name of a sales channel. Not for visitors */
+                channel?: string;
+                /**
                  * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
                  *     references and seat labels as text
                  */
@@ -10738,7 +10890,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Current state, ordered by id */
+            /** @description Current state, ordered by id or, with `changed_after`, by last change */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10787,6 +10939,78 @@ export interface operations {
             };
             /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_refund: {
+        parameters: {
+            query?: {
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                /** @description Id from a webhook, a problem or the list */
+                refund: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RefundDocument"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-found`: no such refund is visible to the caller at `as_of` */
+            404: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -11249,6 +11473,75 @@ export interface operations {
                 };
             };
             /** @description Problem `not-found`: no such opening at `as_of` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`. On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_showing: {
+        parameters: {
+            query?: {
+                /** @description An `as_of` token: wait until the view reaches it */
+                after?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                showing: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PricedShowingDocument"];
+                };
+            };
+            /** @description Not modified */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Problem `malformed` identifies the parameter */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `not-found`: no such opening or showing at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13585,6 +13878,13 @@ export interface operations {
                 /** @description Where the page starts: the `next` value of the previous page */
                 cursor?: string;
                 /**
+                 * @description `start`, or the `as_of` of an earlier read's last page: list only the rows that have changed since, in order of
+                 *     change. Not for visitors
+                 */
+                changed_after?: string;
+                /** @description Filter by the name of a sales channel. Not for visitors */
+                channel?: string;
+                /**
                  * @description Response format: `json` for one page, or `xlsx` or `csv` for all rows in one file. `xlsx` keeps
                  *     references and seat labels as text
                  */
@@ -13602,7 +13902,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Current state, ordered by id */
+            /** @description Current state, ordered by id or, with `changed_after`, by last change */
             200: {
                 headers: {
                     [name: string]: unknown;
