@@ -19,7 +19,7 @@ import { hasMany as hasManyShowings, listed as listedShowings } from "../showing
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
  * @typedef {import("../bookings/booking-actions.js").Booking} Booking
- * @typedef {{name: string, how: string, ticket: string, channel?: string, booking?: string, payment?: string, reference?: string | null}} Match
+ * @typedef {{name: string, how: string, ticket: string, channel?: string | null, booking?: string, payment?: string, reference?: string | null}} Match
  *   A search result. `name` is its title and `how` its subtitle.
  */
 

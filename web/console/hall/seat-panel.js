@@ -102,7 +102,8 @@ function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, his
       ? [
           [
             localize("Held by", "선점"),
-            held.channel ?? (held.ticket === STAFF_TICKET ? localize("staff", "직원") : visitorLink(panel, held.ticket)),
+            held.channel ??
+              (held.ticket === STAFF_TICKET ? localize("staff", "직원") : visitorLink(panel, held.ticket)),
           ],
           [localize("Seats", "좌석"), seatNames(hall.seatsOf(held.seats))],
           [localize("Ticket type", "권종"), typeCounts(prices.ticket_types, held.places)],
@@ -204,7 +205,10 @@ export function seatPanel(panel) {
         html("h3", {}, localize("History", "좌석 이력")),
         timelineList(
           history.map((step) => {
-            const actor = step.by ?? step.channel ?? (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));
+            const actor =
+              step.by ??
+              step.channel ??
+              (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));
             return [
               formatShortTime(step.at, shell.zone),
               [historyText(step), step.reason && !isWithheld(step) && `: ${step.reason}`, actor && [" (", actor, ")"]],

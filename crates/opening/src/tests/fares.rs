@@ -251,9 +251,10 @@ fn best_seats_are_chosen_among_those_on_which_the_ticket_types_are_sold() {
     let mut sale = priced_sale_scenario();
     sale.when(best(&["Adult", "Senior"])).then_invalid("best.ticket_types");
 
+    sale.execute(hold(2, BEN, &["B1"]));
     // Two of row B's three seats leave a single one, so row A is better for those who can choose.
     assert_eq!([row_for(&sale, &["Adult", "Adult"]), row_for(&sale, &["Adult", "Youth"])], ["A", "B"]);
-    sale.execute(hold(2, BEN, &["B1", "B2"]));
+    sale.execute(hold(3, BEN, &["B2", "B3"]));
     let refused = sale.when(best(&["Adult", "Youth"])).decision;
     assert!(matches!(refused, Err(Refusal::NoSuchChoice { free: 1, .. })), "{refused:?}");
 }
