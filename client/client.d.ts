@@ -1,7 +1,18 @@
 import type { Client, ClientOptions } from "openapi-fetch";
-import type { paths } from "./schema.js";
+import type { paths as generatedPaths } from "./schema.js";
 
-export type { components, operations, paths } from "./schema.js";
+export type { components, operations } from "./schema.js";
+
+/** Replaces `string & {}` with `string`. openapi-fetch would turn it into an object type in responses. */
+type WithPlainStrings<T> = T extends string
+  ? string extends T
+    ? string
+    : T
+  : T extends object
+    ? { [Key in keyof T]: WithPlainStrings<T[Key]> }
+    : T;
+
+export type paths = WithPlainStrings<generatedPaths>;
 
 export interface UsherOptions extends ClientOptions {
   /** The server's URL, such as `https://tickets.example`. */

@@ -1693,7 +1693,7 @@ export interface components {
              *
              *     Known values: `booked`, `cancelled`.
              */
-            state: "booked" | "cancelled" | string;
+            state: "booked" | "cancelled" | (string & {});
         };
         /**
          * @description The hold to book, and its payment.
@@ -1815,7 +1815,7 @@ export interface components {
              *
              *     Known values: `booked`, `cancelled`.
              */
-            state: "booked" | "cancelled" | string;
+            state: "booked" | "cancelled" | (string & {});
         };
         BookingMovedData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
             /** @description The seats that were given up. */
@@ -1831,7 +1831,7 @@ export interface components {
             data: components["schemas"]["BookingMovedData"];
         };
         /** @description The state of a booking. */
-        BookingState: "booked" | "cancelled" | string;
+        BookingState: "booked" | "cancelled" | (string & {});
         /** @description A page of bookings. */
         BookingsDocument: {
             /** @example 3.1042 */
@@ -2170,7 +2170,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -2361,7 +2361,7 @@ export interface components {
             watched: components["schemas"]["WatchedDocument"] | null;
         };
         /** @description The side of the seats on which the stage is drawn. */
-        Front: "top" | "bottom" | "left" | "right" | "middle" | string;
+        Front: "top" | "bottom" | "left" | "right" | "middle" | (string & {});
         /** @description Number of visitors who reached each stage, as in the analytics view `funnel_v1`. */
         Funnel: {
             /**
@@ -2392,7 +2392,7 @@ export interface components {
             joined: number;
         };
         /** @description The furthest stage of the sale that a visitor reached. */
-        FunnelStage: "joined" | "admitted" | "entered" | "held" | "booked" | string;
+        FunnelStage: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
         /** @description The state of a gate's bypass. */
         GateBypassResponse: {
             /** @example 3.1042 */
@@ -2483,7 +2483,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string | null;
+            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /**
              * Format: date-time
              * @description Deadline to enter, leave or pay.
@@ -2513,7 +2513,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string | null;
+            state?: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
         };
         /** @description The results of a batch of heartbeats. */
         HeardTogetherAnswer: {
@@ -2653,7 +2653,7 @@ export interface components {
              *
              *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: "live" | "released" | "expired" | "booked" | string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
         };
         /**
          * @description The seats to hold.
@@ -2734,7 +2734,7 @@ export interface components {
              *
              *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: "live" | "released" | "expired" | "booked" | string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
         };
         HoldEndedData: components["schemas"]["AboutHold"] & components["schemas"]["AboutSeats"] & {
             seats: string[];
@@ -2759,7 +2759,7 @@ export interface components {
             data: components["schemas"]["HoldEndedData"];
         };
         /** @description The state of a hold. */
-        HoldState: "live" | "released" | "expired" | "booked" | string;
+        HoldState: "live" | "released" | "expired" | "booked" | (string & {});
         /** @description A page of holds. */
         HoldsDocument: {
             /** @example 3.1042 */
@@ -2914,7 +2914,7 @@ export interface components {
              *
              *     Known values: `booked`, `cancelled`.
              */
-            state: "booked" | "cancelled" | string;
+            state: "booked" | "cancelled" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -2952,7 +2952,7 @@ export interface components {
              *
              *     Known values: `live`, `released`, `expired`, `booked`.
              */
-            state: "live" | "released" | "expired" | "booked" | string;
+            state: "live" | "released" | "expired" | "booked" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -3011,7 +3011,7 @@ export interface components {
              *
              *     Known values: `due`, `paid`.
              */
-            state: "due" | "paid" | string;
+            state: "due" | "paid" | (string & {});
             /**
              * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
@@ -3074,14 +3074,14 @@ export interface components {
              *
              *     Known values: `joined`, `admitted`, `entered`, `held`, `booked`.
              */
-            reached: "joined" | "admitted" | "entered" | "held" | "booked" | string;
+            reached: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
             /**
              * @description The ticket's state; null until the queue view has the ticket.
              *
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string | null;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -3214,7 +3214,7 @@ export interface components {
              *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`.
              * @example open
              */
-            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | string;
+            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
             /** @example Northern Lights: the concert film */
             title: string;
             /**
@@ -3246,7 +3246,7 @@ export interface components {
          * @description An opening's lifecycle state.
          * @example open
          */
-        OpeningState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | string;
+        OpeningState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
         /** @description The openings that match a list request. */
         OpeningsDocument: {
             /** @example 3.1042_7.12 */
@@ -3286,7 +3286,7 @@ export interface components {
          * @description How a hold becomes a booking.
          * @example merchant
          */
-        PaymentMode: "merchant" | "none" | string;
+        PaymentMode: "merchant" | "none" | (string & {});
         /** @description A scheduled change of who may join and of the seat limit, such as the general sale after a presale. */
         Phase: {
             /**
@@ -3572,7 +3572,7 @@ export interface components {
              *
              *     Known values: `top`, `bottom`, `left`, `right`, `middle`.
              */
-            front: "top" | "bottom" | "left" | "right" | "middle" | string | null;
+            front: "top" | "bottom" | "left" | "right" | "middle" | (string & {}) | null;
             /** @example gangnam-1 */
             plan: string;
             /** @description The hall's layout, in the seating-plan format of the pretix ticket shop. */
@@ -3698,7 +3698,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -3914,7 +3914,7 @@ export interface components {
              *
              *     Known values: `no_single_seat`, `wheelchair_kept`, `companion_with_wheelchair`, `house_kept`.
              */
-            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | string | null;
+            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {}) | null;
             /** @description In `hall-in-use` problems, a seat that the new plan does not preserve. */
             seat?: string | null;
             /**
@@ -3935,7 +3935,7 @@ export interface components {
              *
              *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`, `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              */
-            state?: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string | null;
+            state?: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {}) | null;
             /**
              * Format: int64
              * @description In `timed-out` problems, the time limit in seconds.
@@ -3967,12 +3967,12 @@ export interface components {
             /** @description Human-readable summary of the problem type. */
             title: string;
             /** @description `urn:usher:problem:` followed by a stable name. */
-            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | string;
+            type: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         };
         /** @description The state of an opening or of a queue ticket. */
-        ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+        ProblemState: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description `urn:usher:problem:` followed by a stable name. */
-        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | string;
+        ProblemType: "urn:usher:problem:malformed" | "urn:usher:problem:invalid" | "urn:usher:problem:too-large" | "urn:usher:problem:unsupported-media-type" | "urn:usher:problem:method-not-allowed" | "urn:usher:problem:not-found" | "urn:usher:problem:unauthorized" | "urn:usher:problem:forbidden" | "urn:usher:problem:pass-refused" | "urn:usher:problem:id-reused" | "urn:usher:problem:id-in-use" | "urn:usher:problem:internal" | "urn:usher:problem:unknown-opening" | "urn:usher:problem:unknown-plan" | "urn:usher:problem:unknown-showing" | "urn:usher:problem:archived" | "urn:usher:problem:wrong-state" | "urn:usher:problem:lobby-closed" | "urn:usher:problem:no-beacon" | "urn:usher:problem:hall-in-use" | "urn:usher:problem:nothing-to-admit" | "urn:usher:problem:unknown-source" | "urn:usher:problem:wrong-seed" | "urn:usher:problem:not-due" | "urn:usher:problem:key-needed" | "urn:usher:problem:unknown-ticket" | "urn:usher:problem:too-many-joins" | "urn:usher:problem:full" | "urn:usher:problem:source-limit" | "urn:usher:problem:source-blocked" | "urn:usher:problem:claim-needed" | "urn:usher:problem:claim-refused" | "urn:usher:problem:not-in-group" | "urn:usher:problem:subjects-destroyed" | "urn:usher:problem:inside-elsewhere" | "urn:usher:problem:already-served" | "urn:usher:problem:too-many-tickets" | "urn:usher:problem:not-your-turn" | "urn:usher:problem:not-inside" | "urn:usher:problem:gone" | "urn:usher:problem:no-waitlist" | "urn:usher:problem:cannot-decline" | "urn:usher:problem:visitors-first" | "urn:usher:problem:queue-first" | "urn:usher:problem:unknown-seats" | "urn:usher:problem:seats-taken" | "urn:usher:problem:place-rule" | "urn:usher:problem:no-such-choice" | "urn:usher:problem:too-many-seats" | "urn:usher:problem:too-many-choices" | "urn:usher:problem:too-late-to-hold" | "urn:usher:problem:sale-over" | "urn:usher:problem:unknown-hold" | "urn:usher:problem:hold-over" | "urn:usher:problem:hold-booked" | "urn:usher:problem:no-more-extensions" | "urn:usher:problem:payment-under-way" | "urn:usher:problem:visitor-releases" | "urn:usher:problem:merchant-confirms" | "urn:usher:problem:merchant-cancels" | "urn:usher:problem:refund-due" | "urn:usher:problem:unknown-booking" | "urn:usher:problem:unknown-refund" | "urn:usher:problem:booking-cancelled" | "urn:usher:problem:code-replaced" | "urn:usher:problem:other-showing" | "urn:usher:problem:already-in" | "urn:usher:problem:unknown-check-in" | "urn:usher:problem:name-taken" | "urn:usher:problem:too-many-keys" | "urn:usher:problem:own-key" | "urn:usher:problem:keys-not-kept" | "urn:usher:problem:extract-running" | "urn:usher:problem:rehearsal-running" | "urn:usher:problem:starting" | "urn:usher:problem:timed-out" | "urn:usher:problem:too-many-connections" | "urn:usher:problem:overloaded" | "urn:usher:problem:outcome-unknown" | "urn:usher:problem:owner-changed" | "urn:usher:problem:owner-unreachable" | "urn:usher:problem:older-instances" | "urn:usher:problem:log-endangered" | "urn:usher:problem:claims-unavailable" | "urn:usher:problem:keys-unavailable" | "urn:usher:problem:queue-unavailable" | "urn:usher:problem:view-behind" | "urn:usher:problem:view-unavailable" | "urn:usher:problem:view-filling" | "urn:usher:problem:too-many-listeners" | "urn:usher:problem:outbox-unavailable" | "urn:usher:problem:extract-unavailable" | "urn:usher:problem:rehearsal-unavailable" | (string & {});
         /** @description Merkle proofs that a ticket was in the lobby, and of its drawn position. */
         ProofDocument: {
             /** @example 3.1042 */
@@ -4138,7 +4138,7 @@ export interface components {
             data: components["schemas"]["RefundPaidData"];
         };
         /** @description Whether a refund has been paid. */
-        RefundState: "due" | "paid" | string;
+        RefundState: "due" | "paid" | (string & {});
         /** @description A page of refunds. */
         RefundsDocument: {
             /** @example 3.1042 */
@@ -4175,7 +4175,7 @@ export interface components {
              *
              *     Known values: `no_single_seat`, `wheelchair_kept`, `companion_with_wheelchair`, `house_kept`.
              */
-            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | string | null;
+            rule?: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {}) | null;
             /**
              * @description The seat's id: its `seat_guid` in the seating plan.
              * @example G7
@@ -4186,7 +4186,7 @@ export interface components {
              *
              *     Known values: `held`, `booked`, `blocked`, `not_for_you`.
              */
-            why?: "held" | "booked" | "blocked" | "not_for_you" | string | null;
+            why?: "held" | "booked" | "blocked" | "not_for_you" | (string & {}) | null;
         };
         /**
          * @description Rehearsal parameters.
@@ -4348,7 +4348,7 @@ export interface components {
              *     Known values: `merchant`, `none`.
              * @example merchant
              */
-            payment: "merchant" | "none" | string;
+            payment: "merchant" | "none" | (string & {});
             /** @description Whether a person can join again after their turn, while under `max_seats`. */
             rejoin: boolean;
             /**
@@ -4518,7 +4518,7 @@ export interface components {
              *     Known values: `merchant`, `none`.
              * @example merchant
              */
-            payment: "merchant" | "none" | string;
+            payment: "merchant" | "none" | (string & {});
             /**
              * @description Upcoming phases, in order. When one starts, it changes this policy and leaves the list.
              * @default []
@@ -4795,13 +4795,13 @@ export interface components {
              *
              *     Known values: `top`, `bottom`, `left`, `right`, `middle`.
              */
-            front?: "top" | "bottom" | "left" | "right" | "middle" | string | null;
+            front?: "top" | "bottom" | "left" | "right" | "middle" | (string & {}) | null;
             /**
              * @description The kinds of special seats.
              * @default {}
              */
             kinds: {
-                [key: string]: "wheelchair" | "companion" | "restricted_view" | "house" | string;
+                [key: string]: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {});
             };
             /**
              * @description Seats that go on sale later, with their start times in RFC 3339.
@@ -4837,16 +4837,16 @@ export interface components {
              *
              *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: "free" | "held" | "booked" | "blocked" | string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
         };
         /** @description The kind of a special seat. */
-        SeatKind: "wheelchair" | "companion" | "restricted_view" | "house" | string;
+        SeatKind: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {});
         /** @description Why a seat cannot be held. */
-        SeatProblem: "held" | "booked" | "blocked" | "not_for_you" | string;
+        SeatProblem: "held" | "booked" | "blocked" | "not_for_you" | (string & {});
         /** @description A restriction on which seats a visitor may hold. */
-        SeatRule: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | string;
+        SeatRule: "no_single_seat" | "wheelchair_kept" | "companion_with_wheelchair" | "house_kept" | (string & {});
         /** @description The state of a seat in one showing. */
-        SeatState: "free" | "held" | "booked" | "blocked" | string;
+        SeatState: "free" | "held" | "booked" | "blocked" | (string & {});
         /** @description An event in a seat's history. */
         SeatStepDocument: {
             /**
@@ -4881,7 +4881,7 @@ export interface components {
              *
              *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: "free" | "held" | "booked" | "blocked" | string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
             /**
              * @description The queue ticket that took or released the seat; all zeros for the house.
              * @example null
@@ -5429,7 +5429,7 @@ export interface components {
              *
              *     Known values: `wheelchair`, `companion`, `restricted_view`, `house`.
              */
-            kind: "wheelchair" | "companion" | "restricted_view" | "house" | string | null;
+            kind: "wheelchair" | "companion" | "restricted_view" | "house" | (string & {}) | null;
             place: components["schemas"]["Place"];
             /**
              * @description Reason why the seat is blocked.
@@ -5449,7 +5449,7 @@ export interface components {
              *
              *     Known values: `free`, `held`, `booked`, `blocked`.
              */
-            state: "free" | "held" | "booked" | "blocked" | string;
+            state: "free" | "held" | "booked" | "blocked" | (string & {});
         };
         /**
          * @description An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
@@ -5607,7 +5607,7 @@ export interface components {
              *     Known values: `scheduled`, `drawing`, `open`, `paused`, `draining`, `closed`.
              * @example open
              */
-            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | string;
+            state: "scheduled" | "drawing" | "open" | "paused" | "draining" | "closed" | (string & {});
             /** @example Northern Lights: the concert film */
             title: string;
             /**
@@ -5662,7 +5662,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -5722,7 +5722,7 @@ export interface components {
              *     Known values: `lobby`, `waiting`, `away`, `admitted`, `inside`, `done`, `left`, `spent`.
              * @example waiting
              */
-            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+            state: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
@@ -5730,7 +5730,7 @@ export interface components {
          * @description The state of a queue ticket.
          * @example waiting
          */
-        TicketState: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | string;
+        TicketState: "lobby" | "waiting" | "away" | "admitted" | "inside" | "done" | "left" | "spent" | (string & {});
         /** @description A kind of admission ticket, such as adult, youth or senior. */
         TicketType: {
             /**
@@ -7246,7 +7246,7 @@ export interface operations {
                 /** @description Filter by seat id */
                 seat?: string;
                 /** @description Filter by state */
-                state?: "booked" | "cancelled" | string;
+                state?: "booked" | "cancelled" | (string & {});
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Filter by booking reference, as typed by a user */
@@ -9268,7 +9268,7 @@ export interface operations {
                 /** @description Filter by seat id */
                 seat?: string;
                 /** @description Filter by state */
-                state?: "live" | "released" | "expired" | "booked" | string;
+                state?: "live" | "released" | "expired" | "booked" | (string & {});
                 /** @description Page size, at most 1,000 */
                 limit?: number;
                 /** @description Where the page starts: the `next` value of the previous page */
@@ -10858,7 +10858,7 @@ export interface operations {
                 /** @description Filter by seat id */
                 seat?: string;
                 /** @description Filter by state */
-                state?: "due" | "paid" | string;
+                state?: "due" | "paid" | (string & {});
                 /** @description Filter by payment reference */
                 payment_reference?: string;
                 /** @description Page size, at most 1,000 */
@@ -13872,7 +13872,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Filter by the furthest stage reached */
-                reached?: "joined" | "admitted" | "entered" | "held" | "booked" | string;
+                reached?: "joined" | "admitted" | "entered" | "held" | "booked" | (string & {});
                 /** @description Page size, at most 1,000 */
                 limit?: number;
                 /** @description Where the page starts: the `next` value of the previous page */
