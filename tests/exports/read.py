@@ -20,7 +20,7 @@ TABLES = [
     "sell_through_v2",
     "evenings_v1",
 ]
-OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1", "channels_v1"]
+OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"]
 
 
 def plain(value):
