@@ -84,7 +84,7 @@ pub enum TransitionCause {
     Waitlisted,
     /// An operator removed the ticket.
     Removed,
-    /// The visitor returned to the queue without seats: by declining them, or else because they ran out.
+    /// The visitor went back to the queue after a turn without seats: they declined, or the seats ran out.
     Requeued {
         declined: bool,
         waitlisted: bool,

@@ -73,7 +73,7 @@ pub struct RefundView {
     pub payment_reference: PaymentReference,
     /// The showing that the seats belong to.
     pub showing: ShowingId,
-    /// The seats that were cancelled or paid for.
+    /// The seats that the refund is for: the cancelled ones, or those of a payment that booked nothing.
     pub seats: Vec<SeatId>,
     /// The ticket types and amounts paid for the seats.
     pub fares: Fares,
