@@ -76,16 +76,14 @@ impl SaleState {
         slow.payments.push(event.payment);
         let latest = self.policy.max_payment_s.map_or(check.at, |max_s| slow.started_at.plus_s(max_s));
         check.require(check.at < latest.min(pay_by), "time left under `max_payment_s`");
+        let showing = &self.seats.showing(self.holds.list[at].showing).showing;
+        let is_in_time = allows_slow_payment(&self.policy, showing, Timestamp(pay_by.0 - 1));
+        let is_showings_end = is_in_time && !allows_slow_payment(&self.policy, showing, pay_by);
         check.require(
-            (ordinary_deadline..=latest.max(ordinary_deadline)).contains(&pay_by),
+            (pay_by >= ordinary_deadline || is_showings_end) && pay_by <= latest.max(ordinary_deadline),
             "a `pay_by` between the hold's deadline and the end of `max_payment_s`",
         );
-        let showing = &self.seats.showing(self.holds.list[at].showing).showing;
-        let last_moment = if pay_by > ordinary_deadline { Timestamp(pay_by.0 - 1) } else { check.at };
-        check.require(
-            check.is_before_0_4 || allows_slow_payment(&self.policy, showing, last_moment),
-            "a `pay_by` no later than the end of the showing",
-        );
+        check.require(check.is_before_0_4 || is_in_time, "a `pay_by` no later than the end of the showing");
         self.holds.list[at].has_slow_payment = true;
         self.holds.set_deadline(at, pay_by);
         self.update_person_holds(at);

@@ -138,8 +138,8 @@ impl Hold {
         self.ticket == Ticket::HOUSE || booked as usize + self.seats.len() <= max_seats as usize
     }
 
-    /// The hold's deadline for a slow payment that is due by `pay_by`, or by the showing's end if that is sooner. The
-    /// deadline never moves earlier.
+    /// The hold's deadline for a slow payment that is due by `pay_by`. Only the showing's end, after which the
+    /// payment would be refunded, can bring the deadline forward.
     pub(super) fn slow_payment_deadline(
         &self,
         now: Timestamp,
@@ -153,7 +153,7 @@ impl Hold {
         if over_at <= now {
             return Err(Refusal::invalid("pay_by", "the showing has ended"));
         }
-        Ok(pay_by.min(over_at).max(self.expires_at))
+        Ok(pay_by.max(self.expires_at).min(over_at))
     }
 
     /// Ends `payment`, if it is under way. After the last slow payment the ordinary deadline applies again, or the

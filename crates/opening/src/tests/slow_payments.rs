@@ -133,10 +133,14 @@ fn end_showing_at(ends_at: i64) -> Command {
 
 #[test]
 fn pay_by_is_shortened_to_the_end_of_the_showing() {
-    let mut sale = ann_holding_one_seat();
-    sale.execute_with_fresh_id(end_showing_at(1_000));
-    let started = sale.execute_as(shop_actor(), start_slow_payment_command(1, DAY_S));
-    assert!(matches!(started, Event::PaymentStarted(started) if started.pay_by == Some(at(1_000))));
+    // The first showing ends before the hold's ordinary deadline.
+    for end in [200, 1_000] {
+        let mut sale = ann_holding_one_seat();
+        sale.execute_with_fresh_id(end_showing_at(end));
+        let started = sale.execute_as(shop_actor(), start_slow_payment_command(1, DAY_S));
+        assert!(matches!(started, Event::PaymentStarted(started) if started.pay_by == Some(at(end))));
+        assert_eq!([end - 1, end].map(|now| sale.hold_state_at(now)), [HoldState::Live, HoldState::Expired]);
+    }
 }
 
 #[test]
