@@ -186,8 +186,8 @@ uuid_id!(
 
 /// A refund's id, written `{booking}.{seats_left}`. Each partial cancellation leaves fewer seats, so the id
 /// is unique, and can also be derived for events that predate refund ids.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
+#[serde(into = "String")]
 pub struct RefundId {
     /// The booking's id, or the id in the failed booking request.
     pub booking: BookingId,
@@ -215,6 +215,23 @@ impl TryFrom<String> for RefundId {
             Some(Self { booking: BookingId(booking.parse().ok()?), seats_left: left.parse().ok()? })
         });
         read.ok_or(InvalidId { expected: "expected a refund id: a booking id, a full stop and a number" })
+    }
+}
+
+impl<'de> Deserialize<'de> for RefundId {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct RefundVisitor;
+        impl Visitor<'_> for RefundVisitor {
+            type Value = RefundId;
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str("a refund id")
+            }
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<RefundId, E> {
+                text.to_owned().try_into().map_err(E::custom)
+            }
+        }
+        // Unlike `serde(try_from)`, a visitor lets the URL path extractor report which segment was invalid.
+        deserializer.deserialize_str(RefundVisitor)
     }
 }
 

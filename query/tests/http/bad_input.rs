@@ -57,6 +57,7 @@ async fn malformed_parameter_returns_400_naming_the_parameter() {
         (format!("{PREMIERE_PATH}/bookings?decimal=;"), "decimal"),
         (format!("{PREMIERE_PATH}/refunds?state=booked"), "state"),
         (format!("{PREMIERE_PATH}/refunds?cursor=1.1"), "cursor"),
+        (format!("{PREMIERE_PATH}/refunds/12"), "refund"),
         (format!("{PREMIERE_PATH}/refunds?changed_after=start&cursor=x_1"), "cursor"),
         (format!("{PREMIERE_PATH}/refunds?ticket=12"), "ticket"),
         (format!("{PREMIERE_PATH}/holds?seat=%00"), "seat"),

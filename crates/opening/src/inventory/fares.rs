@@ -42,7 +42,10 @@ impl Inventory {
                 continue;
             }
             let unknown = || {
-                format!("the ticket type `{}` is not sold for this seat", requested_type.unwrap_or_default())
+                let (name, category) = (requested_type.unwrap_or_default(), &label.category);
+                format!(
+                    "the ticket type `{name}` is not sold in the category `{category}`; the showing's `prices` list those that are"
+                )
             };
             let fare = prices.fare(&hall.prices, &label.seat, &label.category, requested_type);
             fares.set(label, fare.ok_or_else(|| invalid(&label.seat, unknown()))?);
