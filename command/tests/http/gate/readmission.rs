@@ -52,7 +52,8 @@ async fn a_form_without_a_cookie_is_admitted_only_from_a_browser_and_once_per_re
 
 #[tokio::test]
 async fn a_form_gets_a_way_back_and_joins_no_queue_while_the_room_is_paused_full_or_closed() {
-    let (instance, gate) = TestGate::with_room(json!({"capacity": 1}), json!({})).await;
+    let (instance, gate) =
+        TestGate::with_room(json!({"capacity": 1}), json!({"done_paths": ["/thanks"]})).await;
     let cookie = gate.start_visit().await;
     end_visit(&instance, &cookie).await;
     let post_from = async |referrer| gate.check(&cookie, &[FORM, &[("referer", referrer)]].concat()).await;
@@ -60,6 +61,7 @@ async fn a_form_gets_a_way_back_and_joins_no_queue_while_the_room_is_paused_full
     operate(&instance, "concert", "pause").await;
     let events = instance.event_count().await;
     assert_form_page(&post_from("https://shop.example/cart").await, "/cart");
+    assert_form_page(&post_from("https://shop.example/thanks?order=7").await, "/");
     assert_eq!(instance.event_count().await, events);
 
     instance.send(&join(&visitor('a'))).await.expect_status(201);
