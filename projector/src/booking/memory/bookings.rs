@@ -175,6 +175,17 @@ impl Bookings {
         Ok(())
     }
 
+    /// Refunds show their booking's reference, so they change with it.
+    fn mark_refunds_changed(&mut self, booking: BookingId, offset: Offset) {
+        let refunds: Vec<_> =
+            self.refunds.iter().map(|(id, _)| *id).filter(|id| id.booking == booking).collect();
+        for id in refunds {
+            if let Some(refund) = self.refunds.get_mut(&id) {
+                refund.changed = offset;
+            }
+        }
+    }
+
     /// Applies one validated change of the event at `offset`. `bumped` lists the showings whose version the current event has already
     /// incremented.
     pub(super) fn apply(
@@ -210,6 +221,7 @@ impl Bookings {
             Change::BookingEdit(booking, edit) => {
                 if let BookingEdit::Reference(reference) = &edit {
                     self.references.insert(reference.clone(), booking);
+                    self.mark_refunds_changed(booking, offset);
                 }
                 if let Some(existing) = self.bookings.get_mut(&booking) {
                     existing.edit(edit);

@@ -57,6 +57,11 @@ pub(super) async fn write_rows(
     if !rows.bookings.is_empty() {
         add_bookings(connection, &rows.bookings.into_iter().collect::<Vec<_>>()).await?;
     }
+    let mut new_references = Vec::new();
+    for (key, edits) in &rows.booking_edits {
+        let last = edits.iter().rfind(|(_, edit)| matches!(edit, BookingEdit::Reference(_)));
+        new_references.extend(last.map(|(offset, _)| (key.clone(), *offset)));
+    }
     if !rows.booking_edits.is_empty() {
         edit_bookings(connection, rows.booking_edits).await?;
     }
@@ -73,6 +78,12 @@ pub(super) async fn write_rows(
             .bind(to_bigint(*offset))
             .execute(&mut *connection)
             .await?;
+    }
+    // Refunds show their booking's reference, so they change with it.
+    for ((opening, booking), offset) in new_references {
+        let update = "UPDATE refunds SET changed = greatest(changed, $3) WHERE opening = $1 AND booking = $2";
+        let update = sqlx::query(update).bind(opening.as_str()).bind(booking.0).bind(to_bigint(offset));
+        update.execute(&mut *connection).await?;
     }
     if !rows.settlements.is_empty() {
         add_settlements(connection, &rows.settlements).await?;

@@ -42,12 +42,7 @@ impl SyncedLists {
             let all = all[list].as_array().unwrap();
             assert_eq!(rows.len(), all.len(), "{list}");
             for row in all {
-                let mut copy = rows[&row[id].to_string()].clone();
-                if *list == "refunds" {
-                    // A refund shows its booking's current reference, whose replacement changes only the booking.
-                    copy["reference"] = row["reference"].clone();
-                }
-                assert_eq!(&copy, row, "{}", api.opening);
+                assert_eq!(&rows[&row[id].to_string()], row, "{}", api.opening);
             }
             assert_eq!(api.get(&format!("/{list}?changed_after={as_of}")).await["total"], 0, "{list}");
         }
