@@ -86,6 +86,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let forward_timeout = Duration::from_millis(config.writer.patience_ms + 2_000);
     let forwarder = Forwarder::new(config.log.partitions, forward_timeout);
     let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
+    let staff = StaffRoutes { command_api: Some(routes.clone()), ..staff };
     let routes = shared::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
 
     // While snapshots are downloading, commands are refused instead of waiting for Postgres.

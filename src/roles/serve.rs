@@ -135,6 +135,7 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
         registrar: Arc::clone(&registrar),
         outbox,
         views: None,
+        command_api: None,
         join_rates,
         extract_log,
     };

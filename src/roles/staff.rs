@@ -49,6 +49,8 @@ pub(super) struct StaffRoutes {
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// The views, in a role that serves queries.
     pub(super) views: Option<QueryState>,
+    /// The command routes, with which a role without views finds out whether an opening exists.
+    pub(super) command_api: Option<Router>,
     /// The join rate limits, in a role that accepts joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
     /// The log from which extracts for auditors are made; `None` in a role that does not offer them.
@@ -71,6 +73,7 @@ impl StaffRoutes {
             registrar: Registrar::new(keys, database.into(), None),
             outbox,
             views: None,
+            command_api: None,
             join_rates: None,
             extract_log: None,
         })
@@ -99,7 +102,7 @@ impl StaffRoutes {
             .merge(extracts::routes(keys.clone(), self.extract_log, config, stop.clone()))
             .merge(plan_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
-            .merge(webhooks::routes(self.outbox, self.views, keys));
+            .merge(webhooks::routes(self.outbox, self.views, self.command_api, keys));
         let (router, mut openapi) = routes.split_for_parts();
         openapi::complete(&mut openapi, &COMMON_PROBLEMS);
         webhooks::openapi::add_webhook_schemas(&mut openapi);

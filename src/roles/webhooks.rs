@@ -6,6 +6,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::Router;
 use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
@@ -145,11 +146,13 @@ pub(super) fn postgres_outbox(database: Database, config: &Config) -> Result<Arc
 pub(super) fn routes(
     outbox: Option<Arc<dyn Outbox>>,
     views: Option<QueryState>,
+    command_api: Option<Router>,
     keys: Keys,
 ) -> OpenApiRouter {
     OpenApiRouter::new().routes(routes!(webhooks)).routes(routes!(redrive)).with_state(WebhooksState {
         outbox,
         views,
+        command_api,
         keys,
     })
 }
@@ -158,6 +161,7 @@ pub(super) fn routes(
 struct WebhooksState {
     outbox: Option<Arc<dyn Outbox>>,
     views: Option<QueryState>,
+    command_api: Option<Router>,
     keys: Keys,
 }
 
@@ -169,10 +173,12 @@ impl WebhooksState {
             Some(outbox) => outbox.lines(opening).await.map_err(outbox_unavailable)?,
             None => Vec::new(),
         };
-        if let Some(views) = &self.views
-            && queues.iter().all(|queue| queue.waiting == 0 && queue.dead_count == 0)
-        {
-            views.reject_unknown_opening(opening, 0).await?;
+        if queues.iter().all(|queue| queue.waiting == 0 && queue.dead_count == 0) {
+            if let Some(views) = &self.views {
+                views.reject_unknown_opening(opening, 0).await?;
+            } else if let Some(api) = &self.command_api {
+                usher_command::http::reject_unknown_opening(api, opening).await?;
+            }
         }
         Ok(queues)
     }
@@ -278,7 +284,7 @@ struct RedriveResponse {
     params(("opening" = String, Path), ("receiver" = String, Path, description = "Receiver name from the settings")),
     responses(
         (status = 200, description = "Queued for delivery again", body = RedriveResponse),
-        (status = 404, description = "Problem `not-found`: there is no such opening or receiver"),
+        (status = 404, description = "Problem `unknown-opening` or `not-found`: there is no such opening or receiver"),
         (status = 503, description = "Problem `outbox-unavailable`")
     )
 )]
@@ -341,7 +347,7 @@ mod tests {
         };
         let receivers = Arc::new(Receiver::from_configs(vec![shop]).unwrap());
         let outbox = EmbeddedOutbox::open(&dir.path().join("webhooks.redb"), Arc::clone(&receivers)).unwrap();
-        let (routes, _) = routes(Some(Arc::new(outbox)), None, test_keys()).split_for_parts();
+        let (routes, _) = routes(Some(Arc::new(outbox)), None, None, test_keys()).split_for_parts();
         let (list_path, redriven) =
             ("/v1/openings/concert/webhooks", "/v1/openings/concert/webhooks/shop/redrive");
         for (method, path, key, status, problem) in [

@@ -5,7 +5,7 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::Response;
 use qrcode::{Color, EcLevel, QrCode};
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
+use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::plan::SeatLabel;
 use usher_events::states::BookingState;
 use usher_http::as_of::AsOf;
@@ -209,6 +209,12 @@ async fn look_up_door_code(
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
     let unknown = || problems::from_refusal(&Refusal::UnknownBooking);
+    // Anybody can call this route, so ask the presence table instead of adding to the writer's work.
+    if let Some((position, Err(refusal @ Refusal::UnknownOpening))) =
+        state.writers.heartbeat(&opening, &Ticket::HOUSE)
+    {
+        return Err(problems::from_refusal(&refusal).with("as_of", AsOf::one(partition, position)));
+    }
     let door_code = verify_door_code(&state, &code)?;
     let DoorCode { reference, .. } =
         door_code.filter(|door_code| door_code.opening == opening).ok_or_else(unknown)?;

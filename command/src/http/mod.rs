@@ -13,6 +13,7 @@ mod holds;
 mod joining;
 mod openapi;
 mod opening_control;
+mod opening_lookup;
 mod openings;
 mod passes;
 mod payments;
@@ -44,6 +45,7 @@ use utoipa_axum::router::OpenApiRouter;
 pub use crate::deprecated::JoinRates;
 pub use beacon::{Round, submit_beacon_as};
 pub use forward::Forwarder;
+pub use opening_lookup::reject_unknown_opening;
 pub use openings::schedule_as;
 pub use rate_limit::JoinRateLimits;
 

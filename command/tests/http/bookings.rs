@@ -202,8 +202,13 @@ async fn a_door_code_looks_up_its_booking_without_credentials_and_invalid_codes_
     for other in ["", "x", &code[..code.len() - 2], &"x".repeat(3_000), &a.secret] {
         instance.send_expecting_refusal(find(other)).await.expect_problem(404, "unknown-booking");
     }
-    let elsewhere = post("/v1/openings/other/codes").json(&json!({"code": code}));
-    instance.send_expecting_refusal(elsewhere).await.expect_problem(404, "unknown-booking");
+    let elsewhere = || post("/v1/openings/other/codes").json(&json!({"code": code}));
+    instance.send_expecting_refusal(elsewhere()).await.expect_problem(404, "unknown-opening");
+    instance
+        .send(&put("/v1/openings/other").bearer(OPERATOR_KEY).json(&opening(3_600)))
+        .await
+        .expect_status(201);
+    instance.send_expecting_refusal(elsewhere()).await.expect_problem(404, "unknown-booking");
     instance.send(&cancel_seat(2, "G7")).await.expect_status(200);
     assert_eq!(instance.send(&find(&code)).await.expect_status(200)["seats"], json!(["G8"]));
     instance.send(&cancel_booking(2)).await.expect_status(200);

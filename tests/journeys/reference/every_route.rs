@@ -44,10 +44,8 @@ async fn every_route_reports_an_unknown_opening_as_unknown() {
     let (usher, visitor) = (start_serve(&dir).await, Visitor::new());
     let mut wrong = Vec::new();
     for (path, method, operation) in api_description().operations() {
-        // Scheduling creates the opening, and a door code is refused by its signature before any lookup.
-        if !path.contains("{opening}")
-            || matches!(operation["operationId"].as_str(), Some("schedule" | "coded"))
-        {
+        // Scheduling creates the opening.
+        if !path.contains("{opening}") || operation["operationId"] == "schedule" {
             continue;
         }
         let method: Method = method.to_uppercase().parse().unwrap();

@@ -212,6 +212,9 @@ async fn key_webhook_and_vitals_endpoints_work_when_roles_run_as_separate_proces
         .await;
     }
     send_expecting(200, command, OPERATOR_KEY, "POST openings/a/webhooks/shop/redrive", NO_BODY).await;
+    let unknown =
+        send_expecting(404, command, OPERATOR_KEY, "POST openings/b/webhooks/shop/redrive", NO_BODY).await;
+    assert_eq!(unknown["type"], "urn:usher:problem:unknown-opening");
 
     assert!(send_expecting(200, command, &reader, "POST vitals", NO_BODY).await["proxy"].is_null());
     let join = format!("PUT openings/a/tickets/{}", Visitor::new().ticket);
