@@ -28,6 +28,15 @@ async fn download() -> ApiSpec {
     ApiSpec::from_json(response.json().await.unwrap())
 }
 
+/// Sends a request, and returns the status and the body from [`read_validated`].
+pub async fn send_validated(request: reqwest::RequestBuilder) -> (u16, Value) {
+    let (client, request) = request.build_split();
+    let request = request.unwrap();
+    let method = request.method().clone();
+    let response = client.execute(request).await.unwrap();
+    (response.status().as_u16(), read_validated(&method, response).await)
+}
+
 /// Reads the response to a request with `method`, and panics unless it matches the description. Returns the
 /// body, or null if it is not JSON or the connection broke.
 pub async fn read_validated(method: &Method, response: reqwest::Response) -> Value {

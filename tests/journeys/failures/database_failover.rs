@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use reqwest::StatusCode;
 use serde_json::json;
 use sqlx::PgPool;
-use usher_testing::{OPERATOR_KEY, PostgresReplica, Stack, Visitor, Wait, until};
+use usher_testing::{OPERATOR_KEY, PostgresReplica, Stack, Visitor, Wait, send_validated, until};
 use uuid::Uuid;
 
 use crate::support::machine;
@@ -18,7 +18,7 @@ const RECOVERY: Wait = Wait::up_to(Duration::from_secs(60)).every_ms(200);
 async fn create_api_key(base: &str) -> StatusCode {
     let body = json!({"name": format!("door-{}", Uuid::new_v4().simple()), "role": "door"});
     let request = reqwest::Client::new().post(format!("{base}/v1/keys")).bearer_auth(OPERATOR_KEY);
-    request.json(&body).send().await.unwrap().status()
+    StatusCode::from_u16(send_validated(request.json(&body)).await.0).unwrap()
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use usher_testing::{ApiClient, Process, Stack, Visitor, Wait};
+use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, send_validated};
 use uuid::Uuid;
 
 use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
@@ -85,8 +85,7 @@ async fn assert_waiting_room_survives_outage(
             json!([1, true, false])
         );
         assert_eq!(client.query(&format!("/tickets/{}", next.ticket), "").await.body["position"], 1);
-        let listed: Value =
-            reqwest::get(format!("{}/v1/openings", client.query)).await.unwrap().json().await.unwrap();
+        let (_, listed) = send_validated(client.client.get(format!("{}/v1/openings", client.query))).await;
         assert_eq!(listed["openings"][0]["opening"], "journey", "{listed}");
     }
     assert_eq!(cold.query("", "").await.body["seats_unknown"], true);

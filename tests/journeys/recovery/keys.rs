@@ -3,7 +3,7 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, until};
+use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, send_validated, until};
 use uuid::Uuid;
 
 use super::site::{OperatorShell, RunningUsher, shell_blocks};
@@ -13,7 +13,7 @@ use crate::support::servers::Deployment;
 
 async fn http_status_with_key(instance: &Process, key: &str) -> u16 {
     let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));
-    request.bearer_auth(key).send().await.unwrap().status().as_u16()
+    send_validated(request.bearer_auth(key)).await.0
 }
 
 /// Revokes the configured operator key, and returns a newly created one.
@@ -21,12 +21,9 @@ async fn replace_operator_key(instance: &Process) -> String {
     let (client, keys) = (reqwest::Client::new(), format!("{}/v1/keys", instance.url()));
     let create =
         client.post(&keys).bearer_auth(OPERATOR_KEY).json(&json!({"name": "chief", "role": "operator"}));
-    let created: Value = create.send().await.unwrap().json().await.unwrap();
+    let (_, created) = send_validated(create).await;
     let chief = created["key"].as_str().unwrap();
-    assert_eq!(
-        client.delete(format!("{keys}/operator")).bearer_auth(chief).send().await.unwrap().status(),
-        200
-    );
+    assert_eq!(send_validated(client.delete(format!("{keys}/operator")).bearer_auth(chief)).await.0, 200);
     chief.to_owned()
 }
 
@@ -182,4 +179,34 @@ async fn replaced_receipt_key_still_verifies_until_it_is_explicitly_removed() {
     assert!(is_recognised(&sales[0]).await && is_recognised(&sales[2]).await);
     usher.stop().await;
     site.assert_refuses("usher signing-keys remove first", "is in use");
+}
+
+#[tokio::test]
+async fn a_channel_keeps_its_key_and_its_sales_through_a_backup_and_restore() {
+    let _permit = machine::light_permit().await;
+    let mut site = OperatorShell::with_operator_key();
+    let usher = site.start_serve().await;
+    let client = usher.api_client("gala");
+    let create = client.client.post(format!("{}/v1/keys", client.commands[0])).bearer_auth(OPERATOR_KEY);
+    let (_, created) = send_validated(create.json(&json!({"name": "kiosk-1", "role": "channel"}))).await;
+    let kiosk = created["key"].as_str().unwrap();
+    client.schedule_in(0, 4, 4).await;
+    let (hold, booking) = (Uuid::new_v4(), format!("/bookings/{}", Uuid::new_v4()));
+    let seats = json!({"showing": "evening", "seats": ["S0", "S1"]});
+    until("the sale to open", async || {
+        client.command(Method::PUT, &format!("/holds/{hold}"), kiosk, Some(seats.clone())).await.status == 201
+    })
+    .await;
+    let payment = json!({"hold": hold, "payment_reference": "receipt-1"});
+    assert_eq!(client.command(Method::PUT, &booking, kiosk, Some(payment)).await.status, 201);
+    usher.stop().await;
+
+    site.run("usher log copy --from data --to backup/usher.usher; rm -r data");
+    site.run("usher log copy --from backup/usher.usher --to data");
+    let usher = site.start_serve().await;
+    let client = usher.api_client("gala");
+    let cancelled = client.command(Method::DELETE, &format!("{booking}/seats/S1"), kiosk, None).await;
+    let listed = client.query(&format!("/bookings?after={}", cancelled.as_of()), kiosk).await.body;
+    let sale = &listed["bookings"][0];
+    assert_eq!((&sale["channel"], &sale["seats"]), (&json!("kiosk-1"), &json!(["S0"])), "{listed}");
 }

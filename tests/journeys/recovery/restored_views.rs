@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, send_validated, succeeds};
 use uuid::Uuid;
 
 use crate::support::machine;
@@ -69,8 +69,8 @@ async fn query_role_returns_503_during_a_view_rebuild_and_then_omits_lost_bookin
     }
     for path in ["bookings", "showings/evening/seats"] {
         let url = format!("{}/v1/openings/gala/{path}", roles.query.url());
-        let response = reqwest::Client::new().get(url).bearer_auth(OPERATOR_KEY).send().await.unwrap();
-        assert_eq!(response.status(), 503, "{path}");
+        let (status, _) = send_validated(reqwest::Client::new().get(url).bearer_auth(OPERATOR_KEY)).await;
+        assert_eq!(status, 503, "{path}");
     }
     lock.rollback().await.unwrap();
     pool.close().await;

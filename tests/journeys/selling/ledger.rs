@@ -8,7 +8,7 @@ mod history;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;
-use usher_testing::{OPERATOR_KEY, Process, succeeds, until};
+use usher_testing::{OPERATOR_KEY, Process, send_validated, succeeds, until};
 use uuid::Uuid;
 
 use self::figures::FigureSources;
@@ -54,8 +54,7 @@ impl OpeningApi {
         until(route, async || {
             let request = self.client.request(method.parse().unwrap(), &url).header("idempotency-key", &id);
             let request = if body.is_null() { request } else { request.json(&body) };
-            let response = request.bearer_auth(key).send().await.unwrap();
-            let (status, body) = (response.status().as_u16(), response.json().await.unwrap());
+            let (status, body) = send_validated(request.bearer_auth(key)).await;
             assert!(status < 500 || status == 503, "{route}: {body}");
             (status != 503).then_some((status, body))
         })

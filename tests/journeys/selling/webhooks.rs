@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 use usher_log::embedded::EmbeddedLog;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait, send_validated};
 
 use crate::support::crowd::VisitorLoad;
 use crate::support::roles::RoleProcesses;
@@ -18,8 +18,7 @@ use crate::support::{log, machine};
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 async fn send_with_key(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_json::Value) {
-    let response = reqwest::Client::new().request(method, url).bearer_auth(key).send().await.unwrap();
-    (response.status().as_u16(), response.json().await.unwrap())
+    send_validated(reqwest::Client::new().request(method, url).bearer_auth(key)).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -13,7 +13,7 @@ use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::trace::v1::Span;
 use prost::Message;
 use tokio::net::TcpListener;
-use usher_testing::{OPERATOR_KEY, Visitor, until};
+use usher_testing::{OPERATOR_KEY, Visitor, send_validated, until};
 use uuid::Uuid;
 
 use crate::support::log;
@@ -125,12 +125,12 @@ async fn traceparent_is_honoured_with_an_api_key_and_ignored_for_visitors() {
         (reqwest::Client::new(), format!("00-{}-{}-01", "ab".repeat(16), "cd".repeat(8)));
 
     let join = client.put(format!("{opening}/tickets/{}", Visitor::new().ticket));
-    assert_eq!(join.header("traceparent", &traceparent).send().await.unwrap().status(), 201);
+    assert_eq!(send_validated(join.header("traceparent", &traceparent)).await.0, 201);
     let close = client
         .post(format!("{opening}/close"))
         .bearer_auth(OPERATOR_KEY)
         .header("idempotency-key", Uuid::new_v4().to_string());
-    close.header("traceparent", &traceparent).send().await.unwrap().error_for_status().unwrap();
+    assert_eq!(send_validated(close.header("traceparent", &traceparent)).await.0, 200);
 
     // Spans are exported in order, so a span for the join would have arrived before that of `close`.
     let steps = collector.wait_for_spans(&[0xab; 16], 1).await;
