@@ -38,6 +38,7 @@ pub use sales::{
     Sales,
 };
 pub use seats::{SeatHolder, SeatLossReason};
+pub(crate) use stock::FreeSeats;
 pub use stock::SeatCounts;
 
 /// An event's timestamp and log offset.
@@ -84,8 +85,9 @@ pub enum TransitionCause {
     Waitlisted,
     /// An operator removed the ticket.
     Removed,
-    /// The visitor went back to the queue after a turn without seats: they declined, or the seats ran out.
+    /// The visitor went back to the queue after a turn without seats.
     Requeued {
+        /// Whether the visitor ended the turn, rather than its deadline. Seats need not have been free.
         declined: bool,
         waitlisted: bool,
     },

@@ -50,8 +50,16 @@ why-missed-last =
     }
 why-missed-closed = The admission lapsed. The sale had closed before the time to enter ran out.
 why-entered = Entered seat selection, and could choose until { $until }.
-why-declined = Declined the free seats and kept the place, to be admitted again when other seats are free.
+why-turn-ended =
+    { $free ->
+        [0] Ended the turn while no seat was free.
+        [one] Ended the turn without holding seats, while 1 seat was free.
+       *[other] Ended the turn without holding seats, while { $free } seats were free.
+    }
+why-turn-ended-wheelchair = Reserved wheelchair spaces among them: { $spaces }.
+why-turn-ended-kept = The visitor kept the place, to be admitted again when other seats are free.
 why-requeued = The seats ran out during this turn. The visitor kept the place, and no miss was counted.
+why-requeued-waitlisted = The place is on the waitlist, which keeps it without an open page.
 why-abandoned = The ticket ended after a long absence, because its address had reached the limit and somebody else there wanted to join.
 why-left = The visitor gave up the place.
 why-left-window = { $actor } ended the visit.

@@ -45,8 +45,15 @@ why-missed = 기한 안에 입장하지 않았습니다. 순서는 유지되었�
 why-missed-last = 기한 안에 입장하지 않았습니다. 입장 기회를 { $misses }번 놓쳐 순서를 잃었습니다.
 why-missed-closed = 입장 기한이 끝나기 전에 판매가 종료되어 입장 기회가 사라졌습니다.
 why-entered = 좌석 선택 화면에 입장했습니다. 선택 기한은 { $until }입니다.
-why-declined = 남은 좌석을 사양하고 순서를 유지했습니다. 다른 좌석이 나오면 다시 입장합니다.
+why-turn-ended =
+    { $free ->
+        [0] 남은 좌석이 없는 상태에서 차례를 마쳤습니다.
+       *[other] 좌석을 선점하지 않고 차례를 마쳤습니다. 그때 남은 좌석은 { $free }석이었습니다.
+    }
+why-turn-ended-wheelchair = 그중 { $spaces }석은 휠체어 이용자 전용이었습니다.
+why-turn-ended-kept = 순서는 유지되며, 다른 좌석이 나오면 다시 입장합니다.
 why-requeued = 차례 중에 좌석이 모두 나갔습니다. 순서는 유지되었고, 놓친 횟수에 포함되지 않습니다.
+why-requeued-waitlisted = 취소표 대기 상태이므로 페이지를 닫아도 순서가 유지됩니다.
 why-abandoned = 오래 자리를 비운 사이 같은 접속지가 한도에 이르렀고 다른 사람이 참여하려 해서 대기표가 종료되었습니다.
 why-left = 방문자가 순서를 포기하고 나갔습니다.
 why-left-window = { $actor }가 좌석 선택을 끝냈습니다.

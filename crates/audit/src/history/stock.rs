@@ -6,10 +6,12 @@ use std::sync::Arc;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
 use usher_events::ids::{SeatId, ShowingId};
 use usher_events::ledger::Entry;
+use usher_events::plan::SeatKind;
 use usher_events::states::SeatState;
 use usher_log::record::Offset;
 
 use super::{EventTime, History};
+use crate::deadlines;
 use crate::halls::{Hall, Halls, ShowingState};
 
 /// The seat counts of an opening or of one showing, valid from `when` until the next change.
@@ -34,6 +36,14 @@ impl SeatCounts {
         self.held += sign * i64::from(held);
         self.sold += sign * i64::from(sold);
     }
+}
+
+/// The seats that were free and on public sale at one moment.
+#[derive(Debug, Default)]
+pub(crate) struct FreeSeats {
+    pub(crate) all: usize,
+    /// How many of them were reserved for wheelchair users.
+    pub(crate) wheelchair_spaces: usize,
 }
 
 #[derive(Debug)]
@@ -205,15 +215,43 @@ impl History {
         self.seat_counts(None).iter().find(|counts| counts.is_sold_out()).map(|counts| counts.when)
     }
 
-    /// Returns the state of each seat in the showing's latest hall, after the changes for which `is_past` is
-    /// true.
-    fn seat_states_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
-        let Some(shown) = self.halls.showing_at(showing) else { return Vec::new() };
+    /// Replays the changes of a showing for which `is_past` is true.
+    fn replay_showing(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> ShowingReplay {
         let (mut replay, past) =
             (ShowingReplay::default(), self.seat_changes.0.iter().take_while(|(when, ..)| is_past(*when)));
         past.filter(|(_, at, _)| *at == showing)
             .for_each(|(.., change)| replay.apply(change, &mut SeatCounts::default()));
         replay
+    }
+
+    /// Counts the seats of all showings that were free and on public sale at `when`.
+    pub(crate) fn free_seats_at(&self, when: EventTime) -> FreeSeats {
+        let mut free = FreeSeats::default();
+        let Some(policy) = self.policy_in_force(when) else { return free };
+        for showing in (0..).take(self.halls.showings.len()) {
+            let Some(version) = self.showing_at(showing, when) else { continue };
+            if version.cancelled || !deadlines::allows_sale(policy, version.starts_at, when.at) {
+                continue;
+            }
+            let ShowingReplay { hall, seats, .. } = self.replay_showing(showing, |changed| changed <= when);
+            let reserves = deadlines::reserves_wheelchair_spaces(policy, version.starts_at, when.at);
+            let kinds = hall.plan.as_ref().filter(|_| reserves == Some(true)).map(|plan| &plan.details.kinds);
+            for (seat, id) in seats.iter().zip(&hall.seats) {
+                if seat.state == SeatState::Free && !seat.is_house_only {
+                    free.all += 1;
+                    free.wheelchair_spaces +=
+                        usize::from(kinds.and_then(|kinds| kinds.get(id)) == Some(&SeatKind::Wheelchair));
+                }
+            }
+        }
+        free
+    }
+
+    /// Returns the state of each seat in the showing's latest hall, after the changes for which `is_past` is
+    /// true.
+    fn seat_states_after(&self, showing: u32, is_past: impl Fn(EventTime) -> bool) -> Vec<SeatState> {
+        let Some(shown) = self.halls.showing_at(showing) else { return Vec::new() };
+        self.replay_showing(showing, is_past)
             .seats_mapped_to(&shown.hall)
             .map(|seat| seat.map_or(SeatState::Blocked, |seat| seat.state))
             .collect()

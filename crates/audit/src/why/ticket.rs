@@ -4,7 +4,7 @@ use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 
 use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
-use crate::history::{TicketTransition, TransitionCause};
+use crate::history::{EventTime, FreeSeats, TicketTransition, TransitionCause};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
@@ -101,8 +101,14 @@ impl LocalizedExplainer<'_> {
             TransitionCause::Entered => ("VisitorEntered", say!(language, "why-entered", until = until)),
             TransitionCause::Left => ("VisitorLeft", say!(language, "why-left")),
             TransitionCause::Waitlisted => ("VisitorWaitlisted", say!(language, "why-waitlisted")),
-            TransitionCause::Requeued { declined, .. } => {
-                ("VisitorsRequeued", say!(language, if declined { "why-declined" } else { "why-requeued" }))
+            TransitionCause::Requeued { declined, waitlisted } => {
+                let ended = if declined {
+                    self.explain_ended_turn(step.when)
+                } else {
+                    say!(language, "why-requeued")
+                };
+                let listed = waitlisted.then(|| say!(language, "why-requeued-waitlisted"));
+                ("VisitorsRequeued", join_sentences([Some(ended), listed]))
             }
             TransitionCause::Abandoned => ("TicketsAbandoned", say!(language, "why-abandoned")),
             TransitionCause::Removed => ("TicketsRemoved", self.explain_removal(step.when)?),
@@ -121,6 +127,17 @@ impl LocalizedExplainer<'_> {
             TransitionCause::Booked => return None,
         };
         Some(statement(step.when, event, says))
+    }
+
+    /// Explains a turn that the visitor ended. Declining, leaving a sold-out sale and joining its waitlist all
+    /// write the same event, so this states which seats were free and gives no motive.
+    fn explain_ended_turn(&self, when: EventTime) -> String {
+        let FreeSeats { all, wheelchair_spaces: spaces } = self.history.free_seats_at(when);
+        join_sentences([
+            Some(say!(self.language, "why-turn-ended", free = all)),
+            (spaces > 0).then(|| say!(self.language, "why-turn-ended-wheelchair", spaces = spaces)),
+            Some(say!(self.language, "why-turn-ended-kept")),
+        ])
     }
 
     fn explain_missed_admission(&self, step: &TicketTransition, before: &[TicketTransition]) -> String {

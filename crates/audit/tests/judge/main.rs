@@ -10,13 +10,17 @@ mod protected;
 mod quiet;
 mod report;
 mod report_statements;
+mod requeues;
 mod staff;
 mod stories;
 mod what_if;
 
+use usher_audit::formatting::{Language, TimeFormatter};
 use usher_audit::history::History;
 use usher_audit::rule_checker::Rule;
 use usher_audit::validation::{LogValidationError, LogValidator, RecordClass};
+use usher_audit::why::Explainer;
+use usher_events::ids::Ticket;
 use usher_log::record::StoredRecord;
 
 fn validate_log(log: &[StoredRecord]) -> Result<LogValidator, LogValidationError> {
@@ -39,6 +43,15 @@ fn valid_history(log: &[StoredRecord]) -> History {
     }
     assert_eq!(validator.referee.violations(), []);
     history
+}
+
+/// Returns the explanation of a ticket in English and in Korean.
+fn explain_ticket(log: &[StoredRecord], ticket: &Ticket) -> [String; 2] {
+    let (history, clock) = (valid_history(log), TimeFormatter::default());
+    [Language::English, Language::Korean].map(|language| {
+        let explainer = Explainer { history: &history, clock: &clock }.in_language(language);
+        explainer.ticket(ticket).map_or_else(|error| error.text(language), |found| found.text(&clock, 0))
+    })
 }
 
 /// Returns the violated rules, each once, and the message of the first violation.
