@@ -61,6 +61,7 @@ actor = { $kind ->
    *[other] { $kind } { $name }
 }
 staff = Staff
+channel = Sales channel { $name }
 source = source
 queue-number = No. { $list }
 and-more = { $list } and { $n } more
@@ -109,6 +110,7 @@ lead-scheduled = The opening was scheduled for { $date } at { $time }, and admis
 lead-joined = In all, { $visitors } joined.
 lead-no-showings = This opening has no showings, so it sold no seats.
 lead-sold = Visitors have booked { $sold } of the { $seats } on public sale.
+lead-sold-with-channels = Of the { $seats } on public sale, visitors have booked { $sold } and sales channels have sold { $by_channels }: { $list }.
 lead-sold-out = It first sold out at { $time }.
 lead-cancelled = { $n ->
     [one] The organiser cancelled 1 showing.
@@ -317,7 +319,7 @@ payments-held = Each payment was settled once.
 payments-broken = Not every payment was settled as promised.
 money-all = Reported
 money-kept = Customers’ current bookings
-money-channel = Of these, sold by { $name }
+money-channel = Of these, sold by sales channel { $name }
 money-house = Booked by staff
 money-due = Refunds due
 money-refunded = Reported as refunded

@@ -55,6 +55,7 @@ actor = { $kind ->
    *[other] { $kind } { $name }
 }
 staff = 직원
+channel = { $name } 판매 창구 측
 source = 접속 출처
 queue-number = 대기 { $list }번
 and-more = { $list } 외 { $n }개
@@ -100,6 +101,7 @@ lead-scheduled = { $date } { $time }에 오픈 예정이었으며, 마지막 기
 lead-joined = { $visitors }이 대기열에 참여했습니다.
 lead-no-showings = 등록된 회차가 없어 좌석은 판매하지 않았습니다.
 lead-sold = 일반 판매 { $seats } 중 { $sold }석이 예매되어 있습니다.
+lead-sold-with-channels = 일반 판매 { $seats } 중 { $sold }석은 방문자가 예매했고, { $by_channels }석은 판매 창구에서 판매했습니다: { $list }.
 lead-sold-out = 처음 매진된 시각은 { $time }입니다.
 lead-cancelled = 주최 측이 { $n }개 회차를 취소했습니다.
 lead-not-closed = 마지막 기록 시점에는 아직 종료되지 않았습니다.
@@ -302,7 +304,7 @@ payments-held = 모든 결제가 한 번씩 처리되었습니다.
 payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
 money-all = 보고된 결제
 money-kept = 유지 중인 고객 예매
-money-channel = 그중 { $name } 판매분
+money-channel = 그중 판매 창구 { $name } 판매분
 money-house = 직원 예매
 money-due = 환불 예정
 money-refunded = 환불 완료로 보고됨

@@ -1,6 +1,7 @@
 //! Replays the seat ledger to find each seat's state at any time, and the numbers of seats for sale, held and
 //! sold.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
@@ -208,6 +209,21 @@ impl History {
             }
         }
         series
+    }
+
+    /// Returns how many of the seats that count as sold each sales channel sold, by the channel's name.
+    pub(crate) fn seats_sold_by_channel(&self) -> BTreeMap<String, i64> {
+        let mut sold = BTreeMap::new();
+        for booking in &self.sales.bookings {
+            let hold = self.sales.hold_by_index(booking.hold);
+            if let Some(name) = hold.channel_name()
+                && self.halls.showing_at(hold.showing).is_some_and(|shown| !shown.showing.cancelled)
+            {
+                *sold.entry(name).or_default() += booking.booked_seats().map(|_| 1).sum::<i64>();
+            }
+        }
+        sold.retain(|_, seats| *seats > 0);
+        sold
     }
 
     /// Returns when the opening first sold out.

@@ -95,14 +95,19 @@ impl ReportPage<'_> {
         let ((seats, showing), (former, _)) = (labels(&case.seats), labels(&case.former_seats));
         let numbers = case.numbers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         let who = match case.tickets {
-            0 => t!(self, "staff"),
+            0 => case
+                .channel
+                .as_deref()
+                .map_or_else(|| t!(self, "staff"), |name| t!(self, "channel", name = name)),
             all if case.numbers.is_empty() => self.count_with_unit("tickets", all),
             all => {
                 self.with_remaining_count(t!(self, "queue-number", list = numbers), all - case.numbers.len())
             }
         };
         let id = match kind {
-            BenefitKind::StaffBooking if case.tickets > 0 => "case-confirmed".to_owned(),
+            BenefitKind::StaffBooking if case.tickets > 0 || case.channel.is_some() => {
+                "case-confirmed".to_owned()
+            }
             BenefitKind::Release | BenefitKind::Reassignment => match (case.taken_after_ms, case.booked) {
                 (None, _) => "case-not-taken".to_owned(),
                 (_, true) => "case-taken-and-booked".to_owned(),

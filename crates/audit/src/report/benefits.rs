@@ -11,7 +11,7 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
 use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, actor_without_reason, changed_rules};
-use crate::history::{EventTime, History, OpeningEvent, SeatHolder};
+use crate::history::{EventTime, History, Hold, OpeningEvent, SeatHolder};
 
 /// A way in which staff can favour somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -64,11 +64,14 @@ pub struct BenefitCase {
     pub seats: Vec<SeatId>,
     /// The seats that a moved booking had before.
     pub former_seats: Vec<SeatId>,
-    /// Number of queue tickets that got the seats, or were admitted or removed. It is 0 if staff got the
-    /// seats.
+    /// Number of queue tickets that got the seats, or were admitted or removed. It is 0 if staff or a sales
+    /// channel got the seats.
     pub tickets: usize,
     /// The queue numbers of the affected tickets that have one.
     pub numbers: Vec<u32>,
+    /// The sales channel that got the seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
     /// Milliseconds from the staff action until somebody took the freed seats, or `None` if nobody did.
     pub taken_after_ms: Option<i64>,
     /// Whether the affected seats were booked, and not only held.
@@ -101,6 +104,11 @@ impl BenefitCase {
         let ids = history.halls.seat_ids(showing, seats).into_iter().take(MAX_NAMED_ITEMS).cloned().collect();
         let showing = history.halls.showing_at(showing).map(|shown| shown.showing.showing.clone());
         Self { showing, seat_count: seats.len(), seats: ids, ..self }
+    }
+
+    /// Names the visitor or sales channel that made `hold` as the one who got the seats.
+    pub(super) fn with_holder(self, history: &History, hold: &Hold) -> Self {
+        Self { channel: hold.channel_name(), ..self.with_visitors(history, hold.visitor) }
     }
 
     pub(super) fn with_visitors(self, history: &History, visitors: impl IntoIterator<Item = u32>) -> Self {
@@ -240,7 +248,10 @@ impl<'a> BenefitFinder<'a> {
                     .with_seats(history, showing, &seats)
                     .with_visitors(history, history.find(&event.ticket));
                 let former_seats = event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect();
-                self.add_case(BenefitKind::Move, BenefitCase { former_seats, booked: true, ..case });
+                self.add_case(
+                    BenefitKind::Move,
+                    BenefitCase { former_seats, booked: true, channel: event.ticket.channel(), ..case },
+                );
             } else if let Event::BookingCancelled(event) = &*act.event {
                 if act.actor.starts_with("operator:") && event.ticket != Ticket::HOUSE {
                     self.record_freed_seats(BenefitKind::Reassignment, case, &event.showing, &event.freed);
@@ -282,7 +293,7 @@ impl<'a> BenefitFinder<'a> {
                     case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
                 self.add_case(
                     BenefitKind::StaffBooking,
-                    BenefitCase { booked: true, ..case.with_visitors(history, hold.visitor) },
+                    BenefitCase { booked: true, ..case.with_holder(history, hold) },
                 );
             }
         }
@@ -339,14 +350,12 @@ impl<'a> BenefitFinder<'a> {
                 seats.push(seat);
             }
             for (taker, (booked, seats)) in takers {
-                let visitor = taker.and_then(|(_, hold)| history.sales.hold_by_index(hold).visitor);
-                if always || visitor.is_some() || taker.is_some() && kind == BenefitKind::Reassignment {
+                let hold = taker.map(|(_, hold)| history.sales.hold_by_index(hold));
+                if always || hold.is_some_and(|hold| !hold.is_house() || kind == BenefitKind::Reassignment) {
                     let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(case.at));
                     let case = BenefitCase { taken_after_ms, booked, ..case.clone() };
-                    self.add_case(
-                        kind,
-                        case.with_seats(history, showing, &seats).with_visitors(history, visitor),
-                    );
+                    let case = hold.into_iter().fold(case, |case, hold| case.with_holder(history, hold));
+                    self.add_case(kind, case.with_seats(history, showing, &seats));
                 }
             }
         }

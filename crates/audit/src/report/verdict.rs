@@ -2,7 +2,8 @@
 
 use maud::{Markup, html};
 
-use super::ReportPage;
+use super::{MAX_NAMED_ITEMS, ReportPage};
+use crate::formatting::format_count;
 
 impl ReportPage<'_> {
     pub(super) fn verdict_header(&self) -> Markup {
@@ -55,18 +56,34 @@ impl ReportPage<'_> {
         if !self.has_seats() {
             lead.push(t!(self, "lead-no-showings"));
         } else if is_open && figures.seats > 0 {
-            lead.push(t!(
-                self,
-                "lead-sold",
-                sold = figures.sold,
-                seats = self.count_with_unit("seats", figures.seats)
-            ));
+            lead.push(self.sales_sentence());
         }
         lead.extend(figures.sold_out_at.map(|at| t!(self, "lead-sold-out", time = self.date_time(at))));
         let cancelled = self.history.halls.showings.iter().filter(|shown| shown.showing.cancelled).count();
         lead.extend((cancelled > 0).then(|| t!(self, "lead-cancelled", n = cancelled)));
         lead.extend((is_open && !is_closed).then(|| t!(self, "lead-not-closed")));
         lead
+    }
+
+    /// States how many of the seats on public sale were sold to visitors, and by each sales channel.
+    fn sales_sentence(&self) -> String {
+        let seats = self.count_with_unit("seats", self.figures.seats);
+        let mut channels = Vec::from_iter(self.history.seats_sold_by_channel());
+        if channels.is_empty() {
+            return t!(self, "lead-sold", sold = self.figures.sold, seats = seats);
+        }
+        channels.sort_by_key(|(_, sold)| std::cmp::Reverse(*sold));
+        let by_channels: i64 = channels.iter().map(|(_, sold)| sold).sum();
+        let named = channels.iter().take(MAX_NAMED_ITEMS);
+        let list = Vec::from_iter(named.map(|(name, sold)| format!("{name} ({})", format_count(*sold))));
+        t!(
+            self,
+            "lead-sold-with-channels",
+            seats = seats,
+            sold = self.figures.sold - by_channels,
+            by_channels = by_channels,
+            list = self.with_remaining_count(list.join(", "), channels.len() - list.len())
+        )
     }
 
     /// Returns the id of a warning message if the organiser could have influenced the draw.

@@ -34,11 +34,17 @@ fn with_report<T>(
     })
 }
 
+/// Renders the report in English and in Korean.
+pub(crate) fn reports(log: &[StoredRecord]) -> [String; 2] {
+    let validator = validate_log(log).unwrap();
+    [Language::English, Language::Korean]
+        .map(|language| with_report(log, &validator, language, |it| it.html()))
+}
+
 /// Renders the English report. It also renders the Korean one, to detect missing messages and values.
 pub(crate) fn english_report(log: &[StoredRecord]) -> String {
-    let validator = validate_log(log).unwrap();
-    with_report(log, &validator, Language::Korean, |report| report.html());
-    with_report(log, &validator, Language::English, |report| report.html())
+    let [english, _] = reports(log);
+    english
 }
 
 #[track_caller]
@@ -50,7 +56,7 @@ pub(crate) fn assert_contains_all(page: &str, sentences: &[&str]) {
 }
 
 /// Joins once the sale is open, so that the queue number is `visitor`, and enters the seat window.
-fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
+pub(crate) fn join_and_enter(sim: &mut ScriptedSale, visitor: u8) -> Ticket {
     let ticket = sim.join(visitor);
     sim.advance_to(i64::from(visitor) * 10);
     sim.enter(ticket);

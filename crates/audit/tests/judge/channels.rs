@@ -1,0 +1,73 @@
+//! Tests that reports and explanations tell sales channels from visitors and staff.
+
+use serde_json::json;
+use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, Ticket};
+use usher_opening::Command;
+use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, staff};
+
+use crate::report_statements::{assert_contains_all, join_and_enter, reports};
+
+pub(crate) fn sell_through_channel(sale: &mut ScriptedSale, channel: &str, names: &str) -> BookingId {
+    let (ticket, hold, booking) =
+        (Ticket::for_channel(channel).unwrap(), HoldId(sale.id()), BookingId(sale.id()));
+    let (showing, seats, ticket_types) = (evening_showing(), seats(names), Default::default());
+    sale.submit(
+        Actor::Channel(ticket),
+        Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types },
+    );
+    let payment_reference = PaymentReference::new(&format!("till-{}", sale.log.len())).unwrap();
+    sale.submit(
+        Actor::Channel(ticket),
+        Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() },
+    );
+    booking
+}
+
+/// A visitor books A1, `kiosk-1` sells A2, and `phone` sells A3 to A5, of which staff cancel A5.
+fn sale_with_two_channels() -> ScriptedSale {
+    let mut sale = ScriptedSale::new(json!({}));
+    sale.advance_to(1);
+    let visitor = join_and_enter(&mut sale, 1);
+    let hold = sale.hold(visitor, "A1");
+    sale.pay(hold, "p-1");
+    sell_through_channel(&mut sale, "kiosk-1", "A2");
+    let booking = sell_through_channel(&mut sale, "phone", "A3 A4 A5");
+    sale.submit(staff(), Command::Cancel { booking, seat: seats("A5").pop() });
+    sale
+}
+
+#[test]
+fn the_report_counts_each_channels_sales_apart_from_the_visitors_bookings() {
+    let [english, korean] = reports(&sale_with_two_channels().log);
+    assert_contains_all(
+        &english,
+        &[
+            "Of the 5 seats on public sale, visitors have booked 1 and sales channels have sold 3: phone (2), kiosk-1 (1).",
+            "Of these, sold by sales channel kiosk-1",
+        ],
+    );
+    assert_contains_all(
+        &korean,
+        &[
+            "1석은 방문자가 예매했고, 3석은 판매 창구에서 판매했습니다: phone (2), kiosk-1 (1).",
+            "그중 판매 창구 phone 판매분",
+        ],
+    );
+}
+
+#[test]
+fn the_report_names_the_channel_that_got_seats_from_a_staff_action() {
+    let mut sale = sale_with_two_channels();
+    let booking = sell_through_channel(&mut sale, "kiosk-1", "A5");
+    sale.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A6") });
+    sale.submit(staff(), Command::Move { booking, seats: seats("A6"), block: None });
+    let [english, korean] = reports(&sale.log);
+    assert_contains_all(
+        &english,
+        &[
+            "Sales channel kiosk-1 took 1 seat after 0 ms and booked: A5",
+            "Sales channel kiosk-1 got A6 instead of A5",
+        ],
+    );
+    assert_contains_all(&korean, &["kiosk-1 판매 창구 측이 0밀리초 만에 1석을 가져가 예매했습니다: A5"]);
+}
