@@ -54,6 +54,9 @@ impl ExplainError {
     /// Returns the error message in `language`.
     pub fn text(&self, language: Language) -> String {
         match self.clone() {
+            Self::Ticket(ticket) if ticket.is_reserved() => {
+                say!(language, "why-unused-ticket", who = seller_name(language, &ticket))
+            }
             Self::Ticket(ticket) => say!(language, "why-unknown-ticket", ticket = ticket.to_string()),
             Self::Seat(name, example) => say!(language, "why-unknown-seat", name = name, example = example),
             Self::Ambiguous(name, list) => say!(language, "why-ambiguous", name = name, list = list),
@@ -179,6 +182,13 @@ impl LocalizedExplainer<'_> {
             self.language.format_duration(ms)
         }
     }
+}
+
+/// Names the sales channel that a reserved ticket belongs to, or else the box office.
+fn seller_name(language: Language, ticket: &Ticket) -> String {
+    ticket
+        .channel()
+        .map_or_else(|| say!(language, "why-box-office"), |name| say!(language, "why-channel", name = name))
 }
 
 fn statement(when: EventTime, event: &'static str, says: String) -> Statement {

@@ -3,6 +3,7 @@
 ## Errors
 
 why-unknown-ticket = nobody joined this opening with ticket { $ticket }
+why-unused-ticket = this ticket belongs to { $who }, which held no seats in this opening
 why-unknown-seat = no showing has a seat `{ $name }`: use SHOWING/SEAT, such as `{ $example }`
 why-ambiguous = `{ $name }` is ambiguous. Use one of these: { $list }
 why-unknown-booking = no booking has the reference, id or payment reference `{ $name }`
@@ -27,6 +28,7 @@ why-milliseconds = { $ms } ms
 
 why-ticket-title = Ticket { $ticket } is number { $number } in `{ $opening }`.
 why-ticket-title-unnumbered = Ticket { $ticket } has no number in `{ $opening }`.
+why-ticket-title-reserved = Ticket { $ticket } belongs to { $who }, which sells seats in `{ $opening }` without queueing.
 why-joined-lobby = Joined the lobby. Arrival time does not affect the draw.
 why-joined = Joined the queue as number { $number }.
 why-drawn = Drew number { $number } of { $drawn }.

@@ -3,6 +3,7 @@
 ## Errors
 
 why-unknown-ticket = 대기표 { $ticket }의 참여 기록이 이 오픈에 없습니다
+why-unused-ticket = 이 대기표는 { $who }의 것이며, 이 오픈에서 좌석을 선점한 기록이 없습니다
 why-unknown-seat = `{ $name }` 좌석이 있는 회차가 없습니다. `{ $example }`처럼 회차/좌석 형식으로 입력하세요
 why-ambiguous = `{ $name }`에 해당하는 항목이 여러 개입니다. 다음 중 하나를 지정하세요: { $list }
 why-unknown-booking = 예매 번호, 예매 ID, 결제 번호 중 `{ $name }`에 해당하는 것이 없습니다
@@ -27,6 +28,7 @@ why-milliseconds = { $ms }밀리초
 
 why-ticket-title = 대기표 { $ticket }의 `{ $opening }` 대기 번호는 { $number }번입니다.
 why-ticket-title-unnumbered = 대기표 { $ticket }에는 `{ $opening }` 대기 번호가 없습니다.
+why-ticket-title-reserved = 대기표 { $ticket }의 주인은 `{ $opening }`에서 대기 없이 좌석을 판매하는 { $who }입니다.
 why-joined-lobby = 대기실에 들어왔습니다. 도착 순서는 추첨에 영향을 주지 않습니다.
 why-joined = 대기 번호 { $number }번으로 대기열에 들어왔습니다.
 why-drawn = 추첨에서 { $drawn }명 중 { $number }번을 받았습니다.

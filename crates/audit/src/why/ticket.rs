@@ -3,13 +3,18 @@
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 
-use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
-use crate::history::{EventTime, FreeSeats, TicketTransition, TransitionCause};
+use super::{
+    ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, seller_name, statement,
+};
+use crate::history::{EventTime, FreeSeats, Hold, TicketTransition, TransitionCause};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
     /// Explains what happened to a ticket, and why it was not admitted sooner.
     pub fn ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
+        if ticket.is_reserved() {
+            return self.explain_reserved_ticket(ticket);
+        }
         let at = self.history.find(ticket).ok_or(ExplainError::Ticket(*ticket))?;
         let number = self.history.visitors[at as usize].number;
         let steps: Vec<TicketTransition> =
@@ -47,6 +52,29 @@ impl LocalizedExplainer<'_> {
             told,
             ends: self.explain_unfinished_wait(&steps, number).into_iter().collect(),
         })
+    }
+
+    /// Explains the holds and bookings of a sales channel or the box office, which have no place in the queue.
+    fn explain_reserved_ticket(&self, ticket: &Ticket) -> Result<Explanation, ExplainError> {
+        let owns = |hold: &Hold| {
+            hold.channel
+                .as_deref()
+                .map_or(hold.is_house() && *ticket == Ticket::HOUSE, |owner| owner == ticket)
+        };
+        let holds = self.history.sales.holds.iter().zip(0..).filter(|(hold, _)| owns(hold));
+        let mut told: Vec<Statement> = holds.flat_map(|(_, index)| self.explain_hold(index)).collect();
+        if told.is_empty() {
+            return Err(ExplainError::Ticket(*ticket));
+        }
+        told.sort_by_key(|told| told.when);
+        let title = say!(
+            self.language,
+            "why-ticket-title-reserved",
+            ticket = ticket.to_string(),
+            who = seller_name(self.language, ticket),
+            opening = self.opening_id()
+        );
+        Ok(Explanation { title, told, ends: Vec::new() })
     }
 
     /// Explains one change of a ticket. `before` holds the same visitor's earlier changes.

@@ -5,6 +5,7 @@ use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, Ticket};
 use usher_opening::Command;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, staff};
 
+use crate::explain_ticket;
 use crate::report_statements::{assert_contains_all, join_and_enter, reports};
 
 pub(crate) fn sell_through_channel(sale: &mut ScriptedSale, channel: &str, names: &str) -> BookingId {
@@ -70,4 +71,38 @@ fn the_report_names_the_channel_that_got_seats_from_a_staff_action() {
         ],
     );
     assert_contains_all(&korean, &["kiosk-1 판매 창구 측이 0밀리초 만에 1석을 가져가 예매했습니다: A5"]);
+}
+
+#[test]
+fn a_channels_ticket_is_explained_by_its_own_holds_and_bookings() {
+    let [english, korean] =
+        explain_ticket(&sale_with_two_channels().log, &Ticket::for_channel("phone").unwrap());
+    assert_contains_all(
+        &english,
+        &[
+            "belongs to sales channel `phone`, which sells seats in `lights` without queueing.",
+            "Sales channel `phone` confirmed the booking of A3 A4 A5",
+            "Operator `kim` cancelled the booking of A5",
+        ],
+    );
+    assert_eq!(english.matches("SeatsHeld").count(), 1, "{english}");
+    assert_contains_all(&korean, &["`phone` 판매 창구가 A3 A4 A5 (evening) 좌석의 예매를 확정했습니다."]);
+}
+
+#[test]
+fn the_box_offices_ticket_is_explained_without_the_channels_sales() {
+    let mut sale = sale_with_two_channels();
+    sale.hold(Ticket::HOUSE, "A5");
+    let [english, korean] = explain_ticket(&sale.log, &Ticket::HOUSE);
+    assert_contains_all(&english, &["belongs to the box office", "Operator `kim` held A5"]);
+    assert_eq!(english.matches("SeatsHeld").count(), 1, "{english}");
+    assert_contains_all(&korean, &["매표소입니다."]);
+}
+
+#[test]
+fn the_ticket_of_a_channel_that_sold_nothing_gets_an_error_that_names_the_channel() {
+    let [english, korean] =
+        explain_ticket(&sale_with_two_channels().log, &Ticket::for_channel("idle").unwrap());
+    assert_eq!(english, "this ticket belongs to sales channel `idle`, which held no seats in this opening");
+    assert_contains_all(&korean, &["`idle` 판매 창구의 것이며"]);
 }
