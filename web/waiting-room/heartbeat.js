@@ -4,6 +4,10 @@
 import { Problem, pause, spread as withJitter } from "../shared/session.js";
 
 const RETRY_DELAY_MS = 5_000;
+/** From this long before the end of a turn or visit, heartbeats are sent every `NEAR_DEADLINE_GAP_MS`. Only their
+ * responses tell the page of an interruption, which it must explain before its countdown runs out. */
+const NEAR_DEADLINE_MS = 30_000;
+const NEAR_DEADLINE_GAP_MS = 10_000;
 
 export class Heartbeat {
   #wakeController = new AbortController();
@@ -14,7 +18,7 @@ export class Heartbeat {
   outcome = null;
 
   /**
-   * @param {Pick<import("../shared/session.js").Session, "heartbeat">} session
+   * @param {Pick<import("../shared/session.js").Session, "heartbeat" | "now">} session
    * @param {import("./place.js").Place} place
    * @param {() => void} [onOutcome] Called when `outcome` changes.
    */
@@ -28,7 +32,8 @@ export class Heartbeat {
     while (!this.#isStopped) {
       // Reset the wake-up signal before sending, so that `beat()` during the request still triggers another heartbeat.
       [this.#wakeController, this.#nextHeartbeatAt] = [new AbortController(), Infinity];
-      const wait = Math.min(withJitter(await this.#send()) * 0.95, this.place.views.maxHeartbeatGapMs());
+      const intervalMs = withJitter(await this.#send()) * 0.95;
+      const wait = Math.min(intervalMs, this.place.views.maxHeartbeatGapMs(), this.#maxGapForDeadlineMs());
       this.#nextHeartbeatAt = Date.now() + wait;
       await pause(wait, this.#wakeController.signal);
     }
@@ -55,6 +60,13 @@ export class Heartbeat {
   hurry() {
     const [gapMs, wakeController] = [this.place.views.maxHeartbeatGapMs(), this.#wakeController];
     if (this.#nextHeartbeatAt - Date.now() > gapMs) setTimeout(() => wakeController.abort(), Math.random() * gapMs);
+  }
+
+  #maxGapForDeadlineMs() {
+    const { state, enter_by: enterBy, leave_by: leaveBy } = /** @type {any} */ (this.place.ticket) ?? {};
+    const deadline = state === "admitted" ? enterBy : state === "inside" && leaveBy;
+    if (!deadline) return Infinity;
+    return Math.max(Date.parse(deadline) - NEAR_DEADLINE_MS - this.session.now(), NEAR_DEADLINE_GAP_MS);
   }
 
   /** @param {Heartbeat["outcome"]} outcome */
