@@ -1663,12 +1663,23 @@ export interface components {
              *         "category": "Prime",
              *         "number": "7",
              *         "price": {
-             *           "amount": 19000,
+             *           "amount": 27000,
              *           "currency": "KRW"
              *         },
              *         "row": "G",
              *         "seat": "G7",
-             *         "zone": "Balcony"
+             *         "zone": "Floor"
+             *       },
+             *       {
+             *         "category": "Prime",
+             *         "number": "8",
+             *         "price": {
+             *           "amount": 27000,
+             *           "currency": "KRW"
+             *         },
+             *         "row": "G",
+             *         "seat": "G8",
+             *         "zone": "Floor"
              *       }
              *     ]
              */
@@ -2617,7 +2628,6 @@ export interface components {
             /**
              * Format: date-time
              * @description The deadline of a slow payment, such as a bank transfer, that keeps the hold beyond the visit.
-             * @example 2026-03-02T11:00:00Z
              */
             pay_by?: string | null;
             /** @description Whether a payment is in progress. Seats cannot be swapped until it ends. */
@@ -2629,12 +2639,23 @@ export interface components {
              *         "category": "Prime",
              *         "number": "7",
              *         "price": {
-             *           "amount": 19000,
+             *           "amount": 27000,
              *           "currency": "KRW"
              *         },
              *         "row": "G",
              *         "seat": "G7",
-             *         "zone": "Balcony"
+             *         "zone": "Floor"
+             *       },
+             *       {
+             *         "category": "Prime",
+             *         "number": "8",
+             *         "price": {
+             *           "amount": 27000,
+             *           "currency": "KRW"
+             *         },
+             *         "row": "G",
+             *         "seat": "G8",
+             *         "zone": "Floor"
              *       }
              *     ]
              */
@@ -4240,7 +4261,7 @@ export interface components {
         /**
          * @description Changes to an opening. Omitted fields are unchanged.
          * @example {
-         *       "closes_at": "2026-03-01T18:00:00Z"
+         *       "closes_at": "2036-03-01T18:00:00Z"
          *     }
          */
         RescheduleBody: {
@@ -4586,7 +4607,7 @@ export interface components {
             /**
              * Format: date-time
              * @description When the opening closes.
-             * @example 2026-03-01T15:00:00Z
+             * @example 2036-03-01T15:00:00Z
              */
             closes_at: string;
             /**
@@ -4620,7 +4641,7 @@ export interface components {
             /**
              * Format: date-time
              * @description When the lobby closes and the opening opens.
-             * @example 2026-03-01T11:00:00Z
+             * @example 2036-03-01T11:00:00Z
              */
             opens_at: string;
             /**
@@ -4670,6 +4691,15 @@ export interface components {
              *                     },
              *                     "seat_guid": "G8",
              *                     "seat_number": "8"
+             *                   },
+             *                   {
+             *                     "category": "Prime",
+             *                     "position": {
+             *                       "x": 50,
+             *                       "y": 0
+             *                     },
+             *                     "seat_guid": "G9",
+             *                     "seat_number": "9"
              *                   }
              *                 ]
              *               }
@@ -4700,7 +4730,7 @@ export interface components {
              *       {
              *         "plan": "gangnam-1",
              *         "showing": "gangnam-1-1900",
-             *         "starts_at": "2026-03-02T10:00:00Z",
+             *         "starts_at": "2036-03-02T10:00:00Z",
              *         "title": "Lumen Gangnam, hall 1, 19:00"
              *       }
              *     ]
@@ -4728,8 +4758,8 @@ export interface components {
             /**
              * @description Seats to put on sale immediately: blocked seats, house seats or seats due for a later release.
              * @example [
-             *       "A1",
-             *       "A2"
+             *       "G8",
+             *       "G9"
              *     ]
              */
             free?: string[] | null;
@@ -5034,7 +5064,7 @@ export interface components {
             /**
              * Format: date-time
              * @description When the showing starts.
-             * @example 2026-03-02T10:00:00Z
+             * @example 2036-03-02T10:00:00Z
              */
             starts_at: string;
             /**
@@ -5113,7 +5143,7 @@ export interface components {
             /**
              * Format: date-time
              * @description The showing's new start time.
-             * @example 2026-03-09T10:00:00Z
+             * @example 2036-03-09T10:00:00Z
              */
             starts_at?: string;
             /** @description The venue's time zone; null if unknown. */
@@ -5220,7 +5250,7 @@ export interface components {
             /**
              * Format: date-time
              * @description When the showing starts.
-             * @example 2026-03-02T10:00:00Z
+             * @example 2036-03-02T10:00:00Z
              */
             starts_at: string;
             /**
@@ -14103,7 +14133,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: there is no such opening or receiver */
+            /** @description Problem `unknown-opening` or `not-found`: there is no such opening or receiver */
             404: {
                 headers: {
                     [name: string]: unknown;

@@ -70,7 +70,7 @@ macro_rules! text_id {
                 impl Visitor<'_> for TextVisitor {
                     type Value = $name;
                     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                        f.write_str($expected)
+                        f.write_str($expected.trim_start_matches("expected "))
                     }
                     fn visit_str<E: de::Error>(self, text: &str) -> Result<$name, E> {
                         $name::new(text).map_err(E::custom)
@@ -277,7 +277,7 @@ macro_rules! hex_id {
                 impl Visitor<'_> for HexVisitor {
                     type Value = $name;
                     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                        f.write_str($expected)
+                        f.write_str($expected.trim_start_matches("expected "))
                     }
                     fn visit_str<E: de::Error>(self, text: &str) -> Result<$name, E> {
                         text.parse().map_err(E::custom)

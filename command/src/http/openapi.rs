@@ -278,8 +278,11 @@ pub(super) struct HoldResponse {
     seats: Vec<String>,
     /// Each seat's label and price.
     #[schema(example = json!([{
-        "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
-        "price": {"amount": 19_000, "currency": "KRW"}
+        "seat": "G7", "zone": "Floor", "row": "G", "number": "7", "category": "Prime",
+        "price": {"amount": 27_000, "currency": "KRW"}
+    }, {
+        "seat": "G8", "zone": "Floor", "row": "G", "number": "8", "category": "Prime",
+        "price": {"amount": 27_000, "currency": "KRW"}
     }]))]
     places: Vec<SeatLabel>,
     #[schema(format = DateTime, example = "2026-03-01T11:15:00Z")]
@@ -290,7 +293,7 @@ pub(super) struct HoldResponse {
     /// Whether a payment is in progress. Seats cannot be swapped until it ends.
     paying: bool,
     /// The deadline of a slow payment, such as a bank transfer, that keeps the hold beyond the visit.
-    #[schema(format = DateTime, example = "2026-03-02T11:00:00Z")]
+    #[schema(format = DateTime)]
     pay_by: Option<String>,
     /// Id of the hold extension that this request asked for, if any.
     extension: Option<uuid::Uuid>,
@@ -313,8 +316,11 @@ pub(super) struct BookingResponse {
     seats: Vec<String>,
     /// Each seat's label and price.
     #[schema(example = json!([{
-        "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
-        "price": {"amount": 19_000, "currency": "KRW"}
+        "seat": "G7", "zone": "Floor", "row": "G", "number": "7", "category": "Prime",
+        "price": {"amount": 27_000, "currency": "KRW"}
+    }, {
+        "seat": "G8", "zone": "Floor", "row": "G", "number": "8", "category": "Prime",
+        "price": {"amount": 27_000, "currency": "KRW"}
     }]))]
     places: Vec<SeatLabel>,
     #[schema(example = "payment-4711")]

@@ -48,7 +48,7 @@ struct ScheduleBody {
     poster: Option<String>,
     /// When the lobby closes and the opening opens.
     #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:00Z")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-01T11:00:00Z")]
     opens_at: Timestamp,
     /// When the opening starts draining automatically.
     #[serde(default, with = "rfc3339::option")]
@@ -56,7 +56,7 @@ struct ScheduleBody {
     drains_at: Option<Timestamp>,
     /// When the opening closes.
     #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2026-03-01T15:00:00Z")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-01T15:00:00Z")]
     closes_at: Timestamp,
     /// Optional public randomness beacon that the draw waits for. It cannot be added or changed later.
     #[serde(default)]
@@ -74,7 +74,8 @@ struct ScheduleBody {
             "row_number": "G", "position": {"x": 0, "y": 0},
             "seats": [
                 {"seat_guid": "G7", "seat_number": "7", "position": {"x": 0, "y": 0}, "category": "Prime"},
-                {"seat_guid": "G8", "seat_number": "8", "position": {"x": 25, "y": 0}, "category": "Prime"}
+                {"seat_guid": "G8", "seat_number": "8", "position": {"x": 25, "y": 0}, "category": "Prime"},
+                {"seat_guid": "G9", "seat_number": "9", "position": {"x": 50, "y": 0}, "category": "Prime"}
             ]
         }]}],
         "size": {"width": 100, "height": 100}
@@ -93,7 +94,7 @@ struct ScheduleBody {
     #[serde(default)]
     #[schema(example = json!([{
         "showing": "gangnam-1-1900", "title": "Lumen Gangnam, hall 1, 19:00",
-        "starts_at": "2026-03-02T10:00:00Z", "plan": "gangnam-1"
+        "starts_at": "2036-03-02T10:00:00Z", "plan": "gangnam-1"
     }]))]
     showings: Vec<ShowingBody>,
 }
@@ -114,7 +115,7 @@ struct ShowingBody {
     titles: Titles,
     /// When the showing starts.
     #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
     starts_at: Timestamp,
     /// The venue's IANA time zone. All visitors see times in this zone.
     #[serde(default)]
@@ -268,7 +269,7 @@ async fn schedule_from_body(
 /// Changes to an opening. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(example = json!({"closes_at": "2026-03-01T18:00:00Z"}))]
+#[schema(example = json!({"closes_at": "2036-03-01T18:00:00Z"}))]
 struct RescheduleBody {
     /// The opening's new title, as shown to visitors.
     #[schema(value_type = String, required = false)]

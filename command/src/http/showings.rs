@@ -35,7 +35,7 @@ struct ShowingFields {
     titles: Titles,
     /// When the showing starts.
     #[serde(with = "rfc3339")]
-    #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
+    #[schema(value_type = String, format = DateTime, example = "2036-03-02T10:00:00Z")]
     starts_at: Timestamp,
     /// The venue's IANA time zone. All visitors see times in this zone.
     #[serde(default)]
@@ -126,7 +126,7 @@ struct ShowingChanges {
     titles: Option<Titles>,
     /// The showing's new start time.
     #[serde(default, with = "rfc3339::option")]
-    #[schema(value_type = String, format = DateTime, required = false, example = "2026-03-09T10:00:00Z")]
+    #[schema(value_type = String, format = DateTime, required = false, example = "2036-03-09T10:00:00Z")]
     starts_at: Option<Timestamp>,
     /// The venue's time zone; null if unknown.
     #[serde(default, deserialize_with = "deserialize_present")]
@@ -222,7 +222,7 @@ async fn change_showing(
 struct SeatChanges {
     /// Seats to put on sale immediately: blocked seats, house seats or seats due for a later release.
     #[serde(default)]
-    #[schema(value_type = Option<Vec<String>>, example = json!(["A1", "A2"]))]
+    #[schema(value_type = Option<Vec<String>>, example = json!(["G8", "G9"]))]
     free: Option<Vec<SeatId>>,
     /// Free seats to take off sale. Cannot be combined with `free`.
     #[serde(default)]
@@ -239,7 +239,7 @@ struct SeatChanges {
     patch, path = "/v1/openings/{opening}/showings/{showing}/seats", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("showing" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
-    request_body(content = SeatChanges, example = json!({"free": ["A1", "A2"]})),
+    request_body(content = SeatChanges, example = json!({"free": ["G8", "G9"]})),
     responses(
         (status = 200, description = "Seats updated; returns the showing", body = ShowingResponse),
         (status = 404, description = "Problem `unknown-opening` or `unknown-showing`"),

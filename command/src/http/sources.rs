@@ -105,7 +105,7 @@ struct SourceRuleBody {
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/sources/{source}", operation_id = "rule_source", tag = "console",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("source" = String, Path, description = "From a source report")),
+    params(("opening" = String, Path), ("source" = String, Path, example = "9f31c2aa0b8e4c9f", description = "From a source report")),
     request_body = SourceRuleBody,
     responses(
         (status = 200, description = "The source with its rule", body = SourceFigures),
@@ -143,7 +143,7 @@ struct RemovalParams {
     delete, path = "/v1/openings/{opening}/sources/{source}/tickets", operation_id = "remove_source", tag = "console",
     security(("operator" = [])),
     params(
-        ("opening" = String, Path), ("source" = String, Path, description = "From a source report"),
+        ("opening" = String, Path), ("source" = String, Path, example = "9f31c2aa0b8e4c9f", description = "From a source report"),
         ("block" = Option<bool>, Query, description = "`true`: block the source first"),
         ("signed_in" = Option<bool>, Query, description = "`true`: remove tickets with a claim too")
     ),

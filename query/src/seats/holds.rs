@@ -189,7 +189,7 @@ impl<'de> Deserialize<'de> for BookingKey {
     get, path = "/v1/openings/{opening}/bookings/{booking}", operation_id = "booking", tag = "seats",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = []), ("channel" = [])),
     params(
-        ("opening" = String, Path), ("booking" = String, Path, description = "Booking UUID, or reference as typed \
+        ("opening" = String, Path), ("booking" = String, Path, example = "K7M-4QXA", description = "Booking UUID, or reference as typed \
             by a user, e.g. `K7M-4QXA`"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),

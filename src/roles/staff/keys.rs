@@ -219,7 +219,7 @@ async fn create_key(
 #[utoipa::path(
     delete, path = "/v1/keys/{name}", operation_id = "withdraw_key", tag = "keys",
     security(("operator" = [])),
-    params(("name" = String, Path)),
+    params(("name" = String, Path, example = "door-1")),
     responses(
         (status = 200, description = "Revoked; other instances reject it after two seconds", body = KeysDocument),
         (status = 404, description = "Problem `not-found`"),

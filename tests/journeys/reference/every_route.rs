@@ -2,9 +2,10 @@
 
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
-use usher_testing::{OPERATOR_KEY, Process, Visitor, api_description, read_validated};
+use usher_testing::{OPERATOR_KEY, Process, Visitor, api_description, read_validated, send_validated};
 use uuid::Uuid;
 
+use super::items;
 use crate::selling::embedded::environment;
 use crate::support::machine;
 
@@ -97,5 +98,30 @@ async fn any_origin_reads_the_errors_and_the_clock_of_public_routes_but_nothing_
         assert_ne!(header(&readable, "access-control-allow-origin"), "", "{method} {path}");
         let exposed = header(&readable, "access-control-expose-headers");
         assert!(exposed.split(',').any(|name| name == "date"), "{method} {path}: {exposed}");
+    }
+}
+
+#[tokio::test]
+async fn the_examples_schedule_an_opening_and_hold_and_book_its_seats() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let usher = start_serve(&dir).await;
+    for (method, template) in [
+        ("put", "/v1/openings/{opening}"),
+        ("put", "/v1/openings/{opening}/holds/{hold}"),
+        ("put", "/v1/openings/{opening}/bookings/{booking}"),
+    ] {
+        let operation = &api_description().document()["paths"][template][method];
+        let path = items(&operation["parameters"]).fold(template.to_owned(), |path, parameter| {
+            let [name, example] =
+                ["name", "example"].map(|field| parameter[field].as_str().unwrap_or_default());
+            path.replace(&format!("{{{name}}}"), example)
+        });
+        let request = reqwest::Client::new()
+            .request(method.to_uppercase().parse().unwrap(), usher.url() + &path)
+            .header("idempotency-key", Uuid::new_v4().to_string())
+            .json(&operation["requestBody"]["content"]["application/json"]["example"]);
+        let (status, body) = send_validated(request.bearer_auth(OPERATOR_KEY)).await;
+        assert!(status < 300, "{method} {path}: {body}");
     }
 }

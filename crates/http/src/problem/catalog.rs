@@ -8,11 +8,11 @@ use super::problem_type::problem_types;
 problem_types! {
     // Any request.
     Malformed = BAD_REQUEST "malformed" "Malformed request",
-        cause: "The JSON, a parameter or a header cannot be parsed, or has an unknown field.",
+        cause: "The JSON, a parameter or a header cannot be parsed, or a parameter is unknown.",
         remedy: "Correct what `field` and `detail` name.",
         fields: {"field": "seats"};
     Invalid = UNPROCESSABLE_ENTITY "invalid" "Invalid field value",
-        cause: "A value is out of range, or contradicts another.",
+        cause: "A field is unknown, missing, of the wrong type or out of range, or contradicts another.",
         remedy: "Correct what `field` and `detail` name.",
         fields: {"field": "seats"};
     TooLarge = PAYLOAD_TOO_LARGE "too-large" "The request is too large",

@@ -1,4 +1,4 @@
-//! Gives every JSON request, response and webhook an example, composed from the examples of its fields.
+//! Gives every JSON request, response, webhook and path parameter an example, composed from those of the fields.
 
 use serde_json::{Map, Value, json};
 use usher_http::openapi::OPEN_ENUM_KEYWORD;
@@ -9,6 +9,13 @@ use super::{entries, entries_mut, items, operations_mut, referenced_name};
 pub(super) fn add(document: &mut Value) {
     let composer = ExampleComposer { schemas: document["components"]["schemas"].clone() };
     for (_, operation) in operations_mut(document, "paths") {
+        let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut).into_iter().flatten();
+        for parameter in
+            parameters.filter(|parameter| parameter["in"] == "path" && parameter["example"].is_null())
+        {
+            let name = parameter["name"].as_str().unwrap_or_default();
+            parameter["example"] = composer.compose(name, &parameter["schema"]);
+        }
         if let Some(body) = operation.get_mut("requestBody") {
             composer.add_to(body, "application/json");
         }
@@ -22,6 +29,12 @@ pub(super) fn add(document: &mut Value) {
             example["type"] = webhook_type.as_str().into();
         }
     }
+}
+
+/// Each field has its own id, because usher refuses a booking that has the id of a hold.
+fn example_uuid(field: &str) -> String {
+    let digits = field.bytes().fold(7_u32, |hash, byte| hash.wrapping_mul(16_777_619) ^ u32::from(byte));
+    format!("{digits:08x}-7c0d-4f6b-9a55-0d1f3c8e2b47")
 }
 
 struct ExampleComposer {
@@ -62,7 +75,7 @@ impl ExampleComposer {
         // A nullable type is a list that ends with `null`.
         let json_type = schema["type"].get(0).unwrap_or(&schema["type"]);
         match (json_type.as_str(), schema["format"].as_str()) {
-            (Some("string"), Some("uuid")) => "4a3ba2e1-7c0d-4f6b-9a55-0d1f3c8e2b47".into(),
+            (Some("string"), Some("uuid")) => example_uuid(field).into(),
             (Some("string"), Some("date-time")) => "2026-03-01T11:15:00Z".into(),
             (Some("string"), _) => self.borrow_example(field, schema).unwrap_or_else(|| "...".into()),
             (Some("array"), _) if schema["items"]["type"] == "string" => {
