@@ -157,6 +157,9 @@ export interface SeatsState extends Activity {
   seatsAllowed: number;
   /** The live holds. One that expires, is released or is booked leaves the list. */
   holds: Hold[];
+  /** The last hold, if it has expired or was released other than by `release`, until the next one. With `wasPaying`, a
+   * payment may still book it, and is refunded otherwise. */
+  lostHold: { showing: string; places: Place[]; wasPaying?: boolean } | null;
   bookings: Booking[];
   /** Whether a stored hold has not loaded yet. It may have been booked. */
   isLoadingHolds: boolean;

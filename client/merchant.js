@@ -8,6 +8,10 @@ import { fetchWithRetries } from "./retries.js";
 const HOLD = "/v1/openings/{opening}/holds/{hold}";
 const PAYMENT = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
 const BOOKING = "/v1/openings/{opening}/bookings/{booking}";
+const NO_PASS = {
+  type: "urn:usher:problem:unauthorized",
+  detail: "The visitor's pass is missing or malformed. The page gets it from `seats.startPayment`.",
+};
 
 /**
  * @template T
@@ -24,6 +28,7 @@ async function unwrap(call) {
 
 /** @type {typeof import("./server.js").createMerchant} */
 export function createMerchant({ baseUrl, key, attempts, timeoutMs = 15_000 }) {
+  if (!URL.canParse(baseUrl)) throw new TypeError("`baseUrl` must be usher's URL, such as https://tickets.example.");
   if (!key) throw new TypeError("`key` is missing. Create one with `usher key merchant`.");
   /** @param {string} credential */
   const clientFor = (credential) =>
@@ -31,24 +36,39 @@ export function createMerchant({ baseUrl, key, attempts, timeoutMs = 15_000 }) {
   const api = clientFor(key);
 
   /** @param {"bookings" | "holds" | "refunds"} list */
-  const paginate = (list) =>
-    /** @param {string} opening @param {{cursor?: string}} [filter] */
-    async function* (opening, filter = {}) {
-      let { cursor } = filter;
-      do {
-        const params = { path: { opening }, query: { ...filter, cursor } };
-        /** @type {any} */
-        const page = await unwrap(api.GET(`/v1/openings/{opening}/${list}`, { params }));
-        yield* page[list];
-        cursor = page.next;
-      } while (cursor);
+  const paginate =
+    (list) =>
+    (/** @type {string} */ opening, /** @type {{cursor?: string}} */ filter = {}) => {
+      async function* readPages() {
+        let { cursor } = filter;
+        let page;
+        do {
+          const params = { path: { opening }, query: { ...filter, cursor } };
+          page = /** @type {any} */ (await unwrap(api.GET(`/v1/openings/{opening}/${list}`, { params })));
+          yield* page[list];
+          cursor = page.next;
+        } while (cursor);
+        // Set only now, because a position saved after part of the list would skip the rest next time.
+        rows.asOf = page.as_of;
+      }
+      /** @type {import("./server.js").Rows<any>} */
+      const rows = Object.assign(readPages(), { asOf: null });
+      return rows;
     };
 
   return {
     api,
-    // `async`, so that a pass that is not a valid header value rejects instead of throwing.
-    startPayment: async (path, pass) => unwrap(clientFor(pass).PUT(PAYMENT, { params: { path }, body: {} })),
-    startSlowPayment: (path, payBy) => unwrap(api.PUT(PAYMENT, { params: { path }, body: { pay_by: payBy } })),
+    async startPayment(path, pass) {
+      // The pass comes from the visitor, so one that cannot be sent is refused like one that usher rejects.
+      if (typeof pass !== "string" || !/^[\w.-]+$/.test(pass)) throw new UsherError(401, NO_PASS);
+      return unwrap(clientFor(pass).PUT(PAYMENT, { params: { path }, body: {} }));
+    },
+    async startSlowPayment(path, payBy) {
+      // Without `pay_by`, usher would start an ordinary payment, and the hold would expire within minutes.
+      const deadline = payBy instanceof Date ? payBy.toJSON() : payBy;
+      if (typeof deadline !== "string") throw new TypeError("`payBy` must be a valid `Date` or an RFC 3339 time.");
+      return unwrap(api.PUT(PAYMENT, { params: { path }, body: { pay_by: deadline } }));
+    },
     endPayment: (path) => unwrap(api.DELETE(PAYMENT, { params: { path } })),
     extendHold: (path) => unwrap(api.PUT(`${HOLD}/extensions/{extension}`, { params: { path }, body: {} })),
     releaseHold: (path) => unwrap(api.DELETE(HOLD, { params: { path } })),

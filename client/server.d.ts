@@ -11,6 +11,12 @@ type Filter<List extends keyof operations> = Omit<
   "format" | "decimal"
 >;
 
+/** The rows of a list, across its pages. */
+export interface Rows<Row> extends AsyncGenerator<Row, void> {
+  /** The last page's `as_of`, once all rows have been read. Send it as the next `changed_after`. */
+  asOf: string | null;
+}
+
 export interface MerchantOptions {
   /** usher's URL, such as `https://tickets.example`. */
   baseUrl: string;
@@ -28,8 +34,8 @@ export interface Merchant {
   readonly api: Client<paths>;
   /** Locks the hold's seats. The visitor's `pass` proves that the hold is theirs. Charge only if `paying` is true. */
   startPayment(ids: Ids<"hold" | "payment">, pass: string): Promise<Schemas["HoldAnswer"]>;
-  /** Keeps the hold until `payBy` (RFC 3339), even after the visit. Needs a payment id of its own. */
-  startSlowPayment(ids: Ids<"hold" | "payment">, payBy: string): Promise<Schemas["HoldAnswer"]>;
+  /** Keeps the hold until `payBy`, even after the visit. Needs a payment id of its own. */
+  startSlowPayment(ids: Ids<"hold" | "payment">, payBy: Date | string): Promise<Schemas["HoldAnswer"]>;
   /** Reports that a payment has failed for good. */
   endPayment(ids: Ids<"hold" | "payment">): Promise<Schemas["HoldAnswer"]>;
   extendHold(ids: Ids<"hold" | "extension">): Promise<Schemas["HoldAnswer"]>;
@@ -44,9 +50,9 @@ export interface Merchant {
   markRefundPaid(ids: Ids<"refund">): Promise<Schemas["PaidBackAnswer"]>;
   queueTicket(ids: Ids<"ticket">): Promise<Schemas["TicketDocument"]>;
   /** Iterates over all pages, requesting each when it is reached. `limit` is the size of a page. */
-  bookings(opening: string, filter?: Filter<"bookings">): AsyncGenerator<Schemas["ListedBooking"], void>;
-  holds(opening: string, filter?: Filter<"holds">): AsyncGenerator<Schemas["ListedHold"], void>;
-  refunds(opening: string, filter?: Filter<"refunds">): AsyncGenerator<Schemas["ListedRefund"], void>;
+  bookings(opening: string, filter?: Filter<"bookings">): Rows<Schemas["ListedBooking"]>;
+  holds(opening: string, filter?: Filter<"holds">): Rows<Schemas["ListedHold"]>;
+  refunds(opening: string, filter?: Filter<"refunds">): Rows<Schemas["ListedRefund"]>;
 }
 
 export function createMerchant(options: MerchantOptions): Merchant;
@@ -62,7 +68,10 @@ export type WebhookEvent = {
  * `VerificationError`. It needs the raw body. */
 export function createWebhookVerifier(options: {
   secret: string;
-}): (body: string | Uint8Array, headers: Headers | Record<string, string | string[] | undefined>) => WebhookEvent;
+}): (
+  body: string | Uint8Array | ArrayBuffer,
+  headers: Headers | Record<string, string | string[] | undefined>,
+) => WebhookEvent;
 
 export interface Pass {
   opening: string;

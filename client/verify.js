@@ -11,9 +11,11 @@ const CLOCK_TOLERANCE_S = 5;
 
 /** @type {typeof import("./server.js").createWebhookVerifier} */
 export function createWebhookVerifier({ secret }) {
+  if (!/^(whsec_)?[A-Za-z0-9+/]+=*$/.test(secret ?? ""))
+    throw new TypeError("`secret` must be the receiver's secret, as `usher key webhook` prints it.");
   const webhook = new Webhook(secret);
   return (body, headers) => {
-    if (typeof body !== "string" && !(body instanceof Uint8Array))
+    if (typeof body !== "string" && !(body instanceof Uint8Array || body instanceof ArrayBuffer))
       throw new TypeError("The signature covers the raw body. Pass it as text or bytes, before any JSON parser.");
     const text = typeof body === "string" ? body : new TextDecoder().decode(body);
     const fields = headers instanceof Headers ? Object.fromEntries(headers) : headers;

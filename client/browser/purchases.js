@@ -81,14 +81,18 @@ export class Purchases {
   /** @param {HoldRecord} record */
   async reload(record) {
     const { visit } = this.#queue;
-    const wasLive = record.state === "live";
+    const before = record.state;
     await this.holds.look(record).catch(ignoreProblem);
-    if (visit.status && ["expired", "released"].includes(record.state))
-      this.schedule.forgetIfFinal(record, visit.status);
+    if (["expired", "released"].includes(record.state)) {
+      if (record.state !== before && this.holds.all.at(-1) === record) this.holds.rememberLost(record);
+      if (visit.status) this.schedule.forgetIfFinal(record, visit.status);
+    }
+    // A late payment has booked it after all.
+    if (before === "expired" && record.booking) this.holds.forgetLost();
     if (record.booking) this.noteBooking(record);
     this.#onChange();
     // The end of a hold can end the visit.
-    if (wasLive && record.state !== "live") await visit.refreshTicket(record.asOf);
+    if (before === "live" && record.state !== "live") await visit.refreshTicket(record.asOf);
   }
 
   /** Saves a booking on this device, and again with its admission code. @param {HoldRecord} record */
@@ -111,7 +115,7 @@ export class Purchases {
   require(kind, id) {
     const record = this.holds.all.find((each) => (kind === "hold" ? each.hold : each.bookingId) === id);
     if (record) return record;
-    const detail = `This device has no ${kind} ${id}. Use an id from the current \`${kind}s\`.`;
+    const detail = `The ${kind} has ended, or is not this device's. Use an id from the current \`${kind}s\`.`;
     throw new UsherError(404, { type: `urn:usher:problem:unknown-${kind}`, detail });
   }
 }

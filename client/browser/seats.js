@@ -2,6 +2,8 @@
 // The seats store: the selected showing's live seats, and the visitor's holds and bookings.
 
 import { Auditorium } from "../../web/seats/auditorium.js";
+import { pause } from "../../web/shared/session.js";
+import { UsherError } from "../errors.js";
 import { Purchases, describeBooking, describeHold } from "./purchases.js";
 import { controllers } from "./queue.js";
 import { SeatList } from "./seat-list.js";
@@ -12,11 +14,14 @@ import { Store, reuse } from "./store.js";
 /** @typedef {Omit<SeatsState, "isBusy" | "error">} State */
 
 const TICK_MS = 1_000;
+/** How long a hold waits for the showings to load. */
+const SHOWINGS_TIMEOUT_MS = 15_000;
 
 class SeatsController {
   #seatList = new SeatList();
   #wasStreaming = false;
   #wasInside = false;
+  #showingsLoaded = new AbortController();
 
   /** @param {import("./queue.js").QueueController} queue */
   constructor(queue) {
@@ -32,6 +37,7 @@ class SeatsController {
     this.auditorium = new Auditorium(queue.session, queue.visit.feed, {
       onHall: publish,
       onShowings: () => {
+        this.#showingsLoaded.abort();
         publish();
         // Cancelling a showing ends its holds and bookings.
         if (this.auditorium.showings.some(({ cancelled }) => cancelled)) this.purchases.review(this.store.isBusy);
@@ -89,6 +95,15 @@ class SeatsController {
       await change(record);
       return record;
     });
+  }
+
+  /** The selected showing's id. Directly after the start, it waits for the showings. */
+  async selectedShowing() {
+    const { auditorium, queue } = this;
+    if (!auditorium.showing) await pause(SHOWINGS_TIMEOUT_MS, this.#showingsLoaded.signal);
+    if (auditorium.showing) return auditorium.showing;
+    const problem = { type: "urn:usher:problem:unknown-showing", detail: "No showing is selected. Pass `showing`." };
+    throw queue.store.getSnapshot().connectionError ?? new UsherError(404, problem);
   }
 
   async #start() {
@@ -170,6 +185,7 @@ class SeatsController {
       seats: this.#seatList.seats,
       seatsAllowed,
       holds: reuse(previous?.holds, holds),
+      lostHold: purchases.holds.lost ?? null,
       bookings: reuse(previous?.bookings, bookings),
       isLoadingHolds: purchases.isLoading && !this.store.isBusy,
     };
@@ -192,6 +208,11 @@ export function createSeats(queue) {
 function seatsOf(controller) {
   const { store, auditorium, queue } = controller;
   const { holds } = controller.purchases;
+  const take = async (/** @type {{showing?: string}} */ request) => {
+    const record = await holds.take({ ...request, showing: request.showing ?? (await controller.selectedShowing()) });
+    holds.forgetLost();
+    return record;
+  };
   return {
     subscribe: store.subscribe,
     getSnapshot: store.getSnapshot,
@@ -199,7 +220,7 @@ function seatsOf(controller) {
       if (!auditorium.showingOf(showing)) throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
       void auditorium.look(showing);
     },
-    hold: (request) => controller.run(() => holds.take({ showing: auditorium.showing, ...request })).then(describeHold),
+    hold: (request) => controller.run(() => take(request)).then(describeHold),
     swap: (id, request) => controller.change("hold", id, (record) => holds.swap(record, request)).then(describeHold),
     extend: (id) => controller.change("hold", id, (record) => holds.extend(record)).then(describeHold),
     release: async (id) => void (await controller.change("hold", id, (record) => holds.release(record))),

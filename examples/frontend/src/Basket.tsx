@@ -16,10 +16,16 @@ export function Basket({ hold }: { hold: Hold }) {
           <li key={seat}>{`Row ${row}, seat ${number} ${formatPrice(price)}`}</li>
         ))}
       </ul>
-      {hasPaymentFailed && <p>The payment has failed. You can try again.</p>}
-      <Action run={() => (isFree ? seats.confirm(hold.id) : pay(hold.id))}>{isFree ? "Book" : "Pay"}</Action>
-      <Action run={() => seats.extend(hold.id)}>More time</Action>
-      <Action run={() => seats.release(hold.id)}>Release</Action>
+      {hold.payBy ? (
+        <p>We are waiting for your transfer.</p>
+      ) : (
+        <>
+          {hasPaymentFailed && <p>The payment has failed. You can try again.</p>}
+          <Action run={() => (isFree ? seats.confirm(hold.id) : pay(hold.id))}>{isFree ? "Book" : "Pay"}</Action>
+          <Action run={() => seats.extend(hold.id)}>More time</Action>
+          <Action run={() => seats.release(hold.id)}>Release</Action>
+        </>
+      )}
     </section>
   );
 }

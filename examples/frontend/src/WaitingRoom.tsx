@@ -5,6 +5,7 @@ import { queue, useQueue } from "./usher";
 export function WaitingRoom() {
   const { phase, status, ahead, deadline } = useQueue();
   const timeLeft = deadline && <Countdown until={deadline} />;
+  if (status?.state === "closed") return <p>The sale has ended.</p>;
   switch (phase) {
     case "loading":
       return <p>Loading…</p>;
@@ -12,6 +13,7 @@ export function WaitingRoom() {
       return <p>Your place is drawn in {status && <Countdown until={status.opens_at} />}</p>;
     case "waiting":
     case "away":
+      if (status?.sold_out) return <p>Sold out. You keep your place in case seats return.</p>;
       return <p>You are in the queue. People ahead of you: {ahead ?? "…"}</p>;
     case "admitted":
       return (

@@ -167,3 +167,22 @@ test("a booking is shown from the device while usher is unreachable, and can be 
   const { state, code } = await seats.cancel(booking.id);
   assert.deepEqual([state, code], ["cancelled", null]);
 });
+
+test("the first command after a reload waits for the showings", async (t) => {
+  const sale = await newSale();
+  (await enterSeatWindow(t, sale)).queue.close();
+  const hold = await createSeats(openQueue(t, sale)).hold({ best: { count: 1 } });
+  assert.equal(hold.showing, "evening");
+});
+
+test("a hold that ends during its payment is reported as lost, until the next hold", async (t) => {
+  const sale = await newSale({ payment: "merchant" });
+  const { seats } = await enterSeatWindow(t, sale);
+  const { id } = await seats.hold({ seats: ["G7"] });
+  await seats.startPayment(id);
+  await service.operate("PATCH", `${sale.opening}/showings/evening`, { cancelled: true });
+  const { lostHold } = await stateWhere(seats, (state) => state.lostHold);
+  assert.deepEqual([lostHold?.wasPaying, lostHold?.places[0].seat], [true, "G7"]);
+  await seats.release((await seats.hold({ showing: "late", best: { count: 1 } })).id);
+  assert.equal(seats.getSnapshot().lostHold, null);
+});

@@ -64,6 +64,33 @@ test("a shop takes a payment, books it, and pays back each cancellation across p
   );
 });
 
+test("a list's position lets the next read return only what has changed", async () => {
+  const opening = await newOpening();
+  const [first, second] = [await visitorWithHold(opening, ["G7"]), await visitorWithHold(opening, ["G9"])];
+  const { as_of } = await merchant.extendHold({ opening, hold: first.hold, extension: randomUUID() });
+  const all = merchant.holds(opening, { changed_after: "start", limit: 1, after: as_of });
+  await all.next();
+  assert.equal(all.asOf, null);
+  assert.equal((await collect(all)).length, 1);
+
+  const released = await second.send("DELETE", `holds/${second.hold}`);
+  const changes = await collect(merchant.holds(opening, { changed_after: String(all.asOf), after: released.as_of }));
+  assert.deepEqual(
+    changes.map(({ hold, state }) => [hold, state]),
+    [[second.hold, "released"]],
+  );
+});
+
+test("a payment does not start with a bad pass, nor a slow payment without a deadline", async () => {
+  const opening = await newOpening();
+  const ids = { opening, hold: (await visitorWithHold(opening, ["G7"])).hold, payment: randomUUID() };
+  /** @type {any} */
+  const missing = undefined;
+  for (const pass of [missing, "", "한\nx"])
+    await assert.rejects(merchant.startPayment(ids, pass), { kind: "unauthorized", message: /pass is missing/ });
+  for (const payBy of [missing, new Date("x")]) await assert.rejects(merchant.startSlowPayment(ids, payBy), /`payBy`/);
+});
+
 test("a shop can release a hold that waits for a slow payment", async () => {
   const opening = await newOpening();
   await service.operate("PATCH", `${opening}/policy`, { max_payment_s: 86_400 });
