@@ -145,8 +145,8 @@ pub struct History {
     /// Counts of refused commands, which the writer logs about once a minute.
     pub refusals: Vec<(EventTime, RefusalsCounted)>,
     /// Possible outages, as start and end times: writer takeovers while visitors were being admitted,
-    /// choosing or paying. The log does not show when the previous writer stopped, so each interval is the
-    /// longest possible downtime.
+    /// choosing or paying, or while the draw was due. The log does not show when the previous writer stopped,
+    /// so each interval is the longest possible downtime.
     pub outages: Vec<(Timestamp, Timestamp)>,
     /// Number of the opening's valid log records.
     pub records: u64,

@@ -72,14 +72,13 @@ setting-changed = { $setting } from { $from } to { $to }
 
 ## Table columns
 
-column-after = First record after
 column-amount = Amount
-column-before = Last record before
 column-count = Count
 column-due = Refund due since
 column-event = Event
 column-example = Example
 column-finding = Finding
+column-from = From
 column-gap = Gap
 column-kind = Kind
 column-number = No.
@@ -91,6 +90,7 @@ column-removed = Removed
 column-result = Result
 column-shown = What the log shows
 column-total = Total
+column-until = Until
 column-value = Value
 column-what = Action
 column-when = When
@@ -400,10 +400,11 @@ act-kind = { $kind ->
 ## Incidents
 
 wrong-question = What went wrong?
-wrong-nothing = The log shows no server change after opening, and no entry while sold out.
+wrong-nothing = The log shows no outage that could have affected visitors, and no entry while sold out.
 wrong-in-vain = { $visitors } entered while all seats were sold.
 wrong-outages = The server was restarted or replaced { $times }.
-wrong-text = Each change happened between the two records below, so any interruption was no longer than the gap. Running deadlines were extended to at least { $grace } seconds after the change.
+wrong-draw-delayed = A server outage or restart may have delayed the draw by up to { $time }.
+wrong-text = The log does not show when a server stopped. Each gap runs from the last record, or from when the draw was due, to the next record, so no interruption was longer. Running deadlines were extended to at least { $grace } seconds after the change.
 
 ## Reproducing the report
 

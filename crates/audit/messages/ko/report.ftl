@@ -66,14 +66,13 @@ setting-changed = { $setting } { $from } → { $to }
 
 ## Table columns
 
-column-after = 직후 기록
 column-amount = 금액
-column-before = 직전 기록
 column-count = 건수
 column-due = 환불 발생 시각
 column-event = 내용
 column-example = 사례
 column-finding = 결과
+column-from = 시작
 column-gap = 간격
 column-kind = 유형
 column-number = 번호
@@ -85,6 +84,7 @@ column-removed = 제거된 대기표
 column-result = 결과
 column-shown = 로그에서 확인한 내용
 column-total = 합계
+column-until = 끝
 column-value = 값
 column-what = 조치
 column-when = 시각
@@ -384,10 +384,11 @@ act-kind = { $kind ->
 ## Incidents
 
 wrong-question = 어떤 문제가 있었나?
-wrong-nothing = 오픈 후 서버 교체나 매진 상태에서의 입장은 로그에 없습니다.
+wrong-nothing = 방문자에게 영향을 줄 수 있었던 서버 중단이나 매진 상태에서의 입장은 로그에 없습니다.
 wrong-in-vain = { $visitors }이 매진 상태에서 입장했습니다.
 wrong-outages = 서버가 { $times } 재시작되거나 교체되었습니다.
-wrong-text = 교체는 아래 두 기록 사이에 일어났으므로, 중단이 있었더라도 그 간격을 넘지 않습니다. 진행 중이던 기한은 교체 후 최소 { $grace }초까지 연장되었습니다.
+wrong-draw-delayed = 서버 중단이나 재시작으로 추첨이 최대 { $time } 늦어졌을 수 있습니다.
+wrong-text = 서버가 멈춘 시각은 로그에 남지 않습니다. 아래 간격은 직전 기록 또는 추첨 예정 시각부터 다음 기록까지이며, 중단 시간은 이를 넘지 않습니다. 진행 중이던 기한은 교체 후 최소 { $grace }초까지 연장되었습니다.
 
 ## Reproducing the report
 

@@ -1,8 +1,9 @@
 //! Determines which writer takeovers could have affected visitors, and the longest possible downtime of each.
 
 use usher_events::event::{Event, TicketState};
+use usher_events::time::Timestamp;
 
-use super::{History, Hold};
+use super::{History, Hold, OpeningEvent};
 
 /// The longest timer delay that is not an outage. Timers fire slightly late on a healthy writer too.
 const TIMER_TOLERANCE_MS: i64 = 1_000;
@@ -17,16 +18,25 @@ impl History {
     /// after the takeover.
     pub(super) fn record_outage(&mut self, next: &Event) {
         let (last, to) = (self.last.0.at, next.at());
-        let from = if matches!(next, Event::LobbyClosed(_)) {
-            // Downtime before the opening time does not count, because the lobby was not due to close yet.
-            let due = self.opened_at().max(last);
-            (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors_in_states(&[TicketState::Lobby]))
-                .then_some(due)
+        let from = if let Some(due) = self.draw_due_at() {
+            // Earlier downtime does not count, because nobody could have been admitted yet.
+            let due = due.max(last);
+            let waiting = [TicketState::Lobby, TicketState::Waiting, TicketState::Away];
+            (to.ms_since(due) > TIMER_TOLERANCE_MS && self.has_visitors_in_states(&waiting)).then_some(due)
         } else {
             let was_admitting = matches!(next, Event::VisitorsAdmitted(next) if next.admission.is_none());
             (was_admitting || self.has_active_buyers()).then_some(last)
         };
         self.outages.extend(from.map(|from| (from, to.max(from))));
+    }
+
+    /// Returns when the next step of the draw is due: closing the lobby, or else using the beacon's value.
+    /// Returns `None` once the opening has opened or closed.
+    fn draw_due_at(&self) -> Option<Timestamp> {
+        let is_over =
+            |act: &OpeningEvent| matches!(*act.event, Event::OpeningOpened(_) | Event::OpeningClosed(_));
+        let beacon = self.lobby_closed_at().and(self.initial_schedule()?.beacon.as_ref());
+        (!self.acts.iter().any(is_over)).then(|| beacon.map_or(self.opened_at(), |beacon| beacon.round_at))
     }
 
     fn has_visitors_in_states(&self, states: &[TicketState]) -> bool {

@@ -8,9 +8,17 @@ use super::figures::Outage;
 use super::{MAX_TABLE_ROWS, ReportPage};
 
 impl ReportPage<'_> {
+    /// States for how long outages may have delayed the draw, if any did.
+    pub(super) fn draw_delay_sentence(&self) -> Option<String> {
+        let opened = self.first_event_of_kind("OpeningOpened").map(|act| act.when.at);
+        let delays =
+            self.figures.outages.iter().filter(|outage| opened.is_none_or(|opened| outage.from < opened));
+        let ms = delays.map(|outage| outage.to.ms_since(outage.from)).reduce(i64::saturating_add)?;
+        Some(t!(self, "wrong-draw-delayed", time = self.duration(ms)))
+    }
+
     pub(super) fn incidents_section(&self) -> Markup {
-        let during = self.figures.outages.iter().filter(|outage| outage.from >= self.opened_at);
-        let outages: Vec<&Outage> = during.collect();
+        let outages = &self.figures.outages;
         let in_vain =
             t!(self, "wrong-in-vain", visitors = self.count_with_unit("visitors", self.figures.in_vain));
         let answer = match (outages.len(), self.figures.in_vain) {
@@ -18,7 +26,7 @@ impl ReportPage<'_> {
             (0, _) => in_vain.clone(),
             (times, _) => t!(self, "wrong-outages", times = self.count_with_unit("times", times)),
         };
-        let row = |outage: &&Outage| {
+        let row = |outage: &Outage| {
             html! {
                 th scope="row" { (self.time(outage.from)) }
                 td { (self.time(outage.to)) }
@@ -30,8 +38,9 @@ impl ReportPage<'_> {
             &answer,
             html! {
                 @if !outages.is_empty() {
+                    @if let Some(delay) = self.draw_delay_sentence() { p { (delay) } }
                     p { (t!(self, "wrong-text", grace = TAKEOVER_GRACE_S)) }
-                    (self.table("rows", &["before", "after", "gap"], MAX_TABLE_ROWS, outages.iter(), row))
+                    (self.table("rows", &["from", "until", "gap"], MAX_TABLE_ROWS, outages.iter(), row))
                     @if self.figures.in_vain > 0 { p { (in_vain) } }
                 }
             },

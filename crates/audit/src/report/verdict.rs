@@ -53,6 +53,7 @@ impl ReportPage<'_> {
             t!(self, if is_open { "lead-opened" } else { "lead-scheduled" }, date = date, time = time),
             t!(self, "lead-joined", visitors = self.count_with_unit("visitors", figures.came)),
         ];
+        lead.extend(self.draw_delay_sentence());
         if !self.has_seats() {
             lead.push(t!(self, "lead-no-showings"));
         } else if is_open && figures.seats > 0 {

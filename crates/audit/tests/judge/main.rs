@@ -14,6 +14,7 @@ mod report_statements;
 mod requeues;
 mod staff;
 mod stories;
+mod takeovers;
 mod what_if;
 
 use usher_audit::formatting::{Language, TimeFormatter};
