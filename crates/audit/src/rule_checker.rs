@@ -131,6 +131,10 @@ struct TrackedOpening {
     partition: Partition,
     sale: SaleState,
     performances: Performances,
+    /// The log format that a writer must support to read the opening's events so far.
+    format: u32,
+    /// Whether the opening's events disprove the release that the current writer claims to be.
+    is_claim_disproved: bool,
 }
 
 /// The current writer of a partition.
@@ -141,6 +145,17 @@ struct WriterInfo {
     taken_over_at: Timestamp,
     is_legacy_release: bool,
     is_before_0_4: bool,
+}
+
+impl WriterInfo {
+    /// Returns whether the claimed release can read and write events of the log format `format`.
+    fn supports_format(self, format: u32) -> bool {
+        match (self.is_legacy_release, self.is_before_0_4) {
+            (true, _) => format <= 2,
+            (false, true) => format <= 3,
+            (false, false) => true,
+        }
+    }
 }
 
 /// Returns whether `version` is a release before 0.4.0. Returns false if it is not three numbers.
@@ -158,6 +173,7 @@ pub struct RuleChecker {
     violations: Vec<Violation>,
     violation_count: BTreeMap<Rule, u64>,
     short_admissions: u64,
+    legacy_events: u64,
 }
 
 impl RuleChecker {
@@ -166,11 +182,27 @@ impl RuleChecker {
         let writer = self.writers_by_partition.get(&recorded.partition).copied().unwrap_or_default();
         let new = || Box::new(TrackedOpening { partition: recorded.partition, ..TrackedOpening::default() });
         let tracked = self.openings.entry_ref(recorded.opening).or_insert_with(new);
+        // No hash chain covers a takeover, so its claim of an older release counts only if that release
+        // could have written this event after reading the earlier ones.
+        tracked.format = tracked.format.max(recorded.event.format());
+        let is_false_claim = !writer.supports_format(tracked.format);
+        let is_new_false_claim =
+            !std::mem::replace(&mut tracked.is_claim_disproved, is_false_claim) && is_false_claim;
+        let writer = if is_false_claim {
+            WriterInfo { is_legacy_release: false, is_before_0_4: false, ..writer }
+        } else {
+            writer
+        };
         let mut check = EventCheck::new(recorded, writer, &mut self.totals);
         tracked.performances.apply(recorded.opening, recorded.event, &tracked.sale);
         tracked.sale.check_event(&mut check);
         self.short_admissions += u64::from(check.is_excused_by_heartbeat_pause);
-        for kind in check.violations() {
+        self.legacy_events += u64::from(check.is_legacy_release);
+        let false_claim = is_new_false_claim.then(|| ViolationKind::Precondition {
+            event: recorded.event.kind(),
+            requires: "a newer release than the one that its writer's takeover claims",
+        });
+        for kind in check.violations().into_iter().chain(false_claim) {
             self.record_violation(recorded.offset, recorded.opening, kind);
         }
     }
@@ -193,8 +225,9 @@ impl RuleChecker {
         writer.is_before_0_4 = is_before_0_4(version);
     }
 
-    pub(crate) fn has_legacy_writer(&self, partition: Partition) -> bool {
-        self.writers_by_partition.get(&partition).is_some_and(|writer| writer.is_legacy_release)
+    /// Returns the number of events that were checked against the fewer rules of releases 0.1.0 and 0.2.0.
+    pub(crate) fn legacy_events(&self) -> u64 {
+        self.legacy_events
     }
 
     pub(crate) fn record_violation(&mut self, offset: Offset, opening: &OpeningId, kind: ViolationKind) {

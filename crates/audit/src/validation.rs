@@ -332,8 +332,8 @@ impl LogValidator {
             return Ok(RecordClass::Nothing);
         }
         let valid_record = ValidRecord { partition, stored, opening, event };
-        self.evidence.legacy_records += u64::from(self.referee.has_legacy_writer(partition));
         self.referee.check_event(valid_record.recorded_event());
+        self.evidence.legacy_records = self.referee.legacy_events();
         Ok(RecordClass::Counted(valid_record))
     }
 

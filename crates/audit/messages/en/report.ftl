@@ -203,6 +203,8 @@ limit-unreached = Who could not get through?
 limit-unreached-why = People who could not reach the server, or whose join it refused, have no queue ticket in the log.
 limit-clock = Are the times correct?
 limit-clock-why = They come from the organiser’s server.
+limit-takeovers = Were server changes recorded truthfully?
+limit-takeovers-why = The records of server changes (takeovers) are outside the hash chain, so no checkpoint or receipt covers them. They extend deadlines, and name the release whose rules apply.
 limit-tail = Is the log complete and original?
 limit-tail-why = Later records could have been cut off. Records that no checkpoint or receipt covers, and that could have been rewritten: { $n }.
 

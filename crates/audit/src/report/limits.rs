@@ -37,6 +37,8 @@ pub enum UnprovableKind {
     /// Whether a release before 0.4.0 was right to admit fewer visitors than fit, which it could do only on
     /// reaching a visitor whose heartbeats it had paused. Counts those admissions.
     Quiet,
+    /// Whether the takeovers' times and releases are true, since no hash chain covers them.
+    Takeovers,
 }
 
 /// A question about this opening that the log cannot answer, with the number of affected cases.
@@ -72,6 +74,7 @@ pub(super) fn find_unprovable(
         (UnprovableKind::Refunds, counted(figures.refunded.count)),
         (UnprovableKind::Unreached, (true, None)),
         (UnprovableKind::Clock, (true, None)),
+        (UnprovableKind::Takeovers, (true, None)),
         (UnprovableKind::Tail, (true, Some(history.records.saturating_sub(figures.evidence.records)))),
     ];
     let applies = all.into_iter().filter(|(_, (applies, _))| *applies);

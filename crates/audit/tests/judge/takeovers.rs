@@ -1,9 +1,11 @@
 //! Tests of what the audit concludes from takeovers: outages, and the release that a writer claims to be.
 
 use serde_json::json;
-use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale};
+use usher_opening::Command;
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, rechain, staff};
 
-use crate::report_statements::{assert_contains_all, english_report, reports};
+use crate::report_statements::{assert_contains_all, english_report, join_and_enter, reports};
+use crate::validate_log;
 
 #[test]
 fn an_outage_that_delayed_the_draw_is_on_the_first_page_and_among_the_incidents() {
@@ -29,4 +31,55 @@ fn a_restart_before_the_draw_is_due_is_no_outage() {
     let page = english_report(&sale.log);
     assert_contains_all(&page, &["no outage that could have affected visitors"]);
     assert!(!page.contains("delayed the draw"));
+}
+
+/// A writer that claims `version` takes over, skips the expiry of a hold, and writes the event of `command`.
+/// Returns the violations, and the number of events that got the rules of release 0.1.0.
+fn audit_skipped_timer(policy: serde_json::Value, version: &str, command: Command) -> (String, u64) {
+    let mut sale = ScriptedSale::new(policy);
+    sale.advance_to(1);
+    let visitor = join_and_enter(&mut sale, 1);
+    sale.hold(visitor, "A1");
+    sale.take_over_as(version);
+    sale.advance_to(400);
+    let expiry = sale.log.pop().unwrap();
+    assert_eq!(expiry.record.event().unwrap().kind(), "HoldsExpired");
+    sale.submit(staff(), command);
+    sale.log.last_mut().unwrap().record.headers.n = expiry.record.headers.n;
+    rechain(&mut sale.log);
+    let validator = validate_log(&sale.log).unwrap();
+    let violations =
+        validator.referee.violations().iter().map(|violation| format!("{violation}\n")).collect();
+    (violations, validator.evidence.legacy_records)
+}
+
+const FALSE_CLAIM: &str = "a newer release than the one that its writer's takeover claims";
+
+#[test]
+fn a_claim_of_release_0_1_0_excuses_a_skipped_timer_before_an_event_of_that_release() {
+    assert_eq!(audit_skipped_timer(json!({}), "0.1.0", Command::Pause), (String::new(), 1));
+}
+
+#[test]
+fn an_event_that_the_claimed_release_cannot_write_is_a_violation_and_gets_the_current_rules() {
+    let format_3 = Command::ChangePolicy { patch: json!({"max_payment_s": 600}) };
+    let format_4 = Command::ChangeGate { bypass: Some(true), rollover: None };
+    for (version, command) in [("0.1.0", format_3), ("0.1.0", format_4.clone()), ("0.3.0", format_4)] {
+        let (violations, legacy_records) = audit_skipped_timer(json!({}), version, command);
+        assert_contains_all(&violations, &[FALSE_CLAIM, "HoldsExpired"]);
+        assert_eq!(legacy_records, 0);
+    }
+}
+
+#[test]
+fn a_release_that_cannot_read_the_openings_earlier_events_excuses_nothing() {
+    let (violations, _) = audit_skipped_timer(json!({"max_payment_s": 600}), "0.1.0", Command::Pause);
+    assert_contains_all(&violations, &[FALSE_CLAIM, "HoldsExpired"]);
+}
+
+#[test]
+fn the_report_says_that_takeovers_are_outside_the_hash_chain() {
+    let [english, korean] = reports(&ScriptedSale::new(json!({})).log);
+    assert_contains_all(&english, &["(takeovers) are outside the hash chain"]);
+    assert_contains_all(&korean, &["서버 교체 기록은 해시 체인에 포함되지 않아"]);
 }
