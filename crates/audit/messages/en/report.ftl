@@ -298,7 +298,7 @@ source-limited = Restored the normal limit for source { $source }.
 ## Seats
 
 halls-title = Seats and bookings
-halls-caption = Each bar covers adjacent seats of one booking. □ held or booked by staff, × blocked.
+halls-caption = Each solid bar covers adjacent seats of one booking, and faint seats are unsold. □ held or booked by staff, × blocked.
 halls-more = Showings not drawn: { $n }.
 hall-sold = { $seats } sold, { $bookings }
 hall-cancelled = Cancelled by the organiser

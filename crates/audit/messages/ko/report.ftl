@@ -283,7 +283,7 @@ source-limited = 접속 출처에 기본 제한을 다시 적용했습니다: { 
 ## Seats
 
 halls-title = 좌석과 예매 현황
-halls-caption = 막대 하나는 예매 한 건의 연속된 좌석입니다. □ 직원 선점·예매, × 판매 중지.
+halls-caption = 선명한 막대 하나는 예매 한 건의 연속된 좌석이고, 흐린 칸은 팔리지 않은 좌석입니다. □ 직원 선점·예매, × 판매 중지.
 halls-more = { $n }개 회차는 그림에서 생략했습니다.
 hall-sold = { $seats } 판매, { $bookings }
 hall-cancelled = 주최 측이 취소한 회차

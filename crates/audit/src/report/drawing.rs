@@ -106,6 +106,13 @@ impl HallDrawing {
         bar.into_iter().for_each(|bar| append_bar(bar, path));
     }
 
+    /// Returns an SVG path with a separate square for each seat.
+    pub(super) fn squares_path(&self, seats: impl Iterator<Item = u32>) -> String {
+        let mut path = String::new();
+        seats.for_each(|seat| self.append_bars(&[seat], &mut path));
+        path
+    }
+
     /// Returns an SVG path with a small box for each house seat and a cross for each blocked seat.
     pub(super) fn unavailable_seats_path(&self, house_seats: &[u32], blocked: &[u32]) -> String {
         let mut path = String::new();

@@ -61,9 +61,13 @@ impl ReportPage<'_> {
         }
         let held = sales.holds.iter().filter(|it| it.showing == at && it.is_house() && it.ended.is_none());
         house.extend(held.flat_map(|hold| hold.seats().iter().copied()));
-        let states = (0..).zip(self.history.seats_at(at, self.history.last.0.offset + 1));
-        let blocked: Vec<u32> =
-            states.filter(|(_, state)| *state == SeatState::Blocked).map(|(seat, _)| seat).collect();
+        let states = self.history.seats_at(at, self.history.last.0.offset + 1);
+        let in_state =
+            |wanted| (0..).zip(&states).filter(move |(_, state)| **state == wanted).map(|(seat, _)| seat);
+        let blocked: Vec<u32> = in_state(SeatState::Blocked).collect();
+        house.sort_unstable();
+        let held_by_customers = in_state(SeatState::Held).filter(|seat| house.binary_search(seat).is_err());
+        let unsold = drawing.squares_path(in_state(SeatState::Free).chain(held_by_customers));
         let twice = self.report.judge.referee.violations().iter().filter_map(|violation| {
             let ViolationKind::SeatTwice { showing, seat, .. } = &violation.broken else { return None };
             shown.hall.find(seat).filter(|_| *showing == shown.showing.showing)
@@ -81,7 +85,8 @@ impl ReportPage<'_> {
             }
         };
         let shapes = html! {
-            (path_element("sold", &sold)) (path_element("off", &drawing.unavailable_seats_path(&house, &blocked)))
+            (path_element("free", &unsold)) (path_element("sold", &sold))
+            (path_element("off", &drawing.unavailable_seats_path(&house, &blocked)))
             @for seat in &twice { (drawing.circle("twice", *seat, 8)) (drawing.circle("ring", *seat, 30)) }
         };
         html! {

@@ -248,8 +248,7 @@ impl ReportPage<'_> {
         let bookings: Vec<&Booking> = sales.bookings.iter().filter(is_active).collect();
         let [first, .., last] = bookings[..] else { return html! {} };
         let drawing = HallDrawing::new(&shown.hall);
-        let mut free = String::new();
-        (0..).take(shown.hall.seats.len()).for_each(|seat| drawing.append_bars(&[seat], &mut free));
+        let free = drawing.squares_path((0..).take(shown.hall.seats.len()));
         let (mut booked, mut next) = (0, bookings.iter().peekable());
         let frames = (1..=HALL_PICTURE_COUNT).map(|frame| {
             let until = Timestamp(

@@ -366,3 +366,17 @@ fn the_report_header_lists_indirect_staff_favours() {
         "starts_at from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
     );
 }
+
+#[test]
+fn the_first_pages_hall_draws_every_unsold_seat() {
+    let mut sim = ScriptedSale::new(json!({}));
+    sim.advance_to(1);
+    let [buyer, holder] = [1, 2].map(|visitor| join_and_enter(&mut sim, visitor));
+    let hold = sim.hold(buyer, "A1");
+    sim.pay(hold, "p-1");
+    sim.hold(holder, "A2");
+    sim.hold(Ticket::HOUSE, "A3");
+    let page = english_report(&sim.log);
+    let unsold = page.split_once(r#"<path class="free" d=""#).unwrap().1.split_once('"').unwrap().0;
+    assert_eq!(unsold.matches('M').count(), 3, "A2, A4 and A5");
+}
