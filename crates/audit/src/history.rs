@@ -6,17 +6,18 @@ mod hold_log;
 mod outages;
 mod past_state;
 mod prices;
+mod releases;
 mod sales;
+mod schedule;
 mod seats;
 mod showings;
+mod staff_action;
 mod stock;
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use usher_events::event::{
-    DrawHeld, Event, OpeningRescheduled, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState,
-};
+use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState};
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
@@ -33,11 +34,13 @@ pub use crate::deprecated::history::*;
 pub(crate) use exceptions::RelaxedRule;
 pub(crate) use hold_log::{HoldChange, HoldRecord};
 pub use prices::{CurrencyTotals, add_totals, currency_totals};
+pub(crate) use releases::{ReleasedFrom, SeatRelease};
 pub use sales::{
     BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Hold, HoldEnd, HoldSpan, Refund, RefundAmount,
     Sales,
 };
 pub use seats::{SeatHolder, SeatLossReason};
+pub(crate) use staff_action::StaffAction;
 pub(crate) use stock::FreeSeats;
 pub use stock::SeatCounts;
 
@@ -119,8 +122,13 @@ pub struct OpeningEvent {
 impl OpeningEvent {
     /// Returns whether an operator or a merchant caused the event.
     pub fn is_by_staff(&self) -> bool {
-        ["operator:", "merchant:"].iter().any(|kind| self.actor.starts_with(kind))
+        is_staff(&self.actor)
     }
+}
+
+/// Returns whether an actor header names an operator or a merchant.
+fn is_staff(actor: &str) -> bool {
+    ["operator:", "merchant:"].iter().any(|kind| actor.starts_with(kind))
 }
 
 /// Returns whether the opening with this id and initial title was created by `usher rehearse`.
@@ -158,6 +166,7 @@ pub struct History {
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,
+    releases: releases::SeatReleases,
     has_pending_takeover: bool,
     hold_log: Vec<HoldRecord>,
     /// Maps the subject of each identity claim to the index of the first visitor who presented it.
@@ -195,29 +204,41 @@ impl History {
         {
             self.has_per_source_limit = policy.max_per_source.is_some();
         }
+        self.record_showing_release(when, &headers.actor, event);
         let added = self.halls.apply(event);
         self.apply_queue_event(when, event, &headers.actor);
         let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
+            self.record_release(when, &headers.actor, entry);
             self.sales.apply((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
             self.record_hold_change(when, &headers.actor, entry);
         }
-        let is_staff_action = entries.first().is_some_and(|entry| match entry.cause {
-            Cause::Blocked(_) | Cause::Unblocked => !matches!(**event, Event::HouseSeatsReleased(_)),
-            Cause::MovedFrom { .. } | Cause::Cancelled => true,
-            Cause::Held => entry.is_house(),
-            _ => false,
-        });
-        // Blocking seats that are already blocked produces no ledger entry, but is still a staff action.
-        if is_staff_action || matches!(**event, Event::SeatsBlocked(_)) {
+        // Blocks and cancellations explain a seat's availability, whoever caused them.
+        let changes_availability = entries
+            .iter()
+            .any(|entry| matches!(entry.cause, Cause::Blocked(_) | Cause::Unblocked | Cause::Cancelled));
+        // Without seats, a gate or a shop ends every visit.
+        let is_gate_exit = self.halls.showings.is_empty() && matches!(**event, Event::VisitsEnded(_));
+        let is_staff_action = is_staff(&headers.actor)
+            && !is_gate_exit
+            && !matches!(StaffAction::of(event), StaffAction::Routine);
+        if changes_availability || is_staff_action {
             self.record_opening_event(when, &headers.actor, event);
         }
     }
 
+    /// Adds an event to `acts`, unless it is already there.
     fn record_opening_event(&mut self, when: EventTime, actor: &str, event: &Arc<Event>) {
-        self.acts.push(OpeningEvent { when, actor: actor.into(), event: Arc::clone(event) });
+        if self.acts.last().is_none_or(|last| last.when != when) {
+            self.acts.push(OpeningEvent { when, actor: actor.into(), event: Arc::clone(event) });
+        }
+    }
+
+    /// Returns the entry of `acts` for the record at `offset`.
+    pub(crate) fn act_at(&self, offset: Offset) -> Option<&OpeningEvent> {
+        self.acts.get(self.acts.binary_search_by_key(&offset, |act| act.when.offset).ok()?)
     }
 
     fn apply_queue_event(&mut self, when: EventTime, event: &Arc<Event>, actor: &str) {
@@ -410,51 +431,6 @@ impl History {
         let buyers =
             self.sales.bookings.iter().filter_map(|booking| self.sales.hold_by_index(booking.hold).visitor);
         buyers.collect::<std::collections::HashSet<u32>>().len()
-    }
-
-    /// Returns the event that first scheduled the opening.
-    pub fn initial_schedule(&self) -> Option<&OpeningScheduled> {
-        if let Event::OpeningScheduled(event) = self.scheduled.as_deref()? { Some(event) } else { None }
-    }
-
-    /// Returns the opening's latest title.
-    pub fn title(&self) -> &str {
-        let renamed = self.last_reschedule().map(|event| event.title.as_str());
-        renamed.or_else(|| self.initial_schedule().map(|event| event.title.as_str())).unwrap_or_default()
-    }
-
-    /// Returns the last change of the opening's title or times.
-    fn last_reschedule(&self) -> Option<&OpeningRescheduled> {
-        let mut events = self.acts.iter().rev().map(|act| &*act.event);
-        events.find_map(|event| if let Event::OpeningRescheduled(event) = event { Some(event) } else { None })
-    }
-
-    /// Returns the opening and closing times according to the latest schedule.
-    fn opening_times(&self) -> (Timestamp, Timestamp) {
-        let last = self.last_reschedule().map(|event| (event.opens_at, event.closes_at));
-        let last = last.or_else(|| self.initial_schedule().map(|event| (event.opens_at, event.closes_at)));
-        last.unwrap_or_default()
-    }
-
-    /// Returns the scheduled opening time, at which the lobby closes.
-    pub fn opened_at(&self) -> Timestamp {
-        self.opening_times().0
-    }
-
-    /// Returns the scheduled closing time.
-    pub fn closes_at(&self) -> Timestamp {
-        self.opening_times().1
-    }
-
-    /// Returns when the opening was closed, if it was.
-    pub(crate) fn closed_at(&self) -> Option<EventTime> {
-        self.acts.iter().find(|act| matches!(*act.event, Event::OpeningClosed(_))).map(|act| act.when)
-    }
-
-    /// Returns when admissions could begin: the time of `OpeningOpened`, or else the scheduled opening time.
-    pub fn began_at(&self) -> Timestamp {
-        let opened = self.acts.iter().find(|act| matches!(&*act.event, Event::OpeningOpened(_)));
-        opened.map_or_else(|| self.opened_at(), |act| act.when.at)
     }
 
     /// Returns each visitor's wait for their first admission, in milliseconds. A wait starts when admissions

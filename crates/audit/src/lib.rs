@@ -15,6 +15,7 @@ mod messages;
 pub mod published_heads;
 pub mod report;
 pub mod rule_checker;
+mod settings;
 pub mod tables;
 pub mod validation;
 pub mod what_if;

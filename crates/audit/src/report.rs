@@ -11,6 +11,7 @@ macro_rules! t {
     ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };
 }
 
+mod access;
 mod benefit_tables;
 mod benefits;
 mod changed_rules;
@@ -26,6 +27,7 @@ mod policy;
 mod proof;
 mod removals;
 mod seats;
+mod setting_text;
 mod staff_actions;
 mod timeline;
 mod verdict;
@@ -104,6 +106,7 @@ struct ReportPage<'a> {
     history: &'a History,
     clock: &'a TimeFormatter,
     figures: ReportFigures,
+    policy_changes: Vec<policy::SettingChange<'a>>,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
     opened_at: Timestamp,
 }
@@ -132,6 +135,7 @@ impl<'a> ReportPage<'a> {
             history: report.history,
             clock: report.clock,
             figures,
+            policy_changes: policy::setting_changes(report.history),
             opened_at: report.history.began_at(),
         }
     }
@@ -238,10 +242,18 @@ impl<'a> ReportPage<'a> {
         if ms < 1_000 { t!(self, "unit-ms", n = ms.max(0)) } else { self.report.language.format_duration(ms) }
     }
 
-    /// Formats an actor header for display, such as `operator kim`.
+    /// Formats an actor header for display, such as `operator kim`. A key that is named after its role does
+    /// not repeat it.
     fn actor(&self, actor: &str) -> String {
         let ActorHeader { kind, name, .. } = ActorHeader::parse(actor);
-        t!(self, "actor", kind = kind, name = name)
+        let role = if kind == "merchant" { "shop" } else { kind };
+        if name == kind || name == role {
+            t!(self, "actor-by-role", kind = kind)
+        } else if name.starts_with(role) && kind != "timer" {
+            t!(self, "actor-by-key", name = name)
+        } else {
+            t!(self, "actor", kind = kind, name = name)
+        }
     }
 
     /// Returns a showing's title, or its hall and start time if the title is ambiguous.

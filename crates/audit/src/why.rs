@@ -144,7 +144,7 @@ impl LocalizedExplainer<'_> {
     }
 
     fn event_at(&self, when: EventTime) -> Option<&OpeningEvent> {
-        self.history.acts.iter().find(|act| act.when == when)
+        self.history.act_at(when.offset)
     }
 
     fn seat_labels(&self, showing: u32, seats: &[u32]) -> String {

@@ -57,9 +57,16 @@ actor = { $kind ->
     [merchant] shop { $name }
     [channel] sales channel { $name }
     [visitor] the visitor
-    [timer] timer
+    [timer] the server
    *[other] { $kind } { $name }
 }
+actor-by-role = { $kind ->
+    [operator] the operator
+    [merchant] the shop
+    [channel] the sales channel
+   *[other] { $kind }
+}
+actor-by-key = key { $name }
 staff = Staff
 channel = Sales channel { $name }
 source = source
@@ -67,8 +74,66 @@ queue-number = No. { $list }
 and-more = { $list } and { $n } more
 not-listed = { $n } more not listed.
 omitted = Omitted
-setting-off = off
-setting-changed = { $setting } from { $from } to { $to }
+changed-setting = { $setting } from { $from } to { $to }
+
+## Settings, by the names in src/settings.rs, and their values
+
+setting-join = who may join
+setting-groups = groups that may join
+setting-rejoin = rejoining after a turn
+setting-max_per_source = queue tickets per address
+setting-max_per_source_after_draw = separate limit per address after the draw
+setting-max_tickets = queue size
+setting-phases = upcoming sale phases
+setting-capacity = visitors inside at once
+setting-admissions_per_minute = admissions per minute
+setting-only_while_seats_last = admitting only while seats are left
+setting-away_after_s = time until marked away
+setting-misses = missed turns allowed
+setting-enter_within_s = time to enter
+setting-waitlist_enter_within_s = time to enter from the waitlist
+setting-stay_for_s = time to choose seats
+setting-hold_for_s = hold time
+setting-max_extensions = hold extensions allowed
+setting-max_payment_s = time for a slow payment
+setting-max_seats = seat limit per person
+setting-books_again = booking again in one visit
+setting-payment = payment method
+setting-late_payment_grace_s = grace period for late payments
+setting-return_within_s = longest delay of returned seats
+setting-sold_until_s = end of sales
+setting-wheelchair_until_s = end of the wheelchair reservation
+setting-companion_with_wheelchair = companion seats only with a wheelchair space
+setting-no_single_seat = ban on leaving single seats
+setting-booking_names_seats = naming the seats in each payment
+setting-cancel_until_s = deadline for buyers to cancel
+setting-opens_at = opening time
+setting-drains_at = last time to join
+setting-closes_at = closing time
+setting-title = title
+setting-titles = translated titles
+setting-poster = poster
+setting-starts_at = start time
+setting-ends_at = end time
+setting-cancelled = cancellation
+setting-plan = seating plan
+setting-released = released house seats
+setting-prices = pricing
+setting-time_zone = time zone
+setting-venue = venue
+setting-region = region
+setting-external_id = external id
+value-on = on
+value-off = off
+value-unset = none
+value-anyone = anyone
+value-claim = signed-in visitors
+value-merchant = paid at the shop
+value-none = no payment
+value-plan-prices = the seating plan’s prices
+value-at-start = the start of the showing
+value-before-start = { $time } before the showing
+value-after-start = { $time } after the start of the showing
 
 ## Table columns
 
@@ -211,7 +276,7 @@ limit-tail-why = Later records could have been cut off. Records that no checkpoi
 ## Who benefited from staff actions
 
 benefits-question = Who benefited from staff actions?
-benefits-none = The log shows no staff booking, release or reassignment of seats, move, booking under a changed rule or price, removal, manual admission or exemption.
+benefits-none = The log shows no seat that staff booked or freed for somebody else, no booking under a changed rule or price, and no staff change to when, or by whom, the queue could be joined or seats could be had.
 benefits-answer = Staff actions could have favoured somebody in { $cases }.
 benefits-text = Staff are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent. Visitors are identified by their queue number.
 benefit-staff-booking = Seats booked by staff
@@ -221,25 +286,31 @@ benefit-release-note = Blocked seats, house seats and seats held by staff that w
 benefit-move = Bookings moved to other seats
 benefit-move-note = Staff or the shop chose the new seats.
 benefit-temporary-rule = Bookings under a temporary rule or price
-benefit-temporary-rule-note = A setting or price differed from that at opening time, for a while or until the end. These visitors joined, entered, held or booked meanwhile, whether or not the change helped them. The briefest changes come first. Changes to the capacity, admission rate or queue size do not count.
+benefit-temporary-rule-note = A setting or price differed from that at opening time, for a while or until the end. These visitors joined, entered, held or booked meanwhile, whether or not the change helped them. The briefest changes come first. Changes to the capacity, admission rate or queue size are listed only as changes of access.
 benefit-reassignment = Seats taken back, then taken by others
-benefit-reassignment-note = Staff cancelled or moved a booking, cancelled the showing and reinstated it, or removed the visitor who held the seats. The buyer may have asked for it. The fastest come first.
+benefit-reassignment-note = Staff or a shop freed these seats, not their holder or a deadline: for example by cancelling a booking, releasing a hold or ending a visit. The buyer may have asked for it, or failed to pay. The fastest come first.
 benefit-removal = Removals from the queue
 benefit-removal-note = Removing a waiting visitor moves everybody behind them forward. A removal from the lobby changes the draw.
 benefit-admission = Manual admissions
 benefit-admission-note = Staff admitted these visitors without waiting for automatic admission. The order of the queue still applies.
 benefit-exemption = Exemptions from the address limit
 benefit-exemption-note = An exempt network address can take any number of queue tickets.
+benefit-queue-access = Changes of access to the queue
+benefit-queue-access-note = Staff changed when, or by whom, the queue could be joined. Whoever knew in advance could have acted on it. The next visitor to join is named, whether or not the change helped them.
+benefit-seat-access = Changes of access to seats
+benefit-seat-access-note = After opening time, staff or a shop changed when, or by whom, seats could be had. The next to hold seats is named, whether or not the change helped them.
 case-staff-booking = Staff booked { $count }: { $seats } ({ $showing }).
 case-confirmed = { $who } got { $count }, confirmed by an operator: { $seats } ({ $showing }).
 case-taken-and-booked = { $who } took { $count } after { $time } and booked: { $seats } ({ $showing }).
 case-taken = { $who } held { $count } after { $time }, without a booking: { $seats } ({ $showing }).
 case-not-taken = Nobody took { $count } after this release: { $seats } ({ $showing }).
 case-move = { $who } got { $seats } instead of { $former } ({ $showing }).
-case-temporary-rule = { $who } booked { $count }; { $setting } was { $value } for { $time }: { $seats } ({ $showing }).
+case-temporary-rule = { $who } booked { $count } under a change that lasted { $time } ({ $setting }: { $value }): { $seats } ({ $showing }).
 case-removal = Removed: { $who }.
 case-admission = Admitted: { $who }.
 case-exemption = Exempted source { $source }.
+case-queue-access = { $who } joined next, after { $time }.
+case-seat-access = { $who } held seats next, after { $time }.
 
 ## Timeline
 
@@ -348,7 +419,7 @@ hand-answer = { $n ->
     [one] Staff or the shop acted once.
    *[other] Staff or the shop acted { $n } times.
 }
-hand-note = The list covers changes to the opening, its policy, the queue, seats and bookings. It leaves out payments, refunds, check-ins, new door codes and released holds.
+hand-note = The list covers changes to the opening, its policy, the queue, seats and bookings. It leaves out ordinary payments, hold extensions, refunds, check-ins and new door codes.
 act-rescheduled = Changed the opening: { $list }.
 act-policy = Changed the policy: { $list }.
 act-plan = Added the seating plan { $name }.
@@ -365,6 +436,9 @@ act-cancelled = Cancelled { $count }: { $seats }.
 act-cancelled-and-blocked = Cancelled and blocked { $count }: { $seats }.
 act-held = Held { $count } without queueing: { $seats }.
 act-swapped = { $held } The hold was later changed to { $count }: { $seats }.
+act-released = Released a hold of { $count }: { $seats }.
+act-payment-ended = Ended the slow payment for { $seats }.
+act-visit-ended = Ended the visit of { $who }.
 act-message = Posted a message to all visitors.
 act-message-removed = Removed the message.
 act-gate-bypassed = Set the gate to let everybody through without queueing.
@@ -384,6 +458,9 @@ act-kind = { $kind ->
     [SeatsUnblocked] seats released
     [HouseSeatsReleased] seats released
     [SeatsHeld] staff hold
+    [HoldReleased] hold released
+    [PaymentEnded] slow payment ended
+    [VisitsEnded] visit ended
     [BookingMoved] move
     [BookingCancelled] cancellation
     [MessageChanged] message

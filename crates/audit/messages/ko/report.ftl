@@ -54,6 +54,13 @@ actor = { $kind ->
     [timer] 자동 실행
    *[other] { $kind } { $name }
 }
+actor-by-role = { $kind ->
+    [operator] 운영자
+    [merchant] 판매처
+    [channel] 판매 창구
+   *[other] { $kind }
+}
+actor-by-key = { $name } 키
 staff = 직원
 channel = { $name } 판매 창구 측
 source = 접속 출처
@@ -61,8 +68,66 @@ queue-number = 대기 { $list }번
 and-more = { $list } 외 { $n }개
 not-listed = 나머지 { $n }건은 생략했습니다.
 omitted = 생략됨
-setting-off = 사용 안 함
-setting-changed = { $setting } { $from } → { $to }
+changed-setting = { $setting } { $from } → { $to }
+
+## Settings, by the names in src/settings.rs, and their values
+
+setting-join = 참여 자격
+setting-groups = 참여 가능 그룹
+setting-rejoin = 차례 후 재참여
+setting-max_per_source = 접속 출처별 대기표 한도
+setting-max_per_source_after_draw = 추첨 후 별도 적용하는 접속 출처별 한도
+setting-max_tickets = 대기열 최대 인원
+setting-phases = 예정된 판매 단계
+setting-capacity = 동시 입장 인원
+setting-admissions_per_minute = 분당 입장 인원
+setting-only_while_seats_last = 좌석이 남았을 때만 입장
+setting-away_after_s = 자리 비움 처리까지의 시간
+setting-misses = 놓쳐도 되는 입장 횟수
+setting-enter_within_s = 입장 제한 시간
+setting-waitlist_enter_within_s = 취소표 대기자의 입장 제한 시간
+setting-stay_for_s = 좌석 선택 시간
+setting-hold_for_s = 좌석 선점 시간
+setting-max_extensions = 선점 연장 횟수
+setting-max_payment_s = 입금 대기 시간
+setting-max_seats = 1인당 좌석 한도
+setting-books_again = 한 번 입장 후 추가 예매
+setting-payment = 결제 방식
+setting-late_payment_grace_s = 늦은 결제의 유예 시간
+setting-return_within_s = 반환 좌석의 최대 판매 보류 시간
+setting-sold_until_s = 판매 마감
+setting-wheelchair_until_s = 휠체어석 전용 판매 마감
+setting-companion_with_wheelchair = 동반석은 휠체어석과 함께만 판매
+setting-no_single_seat = 한 자리만 남기는 선택 금지
+setting-booking_names_seats = 결제 시 좌석 명시
+setting-cancel_until_s = 구매자 취소 기한
+setting-opens_at = 오픈 시각
+setting-drains_at = 대기열 참여 마감 시각
+setting-closes_at = 종료 시각
+setting-title = 제목
+setting-titles = 번역 제목
+setting-poster = 포스터
+setting-starts_at = 시작 시각
+setting-ends_at = 끝나는 시각
+setting-cancelled = 회차 취소
+setting-plan = 좌석 배치도
+setting-released = 일반 판매로 전환한 초대석
+setting-prices = 가격
+setting-time_zone = 시간대
+setting-venue = 장소
+setting-region = 지역
+setting-external_id = 외부 ID
+value-on = 사용
+value-off = 사용 안 함
+value-unset = 없음
+value-anyone = 누구나
+value-claim = 본인 확인을 거친 방문자
+value-merchant = 판매처에서 결제
+value-none = 결제 없음
+value-plan-prices = 좌석 배치도의 가격
+value-at-start = 회차 시작 시각
+value-before-start = 회차 시작 { $time } 전
+value-after-start = 회차 시작 { $time } 후
 
 ## Table columns
 
@@ -196,7 +261,7 @@ limit-tail-why = 이후의 기록이 잘렸을 수 있습니다. 체크포인트
 ## Who benefited from staff actions
 
 benefits-question = 직원 조치로 누가 이득을 보았나?
-benefits-none = 직원 예매, 좌석 판매 재개나 재배정, 좌석 이동, 변경된 규칙이나 가격에 따른 예매, 대기표 제거, 수동 입장, 제한 면제가 로그에 없습니다.
+benefits-none = 직원이 예매하거나 풀어서 다른 사람에게 돌아간 좌석, 변경된 규칙이나 가격에 따른 예매, 대기열 참여나 좌석 예매의 시기·대상을 바꾼 조치가 로그에 없습니다.
 benefits-answer = 누군가에게 유리했을 수 있는 조치는 { $cases }입니다.
 benefits-text = 모두 직원에게 허용된 조치이며 정당한 사유가 있는 경우도 많습니다. 로그는 일어난 일만 보여 줄 뿐 의도는 보여 주지 않습니다. 방문자는 대기 번호로 표시했습니다.
 benefit-staff-booking = 직원이 예매한 좌석
@@ -206,25 +271,31 @@ benefit-release-note = 판매 중지 좌석, 초대석, 직원이 선점한 좌�
 benefit-move = 좌석을 옮겨 준 예매
 benefit-move-note = 새 좌석은 직원이나 판매처가 지정했습니다.
 benefit-temporary-rule = 임시 규칙이나 가격이 적용된 예매
-benefit-temporary-rule-note = 설정이나 가격이 잠시 또는 끝까지 오픈 당시와 달랐고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 제외합니다.
+benefit-temporary-rule-note = 설정이나 가격이 잠시 또는 끝까지 오픈 당시와 달랐고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 시기·대상 변경 항목에만 표시합니다.
 benefit-reassignment = 회수 후 다시 배정된 좌석
-benefit-reassignment-note = 직원이 예매를 취소 또는 이동하거나, 회차를 취소했다가 되살리거나, 선점 중인 방문자를 제거해 풀린 좌석입니다. 구매자가 요청한 것일 수도 있습니다. 빨리 가져간 순서입니다.
+benefit-reassignment-note = 보유자 본인이나 기한 만료가 아니라 직원이나 판매처의 조치(예매 취소, 선점 해제, 이용 종료 등)로 풀린 좌석입니다. 구매자가 요청했거나 결제하지 않은 경우일 수도 있습니다. 빨리 가져간 순서입니다.
 benefit-removal = 대기열에서 제거
 benefit-removal-note = 대기 중인 방문자를 제거하면 뒷사람의 차례가 앞당겨집니다. 대기실에서 제거하면 추첨 결과가 달라집니다.
 benefit-admission = 수동 입장
 benefit-admission-note = 자동 입장을 기다리지 않고 직원이 입장시킨 경우입니다. 이때에도 대기 순서는 적용됩니다.
 benefit-exemption = 접속 출처 제한 면제
 benefit-exemption-note = 면제된 접속 출처는 대기표를 제한 없이 받을 수 있습니다.
+benefit-queue-access = 대기열 참여 시기·대상 변경
+benefit-queue-access-note = 언제, 누가 대기열에 참여할 수 있는지를 직원이 바꾼 경우입니다. 미리 안 사람은 이를 이용할 수 있었습니다. 실제로 유리했는지와는 관계없이 바로 다음에 참여한 방문자를 표시했습니다.
+benefit-seat-access = 좌석 예매 시기·대상 변경
+benefit-seat-access-note = 오픈 이후에 언제, 누가 좌석을 잡을 수 있는지를 직원이나 판매처가 바꾼 경우입니다. 실제로 유리했는지와는 관계없이 바로 다음에 좌석을 선점한 쪽을 표시했습니다.
 case-staff-booking = 직원이 { $count }을 예매했습니다: { $seats } ({ $showing }).
 case-confirmed = { $who }의 { $count }을 운영자가 확정했습니다: { $seats } ({ $showing }).
 case-taken-and-booked = { $who }이 { $time } 만에 { $count }을 가져가 예매했습니다: { $seats } ({ $showing }).
 case-taken = { $who }이 { $time } 만에 { $count }을 선점했으나 예매되지는 않았습니다: { $seats } ({ $showing }).
 case-not-taken = 이때 풀린 { $count }은 아무도 가져가지 않았습니다: { $seats } ({ $showing }).
 case-move = { $who }의 좌석을 옮겼습니다: { $former } → { $seats } ({ $showing }).
-case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting } = { $value }): { $seats } ({ $showing }).
+case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting }: { $value }): { $seats } ({ $showing }).
 case-removal = 제거 대상: { $who }.
 case-admission = 입장 대상: { $who }.
 case-exemption = 면제된 접속 출처: { $source }.
+case-queue-access = { $time } 뒤에 { $who }이 처음으로 참여했습니다.
+case-seat-access = { $time } 뒤에 { $who }이 처음으로 좌석을 선점했습니다.
 
 ## Timeline
 
@@ -332,7 +403,7 @@ hand-answer = { $n ->
     [0] 여기에 표시할 직원 조치는 로그에 없습니다.
    *[other] 직원이나 판매처의 조치는 { $n }건입니다.
 }
-hand-note = 오픈 정보, 정책, 대기열, 좌석, 예매에 대한 변경을 표시합니다. 결제, 환불, 검표, 입장 코드 재발급, 선점 해제는 제외합니다.
+hand-note = 오픈 정보, 정책, 대기열, 좌석, 예매에 대한 변경을 표시합니다. 일반적인 결제, 선점 연장, 환불, 검표, 입장 코드 재발급은 제외합니다.
 act-rescheduled = 오픈 정보를 변경했습니다: { $list }.
 act-policy = 정책을 변경했습니다: { $list }.
 act-plan = 좌석 배치도를 추가했습니다: { $name }.
@@ -349,6 +420,9 @@ act-cancelled = { $count }의 예매를 취소했습니다: { $seats }.
 act-cancelled-and-blocked = { $count }의 예매를 취소하고 판매를 중지했습니다: { $seats }.
 act-held = 대기 없이 { $count }을 선점했습니다: { $seats }.
 act-swapped = { $held } 이후 { $count }으로 변경되었습니다: { $seats }.
+act-released = { $count }의 선점을 해제했습니다: { $seats }.
+act-payment-ended = 입금 대기 결제를 종료했습니다: { $seats }.
+act-visit-ended = { $who }의 이용을 종료했습니다.
 act-message = 모든 방문자에게 안내문을 게시했습니다.
 act-message-removed = 안내문을 내렸습니다.
 act-gate-bypassed = 모든 방문자가 대기 없이 통과하도록 게이트를 설정했습니다.
@@ -368,6 +442,9 @@ act-kind = { $kind ->
     [SeatsUnblocked] 판매 재개
     [HouseSeatsReleased] 판매 재개
     [SeatsHeld] 직원 선점
+    [HoldReleased] 선점 해제
+    [PaymentEnded] 입금 대기 종료
+    [VisitsEnded] 이용 종료
     [BookingMoved] 좌석 이동
     [BookingCancelled] 예매 취소
     [MessageChanged] 안내문

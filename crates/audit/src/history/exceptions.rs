@@ -19,9 +19,7 @@ pub(crate) struct RelaxedRule {
     pub(crate) when: EventTime,
 }
 
-// This pattern lists every policy field, so adding one fails to compile until it is listed here. If
-// `relaxed_rules` compares the new field and serialisation omits its default, also name the field in
-// `exception` in `why/booking.rs`.
+// This pattern lists every policy field, so adding one fails to compile until it is listed here.
 const _: fn(Policy) = |policy| {
     let Policy {
         // Fields that `relaxed_rules` compares.

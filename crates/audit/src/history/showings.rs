@@ -5,6 +5,7 @@ use usher_events::plan::Showing;
 use usher_events::prices::Prices;
 
 use super::{EventTime, History, OpeningEvent};
+use crate::settings::{Difference, Settings};
 
 impl History {
     /// Returns each version of a showing, with the event that created it.
@@ -48,6 +49,14 @@ impl History {
             .take_while(|(change, _)| change.when <= when)
             .last()
             .map(|(_, version)| version)
+    }
+
+    /// Returns the settings in which `after`, a version of a showing from the event at `when`, differs from the
+    /// previous version.
+    pub(crate) fn showing_differences(&self, when: EventTime, after: &Showing) -> Vec<Difference> {
+        let versions = self.halls.find(&after.showing).into_iter().flat_map(|at| self.showing_versions(at));
+        let before = versions.take_while(|(earlier, _)| earlier.when < when).last();
+        before.map(|(_, before)| before.differences(after)).unwrap_or_default()
     }
 
     /// Whether the venue cancelled a showing between two moments, even if it reinstated it later.

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use super::benefits::{Benefit, BenefitCase, BenefitKind, find_seats};
 use super::{MAX_TABLE_ROWS, ReportPage};
 use crate::formatting::api_name;
+use crate::settings;
 
 /// Maximum length of an example in the summary of staff actions, so that the summary fits on the first
 /// printed page.
@@ -75,6 +76,7 @@ impl ReportPage<'_> {
     fn benefit_total(&self, benefit: &Benefit) -> String {
         let cases = self.count_with_unit("cases", benefit.count);
         match (benefit.seats, benefit.tickets) {
+            _ if matches!(benefit.kind, BenefitKind::QueueAccess | BenefitKind::SeatAccess) => cases,
             (0, 0) => cases,
             (0, tickets) => format!("{cases}, {}", self.count_with_unit("tickets", tickets)),
             (seats, _) => format!("{cases}, {}", self.count_with_unit("seats", seats)),
@@ -113,9 +115,16 @@ impl ReportPage<'_> {
                 (_, true) => "case-taken-and-booked".to_owned(),
                 (_, false) => "case-taken".to_owned(),
             },
+            BenefitKind::QueueAccess | BenefitKind::SeatAccess => {
+                let action = self.history.act_at(case.offset).map(|act| self.describe_action(act).0);
+                let id = format!("case-{}", api_name(&kind));
+                let next = case.taken_after_ms.map(|ms| t!(self, &id, who = who, time = self.duration(ms)));
+                return Vec::from_iter(action.into_iter().chain(next)).join(" ");
+            }
             _ => format!("case-{}", api_name(&kind)),
         };
         let rule = case.rule.as_ref();
+        let setting = rule.and_then(|rule| Some((settings::find(&rule.setting)?, &rule.value)));
         t!(
             self,
             &id,
@@ -125,8 +134,9 @@ impl ReportPage<'_> {
             showing = showing,
             former = former,
             time = self.duration(case.taken_after_ms.or(rule.map(|rule| rule.lasted_ms)).unwrap_or_default()),
-            setting = rule.map_or("", |rule| &rule.setting),
-            value = rule.map(|rule| self.format_setting_value(&rule.value)).unwrap_or_default(),
+            setting = setting.map(|(setting, _)| self.setting_label(setting)).unwrap_or_default(),
+            value =
+                setting.map(|(setting, value)| self.setting_value(setting.unit, value)).unwrap_or_default(),
             source = case.source.map(|source| source.to_string()).unwrap_or_default(),
         )
     }

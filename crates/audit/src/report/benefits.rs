@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, HashSet};
 
 use serde::Serialize;
 use serde_json::Value;
-use usher_events::event::{Event, SourceRule};
-use usher_events::ids::{ActorHeader, SeatId, ShowingId, Source, Ticket};
+use usher_events::ids::{ActorHeader, SeatId, ShowingId, Source};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
-use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, actor_without_reason, changed_rules};
-use crate::history::{EventTime, History, Hold, OpeningEvent, SeatHolder};
+use super::staff_actions::staff_events;
+use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, access, actor_without_reason, changed_rules};
+use crate::history::{EventTime, History, Hold, ReleasedFrom, SeatRelease, StaffAction};
 
 /// A way in which staff can favour somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -25,8 +25,7 @@ pub enum BenefitKind {
     Move,
     /// A booking was made while a setting or a price differed from that at opening time.
     TemporaryRule,
-    /// Staff cancelled or moved a booking, cancelled its showing or removed a holder, and somebody else took
-    /// the seats.
+    /// Seats were freed by anyone but their holder or a deadline, and somebody took them.
     Reassignment,
     /// Queue tickets were removed.
     Removal,
@@ -34,6 +33,10 @@ pub enum BenefitKind {
     Admission,
     /// Staff exempted a source from the limit on joins per source.
     Exemption,
+    /// Staff changed when, or by whom, the queue could be joined.
+    QueueAccess,
+    /// Staff changed when, or by whom, seats could be had.
+    SeatAccess,
 }
 
 /// All cases of one kind of staff action that can favour somebody.
@@ -59,6 +62,9 @@ pub struct BenefitCase {
     /// Who acted, as `kind:name`.
     pub actor: String,
     pub reason: Option<String>,
+    /// For a change of access, the type of its event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event: Option<&'static str>,
     pub showing: Option<ShowingId>,
     pub seat_count: usize,
     pub seats: Vec<SeatId>,
@@ -72,7 +78,8 @@ pub struct BenefitCase {
     /// The sales channel that got the seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// Milliseconds from the staff action until somebody took the freed seats, or `None` if nobody did.
+    /// Milliseconds from the staff action until somebody took the freed seats or, after a change of access,
+    /// joined or held seats. `None` if nobody did.
     pub taken_after_ms: Option<i64>,
     /// Whether the affected seats were booked, and not only held.
     pub booked: bool,
@@ -122,37 +129,16 @@ impl BenefitCase {
     }
 }
 
-/// Seats that a staff action made free.
-struct FreedSeats {
-    kind: BenefitKind,
-    case: BenefitCase,
-    showing: u32,
-    seats: Vec<u32>,
-    /// Whether to report the case even if no visitor took the seats.
-    is_always_listed: bool,
-}
-
-struct BenefitFinder<'a> {
-    history: &'a History,
-    cases: BTreeMap<BenefitKind, Vec<BenefitCase>>,
-    freed_seats: Vec<FreedSeats>,
-    /// A cache of each seat's holders, by showing index.
-    holders_by_showing: BTreeMap<u32, Vec<Vec<SeatHolder>>>,
-}
-
 pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
-    let mut finder = BenefitFinder {
-        history,
-        cases: BTreeMap::new(),
-        freed_seats: Vec::new(),
-        holders_by_showing: BTreeMap::new(),
-    };
-    finder.scan_staff_actions();
-    finder.scan_bookings();
-    finder.scan_ended_holds();
-    finder.find_next_holders();
-    changed_rules::temporary_rule_cases(history)
-        .for_each(|case| finder.add_case(BenefitKind::TemporaryRule, case));
+    let temporary =
+        changed_rules::temporary_rule_cases(history).map(|case| (BenefitKind::TemporaryRule, case));
+    let all = direct_cases(history)
+        .chain(staff_booking_cases(history))
+        .chain(release_cases(history))
+        .chain(temporary)
+        .chain(access::access_cases(history));
+    let mut cases_by_kind = BTreeMap::<_, Vec<_>>::new();
+    all.for_each(|(kind, case)| cases_by_kind.entry(kind).or_default().push(case));
     let benefit = |(kind, mut cases): (BenefitKind, Vec<BenefitCase>)| {
         let (seats, tickets) =
             (cases.iter().map(|it| it.seat_count).sum(), cases.iter().map(|it| it.tickets).sum());
@@ -164,7 +150,7 @@ pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
         cases.truncate(MAX_TABLE_ROWS);
         Benefit { kind, count, seats, tickets, cases }
     };
-    finder.cases.into_iter().map(benefit).collect()
+    cases_by_kind.into_iter().map(benefit).collect()
 }
 
 /// Returns the index of a showing and the indexes of the given seats.
@@ -178,186 +164,104 @@ pub(super) fn find_seats(
     Some((at, seats.iter().filter_map(|seat| hall.find(seat)).collect()))
 }
 
-impl<'a> BenefitFinder<'a> {
-    fn add_case(&mut self, kind: BenefitKind, case: BenefitCase) {
-        self.cases.entry(kind).or_default().push(case);
+/// Starts a case for the event at `when`. A removal has its reason and source in the event itself.
+fn case_for_event(history: &History, when: EventTime, actor: &str) -> BenefitCase {
+    let case = BenefitCase::new(when, actor);
+    if let Some(StaffAction::Removes(event)) =
+        history.act_at(when.offset).map(|act| StaffAction::of(&act.event))
+    {
+        return BenefitCase { reason: Some(event.reason.clone()), source: event.source, ..case };
     }
+    case
+}
 
-    fn record_freed_seats(
-        &mut self,
-        kind: BenefitKind,
-        case: BenefitCase,
-        showing: &ShowingId,
-        seats: &[SeatId],
-    ) {
-        if let Some((showing, seats)) = find_seats(self.history, showing, seats) {
-            self.freed_seats.push(FreedSeats {
-                kind,
-                case,
-                showing,
-                seats,
-                is_always_listed: kind == BenefitKind::Release,
-            });
-        }
-    }
-
-    fn event_at(&self, when: EventTime) -> Option<&'a OpeningEvent> {
-        let acts = &self.history.acts;
-        acts.get(acts.binary_search_by_key(&when.offset, |act| act.when.offset).ok()?)
-    }
-
-    fn scan_staff_actions(&mut self) {
-        let history = self.history;
-        let (mut released, mut cancelled_by) = (HashSet::new(), BTreeMap::<_, &str>::new());
-        for act in &history.acts {
-            let case = BenefitCase::new(act.when, &act.actor);
-            if !act.is_by_staff() {
-                // When a timer cancels the bookings of a cancelled showing, attribute that to the staff
-                // member who cancelled the showing, since staff can reinstate it afterwards.
-                if let Event::BookingCancelled(event) = &*act.event
-                    && let Some(actor) =
-                        cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
-                {
-                    self.record_freed_seats(
-                        BenefitKind::Reassignment,
-                        BenefitCase::new(act.when, actor),
-                        &event.showing,
-                        &event.freed,
-                    );
-                }
-            } else if let Event::ShowingChanged(event) = &*act.event {
-                if event.showing.cancelled {
-                    cancelled_by.insert(&event.showing.showing, &*act.actor);
-                }
-            } else if let Event::SeatsUnblocked(event) = &*act.event {
-                self.record_freed_seats(BenefitKind::Release, case, &event.showing, &event.seats);
-            } else if let Event::HouseSeatsReleased(event) = &*act.event {
-                // The event lists every house seat that was ever released.
-                let showing = &event.showing.showing;
-                let new = event.showing.released.iter().filter(|seat| released.insert((showing, *seat)));
-                let mut seats: Vec<SeatId> = new.chain(&event.unblocked).cloned().collect();
-                seats.sort();
-                seats.dedup();
-                self.record_freed_seats(BenefitKind::Release, case, showing, &seats);
-            } else if let Event::BookingMoved(event) = &*act.event {
-                self.record_freed_seats(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
-                let Some((showing, seats)) = find_seats(history, &event.showing, &event.taken) else {
-                    continue;
-                };
+/// Returns the staff actions whose event names whom they affect.
+fn direct_cases(history: &History) -> impl Iterator<Item = (BenefitKind, BenefitCase)> {
+    staff_events(history).filter_map(|act| {
+        let case = case_for_event(history, act.when, &act.actor);
+        Some(match StaffAction::of(&act.event) {
+            StaffAction::Moves(event) => {
+                let (showing, seats) = find_seats(history, &event.showing, &event.taken)?;
                 let case = case
                     .with_seats(history, showing, &seats)
                     .with_visitors(history, history.find(&event.ticket));
                 let former_seats = event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect();
-                self.add_case(
+                (
                     BenefitKind::Move,
                     BenefitCase { former_seats, booked: true, channel: event.ticket.channel(), ..case },
-                );
-            } else if let Event::BookingCancelled(event) = &*act.event {
-                if act.actor.starts_with("operator:") && event.ticket != Ticket::HOUSE {
-                    self.record_freed_seats(BenefitKind::Reassignment, case, &event.showing, &event.freed);
-                }
-            } else if let Event::TicketsRemoved(event) = &*act.event {
-                let case = BenefitCase { reason: Some(event.reason.clone()), source: event.source, ..case };
-                for hold in event.visits.iter().flat_map(|visit| &visit.released) {
-                    self.record_freed_seats(
-                        BenefitKind::Reassignment,
-                        case.clone(),
-                        &hold.showing,
-                        &hold.seats,
-                    );
-                }
+                )
+            }
+            StaffAction::Removes(event) => {
                 let visitors = event.visits.iter().filter_map(|visit| history.find(&visit.ticket));
-                self.add_case(BenefitKind::Removal, case.with_visitors(history, visitors));
-            } else if let Event::VisitorsAdmitted(event) = &*act.event {
+                (BenefitKind::Removal, case.with_visitors(history, visitors))
+            }
+            StaffAction::Admits(event) => {
                 let visitors = event.admitted.iter().filter_map(|one| history.find(&one.ticket));
-                self.add_case(BenefitKind::Admission, case.with_visitors(history, visitors));
-            } else if let Event::SourceRuled(event) = &*act.event
-                && event.rule == SourceRule::Exempt
-            {
-                self.add_case(BenefitKind::Exemption, BenefitCase { source: Some(event.source), ..case });
+                (BenefitKind::Admission, case.with_visitors(history, visitors))
             }
-        }
-    }
-
-    fn scan_bookings(&mut self) {
-        let history = self.history;
-        for booking in &history.sales.bookings {
-            let hold = history.sales.hold_by_index(booking.hold);
-            if hold.is_house() || booking.actor.starts_with("operator:") {
-                // Attribute the booking to whoever created the hold, because the shop may confirm a hold that
-                // an operator made.
-                let actor = self.event_at(hold.created_at()).map_or(&booking.actor, |act| &act.actor);
-                let mut case =
-                    BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
-                case.reason =
-                    case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
-                self.add_case(
-                    BenefitKind::StaffBooking,
-                    BenefitCase { booked: true, ..case.with_holder(history, hold) },
-                );
+            StaffAction::Exempts(source) => {
+                (BenefitKind::Exemption, BenefitCase { source: Some(source), ..case })
             }
-        }
-    }
+            StaffAction::Routine
+            | StaffAction::Listed
+            | StaffAction::Controls(..)
+            | StaffAction::ChangesSchedule(_)
+            | StaffAction::ChangesPolicy
+            | StaffAction::ChangesShowing(_)
+            | StaffAction::ChangesGate(_) => return None,
+        })
+    })
+}
 
-    /// Treats the end of a staff hold or booking as a release, because it kept seats off sale just as a block
-    /// does.
-    fn scan_ended_holds(&mut self) {
-        let (history, mut ended) = (self.history, BTreeMap::<_, Vec<u32>>::new());
-        for hold in history.sales.holds.iter().filter(|hold| hold.is_house()) {
-            self.holders_by_showing.entry(hold.showing).or_insert_with(|| history.all_holders(hold.showing));
+fn staff_booking_cases(history: &History) -> impl Iterator<Item = (BenefitKind, BenefitCase)> {
+    history.sales.bookings.iter().filter_map(|booking| {
+        let hold = history.sales.hold_by_index(booking.hold);
+        if !hold.is_house() && !booking.actor.starts_with("operator:") {
+            return None;
         }
-        for (seat, holders) in self.holders_by_showing.values().flat_map(|seats| (0..).zip(seats)) {
-            for holder in holders.iter().filter(|it| history.sales.hold_by_index(it.hold).is_house()) {
-                if let Some(until) = holder.until {
-                    ended.entry((until, holder.hold)).or_default().push(seat);
+        // Attribute the booking to whoever created the hold, because the shop may confirm a hold that an
+        // operator made.
+        let actor = history.act_at(hold.created_at().offset).map_or(&booking.actor, |act| &act.actor);
+        let mut case =
+            BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
+        case.reason =
+            case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
+        Some((BenefitKind::StaffBooking, BenefitCase { booked: true, ..case.with_holder(history, hold) }))
+    })
+}
+
+/// Finds who took each released seat next.
+fn release_cases(history: &History) -> Vec<(BenefitKind, BenefitCase)> {
+    let (mut cases, mut holders_by_showing, mut counted) = (Vec::new(), BTreeMap::new(), HashSet::new());
+    // Process the latest releases first, so that a seat freed twice before anybody took it is attributed to
+    // the second release.
+    for SeatRelease { when, actor, from, showing, seats } in history.seat_releases().iter().rev() {
+        let Some((showing, seats)) = find_seats(history, showing, seats) else { continue };
+        let holders = holders_by_showing.entry(showing).or_insert_with(|| history.all_holders(showing));
+        let mut takers = BTreeMap::<_, (bool, Vec<u32>)>::new();
+        for seat in seats {
+            let next = holders[seat as usize].iter().find(|holder| holder.from.offset > when.offset);
+            let next = next.filter(|holder| counted.insert((showing, seat, holder.from.offset)));
+            let (booked, seats) = takers.entry(next.map(|holder| (holder.from, holder.hold))).or_default();
+            *booked |= next.is_some_and(|holder| holder.booked.is_some());
+            seats.push(seat);
+        }
+        for (taker, (booked, seats)) in takers {
+            let hold = taker.map(|(_, hold)| history.sales.hold_by_index(hold));
+            let (kind, is_listed) = match from {
+                ReleasedFrom::OffSale => (BenefitKind::Release, true),
+                ReleasedFrom::Staff | ReleasedFrom::ExpiredStaffHold => {
+                    (BenefitKind::Release, hold.is_some_and(|hold| !hold.is_house()))
                 }
-            }
-        }
-        for ((until, hold), seats) in ended {
-            let hold = history.sales.hold_by_index(hold);
-            let act = self
-                .event_at(until)
-                .filter(|act| act.is_by_staff())
-                .or_else(|| self.event_at(hold.created_at()));
-            let case = BenefitCase::new(until, act.map_or("", |act| &act.actor));
-            self.freed_seats.push(FreedSeats {
-                kind: BenefitKind::Release,
-                case,
-                showing: hold.showing,
-                seats,
-                is_always_listed: false,
-            });
-        }
-    }
-
-    /// Finds who took each freed seat next.
-    fn find_next_holders(&mut self) {
-        let (history, mut freed) = (self.history, std::mem::take(&mut self.freed_seats));
-        // Process the latest releases first, so that a seat freed twice before anybody took it is attributed
-        // to the second release.
-        freed.sort_by_key(|it| std::cmp::Reverse(it.case.offset));
-        let mut counted = HashSet::new();
-        for FreedSeats { kind, case, showing, seats, is_always_listed: always } in freed {
-            let holders =
-                self.holders_by_showing.entry(showing).or_insert_with(|| history.all_holders(showing));
-            let mut takers = BTreeMap::<_, (bool, Vec<u32>)>::new();
-            for seat in seats {
-                let next = holders[seat as usize].iter().find(|holder| holder.from.offset > case.offset);
-                let next = next.filter(|holder| counted.insert((showing, seat, holder.from.offset)));
-                let (booked, seats) =
-                    takers.entry(next.map(|holder| (holder.from, holder.hold))).or_default();
-                *booked |= next.is_some_and(|holder| holder.booked.is_some());
-                seats.push(seat);
-            }
-            for (taker, (booked, seats)) in takers {
-                let hold = taker.map(|(_, hold)| history.sales.hold_by_index(hold));
-                if always || hold.is_some_and(|hold| !hold.is_house() || kind == BenefitKind::Reassignment) {
-                    let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(case.at));
-                    let case = BenefitCase { taken_after_ms, booked, ..case.clone() };
-                    let case = hold.into_iter().fold(case, |case, hold| case.with_holder(history, hold));
-                    self.add_case(kind, case.with_seats(history, showing, &seats));
-                }
+                ReleasedFrom::Customer => (BenefitKind::Reassignment, hold.is_some()),
+            };
+            if is_listed {
+                let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(when.at));
+                let case = BenefitCase { taken_after_ms, booked, ..case_for_event(history, *when, actor) };
+                let case = hold.into_iter().fold(case, |case, hold| case.with_holder(history, hold));
+                cases.push((kind, case.with_seats(history, showing, &seats)));
             }
         }
     }
+    cases
 }

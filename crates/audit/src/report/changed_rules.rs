@@ -9,12 +9,8 @@ use usher_log::record::Offset;
 use super::benefits::{BenefitCase, TemporaryRule};
 use super::policy;
 use crate::history::{EventTime, History, TransitionCause};
+use crate::settings::{self, Difference, Settings, Step, null_if_off};
 
-/// Settings whose changes favour nobody: they set the queue's pace for everybody, and staff tune them during
-/// a sale. `phases` has no effect until a phase starts.
-const SETTINGS_THAT_FAVOUR_NOBODY: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
-/// The policy settings that apply at the moment a visitor joins.
-const JOIN_SETTINGS: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
 const PRICES_SETTING: &str = "prices";
 
 /// A period during which a setting had a value that was not announced.
@@ -54,20 +50,23 @@ impl<'a> UnannouncedPeriods<'a> {
     }
 }
 
-fn unannounced_policy_periods(history: &History) -> BTreeMap<String, UnannouncedPeriods<'_>> {
+fn unannounced_policy_periods(history: &History) -> BTreeMap<&'static str, UnannouncedPeriods<'_>> {
     let (opening, mut all) =
         (policy::opening_time_offset(history), BTreeMap::<_, UnannouncedPeriods<'_>>::new());
-    let mut announced = policy::settings_by_name(&policy::policy_at_opening(history));
-    for policy::SettingChange { event: act, setting, to, .. } in policy::setting_changes(history) {
-        if SETTINGS_THAT_FAVOUR_NOBODY.contains(&setting.as_str()) {
+    let (at_opening, mut announced) = (policy::policy_at_opening(history), BTreeMap::new());
+    for policy::SettingChange { event: act, difference } in policy::setting_changes(history) {
+        let Difference { setting, to, .. } = difference;
+        if setting.step.is_none() {
             continue;
         }
+        let promised =
+            announced.entry(setting.name).or_insert_with(|| null_if_off(at_opening.value_of(setting.name)));
         let author = history.policy_change_origin(act);
         if !act.is_by_staff() && author.when.offset < opening {
-            announced.insert(setting.clone(), to.clone());
+            promised.clone_from(&to);
         }
-        let is_announced = *announced.get(&setting).unwrap_or(&Value::Null) == to;
-        all.entry(setting).or_default().record_change(
+        let is_announced = *promised == to;
+        all.entry(setting.name).or_default().record_change(
             history,
             act.when,
             (!is_announced).then_some((&author.actor, to)),
@@ -95,8 +94,7 @@ fn unannounced_price_periods(history: &History) -> BTreeMap<u32, UnannouncedPeri
 /// change that applied.
 pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = BenefitCase> {
     let (settings, prices) = (unannounced_policy_periods(history), unannounced_price_periods(history));
-    // Collect each visitor's admissions and entries, because `enter_within_s` and `stay_for_s` apply then,
-    // before any seat is held.
+    // Collect each visitor's admissions and entries, because some settings apply before any seat is held.
     let mut entries = BTreeMap::<u32, Vec<EventTime>>::new();
     if !settings.is_empty() {
         for step in history
@@ -110,14 +108,14 @@ pub(super) fn temporary_rule_cases(history: &History) -> impl Iterator<Item = Be
     history.sales.bookings.iter().filter_map(move |booking| {
         let hold = history.sales.hold_by_index(booking.hold);
         let (visitor, chosen) = (hold.visitor?, hold.spans.iter().map(|span| span.from));
-        let moments = |setting: &str| match setting {
-            _ if JOIN_SETTINGS.contains(&setting) => vec![history.visitors[visitor as usize].joined],
-            "enter_within_s" | "stay_for_s" => entries.get(&visitor).cloned().unwrap_or_default(),
-            // Prices apply when seats are chosen, and a hold keeps them until it is booked.
-            PRICES_SETTING => chosen.clone().collect(),
-            _ => chosen.clone().chain([booking.when]).collect(),
+        let moments = |setting: &str| match settings::find(setting).and_then(|setting| setting.step) {
+            Some(Step::Join) => vec![history.visitors[visitor as usize].joined],
+            Some(Step::Turn) => entries.get(&visitor).cloned().unwrap_or_default(),
+            Some(Step::Hold) => chosen.clone().collect(),
+            Some(Step::Sale) => chosen.clone().chain([booking.when]).collect(),
+            None => Vec::new(),
         };
-        let all = settings.iter().map(|(setting, periods)| (setting.as_str(), periods));
+        let all = settings.iter().map(|(setting, periods)| (*setting, periods));
         let during = all.chain(prices.get(&hold.showing).map(|periods| (PRICES_SETTING, periods))).flat_map(
             |(setting, periods)| {
                 moments(setting).into_iter().filter_map(move |when| Some((setting, periods.period_at(when)?)))

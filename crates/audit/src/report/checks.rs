@@ -13,28 +13,6 @@ const MAX_LISTED_VIOLATIONS: usize = 20;
 /// Maximum number of policy changes listed beside a rule.
 const MAX_LISTED_CHANGES: usize = 4;
 
-/// Returns the rule that a policy setting belongs to.
-fn rule_for_setting(setting: &str) -> Option<Rule> {
-    Some(match setting {
-        "capacity" | "admissions_per_minute" | "only_while_seats_last" => Rule::Capacity,
-        "max_seats" | "books_again" => Rule::Shares,
-        "away_after_s" | "misses" => Rule::Order,
-        "payment" | "late_payment_grace_s" | "booking_names_seats" => Rule::Payments,
-        "enter_within_s"
-        | "stay_for_s"
-        | "hold_for_s"
-        | "max_extensions"
-        | "max_payment_s"
-        | "waitlist_enter_within_s" => Rule::Deadlines,
-        "join" | "groups" | "rejoin" | "max_tickets" | "max_per_source" | "max_per_source_after_draw" => {
-            Rule::Joins
-        }
-        "return_within_s" => Rule::Returns,
-        "phases" => Rule::Phases,
-        _ => return None,
-    })
-}
-
 impl ReportPage<'_> {
     pub(super) fn violations_section(&self) -> Markup {
         let referee = &self.report.judge.referee;
@@ -108,9 +86,9 @@ impl ReportPage<'_> {
         }
     }
 
-    fn rule_row(&self, finding: &RuleFinding, changes: &[SettingChange<'_>]) -> Markup {
+    fn rule_row(&self, finding: &RuleFinding, changes: &[&SettingChange<'_>]) -> Markup {
         let changes: Vec<_> =
-            changes.iter().filter(|it| rule_for_setting(&it.setting) == Some(finding.rule)).collect();
+            changes.iter().filter(|it| it.difference.setting.rule == Some(finding.rule)).collect();
         let (class, result) = match finding.broken {
             0 if changes.iter().any(|change| change.event.is_by_staff()) => ("held", "finding-changed"),
             0 => ("held", "finding-held"),
@@ -123,7 +101,7 @@ impl ReportPage<'_> {
                     @for change in changes.iter().take(MAX_LISTED_CHANGES) {
                         " " small {
                             (self.time(change.event.when.at)) ", " (self.actor(&change.event.actor)) ": "
-                            (self.describe_change(change))
+                            (self.describe_differences([&change.difference]))
                         }
                     }
                     @if changes.len() > MAX_LISTED_CHANGES {
@@ -144,11 +122,12 @@ impl ReportPage<'_> {
 
     pub(super) fn checks_section(&self) -> Markup {
         let opening = policy::opening_time_offset(self.history);
-        let mut changes = policy::setting_changes(self.history);
+        let mut changes = Vec::from_iter(&self.policy_changes);
         // Ignore a timer's change to `phases`: starting a phase removes it from the list, which changes no
         // announced rule.
         changes.retain(|it| {
-            it.event.when.offset > opening && (it.setting != "phases" || it.event.is_by_staff())
+            it.event.when.offset > opening
+                && (it.difference.setting.rule != Some(Rule::Phases) || it.event.is_by_staff())
         });
         let mut findings: Vec<&RuleFinding> = self.figures.rules.iter().collect();
         findings.sort_by_key(|finding| finding.broken == 0);

@@ -18,20 +18,22 @@ enum RefundCause<'a> {
 }
 
 impl ReportPage<'_> {
-    /// Formats amounts such as `22,936,000 won`, with one line per currency.
-    fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
-        let one = |currency: &str, amount: u64| {
-            let digits = Money::digits(currency);
-            let unit = 10_u64.pow(u32::try_from(digits).unwrap_or(0));
-            let amount = match digits {
-                0 => format_count(amount),
-                digits => format!("{}.{:0digits$}", format_count(amount / unit), amount % unit),
-            };
-            t!(self, "amount", amount = amount, currency = currency)
+    /// Formats an amount in minor units, such as `22,936,000 won`.
+    pub(super) fn format_money(&self, currency: &str, amount: u64) -> String {
+        let digits = Money::digits(currency);
+        let unit = 10_u64.pow(u32::try_from(digits).unwrap_or(0));
+        let amount = match digits {
+            0 => format_count(amount),
+            digits => format!("{}.{:0digits$}", format_count(amount / unit), amount % unit),
         };
+        t!(self, "amount", amount = amount, currency = currency)
+    }
+
+    /// Formats amounts with one line per currency.
+    fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
         html! {
             @if sums.is_empty() { "–" }
-            @for (currency, amount) in sums { div { (one(currency, *amount)) } }
+            @for (currency, amount) in sums { div { (self.format_money(currency, *amount)) } }
         }
     }
 

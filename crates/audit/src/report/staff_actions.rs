@@ -1,25 +1,18 @@
 //! Renders the report's list of staff actions.
 
-use std::collections::BTreeSet;
-
 use maud::{Markup, html};
-use serde_json::{Value, json};
-use usher_events::event::{Event, OpeningRescheduled, OpeningScheduled, ShowingChanged};
+use usher_events::event::{Event, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::Showing;
-use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 
-use super::ReportPage;
-use super::benefit_tables::truncate_chars;
 use super::benefits::find_seats;
-use super::policy::{self, SettingChange};
+use super::{ReportPage, policy};
 use crate::history::{History, OpeningEvent};
+use crate::settings::Settings;
 
 /// Maximum number of staff actions that the report lists.
 const MAX_LISTED_ACTIONS: usize = 500;
-/// Setting values, such as lists of phases and groups, are truncated to this many characters.
-const MAX_VALUE_CHARS: usize = 200;
 
 /// Actions of staff and the shop, except for scheduling the opening.
 pub(super) fn staff_events(history: &History) -> impl Iterator<Item = &OpeningEvent> {
@@ -28,10 +21,9 @@ pub(super) fn staff_events(history: &History) -> impl Iterator<Item = &OpeningEv
 
 impl ReportPage<'_> {
     pub(super) fn staff_actions_section(&self) -> Markup {
-        let (acts, changes) =
-            (Vec::from_iter(staff_events(self.history)), policy::setting_changes(self.history));
+        let acts = Vec::from_iter(staff_events(self.history));
         let row = |(nth, act): (usize, &&OpeningEvent)| {
-            let (says, text) = self.describe_action(act, &changes);
+            let (says, text) = self.describe_action(act);
             let reason = ActorHeader::parse(&act.actor).reason.filter(|reason| Some(*reason) != text);
             html! {
                 th scope="row" { b.badge { (nth + 1) } }
@@ -46,49 +38,8 @@ impl ReportPage<'_> {
         })
     }
 
-    pub(super) fn format_setting_value(&self, value: &Value) -> String {
-        if value.is_null() {
-            t!(self, "setting-off")
-        } else {
-            truncate_chars(value.to_string(), MAX_VALUE_CHARS)
-        }
-    }
-
-    pub(super) fn describe_change(
-        &self,
-        SettingChange { setting, from, to, .. }: &SettingChange<'_>,
-    ) -> String {
-        t!(
-            self,
-            "setting-changed",
-            setting = setting.as_str(),
-            from = self.format_setting_value(from),
-            to = self.format_setting_value(to)
-        )
-    }
-
-    /// Lists the fields that differ between two versions of an opening or a showing.
-    fn describe_differences(&self, before: &Value, after: &Value) -> String {
-        let fields =
-            [before, after].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys());
-        let changed =
-            BTreeSet::from_iter(fields.filter(|field| *field != "at" && before[field] != after[field]));
-        let changes = changed.into_iter().map(|field| {
-            let [from, to] = [&before[field], &after[field]].map(|value| match value.as_i64() {
-                Some(ms) if field.ends_with("_at") => self.date_time(Timestamp(ms)),
-                _ => self.format_setting_value(value),
-            });
-            t!(self, "setting-changed", setting = field.as_str(), from = from, to = to)
-        });
-        Vec::from_iter(changes).join(", ")
-    }
-
     /// Returns a description of a staff action, and any free text that its event carries.
-    fn describe_action<'e>(
-        &self,
-        act: &'e OpeningEvent,
-        changes: &[SettingChange<'_>],
-    ) -> (String, Option<&'e str>) {
+    pub(super) fn describe_action<'e>(&self, act: &'e OpeningEvent) -> (String, Option<&'e str>) {
         let named = |showing: &ShowingId, seats: &[SeatId]| {
             let found = find_seats(self.history, showing, seats);
             found.map(|(showing, seats)| self.seats_with_showing(showing, &seats)).unwrap_or_default()
@@ -102,63 +53,27 @@ impl ReportPage<'_> {
         let mut text = None;
         let says = match &*act.event {
             Event::OpeningRescheduled(event) => {
-                let mut earlier = self.history.acts.iter().rev().filter(|earlier| earlier.when < act.when);
-                let before = earlier
-                    .find_map(|earlier| {
-                        if let Event::OpeningRescheduled(before) = &*earlier.event {
-                            Some(json!(before))
-                        } else {
-                            None
-                        }
-                    })
-                    .or_else(|| {
-                        let OpeningScheduled {
-                            title, titles, opens_at, drains_at, closes_at, poster, ..
-                        } = self.history.initial_schedule()?.clone();
-                        Some(json!(OpeningRescheduled {
-                            at: event.at,
-                            title,
-                            titles,
-                            opens_at,
-                            drains_at,
-                            closes_at,
-                            poster
-                        }))
-                    });
-                t!(
-                    self,
-                    "act-rescheduled",
-                    list = self.describe_differences(&before.unwrap_or_default(), &json!(event))
-                )
+                let differences =
+                    self.history.schedule_before(act.when).map(|before| before.differences(event));
+                t!(self, "act-rescheduled", list = self.describe_differences(differences.iter().flatten()))
             }
             Event::PolicyChanged(_) => {
-                let own = changes.iter().filter(|change| change.event.when == act.when);
                 t!(
                     self,
                     "act-policy",
-                    list = own.map(|change| self.describe_change(change)).collect::<Vec<_>>().join(", ")
+                    list = self.describe_differences(policy::changed_by(&self.policy_changes, act))
                 )
             }
             Event::PlanAdded(event) => t!(self, "act-plan", name = event.name.to_string()),
             Event::ShowingAdded(event) => on_showing("act-showing-added", &event.showing),
             Event::ShowingChanged(ShowingChanged { showing, .. }) => {
-                let versions = self
-                    .history
-                    .halls
-                    .find(&showing.showing)
-                    .into_iter()
-                    .flat_map(|at| self.history.showing_versions(at));
-                let before = versions
-                    .take_while(|(earlier, _)| earlier.when < act.when)
-                    .last()
-                    .map_or(showing, |(_, it)| it);
-                let list = self.describe_differences(
-                    &json!(Showing { cancelled: showing.cancelled, ..before.clone() }),
-                    &json!(showing),
-                );
+                let differences = self.history.showing_differences(act.when, showing);
+                let (toggles, edits): (Vec<_>, Vec<_>) =
+                    differences.iter().partition(|difference| difference.setting.name == "cancelled");
+                let list = self.describe_differences(edits);
                 let (title, time) = (showing.title.as_str(), self.date_time(showing.starts_at));
                 let id = if showing.cancelled { "act-showing-cancelled" } else { "act-showing-reinstated" };
-                let toggled = (before.cancelled != showing.cancelled).then(|| on_showing(id, showing));
+                let toggled = (!toggles.is_empty()).then(|| on_showing(id, showing));
                 let edited = (!list.is_empty())
                     .then(|| t!(self, "act-showing-changed", title = title, time = time, list = list));
                 Vec::from_iter(toggled.into_iter().chain(edited)).join(" ")
@@ -199,6 +114,23 @@ impl ReportPage<'_> {
                     }
                     None => held,
                 }
+            }
+            Event::HoldReleased(event) => {
+                on_seats("act-released", &event.released.showing, &event.released.seats)
+            }
+            Event::PaymentEnded(event) => {
+                let hold = self.history.sales.hold(&event.hold);
+                let seats = hold.map(|hold| self.seats_with_showing(hold.showing, hold.seats()));
+                t!(self, "act-payment-ended", seats = seats.unwrap_or_default())
+            }
+            Event::VisitsEnded(event) => {
+                let visitors = event.visits.iter().filter_map(|visit| self.history.find(&visit.ticket));
+                let numbers = visitors.map(|at| self.history.visitors[at as usize].number.to_string());
+                t!(
+                    self,
+                    "act-visit-ended",
+                    who = t!(self, "queue-number", list = Vec::from_iter(numbers).join(", "))
+                )
             }
             Event::MessageChanged(event) => {
                 text = event.message.as_deref();

@@ -1,7 +1,7 @@
 //! Explains when a seat was taken off sale or put on sale, by whom and why.
 
 use usher_events::event::{BookingCancelled, BookingMoved, Event, HallChanged};
-use usher_events::ids::{ActorHeader, SeatId};
+use usher_events::ids::SeatId;
 use usher_events::plan::{SeatKind, Showing};
 
 use super::{LocalizedExplainer, Statement, join_sentences, statement};
@@ -10,21 +10,13 @@ use crate::history::{EventTime, OpeningEvent};
 use crate::messages::say;
 
 #[derive(Default)]
-pub(super) struct AvailabilityHistory<'a> {
+pub(super) struct AvailabilityHistory {
     pub(super) statements: Vec<Statement>,
-    /// Each time that staff or a shop freed the seat, with who did it.
-    pub(super) freed_by: Vec<(EventTime, &'a str)>,
     /// The times at which the seat was taken off sale.
     pub(super) blocked_at: Vec<EventTime>,
 }
 
-impl<'a> AvailabilityHistory<'a> {
-    pub(super) fn record_freed_by(&mut self, when: EventTime, actor: &'a str) {
-        if matches!(ActorHeader::parse(actor).kind, "operator" | "merchant") {
-            self.freed_by.push((when, actor));
-        }
-    }
-
+impl AvailabilityHistory {
     fn add_statement(&mut self, act: &OpeningEvent, text: String) {
         self.statements.push(statement(act.when, act.event.kind(), text));
     }
@@ -35,8 +27,8 @@ impl<'a> AvailabilityHistory<'a> {
     }
 }
 
-impl<'a> LocalizedExplainer<'a> {
-    pub(super) fn explain_availability(&self, showing: u32, seat: u32, found: &mut AvailabilityHistory<'a>) {
+impl LocalizedExplainer<'_> {
+    pub(super) fn explain_availability(&self, showing: u32, seat: u32, found: &mut AvailabilityHistory) {
         let Some(shown) = self.history.halls.showing_at(showing) else { return };
         let seat = &shown.hall.seats[seat as usize];
         let mut before = None;
@@ -79,23 +71,22 @@ impl<'a> LocalizedExplainer<'a> {
         }
     }
 
-    fn explain_release(&self, act: &'a OpeningEvent, found: &mut AvailabilityHistory<'a>) {
+    fn explain_release(&self, act: &OpeningEvent, found: &mut AvailabilityHistory) {
         let id = if act.is_by_staff() { "why-released" } else { "why-released-on-time" };
         found.add_statement(
             act,
             self.with_reason(say!(self.language, id, actor = self.actor_name(&act.actor)), &act.actor),
         );
-        found.record_freed_by(act.when, &act.actor);
     }
 
     /// Explains how a new version of the showing affected the seat.
     fn explain_showing_change(
         &self,
-        act: &'a OpeningEvent,
+        act: &OpeningEvent,
         before: Option<&Showing>,
         after: &Showing,
         seat: &SeatId,
-        found: &mut AvailabilityHistory<'a>,
+        found: &mut AvailabilityHistory,
     ) {
         let by_actor =
             |id| self.with_reason(say!(self.language, id, actor = self.actor_name(&act.actor)), &act.actor);

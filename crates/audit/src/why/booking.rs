@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
 use usher_events::event::{Event, HallChanged, RefundReason};
 use usher_events::ids::BookingId;
 use usher_events::policy::Policy;
@@ -11,6 +10,7 @@ use usher_events::reference::BookingReference;
 use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
 use crate::history::{BookedSeatPeriod, Booking, BookingFollowUp, Cancellation, Refund, RelaxedRule};
 use crate::messages::say;
+use crate::settings::Settings;
 
 /// Maximum number of bookings listed in the error for an ambiguous name.
 const MAX_LISTED_MATCHES: usize = 10;
@@ -130,14 +130,7 @@ impl LocalizedExplainer<'_> {
     }
 
     fn explain_relaxed_rule(&self, &RelaxedRule { rule, when }: &RelaxedRule) -> Option<String> {
-        let value = |policy: &Policy| match rule {
-            // Serialisation omits these policy fields at their defaults, so read them directly.
-            "join" => json!(policy.join),
-            "rejoin" => json!(policy.rejoin),
-            "books_again" => json!(policy.books_again),
-            "sold_until_s" => json!(policy.sold_until_s),
-            _ => json!(policy)[rule].clone(),
-        };
+        let value = |policy: &Policy| policy.value_of(rule);
         let (promised, used) =
             (value(&self.history.announced_policy(when)?), value(self.history.policy_in_force(when)?));
         let policies = || self.history.policies();

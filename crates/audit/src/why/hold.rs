@@ -44,7 +44,7 @@ impl LocalizedExplainer<'_> {
     }
 
     /// Returns the actor who released a hold, or an empty string if its visitor did or it was not released.
-    pub(super) fn released_by(&self, hold: &Hold) -> &str {
+    fn released_by(&self, hold: &Hold) -> &str {
         let released = self.history.hold_records(hold).find(|it| matches!(it.change, HoldChange::Released));
         released.map_or("", |record| &record.actor)
     }

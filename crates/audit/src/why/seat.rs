@@ -4,7 +4,9 @@ use usher_events::time::Timestamp;
 
 use super::availability::AvailabilityHistory;
 use super::{ExplainError, Explanation, LocalizedExplainer, Statement, join_sentences, statement};
-use crate::history::{Booking, BookingFollowUp, EventTime, HoldChange, SeatHolder, SeatLossReason};
+use crate::history::{
+    Booking, BookingFollowUp, EventTime, HoldChange, ReleasedFrom, SeatHolder, SeatLossReason, SeatRelease,
+};
 use crate::messages::say;
 
 impl LocalizedExplainer<'_> {
@@ -17,10 +19,7 @@ impl LocalizedExplainer<'_> {
         let mut told = Vec::new();
         for holder in &holders {
             told.extend(self.explain_acquisition(holder));
-            if let Some((lost, actor)) = self.explain_loss(holder) {
-                availability.record_freed_by(lost.when, actor);
-                told.push(lost);
-            }
+            told.extend(self.explain_loss(holder));
         }
         self.explain_availability(showing, seat, &mut availability);
         told.append(&mut availability.statements);
@@ -35,7 +34,7 @@ impl LocalizedExplainer<'_> {
             is_same
         });
         let title = say!(self.language, "why-seat-title", seat = label.as_str(), holders = holders.len());
-        let mut ends = self.explain_beneficiaries(&holders, &mut availability);
+        let mut ends = self.explain_beneficiaries(showing, seat, &holders, &availability.blocked_at);
         ends.extend(at.map(|at| self.explain_state_at(showing, seat, &holders, at)));
         Ok(Explanation { title, told, ends })
     }
@@ -108,43 +107,49 @@ impl LocalizedExplainer<'_> {
         told
     }
 
-    /// Explains how a holder lost the seat, and returns the responsible actor too.
-    fn explain_loss(&self, holder: &SeatHolder) -> Option<(Statement, &str)> {
+    /// Explains how a holder lost the seat.
+    fn explain_loss(&self, holder: &SeatHolder) -> Option<Statement> {
         let (hold, until) = (self.history.sales.hold_by_index(holder.hold), holder.until?);
-        let (event, cause, actor) = match holder.how {
+        let (event, cause) = match holder.how {
             SeatLossReason::NotYet => return None,
             SeatLossReason::RanOut | SeatLossReason::GaveBack => {
-                (hold.ended_by, self.explain_hold_end(hold)?.says, self.released_by(hold))
+                (hold.ended_by, self.explain_hold_end(hold)?.says)
             }
             SeatLossReason::Swapped => {
                 let record = self.history.hold_records(hold).find(|record| record.when == until)?;
                 let says = say!(self.language, "why-seat-swapped", actor = self.actor_name(&record.actor));
-                ("HoldSwapped", says, &*record.actor)
+                ("HoldSwapped", says)
             }
             SeatLossReason::Cancelled => {
                 let cancelled = self.booking_of(holder)?.cancelled.iter().find(|it| it.when == until)?;
-                ("BookingCancelled", self.explain_cancellation(hold.showing, cancelled), &*cancelled.actor)
+                ("BookingCancelled", self.explain_cancellation(hold.showing, cancelled))
             }
             SeatLossReason::Moved => {
                 let actor = self.moved_by(self.booking_of(holder)?, until)?;
                 let says = say!(self.language, "why-seat-moved-out", actor = self.actor_name(actor));
-                ("BookingMoved", self.with_reason(says, actor), actor)
+                ("BookingMoved", self.with_reason(says, actor))
             }
         };
         let duration = self.format_duration(until.at.ms_since(holder.from.at));
         let had = say!(self.language, "why-seat-had", who = self.holder_name(hold), duration = duration);
-        Some((statement(until, event, join_sentences([Some(cause), Some(had)])), actor))
+        Some(statement(until, event, join_sentences([Some(cause), Some(had)])))
     }
 
     /// Explains who took the seat after staff had freed it, unless it was taken off sale in between.
     fn explain_beneficiaries(
         &self,
+        showing: u32,
+        seat: u32,
         holders: &[SeatHolder],
-        availability: &mut AvailabilityHistory<'_>,
+        blocked: &[EventTime],
     ) -> Vec<String> {
-        availability.freed_by.sort_unstable();
-        let AvailabilityHistory { freed_by: freed, blocked_at: blocked, .. } = availability;
-        let benefit = |(when, actor): &(EventTime, &str)| {
+        let halls = &self.history.halls;
+        let freed = self.history.seat_releases().iter().filter(|release| {
+            release.from != ReleasedFrom::ExpiredStaffHold
+                && halls.find(&release.showing) == Some(showing)
+                && halls.seat(showing, seat).is_some_and(|id| release.seats.contains(id))
+        });
+        let benefit = |SeatRelease { when, actor, .. }: &SeatRelease| {
             let next = holders.iter().find(|holder| holder.from > *when)?;
             if blocked.iter().any(|blocked| (*when..next.from).contains(blocked)) {
                 return None;
@@ -163,7 +168,7 @@ impl LocalizedExplainer<'_> {
             );
             Some(join_sentences([Some(says)]))
         };
-        freed.iter().filter_map(benefit).collect()
+        freed.filter_map(benefit).collect()
     }
 
     /// Explains the refused requests for a seat. Refusals are not individual events: they are counted about

@@ -293,7 +293,7 @@ fn the_report_shows_a_disabled_setting_and_escapes_group_names() {
         version: "1",
     }
     .html();
-    assert!(page.contains("max_per_source from 3 to off") && page.contains("&lt;i&gt;"));
+    assert!(page.contains("queue tickets per address from 3 to none") && page.contains("&lt;i&gt;"));
 }
 
 #[test]

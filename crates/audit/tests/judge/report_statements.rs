@@ -19,7 +19,7 @@ use crate::{valid_history, validate_log};
 
 const STAFF_FREE_TEXT: &str = "Jiwoo";
 
-fn with_report<T>(
+pub(crate) fn with_report<T>(
     log: &[StoredRecord],
     validator: &LogValidator,
     language: Language,
@@ -114,7 +114,7 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
             "All 15 rules held.",
             "Staff booked 1 seat: A6",
             "No. 1 got A5 instead of A1",
-            "No. 2 booked 2 seats; max_seats was 10 for 1 s: A2 A3",
+            "No. 2 booked 2 seats under a change that lasted 1 s (seat limit per person: 10): A2 A3",
             "No. 4 took 1 seat after 10 s and booked: A4",
             "Removed: No. 3.",
             "Seats blocked, then released",
@@ -125,7 +125,7 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
         &[
             "No. 1 took 1 seat after 2 s and booked: A5",
             "At most 1 seat for each visitor.",
-            "operator kim: max_seats from 1 to 10",
+            "operator kim: seat limit per person from 1 to 10",
             "Held, as changed",
         ],
     );
@@ -141,6 +141,7 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
             (BenefitKind::TemporaryRule, 1, 2),
             (BenefitKind::Reassignment, 1, 1),
             (BenefitKind::Removal, 1, 0),
+            (BenefitKind::SeatAccess, 2, 0),
         ]
     );
 }
@@ -165,7 +166,7 @@ fn the_report_lists_seats_freed_from_a_staff_hold_and_truncates_long_lists() {
     sim.submit(staff(), Command::Release { hold, ticket: Ticket::HOUSE });
     sim.hold(friend, "A1");
     let page = english_report(&sim.log);
-    assert_contains_all(&page, &["61 cases, 61 seats", "11 more not listed.", ">1–121</b>"]);
+    assert_contains_all(&page, &["61 cases, 61 seats", "11 more not listed.", ">1–122</b>"]);
     assert_contains_all(
         page.split_once("</header>").unwrap().0,
         &["No. 1 held 1 seat after 0 ms, without a booking: A1"],
@@ -337,14 +338,24 @@ fn the_report_header_lists_indirect_staff_favours() {
             assert_contains_all(&(page + &explanation), &[further]);
         };
     let policy = |sim: &mut ScriptedSale, patch| drop(sim.submit(staff(), Command::ChangePolicy { patch }));
-    check(&|sim, _| policy(sim, json!({"max_seats": 3})), "A2 A3", "max_seats was 3 for 2 s", "`kim` set");
+    check(
+        &|sim, _| policy(sim, json!({"max_seats": 3})),
+        "A2 A3",
+        "lasted 2 s (seat limit per person: 3)",
+        "`kim` set",
+    );
     let phases =
         json!({"phases": [{"starts_at": OPENS_AT.plus_s(21).to_string(), "join": "anyone", "max_seats": 3}]});
-    check(&|sim, _| policy(sim, phases.clone()), "A2 A3", "max_seats was 3 for 1 s", "`kim` set");
+    check(
+        &|sim, _| policy(sim, phases.clone()),
+        "A2 A3",
+        "lasted 1 s (seat limit per person: 3)",
+        "`kim` set",
+    );
     check(
         &|sim, _| showing(sim, priced(1)),
         "A2",
-        "No. 2 booked 1 seat; prices was",
+        "No. 2 booked 1 seat under a change that lasted 2 s (pricing: Floor 1 won)",
         "changed the showing's prices",
     );
     let reinstate = |sim: &mut ScriptedSale, _| {
@@ -363,7 +374,7 @@ fn the_report_header_lists_indirect_staff_favours() {
         &move_away,
         "A1",
         "No. 2 took 1 seat after 2 s",
-        "starts_at from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
+        "start time from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
     );
 }
 

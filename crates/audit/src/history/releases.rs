@@ -1,0 +1,135 @@
+//! Finds the seats that were freed by anyone but their holder or a deadline, and who was responsible.
+//!
+//! A timer's event counts too if staff caused it: by cancelling the showing, or by bringing the deadline forward.
+
+use std::collections::HashMap;
+
+use usher_events::event::Event;
+use usher_events::ids::{HoldId, SeatId, ShowingId};
+use usher_events::ledger::{Cause, Entry};
+
+use super::{EventTime, History, is_staff};
+
+/// What had kept released seats from other buyers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReleasedFrom {
+    /// A block, or the plan's reservation for the house.
+    OffSale,
+    /// A staff hold or booking that staff ended.
+    Staff,
+    /// A staff hold that ran until its deadline. It kept the seats off sale until a time that staff knew.
+    ExpiredStaffHold,
+    /// The hold or booking of a visitor or a sales channel.
+    Customer,
+}
+
+/// Seats of one showing that staff or a shop freed with one event.
+#[derive(Debug)]
+pub(crate) struct SeatRelease {
+    pub(crate) when: EventTime,
+    /// The actor header of whoever was responsible.
+    pub(crate) actor: Box<str>,
+    pub(crate) from: ReleasedFrom,
+    pub(crate) showing: ShowingId,
+    pub(crate) seats: Vec<SeatId>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct SeatReleases {
+    list: Vec<SeatRelease>,
+    /// When and by whom each showing was last cancelled.
+    cancellations: HashMap<ShowingId, (EventTime, Box<str>)>,
+    /// Who brought a hold's current deadline forward.
+    shortened_by: HashMap<HoldId, Box<str>>,
+}
+
+impl SeatReleases {
+    fn add(&mut self, release: SeatRelease) {
+        let key = |it: &SeatRelease| (it.when, it.from, it.showing.clone(), it.actor.clone());
+        match self.list.last_mut().filter(|last| key(last) == key(&release)) {
+            Some(last) => last.seats.extend(release.seats),
+            None if release.seats.is_empty() => {}
+            None => self.list.push(release),
+        }
+    }
+}
+
+impl History {
+    /// Returns the releases in log order.
+    pub(crate) fn seat_releases(&self) -> &[SeatRelease] {
+        &self.releases.list
+    }
+
+    /// Records what a new version of a showing means for its seats. Call this before applying it to the halls.
+    pub(super) fn record_showing_release(&mut self, when: EventTime, actor: &str, event: &Event) {
+        let current = |id| self.halls.showing_at(self.halls.find(id)?).map(|shown| &shown.showing);
+        if let Event::ShowingChanged(event) = event
+            && event.showing.cancelled
+            && current(&event.showing.showing).is_some_and(|before| !before.cancelled)
+        {
+            self.releases.cancellations.insert(event.showing.showing.clone(), (when, actor.into()));
+        } else if let Event::HouseSeatsReleased(event) = event
+            && let Some(before) = current(&event.showing.showing)
+        {
+            // The ledger has only the house seats that were also blocked.
+            let new = event.showing.released.difference(&before.released);
+            let seats = new.filter(|seat| !event.unblocked.contains(seat)).cloned().collect();
+            let (from, showing) = (ReleasedFrom::OffSale, event.showing.showing.clone());
+            self.releases.add(SeatRelease { when, actor: actor.into(), from, showing, seats });
+        }
+    }
+
+    /// Records a ledger entry if it releases seats or moves a deadline. Call this before applying it to the sales.
+    pub(super) fn record_release(&mut self, when: EventTime, actor: &str, entry: &Entry<'_>) {
+        if let Some((hold, deadline)) = entry.hold.and_then(|id| self.sales.hold(&id)).zip(entry.deadline) {
+            if deadline < hold.expires_at && is_staff(actor) {
+                self.releases.shortened_by.insert(hold.id, actor.into());
+            } else if deadline > hold.expires_at {
+                self.releases.shortened_by.remove(&hold.id);
+            }
+        }
+        if let Some(((from, actor), showing)) = self.find_release(actor, entry).zip(entry.showing) {
+            let (actor, showing, seats) = (actor.into(), showing.clone(), entry.seats.to_vec());
+            self.releases.add(SeatRelease { when, actor, from, showing, seats });
+        }
+    }
+
+    /// Returns what an entry frees its seats from and who is responsible, unless that is their holder or a deadline.
+    fn find_release<'a>(&'a self, actor: &'a str, entry: &Entry<'_>) -> Option<(ReleasedFrom, &'a str)> {
+        let holder = if entry.is_house() { ReleasedFrom::Staff } else { ReleasedFrom::Customer };
+        let cancellation = || self.releases.cancellations.get(entry.showing?);
+        match entry.cause {
+            Cause::Unblocked => is_staff(actor).then_some((ReleasedFrom::OffSale, actor)),
+            // A timer cancels bookings only when their showing was cancelled.
+            Cause::Cancelled if actor.starts_with("timer:") => cancellation().map(|(_, by)| (holder, &**by)),
+            Cause::SwappedOut | Cause::Released | Cause::Cancelled | Cause::MovedFrom { .. } => {
+                is_staff(actor).then_some((holder, actor))
+            }
+            Cause::Expired => {
+                let hold = self.sales.hold(&entry.hold?)?;
+                let cancelled_by =
+                    cancellation().filter(|(when, _)| *when > hold.created_at()).map(|(_, by)| by);
+                match cancelled_by.or(self.releases.shortened_by.get(&hold.id)) {
+                    Some(actor) => Some((holder, actor)),
+                    None if entry.is_house() => {
+                        Some((ReleasedFrom::ExpiredStaffHold, &self.hold_records(hold).next()?.actor))
+                    }
+                    None => None,
+                }
+            }
+            Cause::Blocked(_)
+            | Cause::Held
+            | Cause::Swapped
+            | Cause::Extended
+            | Cause::PaymentStarted
+            | Cause::PaymentEnded
+            | Cause::Booked { .. }
+            | Cause::MovedTo
+            | Cause::Unbooked(_)
+            | Cause::Refunded
+            | Cause::CheckedIn(_)
+            | Cause::CheckInUndone(_)
+            | Cause::CodeReplaced => None,
+        }
+    }
+}

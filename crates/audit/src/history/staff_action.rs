@@ -1,0 +1,103 @@
+//! Classifies every event by what it can do to a sale when staff or a shop cause it.
+
+use usher_events::event::{
+    BookingMoved, Event, GateChanged, OpeningRescheduled, SourceRule, TicketState, TicketsRemoved,
+    VisitorsAdmitted,
+};
+use usher_events::ids::{ShowingId, Source};
+use usher_events::plan::Showing;
+
+use crate::settings::Access;
+
+/// What an event does if staff or a shop cause it. Any event can also free seats: see `releases.rs`.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum StaffAction<'a> {
+    /// An ordinary step of a purchase, or an event that staff cannot cause. The report does not list it.
+    Routine,
+    /// The report lists it. It favours somebody only through the seats that it frees or leads staff to book.
+    Listed,
+    /// Always changes access, to one showing or to the whole opening.
+    Controls(Access, Option<&'a ShowingId>),
+    /// The effect of this and the next three depends on what they change.
+    ChangesSchedule(&'a OpeningRescheduled),
+    ChangesPolicy,
+    ChangesShowing(&'a Showing),
+    ChangesGate(&'a GateChanged),
+    Moves(&'a BookingMoved),
+    Removes(&'a TicketsRemoved),
+    Admits(&'a VisitorsAdmitted),
+    Exempts(Source),
+}
+
+impl<'a> StaffAction<'a> {
+    /// Names each event instead of its group, so that a new event does not compile until it is classified.
+    pub(crate) fn of(event: &'a Event) -> Self {
+        match event {
+            Event::OpeningRescheduled(event) => Self::ChangesSchedule(event),
+            Event::PolicyChanged(_) => Self::ChangesPolicy,
+            Event::ShowingChanged(event) => Self::ChangesShowing(&event.showing),
+            Event::GateChanged(event) => Self::ChangesGate(event),
+            Event::BookingMoved(event) => Self::Moves(event),
+            Event::TicketsRemoved(event) => Self::Removes(event),
+            Event::VisitorsAdmitted(event) => Self::Admits(event),
+            Event::SourceRuled(event) => match event.rule {
+                SourceRule::Exempt => Self::Exempts(event.source),
+                SourceRule::Blocked | SourceRule::Limited => Self::Controls(Access::Queue, None),
+            },
+            Event::OpeningDrained(_) | Event::OpeningClosed(_) => Self::Controls(Access::Queue, None),
+            Event::OpeningPaused(_) | Event::OpeningResumed(_) => Self::Controls(Access::Seats, None),
+            Event::ShowingAdded(event) => Self::Controls(Access::Seats, Some(&event.showing.showing)),
+            Event::HallChanged(event) => Self::Controls(Access::Seats, Some(&event.showing.showing)),
+            Event::SeatsBlocked(event) => Self::Controls(Access::Seats, Some(&event.showing)),
+            // A visitor who has booked and holds nothing loses no turn.
+            Event::VisitsEnded(event)
+                if event
+                    .visits
+                    .iter()
+                    .all(|visit| visit.state == TicketState::Done && visit.released.is_empty()) =>
+            {
+                Self::Routine
+            }
+            Event::VisitsEnded(_) => Self::Controls(Access::Seats, None),
+            // The end of a slow payment moves the hold's deadline.
+            Event::PaymentEnded(event) if event.expires_at.is_some() => Self::Listed,
+            Event::OpeningScheduled(_)
+            | Event::PlanAdded(_)
+            | Event::MessageChanged(_)
+            | Event::DrawHeld(_)
+            | Event::HouseSeatsReleased(_)
+            | Event::SeatsUnblocked(_)
+            | Event::SeatsHeld(_)
+            | Event::HoldReleased(_)
+            | Event::BookingCancelled(_) => Self::Listed,
+            Event::HoldSwapped(_)
+            | Event::HoldExtended(_)
+            | Event::PaymentStarted(_)
+            | Event::PaymentEnded(_)
+            | Event::BookingConfirmed(_)
+            | Event::CheckedIn(_)
+            | Event::CheckInUndone(_)
+            | Event::CodeReplaced(_)
+            | Event::RefundDue(_)
+            | Event::RefundPaid(_)
+            | Event::VisitorEntered(_) => Self::Routine,
+            // Only visitors, timers and the writer cause these.
+            Event::OpeningOpened(_)
+            | Event::VisitorJoined(_)
+            | Event::TicketMoved(_)
+            | Event::VisitorLeft(_)
+            | Event::LobbyClosed(_)
+            | Event::AdmissionsExpired(_)
+            | Event::VisitorsWentAway(_)
+            | Event::VisitorsReturned(_)
+            | Event::VisitorWaitlisted(_)
+            | Event::VisitorsRequeued(_)
+            | Event::TicketsAbandoned(_)
+            | Event::HoldsExpired(_)
+            | Event::RefusalsCounted(_)
+            | Event::WriterClaimed(_)
+            | Event::WriterAlive(_)
+            | Event::KeysChanged(_) => Self::Routine,
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Puts the names and values of settings into words.
+
+use serde::Deserialize as _;
+use serde_json::{Value, json};
+use usher_events::plan::Money;
+use usher_events::policy::Phase;
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+
+use super::ReportPage;
+use super::benefit_tables::truncate_chars;
+use crate::formatting::format_count;
+use crate::settings::{Difference, Setting, Unit};
+
+/// Values, such as lists of phases and groups, are truncated to this many characters.
+const MAX_VALUE_CHARS: usize = 200;
+
+fn quoted_texts(value: &Value) -> String {
+    match value {
+        Value::String(text) => format!("“{text}”"),
+        Value::Array(texts) => Vec::from_iter(texts.iter().map(quoted_texts)).join(", "),
+        Value::Object(texts) => Vec::from_iter(texts.values().map(quoted_texts)).join(", "),
+        Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
+    }
+}
+
+impl ReportPage<'_> {
+    /// Lists changes, such as `hold time from 5 min to 10 min`.
+    pub(super) fn describe_differences<'d>(
+        &self,
+        differences: impl IntoIterator<Item = &'d Difference>,
+    ) -> String {
+        let describe = |Difference { setting, from, to }: &Difference| {
+            let [from, to] = [from, to].map(|value| self.setting_value(setting.unit, value));
+            t!(self, "changed-setting", setting = self.setting_label(*setting), from = from, to = to)
+        };
+        Vec::from_iter(differences.into_iter().map(describe)).join("; ")
+    }
+
+    pub(super) fn setting_label(&self, setting: Setting) -> String {
+        t!(self, &format!("setting-{}", setting.name))
+    }
+
+    pub(super) fn setting_value(&self, unit: Unit, value: &Value) -> String {
+        let is_unset = value.is_null() || *value == json!({});
+        let number = value.as_i64().unwrap_or_default();
+        let text = match unit {
+            Unit::Switch => t!(self, if *value == true { "value-on" } else { "value-off" }),
+            Unit::Seconds | Unit::BeforeStart if is_unset => t!(self, "value-off"),
+            Unit::Prices if is_unset => t!(self, "value-plan-prices"),
+            _ if is_unset => t!(self, "value-unset"),
+            Unit::Count => format_count(number),
+            Unit::Seconds => self.exact_duration(number),
+            Unit::BeforeStart => self.relative_to_start(-number),
+            Unit::AfterStart => self.relative_to_start(number),
+            Unit::Time => self.date_time(Timestamp(number)),
+            Unit::Choice => t!(self, &format!("value-{}", value.as_str().unwrap_or_default())),
+            Unit::Text => quoted_texts(value),
+            Unit::Phases => {
+                let phases = Vec::<Phase>::deserialize(value).unwrap_or_default();
+                Vec::from_iter(phases.iter().map(|phase| self.describe_phase(phase))).join(", ")
+            }
+            Unit::Prices => self.describe_prices(&Prices::deserialize(value).unwrap_or_default()),
+        };
+        truncate_chars(text, MAX_VALUE_CHARS)
+    }
+
+    /// Formats a duration without rounding, so that different values never read the same.
+    fn exact_duration(&self, seconds: i64) -> String {
+        let parts = [
+            ("unit-days", seconds / 86_400),
+            ("unit-h", seconds / 3_600 % 24),
+            ("unit-min", seconds / 60 % 60),
+            ("unit-s", seconds % 60),
+        ];
+        let shown = parts.into_iter().filter(|(id, n)| *n > 0 || seconds == 0 && *id == "unit-s");
+        Vec::from_iter(shown.map(|(id, n)| t!(self, id, n = n))).join(" ")
+    }
+
+    fn relative_to_start(&self, seconds: i64) -> String {
+        let id = match seconds {
+            ..0 => "value-before-start",
+            0 => "value-at-start",
+            1.. => "value-after-start",
+        };
+        t!(self, id, time = self.exact_duration(seconds.abs()))
+    }
+
+    fn describe_phase(&self, Phase { starts_at, join, groups, max_seats }: &Phase) -> String {
+        let terms = [
+            Some(self.setting_value(Unit::Choice, &json!(join))),
+            (!groups.is_empty()).then(|| quoted_texts(&json!(groups))),
+            max_seats.map(|seats| self.count_with_unit("seats", seats)),
+        ];
+        format!("{} ({})", self.date_time(*starts_at), Vec::from_iter(terms.into_iter().flatten()).join(", "))
+    }
+
+    fn describe_prices(&self, Prices { category_prices, seat_prices, ticket_types }: &Prices) -> String {
+        let priced = |name: &str, price: &Money| {
+            format!("{name} {}", self.format_money(&price.currency, price.amount))
+        };
+        let mut parts =
+            Vec::from_iter(category_prices.iter().map(|(category, price)| priced(category, price)));
+        parts.extend(seat_prices.iter().map(|(seat, price)| priced(seat.as_str(), price)));
+        for ticket_type in ticket_types {
+            let prices = ticket_type
+                .category_prices
+                .iter()
+                .map(|(category, price)| format!(" {}", priced(category, price)));
+            parts.push(format!("“{}”{}", ticket_type.name, String::from_iter(prices)));
+        }
+        parts.join(", ")
+    }
+}
