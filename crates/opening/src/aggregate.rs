@@ -2,10 +2,30 @@
 //! and event stores. The writer calls [`Opening::decide`] and [`Opening::fold`] directly instead, because it
 //! decides the next command while the previous event is still being appended.
 
+use std::sync::Arc;
+
 use cqrs_es::event_sink::EventSink;
 use cqrs_es::{Aggregate, DomainEvent};
+use serde::{Deserialize, Deserializer, Serialize, de};
+use serde_json::{Map, Value};
+use usher_events::event::Event;
 
 use super::{Decision, EventEnvelope, Opening, Refusal, Request};
+
+/// Deserializes an event whose fields are in any order. `cqrs-es` passes events as JSON values, which sort their
+/// fields, while [`Event`] reads only text that begins with its type and version.
+pub(crate) fn deserialize_event<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Arc<Event>, D::Error> {
+    #[derive(Serialize, Deserialize)]
+    struct OrderedFields {
+        r#type: String,
+        v: u32,
+        #[serde(flatten)]
+        rest: Map<String, Value>,
+    }
+
+    let text = serde_json::to_vec(&OrderedFields::deserialize(deserializer)?).map_err(de::Error::custom)?;
+    serde_json::from_slice(&text).map_err(de::Error::custom)
+}
 
 impl DomainEvent for EventEnvelope {
     fn event_type(&self) -> String {

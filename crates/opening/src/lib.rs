@@ -84,6 +84,7 @@ pub struct EventEnvelope {
     /// The BLAKE3 hash of the command's canonical request.
     pub digest: Hash,
     /// The event that the command produced.
+    #[serde(deserialize_with = "aggregate::deserialize_event")]
     pub event: Arc<Event>,
     /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
     #[serde(default)]
