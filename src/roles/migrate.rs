@@ -6,7 +6,9 @@ use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
 use usher_log::kafka::{KafkaConfig, ensure_topics, repair_topic};
-use usher_projector::analytics::{AnalystWriteAccess, grant_analyst_access};
+use usher_projector::analytics::{
+    AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access,
+};
 use usher_projector::checkpoints::MIGRATIONS;
 use usher_reach::database::Database;
 use usher_runtime::{RoleError, connect, other_error};
@@ -51,6 +53,13 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
                      all roles"
                 );
             }
+        }
+        for role in analysts_without_temp_file_limit(&pool).await.map_err(other_error)? {
+            warn!(
+                role,
+                "the role's queries can fill the disk with temporary files: set temp_file_limit for the server, or \
+                 run `usher migrate --analyst {role}` as a superuser"
+            );
         }
     } else if analyst.is_some() {
         return Err(ConfigError::Missing("postgres.url", "POSTGRES__URL").into());

@@ -1,9 +1,13 @@
 //! Exports an opening as tables, with the same names, columns and meaning as the analytics views in Postgres
 //! (`migrations/0009_seat_events.sql` and later).
 
+mod booked_seats;
 mod bookings;
 mod ledger_details;
+mod occupancy;
 mod openings;
+mod refusals;
+mod seat_labels;
 mod seats;
 mod times;
 mod visitors;
@@ -65,6 +69,12 @@ impl From<usize> for Cell {
     }
 }
 
+impl From<u64> for Cell {
+    fn from(value: u64) -> Self {
+        Self::Whole(i64::try_from(value).unwrap_or(i64::MAX))
+    }
+}
+
 impl From<f64> for Cell {
     fn from(value: f64) -> Self {
         Self::Decimal(value)
@@ -107,13 +117,49 @@ impl<'a> Table<'a> {
         columns: &[(&'static str, ColumnType)],
         rows: impl Iterator<Item = Row> + 'a,
     ) -> Self {
-        let opening = [Cell::from(history.opening_name()), history.is_rehearsal().into()];
-        let as_of = Cell::from(history.as_of());
-        let mut all = vec![("opening", ColumnType::Text), ("rehearsal", ColumnType::Yes)];
-        all.extend(columns);
-        all.push(("as_of", ColumnType::Text));
-        let rows = rows.map(move |row| opening.iter().cloned().chain(row).chain([as_of.clone()]).collect());
-        Self { name, columns: all, rows: Box::new(rows) }
+        Self { name, columns: columns.to_vec(), rows: Box::new(rows) }
+            .with_first_column("rehearsal", ColumnType::Yes, history.is_rehearsal().into())
+            .with_opening_and_as_of(history)
+    }
+
+    /// Creates a table like the views of `migrations/0004_analytics.sql`, which have no column `rehearsal` and
+    /// end with `as_of_at`.
+    fn with_as_of_time(
+        history: &History,
+        name: &'static str,
+        columns: &[(&'static str, ColumnType)],
+        rows: impl Iterator<Item = Row> + 'a,
+    ) -> Self {
+        Self { name, columns: columns.to_vec(), rows: Box::new(rows) }
+            .with_opening_and_as_of(history)
+            .with_last_column("as_of_at", ColumnType::Time, history.last.0.at.into())
+    }
+
+    fn with_opening_and_as_of(self, history: &History) -> Self {
+        self.with_first_column("opening", ColumnType::Text, history.opening_name().into()).with_last_column(
+            "as_of",
+            ColumnType::Text,
+            history.as_of().into(),
+        )
+    }
+
+    fn with_first_column(self, name: &'static str, kind: ColumnType, value: Cell) -> Self {
+        self.with_column(0, (name, kind), value)
+    }
+
+    fn with_last_column(self, name: &'static str, kind: ColumnType, value: Cell) -> Self {
+        let index = self.columns.len();
+        self.with_column(index, (name, kind), value)
+    }
+
+    /// Inserts a column that has the same value in every row.
+    fn with_column(mut self, index: usize, column: (&'static str, ColumnType), value: Cell) -> Self {
+        self.columns.insert(index, column);
+        let rows = self.rows.map(move |mut row| {
+            row.insert(index, value.clone());
+            row
+        });
+        Self { rows: Box::new(rows), ..self }
     }
 }
 
@@ -122,6 +168,7 @@ impl<'a> Table<'a> {
 pub struct TableSource {
     history: History,
     ledger_details: ledger_details::LedgerDetails,
+    occupancy: occupancy::Occupancy,
 }
 
 impl TableSource {
@@ -129,6 +176,7 @@ impl TableSource {
     pub fn apply(&mut self, valid_record: &ValidRecord<'_>) {
         self.history.apply(valid_record);
         self.ledger_details.apply(self.history.last.0, &valid_record.event, &self.history);
+        self.occupancy.apply(&valid_record.event, &self.history.halls);
     }
 
     /// The opening's history.
@@ -138,13 +186,21 @@ impl TableSource {
 
     /// All tables, in the same order for every opening.
     pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
-        let more: [fn(&Self) -> Table<'_>; 6] = [
+        let more: [fn(&Self) -> Table<'_>; _] = [
             |source| visitors::visitors_table(&source.history),
             bookings::bookings_table,
             bookings::refunds_table,
             bookings::check_ins_table,
             bookings::showings_table,
             |source| bookings::channels_table(&source.history),
+            booked_seats::booked_seats_table,
+            |source| seat_labels::seats_table(&source.history),
+            |source| Table::new(&source.history, "freshness_v1", &[], std::iter::once(Row::new())),
+            |source| visitors::funnel_table(&source.history),
+            seats::hold_counts_table,
+            |source| refusals::conflicts_table(&source.history),
+            |source| refusals::refusals_table(&source.history),
+            occupancy::occupancy_table,
         ];
         history_tables(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
     }
@@ -186,6 +242,12 @@ impl History {
 #[allow(clippy::cast_precision_loss, reason = "years in milliseconds")]
 fn ms_to_seconds(ms: i64) -> f64 {
     ms as f64 / 1_000.0
+}
+
+/// Returns NULL for a time before year 1, as the SQL views do. Old logs may contain such times.
+fn time_cell(at: Timestamp) -> Cell {
+    const START_OF_YEAR_1: Timestamp = Timestamp(-62_135_596_800_000);
+    Some(at).filter(|at| *at >= START_OF_YEAR_1).into()
 }
 
 /// Serialises `value` as JSON text with its top-level keys sorted, to match the database views.

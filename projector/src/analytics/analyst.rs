@@ -6,6 +6,9 @@ use sqlx::{AssertSqlSafe, Executor};
 /// The SQL comment that marks a role as created by usher.
 const MANAGED_ROLE_COMMENT: &str = "Made by usher migrate: reads the views of the schema analytics.";
 
+/// How much disk space one analyst session may use for sorting and hashing.
+const TEMP_FILE_LIMIT: &str = "2GB";
+
 /// Why the analyst role could not be set up.
 #[derive(Debug, thiserror::Error)]
 pub enum AnalystError {
@@ -48,7 +51,8 @@ pub enum AnalystWriteAccess {
 ///
 /// Its statements time out after 30 seconds and its idle transactions after 60. It has no password until one
 /// is set, e.g. with `\password` in psql. Safe to repeat; a role that usher did not create is refused and
-/// left unchanged. The calling role needs CREATEROLE and must own the views.
+/// left unchanged. The calling role needs CREATEROLE and must own the views. Only a superuser can also limit
+/// temporary files: see [`analysts_without_temp_file_limit`].
 pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystError> {
     if !is_valid_role_name(name) {
         return Err(AnalystError::Name(name.to_owned()));
@@ -87,6 +91,12 @@ pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWr
         format!("ALTER ROLE {name} SET default_transaction_read_only = on"),
         // Disable JIT: compiling these views' query plans takes several times as long as running them.
         format!("ALTER ROLE {name} SET jit = off"),
+        // The views read one opening at a time, so a sequential scan would read a whole table for each.
+        format!("ALTER ROLE {name} SET enable_seqscan = off"),
+        format!(
+            "DO $$ BEGIN ALTER ROLE {name} SET temp_file_limit = '{TEMP_FILE_LIMIT}';
+             EXCEPTION WHEN insufficient_privilege THEN NULL; END $$"
+        ),
         format!("ALTER ROLE {name} SET search_path = analytics"),
         format!("GRANT USAGE ON SCHEMA analytics TO {name}"),
         format!("GRANT SELECT ON {} TO {name}", views.join(", ")),
@@ -99,6 +109,17 @@ pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWr
         sqlx::query_scalar(can_create_large_objects).bind(name).fetch_one(&mut *transaction).await?;
     transaction.commit().await?;
     Ok(if can_create_large_objects { AnalystWriteAccess::LargeObjects } else { AnalystWriteAccess::Nothing })
+}
+
+/// Returns the analyst roles of this database whose temporary files neither the role nor the server limits.
+pub async fn analysts_without_temp_file_limit(pool: &PgPool) -> Result<Vec<String>, AnalystError> {
+    let unlimited = "
+        SELECT rolname::text FROM pg_roles
+        WHERE shobj_description(oid, 'pg_authid') = $1 AND has_table_privilege(oid, 'analytics.funnel_v1', 'SELECT')
+              AND coalesce((SELECT split_part(setting, '=', 2) FROM unnest(rolconfig) setting
+                            WHERE setting LIKE 'temp_file_limit=%'), current_setting('temp_file_limit')) = '-1'
+        ORDER BY 1";
+    Ok(sqlx::query_scalar(unlimited).bind(MANAGED_ROLE_COMMENT).fetch_all(pool).await?)
 }
 
 #[cfg(test)]

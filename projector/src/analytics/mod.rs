@@ -18,7 +18,7 @@ use crate::store::Batch;
 use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
 pub use crate::ANALYST;
-pub use analyst::{AnalystError, AnalystWriteAccess, grant_analyst_access};
+pub use analyst::{AnalystError, AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access};
 pub use outcomes::PostgresOutcomes;
 pub use seat_events::PostgresSeatEvents;
 

@@ -1,7 +1,10 @@
 //! Tests of the history and analytics projections.
 
 pub(crate) mod analysts;
+pub(crate) mod booked_seats;
 pub(crate) mod deferred;
 pub(crate) mod duplicates;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;
+pub(crate) mod rows_read;
+pub(crate) mod upgrades;

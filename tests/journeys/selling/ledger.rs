@@ -23,7 +23,7 @@ const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 /// The names and keys of two sales channels.
 const CHANNELS: [(&str, &str); 2] =
     [("kiosk-1", "a-key-of-the-first-kiosk-in-the-foyer"), ("app", "a-key-of-the-chains-own-app-server")];
-const ANALYTICS_TABLES: [&str; 10] = [
+const ANALYTICS_TABLES: [&str; 11] = [
     "sales_v1",
     "holds_v2",
     "sell_through_v2",
@@ -34,6 +34,7 @@ const ANALYTICS_TABLES: [&str; 10] = [
     "check_ins_v1",
     "showings_v1",
     "channels_v1",
+    "booked_seats_v1",
 ];
 
 /// The HTTP API of one opening.

@@ -9,13 +9,10 @@ use usher_events::time::Timestamp;
 
 use super::ColumnType::{List, Text, Time, Whole, Yes};
 use super::ledger_details::{CheckIn, RefundCause};
-use super::{Cell, Row, Table, TableSource};
+use super::{Cell, Row, Table, TableSource, time_cell};
 use crate::formatting::api_name;
 use crate::halls::ShowingState;
 use crate::history::{Booking, History, Hold};
-
-/// The start of year 1. The SQL views show no earlier times, but old logs may contain them.
-const MIN_SQL_TIME: Timestamp = Timestamp(-62_135_596_800_000);
 
 /// Returns the ticket of the visitor or sales channel that made `hold`, or NULL for the house.
 pub(super) fn ticket_cell(history: &History, hold: &Hold) -> Cell {
@@ -31,7 +28,7 @@ pub(super) fn channels_table(history: &History) -> Table<'_> {
 }
 
 /// Returns the cells for the columns `showing`, `hold` and `ticket`.
-fn hold_cells(history: &History, hold: &Hold) -> Row {
+pub(super) fn hold_cells(history: &History, hold: &Hold) -> Row {
     vec![
         history.halls.showing_at(hold.showing).map(|shown| shown.showing.showing.as_str()).into(),
         hold.id.to_string().into(),
@@ -41,7 +38,7 @@ fn hold_cells(history: &History, hold: &Hold) -> Row {
 
 /// Returns the cells for the columns `currency` and `amount`.
 fn money_cells(money: Option<Money>) -> [Cell; 2] {
-    let amount = money.as_ref().map(|money| i64::try_from(money.amount).unwrap_or(i64::MAX));
+    let amount = money.as_ref().map(|money| money.amount);
     [money.map(|money| money.currency).into(), amount.into()]
 }
 
@@ -55,7 +52,7 @@ struct GuestCounts {
 
 impl TableSource {
     /// Returns a booking's current seats, sorted by id.
-    fn booked_seat_ids(&self, booking: &Booking) -> Vec<SeatId> {
+    pub(super) fn booked_seat_ids(&self, booking: &Booking) -> Vec<SeatId> {
         let showing = self.history.sales.hold_by_index(booking.hold).showing;
         let seats = booking.booked_seats().filter_map(|seat| self.history.halls.seat(showing, seat));
         let mut seats: Vec<SeatId> = seats.cloned().collect();
@@ -67,12 +64,16 @@ impl TableSource {
         self.ledger_details.check_ins_of(&booking.id).iter().filter(|check_in| check_in.undone_at.is_none())
     }
 
+    /// When the guest in one of a booking's current seats first came in.
+    pub(super) fn checked_in_at(&self, booking: &Booking, seat: &SeatId) -> Option<Timestamp> {
+        let of_seat =
+            self.valid_check_ins(booking).filter(|it| it.seats.is_empty() || it.seats.contains(seat));
+        of_seat.map(|check_in| check_in.entered_at).min()
+    }
+
     /// How many of a booking's `seats` are checked in.
     fn checked_in_count(&self, booking: &Booking, seats: &[SeatId]) -> usize {
-        let is_in = |seat: &&SeatId| {
-            self.valid_check_ins(booking).any(|it| it.seats.is_empty() || it.seats.contains(seat))
-        };
-        seats.iter().filter(is_in).count()
+        seats.iter().filter_map(|seat| self.checked_in_at(booking, seat)).count()
     }
 
     /// Returns the guest counts of each showing, by showing index.
@@ -132,7 +133,7 @@ pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes } = source;
+    let TableSource { history, ledger_details: notes, .. } = source;
     let cancelled = history.sales.bookings.iter().filter(|booking| !booking.cancelled.is_empty());
     let holds: HashMap<BookingId, u32> = cancelled.map(|booking| (booking.id, booking.hold)).collect();
     let row = move |(refund, due_at, reason): &(RefundId, Timestamp, RefundCause)| {
@@ -186,7 +187,7 @@ fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row
 }
 
 pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes } = source;
+    let TableSource { history, ledger_details: notes, .. } = source;
     let rows = history.sales.bookings.iter().flat_map(move |booking| {
         notes.check_ins_of(&booking.id).iter().map(move |known| check_in_row(history, booking, known))
     });
@@ -206,7 +207,7 @@ pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes } = source;
+    let TableSource { history, ledger_details: notes, .. } = source;
     let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
         let states = history.seats_at(at, history.last.0.offset + 1);
         let count = |wanted| states.iter().filter(|state| **state == wanted).count();
@@ -215,7 +216,7 @@ pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
         let row: Row = vec![
             showing.showing.as_str().into(),
             showing.title.as_str().into(),
-            Some(showing.starts_at).filter(|at| *at >= MIN_SQL_TIME).into(),
+            time_cell(showing.starts_at),
             showing.time_zone.clone().into(),
             showing.venue.clone().into(),
             showing.region.clone().into(),

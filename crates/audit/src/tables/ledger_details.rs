@@ -1,11 +1,12 @@
-//! Ledger data that the tables need and `History` does not store: check-ins by seat, when each refund was
-//! paid, and which seats are withheld.
+//! Ledger data that the tables need and `History` does not store: check-ins by seat, the fares of cancelled
+//! seats, when each refund was paid, and which seats are withheld.
 
 use std::collections::{HashMap, HashSet};
 
 use usher_events::event::{Event, RefundReason};
 use usher_events::ids::{BookingId, CheckInId, HoldId, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{self, Cause, Entry};
+use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
 use crate::history::{EventTime, History};
@@ -23,6 +24,16 @@ pub(super) struct CheckIn {
     pub(super) undone_at: Option<Timestamp>,
 }
 
+/// Seats that were cancelled together.
+#[derive(Debug)]
+pub(super) struct CancelledSeats {
+    pub(super) at: Timestamp,
+    pub(super) seats: Vec<SeatId>,
+    pub(super) fares: Fares,
+    /// `None` if the seats were never paid for.
+    pub(super) refund: Option<RefundId>,
+}
+
 /// Why a refund is due.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum RefundCause {
@@ -36,6 +47,9 @@ pub(super) enum RefundCause {
 #[derive(Debug, Default)]
 pub(super) struct LedgerDetails {
     pub(super) check_ins: HashMap<BookingId, Vec<CheckIn>>,
+    pub(super) cancellations: HashMap<BookingId, Vec<CancelledSeats>>,
+    /// How many seats each hold had last, including those that a later hall lacks.
+    pub(super) hold_sizes: HashMap<HoldId, u32>,
     pub(super) refunds: Vec<(RefundId, Timestamp, RefundCause)>,
     pub(super) refund_paid_at: HashMap<RefundId, Timestamp>,
     pub(super) withheld_seats: HashMap<ShowingId, HashSet<SeatId>>,
@@ -85,7 +99,16 @@ impl LedgerDetails {
         let halls = &history.halls;
         match entry.cause {
             Cause::Unblocked => self.stop_withholding(entry.showing?, entry.seats),
+            Cause::Held | Cause::Swapped => {
+                self.hold_sizes.insert(entry.hold?, u32::try_from(entry.seats.len()).ok()?);
+            }
             Cause::Cancelled => {
+                self.cancellations.entry(entry.booking?).or_default().push(CancelledSeats {
+                    at: when.at,
+                    seats: entry.seats.to_vec(),
+                    fares: entry.fares.restricted_to(entry.seats),
+                    refund: entry.refund,
+                });
                 let is_showing_cancelled = halls.showing_at(halls.find(entry.showing?)?)?.showing.cancelled;
                 let reason =
                     if is_showing_cancelled { RefundCause::ShowingCancelled } else { RefundCause::Cancelled };

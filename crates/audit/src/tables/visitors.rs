@@ -1,10 +1,10 @@
-//! Builds the table of visitors, with the furthest stage and the latest status of each.
+//! Builds the table of visitors, with the furthest stage and the latest status of each, and its totals.
 
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
-use super::ColumnType::{Decimal, Text, Time};
-use super::{Cell, Row, Table, ms_to_seconds};
+use super::ColumnType::{Decimal, Text, Time, Whole};
+use super::{Cell, Row, Table, ms_to_seconds, time_cell};
 use crate::history::{History, TicketTransition, TransitionCause, Visitor};
 
 const FUNNEL_STAGE_NAMES: [&str; 6] = ["joined", "admitted", "entered", "held", "paying", "booked"];
@@ -94,4 +94,17 @@ pub(super) fn visitors_table(history: &History) -> Table<'_> {
     ];
     let rows = history.visitors.iter().zip(stage_times(history)).zip(last).map(row);
     Table::new(history, "visitors_v1", columns, rows)
+}
+
+pub(super) fn funnel_table(history: &History) -> Table<'_> {
+    let times = stage_times(history);
+    let mut columns = vec![("title", Text), ("opens_at", Time)];
+    let mut row: Row = vec![history.title().into(), time_cell(history.opened_at())];
+    for (stage, name) in
+        FUNNEL_STAGE_NAMES.into_iter().enumerate().filter(|(stage, _)| *stage != PAYING_STAGE)
+    {
+        columns.push((name, Whole));
+        row.push(times.iter().filter(|reached| reached[stage].is_some()).count().into());
+    }
+    Table::with_as_of_time(history, "funnel_v1", &columns, std::iter::once(row))
 }

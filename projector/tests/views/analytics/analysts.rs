@@ -8,7 +8,10 @@ use sqlx::AssertSqlSafe;
 use sqlx::postgres::PgPool;
 use usher_events::event::*;
 use usher_events::ids::{Hash, PlanName, Ticket};
-use usher_projector::analytics::{AnalystError, AnalystWriteAccess, PostgresAnalytics, grant_analyst_access};
+use usher_projector::analytics::{
+    AnalystError, AnalystWriteAccess, PostgresAnalytics, analysts_without_temp_file_limit,
+    grant_analyst_access,
+};
 use usher_projector::checkpoints;
 use usher_projector::store::Store;
 use uuid::Uuid;
@@ -23,7 +26,7 @@ const ANALYTICS_VIEWS: [&str; 5] =
     ["funnel_v1", "holds_v1", "conflicts_v1", "refusals_v1", "sell_through_v1"];
 
 /// Returns a view's rows as JSON, sorted by their text.
-async fn view_rows(pool: &PgPool, view: &str) -> Vec<Value> {
+pub(crate) async fn view_rows(pool: &PgPool, view: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM analytics.{view} v ORDER BY to_jsonb(v)::text");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(pool).await.unwrap()
 }
@@ -36,14 +39,18 @@ async fn all_view_rows(pool: &PgPool) -> BTreeMap<&'static str, Vec<Value>> {
     all
 }
 
-fn unique_role_name() -> String {
+pub(crate) fn unique_role_name() -> String {
     format!("test_{}", Uuid::new_v4().simple())
 }
 
-async fn execute_all(pool: &PgPool, statements: &[String]) {
+pub(crate) async fn execute_all(pool: &PgPool, statements: &[String]) {
     for statement in statements {
         sqlx::query(AssertSqlSafe(statement.clone())).execute(pool).await.unwrap();
     }
+}
+
+pub(crate) async fn drop_role(database: &PostgresDatabase, role: &str) {
+    execute_all(&database.pool, &[format!("DROP OWNED BY {role}"), format!("DROP ROLE {role}")]).await;
 }
 
 /// Selects the named columns from each row.
@@ -330,18 +337,11 @@ async fn every_view_has_column_comments_and_an_as_of_column() {
     .await
     .unwrap();
     assert_eq!(undated, Vec::<String>::new());
-    let views: Vec<String> =
-        sqlx::query_scalar("SELECT viewname::text FROM pg_views WHERE schemaname = 'analytics'")
-            .fetch_all(&database.pool)
-            .await
-            .unwrap();
-    let (of_seat_events, of_outcomes) = (11, 6);
-    assert_eq!(views.len(), ANALYTICS_VIEWS.len() + of_seat_events + of_outcomes, "{views:?}");
     database.remove().await;
 }
 
 #[tokio::test]
-async fn analyst_role_can_only_read_the_views_and_has_a_statement_timeout() {
+async fn analyst_role_can_only_read_the_views_and_has_time_and_disk_limits() {
     let database = PostgresDatabase::new().await;
     apply_history(&PostgresAnalytics::new(database.pool.clone()), &to_history(events_until_ann_holds()), 100)
         .await;
@@ -386,8 +386,13 @@ async fn analyst_role_can_only_read_the_views_and_has_a_statement_timeout() {
     let limit: String = sqlx::query_scalar("SHOW statement_timeout").fetch_one(&analyst).await.unwrap();
     assert_eq!(limit, "30s");
 
+    let limit: String = sqlx::query_scalar("SHOW temp_file_limit").fetch_one(&analyst).await.unwrap();
+    assert_eq!(limit, "2GB");
+    assert_eq!(refusal("SET temp_file_limit = -1").await, insufficient_privilege);
+    assert_eq!(analysts_without_temp_file_limit(&database.pool).await.unwrap(), [""; 0]);
+
     analyst.close().await;
-    execute_all(&database.pool, &[format!("DROP OWNED BY {role}"), format!("DROP ROLE {role}")]).await;
+    drop_role(&database, &role).await;
     database.remove().await;
 }
 
@@ -423,6 +428,7 @@ async fn database_owner_without_superuser_can_migrate_and_create_the_analyst_rol
             "it is no superuser"
         );
     }
+    assert_eq!(analysts_without_temp_file_limit(&pool).await.unwrap(), [role.as_str()]);
     pool.close().await;
     let analyst = database.connect_as_role(&role).await;
     view_rows(&analyst, "funnel_v1").await;

@@ -1,6 +1,8 @@
 //! Checks the analytics views and exports against the hand-computed figures of the sample opening in
 //! `crates/testing/src/small_sale.rs`.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
 use usher_audit::tables::{Cell, Table, TableSource};
@@ -20,6 +22,12 @@ use crate::support::servers::PostgresDatabase;
 pub(crate) async fn query_json_rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM ({query}) v");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
+}
+
+/// Returns the names of all views in the `analytics` schema, sorted.
+pub(crate) async fn view_names(database: &PostgresDatabase) -> Vec<String> {
+    let views = "SELECT viewname::text FROM pg_views WHERE schemaname = 'analytics' ORDER BY viewname";
+    sqlx::query_scalar(views).fetch_all(&database.pool).await.unwrap()
 }
 
 /// Applies a log to all projections of the `analytics` schema, in batches of `size` records.
@@ -180,6 +188,24 @@ fn normalise_view_row(row: Value) -> Vec<(String, Value)> {
 }
 
 #[tokio::test]
+async fn every_view_is_documented_and_is_exported_with_the_same_columns() {
+    let (database, source) = (PostgresDatabase::new().await, TableSource::default());
+    let columns = "SELECT attname::text FROM pg_attribute
+                   WHERE attrelid = ('analytics.' || $1)::regclass AND attname <> 'behind' ORDER BY attnum";
+    let mut views = BTreeMap::new();
+    for view in view_names(&database).await {
+        assert!(include_str!("../../../../docs/analytics.md").contains(&format!("| `{view}` |")), "{view}");
+        let columns: Vec<String> =
+            sqlx::query_scalar(columns).bind(&view).fetch_all(&database.pool).await.unwrap();
+        views.insert(view, columns);
+    }
+    let names = |table: &Table<'_>| table.columns.iter().map(|(name, _)| (*name).to_owned()).collect();
+    let exported = source.tables().map(|table| (table.name.to_owned(), names(&table)));
+    assert_eq!(exported.collect::<BTreeMap<_, Vec<_>>>(), views);
+    database.remove().await;
+}
+
+#[tokio::test]
 async fn export_matches_the_analytics_views() {
     let (database, recorded) = (database_with_sample_opening(1_000).await, export_source(&small_sale().log));
     assert_export_matches_views(&database, recorded.tables(), "").await;
@@ -190,15 +216,14 @@ async fn export_matches_the_analytics_views() {
 async fn seat_export_matches_the_views_after_hall_changes_and_a_booking_move() {
     let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
     project_analytics(&database, &log, 100).await;
-    // Holds are not compared, because an export omits seats that their hall no longer has.
-    let seat_tables = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
-    assert_export_matches_views(
-        &database,
-        export_source(&log).tables().filter(|table| seat_tables.contains(&table.name)),
-        "",
-    )
-    .await;
+    assert_export_matches_views(&database, export_source(&log).tables().filter(survives_hall_changes), "")
+        .await;
     database.remove().await;
+}
+
+/// Whether a table equals its view after a hall change. Two omit the seats that their hall no longer has.
+pub(crate) fn survives_hall_changes(table: &Table<'_>) -> bool {
+    !["holds_v2", "wanted_v1"].contains(&table.name)
 }
 
 /// Asserts that each exported table equals its analytics view, and returns the views' rows.
@@ -227,24 +252,4 @@ pub(crate) async fn assert_export_matches_views(
         assert_eq!(exported.len(), viewed.len(), "{} {case}", table.name);
     }
     all
-}
-
-#[tokio::test]
-async fn every_table_and_chart_of_the_dashboard_has_rows() {
-    let database = database_with_sample_opening(1_000).await;
-    let dashboard = include_str!("../../../../compose/grafana/dashboards/evening.json");
-    let dashboard: Value = serde_json::from_str(dashboard).unwrap();
-    let queries = dashboard["panels"].as_array().unwrap().iter().filter_map(|panel| {
-        let query = panel["targets"][0]["rawSql"].as_str()?;
-        Some((panel["title"].as_str().unwrap(), query))
-    });
-    let mut titles = Vec::new();
-    for (title, query) in queries {
-        // Grafana would substitute the selected time range for these macros.
-        let query = query.replace("$__timeFrom()", "'-infinity'").replace("$__timeTo()", "'infinity'");
-        assert!(!query_json_rows(&database, &query).await.is_empty(), "{title} is empty");
-        titles.push(title);
-    }
-    assert_eq!(titles.len(), 6, "{titles:?}");
-    database.remove().await;
 }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
 use usher_events::event::Event;
 use usher_events::ids::{Actor, CheckInId, RefundId};
+use usher_log::record::StoredRecord;
 use usher_opening::{Arrival, Command};
 use usher_projector::analytics::{
     PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents, grant_analyst_access,
@@ -18,8 +19,9 @@ use usher_projector::store::Store;
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, seats, shop, staff};
 use uuid::Uuid;
 
+use crate::analytics::analysts::drop_role;
 use crate::analytics::numbers::{
-    assert_export_matches_views, export_source, project_analytics, query_json_rows,
+    assert_export_matches_views, export_source, project_analytics, query_json_rows, survives_hall_changes,
 };
 use crate::contents::every_event::every_event;
 use crate::support::history::{LogEntry, records, split_into_batches};
@@ -31,7 +33,11 @@ const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "
 const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
 /// Runs the query that follows `comment` in `docs/analytics.md`, and returns the named columns of each row.
-async fn run_documented_query(database: &PostgresDatabase, comment: &str, columns: &[&str]) -> Value {
+pub(crate) async fn run_documented_query(
+    database: &PostgresDatabase,
+    comment: &str,
+    columns: &[&str],
+) -> Value {
     let (_, query) = include_str!("../../../../docs/analytics.md").split_once(comment).unwrap();
     let query = query.split_once(';').unwrap().0.replace("'premiere'", "'lights'");
     let row = |row: &Value| columns.iter().map(|column| row[column].clone()).collect::<Value>();
@@ -109,21 +115,50 @@ async fn documented_queries_report_drop_offs_no_shows_and_refunds_due() {
     database.remove().await;
 }
 
+/// Returns the log of a random sale, which is longer for a higher seed.
+pub(crate) fn random_log(seed: u64) -> Vec<StoredRecord> {
+    let mut random = StdRng::seed_from_u64(seed);
+    let choices: Vec<Choice> = (0..100 + seed * 30).map(|_| random.random()).collect();
+    let mut facts = generate_box_office_history(&choices);
+    // An export's `as_of` is that of the opening's last event.
+    facts.truncate(facts.iter().rposition(|fact| matches!(fact, LogEntry::Event(..))).unwrap() + 1);
+    records(&facts)
+}
+
+/// Replaces the contents of the views with those of `log`.
+pub(crate) async fn replace_analytics(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
+    sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
+    project_analytics(database, log, size).await;
+}
+
+/// Asserts that the booked seats have the same totals as the views of sales, refunds and showings.
+async fn assert_booked_seats_add_up(database: &PostgresDatabase, seed: u64) {
+    let of_seats = "
+        SELECT count(*) FILTER (WHERE cancelled_at IS NULL AND sold_by <> 'staff') AS sold,
+               coalesce(sum(paid - refunded) FILTER (WHERE sold_by <> 'staff'), 0) AS revenue,
+               coalesce(sum(refunded), 0) AS refunded, count(checked_in_at) AS checked_in
+        FROM analytics.booked_seats_v1";
+    let of_others = "
+        SELECT sum(sold) AS sold, sum(revenue) AS revenue,
+               (SELECT coalesce(sum(amount), 0) FROM analytics.refunds_v1 WHERE booking IS NOT NULL) AS refunded,
+               (SELECT sum(checked_in) FROM analytics.showings_v1) AS checked_in
+        FROM analytics.sales_v1";
+    assert_eq!(
+        query_json_rows(database, of_seats).await,
+        query_json_rows(database, of_others).await,
+        "seed {seed}"
+    );
+}
+
 #[tokio::test]
 async fn exports_match_views_and_contain_no_personal_data_for_random_histories() {
     let (database, mut seen) = (PostgresDatabase::new().await, BTreeSet::new());
     for seed in 0..12 {
-        let mut random = StdRng::seed_from_u64(seed);
-        let choices: Vec<Choice> = (0..100 + seed * 30).map(|_| random.random()).collect();
-        let mut facts = generate_box_office_history(&choices);
-        // An export's `as_of` is that of the opening's last event.
-        facts.truncate(facts.iter().rposition(|fact| matches!(fact, LogEntry::Event(..))).unwrap() + 1);
-        let log = records(&facts);
-        // Delete the checkpoints, so that each random history replaces the previous one in the views.
-        sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
-        project_analytics(&database, &log, random.random_range(10..300)).await;
+        let log = random_log(seed);
+        replace_analytics(&database, &log, StdRng::seed_from_u64(seed).random_range(10..300)).await;
+        assert_booked_seats_add_up(&database, seed).await;
         let recorded = export_source(&log);
-        let tables = recorded.tables().filter(|table| OUTCOME_TABLES.contains(&table.name));
+        let tables = recorded.tables().filter(survives_hall_changes);
         for row in assert_export_matches_views(&database, tables, &format!("seed {seed}")).await {
             assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
             seen.extend(
@@ -141,8 +176,18 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
 
 /// Columns that must be non-zero in at least one random history, so that the comparison of exports with views
 /// covers them.
-const REQUIRED_COLUMNS: [&str; 7] =
-    ["amount", "paid_at", "undone_at", "no_shows", "withheld", "held", "house_booked"];
+const REQUIRED_COLUMNS: [&str; 10] = [
+    "refunded",
+    "refund_paid_at",
+    "expected_s",
+    "amount",
+    "paid_at",
+    "undone_at",
+    "no_shows",
+    "withheld",
+    "held",
+    "house_booked",
+];
 const REQUIRED_VALUES: [&str; 14] = [
     "paying",
     "waiting",
@@ -198,8 +243,6 @@ async fn outcome_views_cover_openings_projected_before_the_upgrade() {
         assert!(!sqlx::query(query).fetch_all(&analyst).await.unwrap().is_empty(), "{view}");
     }
     analyst.close().await;
-    for statement in [format!("DROP OWNED BY {role}"), format!("DROP ROLE {role}")] {
-        sqlx::query(AssertSqlSafe(statement)).execute(pool).await.unwrap();
-    }
+    drop_role(&database, &role).await;
     database.remove().await;
 }

@@ -306,7 +306,7 @@ impl FigureSources {
 
     /// Compares exports with SQL views. Times are left out, because SQL and JSON format them differently.
     fn compare_tables(&self, found: &mut Disagreements) {
-        let columns: [&[&str]; 10] = [
+        let columns: [&[&str]; 11] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
             &["showing", "category", "booked", "cancelled", "sold", "seats"],
@@ -317,6 +317,7 @@ impl FigureSources {
             &["check_in", "booking", "door", "guests"],
             &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
             &["channel", "ticket"],
+            &["booking", "seat", "hall", "ticket_type", "sold_by", "channel", "paid", "refunded"],
         ];
         for (((name, columns), exported), sql) in
             ANALYTICS_TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())

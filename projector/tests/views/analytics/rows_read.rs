@@ -1,0 +1,132 @@
+//! Tests that a query's cost depends on the openings that it selects, and not on the rest of the database.
+
+use std::collections::BTreeMap;
+
+use sqlx::AssertSqlSafe;
+use sqlx::postgres::PgPool;
+use usher_events::event::{RefusalsCounted, SeatRefusals};
+use usher_projector::analytics::grant_analyst_access;
+
+use crate::analytics::analysts::{drop_role, execute_all, unique_role_name};
+use crate::analytics::numbers::{project_analytics, view_names};
+use crate::contents::every_event::every_event;
+use crate::support::fixtures::{at, evening, seats, to_history};
+use crate::support::history::records;
+use crate::support::servers::PostgresDatabase;
+
+const FILTERS: [&str; 3] =
+    ["opening = 'copy-1'", "opening IN ('copy-1', 'copy-2')", "opening = 'copy-1' OR opening = 'copy-2'"];
+
+/// Adds copies of the opening `premiere`, each with its own booking ids. Their rows are interleaved, like those
+/// of openings that sell at the same time.
+async fn add_copies(database: &PostgresDatabase, first: u32, last: u32) {
+    let statements = format!(
+        "SELECT format(
+             'INSERT INTO %1$s SELECT copy.* FROM %1$s original, generate_series({first}, {last}) n,
+                  jsonb_populate_record(original, jsonb_build_object(
+                      ''opening'', ''copy-'' || n, ''booking'', md5((to_jsonb(original) ->> ''booking'') || n)::uuid)) copy
+              WHERE original.opening = ''premiere'' ORDER BY original.ctid', relid::regclass)
+         FROM pg_stat_user_tables JOIN pg_attribute ON attrelid = relid
+         WHERE schemaname = 'analytics' AND attname = 'opening'"
+    );
+    let mut statements: Vec<String> =
+        sqlx::query_scalar(AssertSqlSafe(statements)).fetch_all(&database.pool).await.unwrap();
+    statements.push("ANALYZE".to_owned());
+    execute_all(&database.pool, &statements).await;
+}
+
+/// Runs `query`, and returns how many table rows and index entries Postgres read for it.
+async fn rows_read(pool: &PgPool, query: &str) -> i64 {
+    let counter = "SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class
+                   WHERE relnamespace = 'analytics'::regnamespace";
+    let mut transaction = pool.begin().await.unwrap();
+    let before: i64 = sqlx::query_scalar(counter).fetch_one(&mut *transaction).await.unwrap();
+    sqlx::raw_sql(AssertSqlSafe(query)).execute(&mut *transaction).await.unwrap();
+    let after: i64 = sqlx::query_scalar(counter).fetch_one(&mut *transaction).await.unwrap();
+    transaction.rollback().await.unwrap();
+    after - before
+}
+
+async fn rows_read_by_each(pool: &PgPool, queries: &[String]) -> BTreeMap<String, i64> {
+    let mut counts = BTreeMap::new();
+    for query in queries {
+        counts.insert(query.clone(), rows_read(pool, query).await);
+    }
+    counts
+}
+
+/// A database with 20 openings of every event type, and an analyst's connection to it.
+async fn database_with_analyst() -> (PostgresDatabase, String, PgPool) {
+    let (database, role) = (PostgresDatabase::new().await, unique_role_name());
+    let by_seat = vec![SeatRefusals { showing: evening(), seat: seats(&["A1"]).remove(0), count: 2 }];
+    let by_reason = [("seats-taken".to_owned(), 2)].into();
+    let refusals = RefusalsCounted { at: at(960), since: at(900), by_reason, by_seat };
+    let history = [every_event().0, to_history([refusals.into()])].concat();
+    project_analytics(&database, &records(&history), 100).await;
+    add_copies(&database, 1, 19).await;
+    grant_analyst_access(&database.pool, &role).await.unwrap();
+    let analyst = database.connect_as_role(&role).await;
+    (database, role, analyst)
+}
+
+#[tokio::test]
+async fn a_query_for_one_or_two_openings_reads_no_more_rows_in_a_database_ten_times_as_large() {
+    let (database, role, analyst) = database_with_analyst().await;
+    let mut queries = Vec::new();
+    for view in view_names(&database).await {
+        queries.extend(FILTERS.map(|filter| format!("SELECT * FROM {view} WHERE {filter}")));
+    }
+    let small = rows_read_by_each(&analyst, &queries).await;
+    add_copies(&database, 20, 199).await;
+    let large = rows_read_by_each(&analyst, &queries).await;
+
+    assert!(large.values().all(|rows| *rows > 0), "Postgres did not count: {large:#?}");
+    let grown = large.iter().filter(|(query, rows)| **rows > small[*query]);
+    let grown: Vec<_> = grown.map(|(query, rows)| format!("{query}: {} then {rows}", small[query])).collect();
+    assert!(grown.is_empty(), "{grown:#?}");
+    analyst.close().await;
+    drop_role(&database, &role).await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_query_for_one_booking_reads_no_more_rows_when_there_are_more_bookings() {
+    let (database, role, analyst) = database_with_analyst().await;
+    let booking = "SELECT booking::text FROM bookings_v1 WHERE opening = 'copy-1' AND booked > 0";
+    let booking: String = sqlx::query_scalar(booking).fetch_one(&analyst).await.unwrap();
+    let mut queries = Vec::new();
+    for view in ["bookings_v1", "booked_seats_v1"] {
+        let by_id = format!("SELECT * FROM {view} WHERE booking = '{booking}'");
+        queries.extend([format!("{by_id} AND opening = 'copy-1'"), by_id]);
+    }
+    let before = rows_read_by_each(&analyst, &queries).await;
+    let more_bookings = "
+        INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, ticket, showing, seats)
+        SELECT opening, partition, at_offset + 1000 * n, nth, at, what, gen_random_uuid(), gen_random_uuid(), ticket, showing, seats
+        FROM analytics.seat_events, generate_series(1, 100) n WHERE what = 'booked'";
+    execute_all(&database.pool, &[more_bookings.to_owned(), "ANALYZE".to_owned()]).await;
+    for (query, rows) in rows_read_by_each(&analyst, &queries).await {
+        assert!(rows <= before[&query], "{query}: {} then {rows}", before[&query]);
+    }
+    analyst.close().await;
+    drop_role(&database, &role).await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn estimates_read_each_visitor_once_however_long_the_sale_lasts() {
+    const VISITORS: i64 = 3_000;
+    let database = PostgresDatabase::new().await;
+    project_analytics(&database, &records(&every_event().0), 100).await;
+    let queue = format!(
+        "INSERT INTO analytics.visitors (opening, partition, ticket, joined_at, admitted_at)
+         SELECT opening, partition, int8send(n), at, at + n * 2000
+         FROM analytics.changes, generate_series(1, {VISITORS}::bigint) n WHERE what = 'OpeningOpened'"
+    );
+    execute_all(&database.pool, &[queue, "ANALYZE".to_owned()]).await;
+    let minutes = "SELECT count(DISTINCT minute) FROM analytics.estimates_v1";
+    assert_eq!(sqlx::query_scalar::<_, i64>(minutes).fetch_one(&database.pool).await.unwrap(), 100);
+    let rows = rows_read(&database.pool, "SELECT * FROM analytics.estimates_v1").await;
+    assert!((VISITORS..VISITORS + 200).contains(&rows), "{rows}");
+    database.remove().await;
+}

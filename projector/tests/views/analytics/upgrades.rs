@@ -1,0 +1,138 @@
+//! Tests of the migrations that change or read the `analytics` schema of an existing database.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+use sqlx::AssertSqlSafe;
+use usher_events::ids::Ticket;
+use usher_opening::{Command, ShowingPatch};
+use usher_projector::analytics::grant_analyst_access;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_projector::store::Store;
+use usher_testing::simulated_sale::{ScriptedSale, evening_showing, shop, staff};
+use usher_testing::small_sale::small_sale;
+
+use crate::analytics::analysts::{drop_role, execute_all, unique_role_name, view_rows};
+use crate::analytics::numbers::{project_analytics, query_json_rows, view_names};
+use crate::analytics::outcomes::{random_log, replace_analytics};
+use crate::support::history::split_into_batches;
+use crate::support::servers::PostgresDatabase;
+
+const LAST_MIGRATION_BEFORE_REFUND_CAUSES: i64 = 26;
+const LAST_MIGRATION_BEFORE_BOOKED_SEATS: i64 = 27;
+
+async fn database_migrated_to(version: i64) -> PostgresDatabase {
+    let database = PostgresDatabase::empty().await;
+    MIGRATIONS.run_to(version, &*database.pool).await.unwrap();
+    database
+}
+
+#[tokio::test]
+async fn rewritten_views_return_the_same_rows_as_before() {
+    let before = database_migrated_to(LAST_MIGRATION_BEFORE_BOOKED_SEATS).await;
+    let (after, views, mut filled) =
+        (PostgresDatabase::new().await, view_names(&before).await, BTreeSet::new());
+    for log in [random_log(5), random_log(11), small_sale().log] {
+        replace_analytics(&before, &log, 1_000).await;
+        replace_analytics(&after, &log, 1_000).await;
+        for view in &views {
+            let rows = view_rows(&before.pool, view).await;
+            assert_eq!(view_rows(&after.pool, view).await, rows, "{view}");
+            filled.extend((!rows.is_empty()).then_some(view));
+        }
+    }
+    // These histories have no sales channel. `booked_seats.rs` covers that view.
+    assert_eq!(views.iter().filter(|view| !filled.contains(view)).collect::<Vec<_>>(), ["channels_v1"]);
+    before.remove().await;
+    after.remove().await;
+}
+
+#[tokio::test]
+async fn migration_does_not_wait_for_writers_and_updates_existing_analyst_roles() {
+    let (database, role) =
+        (database_migrated_to(LAST_MIGRATION_BEFORE_BOOKED_SEATS).await, unique_role_name());
+    project_analytics(&database, &small_sale().log, 1_000).await;
+    grant_analyst_access(&database.pool, &role).await.unwrap();
+    // Earlier releases made neither setting.
+    let resets = ["temp_file_limit", "enable_seqscan"].map(|name| format!("ALTER ROLE {role} RESET {name}"));
+    execute_all(&database.pool, &resets).await;
+    let tables = "SELECT string_agg(relid::regclass::text, ', ') FROM pg_stat_user_tables";
+    let tables: String = sqlx::query_scalar(tables).fetch_one(&database.pool).await.unwrap();
+    let mut writer = database.pool.begin().await.unwrap();
+    let lock = format!("LOCK {tables} IN ROW EXCLUSIVE MODE");
+    sqlx::query(AssertSqlSafe(lock)).execute(&mut *writer).await.unwrap();
+
+    migrate(&database.pool).await.unwrap();
+    writer.commit().await.unwrap();
+    let analyst = database.connect_as_role(&role).await;
+    assert_eq!(view_rows(&analyst, "booked_seats_v1").await.len(), 5);
+    let settings = "SELECT current_setting('temp_file_limit'), current_setting('enable_seqscan')";
+    let settings: (String, String) = sqlx::query_as(settings).fetch_one(&analyst).await.unwrap();
+    assert_eq!(settings, ("2GB".to_owned(), "off".to_owned()));
+    analyst.close().await;
+    drop_role(&database, &role).await;
+    database.remove().await;
+}
+
+fn set_showing_cancelled(sale: &mut ScriptedSale, cancelled: bool) {
+    let patch = ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+}
+
+/// A sale with refunds from before, during and after a showing's cancellation, named by payment reference.
+fn sale_with_a_reinstated_showing() -> ScriptedSale {
+    let mut sale = ScriptedSale::new(json!({}));
+    let book = |sale: &mut ScriptedSale, seat, payment| {
+        let hold = sale.hold(Ticket::HOUSE, seat);
+        sale.pay(hold, payment)
+    };
+    sale.advance_to(1);
+    let booking = book(&mut sale, "A1", "cancelled-before");
+    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    book(&mut sale, "A2", "cancelled-with-the-showing");
+    let hold = sale.hold(Ticket::HOUSE, "A3");
+    sale.advance_to(10);
+    set_showing_cancelled(&mut sale, true);
+    sale.advance_to(20);
+    sale.pay(hold, "paid-while-cancelled");
+    sale.advance_to(30);
+    set_showing_cancelled(&mut sale, false);
+    sale.advance_to(40);
+    let booking = book(&mut sale, "A4", "cancelled-afterwards");
+    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    sale
+}
+
+/// Copies the rows of `tables`, without the columns that `to` lacks.
+async fn copy_tables(from: &PostgresDatabase, to: &PostgresDatabase, tables: &[&str]) {
+    for table in tables {
+        let rows = Value::from(query_json_rows(from, &format!("TABLE {table}")).await);
+        let insert = format!("INSERT INTO {table} SELECT * FROM jsonb_populate_recordset(NULL::{table}, $1)");
+        sqlx::query(AssertSqlSafe(insert)).bind(rows).execute(&to.pool).await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn migration_marks_the_refunds_that_became_due_while_their_showing_was_cancelled() {
+    let (log, projected) = (sale_with_a_reinstated_showing().log, PostgresDatabase::new().await);
+    project_analytics(&projected, &log, 100).await;
+    for batch in split_into_batches(&log, &[100]) {
+        PostgresBookings::new(projected.pool.clone()).apply(&batch).await.unwrap();
+    }
+    let migrated = database_migrated_to(LAST_MIGRATION_BEFORE_REFUND_CAUSES).await;
+    copy_tables(&projected, &migrated, &["holds", "bookings", "refunds", "analytics.changes"]).await;
+
+    migrate(&migrated.pool).await.unwrap();
+    let causes = "SELECT jsonb_object_agg(payment_reference, showing_cancelled) AS causes FROM refunds";
+    let expected = [json!({"causes": {
+        "cancelled-before": false,
+        "cancelled-with-the-showing": true,
+        "paid-while-cancelled": true,
+        "cancelled-afterwards": false,
+    }})];
+    assert_eq!(query_json_rows(&migrated, causes).await, expected);
+    assert_eq!(query_json_rows(&projected, causes).await, expected, "the projector disagrees");
+    projected.remove().await;
+    migrated.remove().await;
+}
