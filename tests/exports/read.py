@@ -42,8 +42,11 @@ def same(name, of, rows, expected):
         sys.exit(f"{name} is another table in {of}:\n{rows}\n{expected}")
 
 
-one, several = map(Path, sys.argv[1:])
-for folder, name in [(one, name) for name in TABLES] + [(several, name) for name in TABLES + OUTCOMES]:
+one, several, cinema = map(Path, sys.argv[1:])
+released = [(one, name) for name in TABLES] + [(several, name) for name in TABLES + OUTCOMES]
+# The cinema's sales last seconds, and estimates are made at full minutes.
+every_table = [(cinema, file.stem) for file in cinema.glob("*.parquet") if file.stem != "estimates_v1"]
+for folder, name in released + every_table:
     parquet = str(folder / f"{name}.parquet")
     found = duckdb.read_parquet(parquet)
     columns = found.columns
@@ -79,3 +82,8 @@ assert hold["held_at"] == datetime(2026, 12, 20, 15, 51, 16, 533000, UTC), hold
 metadata = f"parquet_kv_metadata('{several}/showings_v1.parquet')"
 [(as_of,)] = duckdb.sql(f"SELECT decode(value) FROM {metadata} WHERE key = 'as_of'").fetchall()
 assert as_of == "0.12_1.4_2.7_3.39", as_of
+
+by_channel = f"""
+    SELECT channel, sum(booked), sum(amount) FROM '{cinema}/bookings_v1.parquet'
+    JOIN '{cinema}/channels_v1.parquet' USING (opening, ticket) GROUP BY channel"""
+assert duckdb.sql(by_channel).fetchall() == [("kiosk-1", 2, 18_000)]

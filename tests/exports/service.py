@@ -21,23 +21,30 @@ with socket.socket() as probe:
     ADDRESS = f"127.0.0.1:{probe.getsockname()[1]}"
 
 
-def send(method, path, body=None):
-    headers = {"authorization": f"Bearer {KEY}", "content-type": "application/json"}
+def send(method, path, body=None, key=KEY):
+    headers = {"authorization": f"Bearer {key}", "content-type": "application/json"}
+    headers["idempotency-key"] = str(uuid.uuid4())
     data = None if body is None else json.dumps(body).encode()
     request = urllib.request.Request(f"http://{ADDRESS}{path}", data, headers, method=method)
-    with urllib.request.urlopen(request, timeout=30) as response:
-        return response.read()
+    try:
+        with urllib.request.urlopen(request, timeout=30) as response:
+            return response.read()
+    except urllib.error.HTTPError as error:
+        error.msg = f"{method} {path}: {error.read().decode()}"
+        raise
 
 
-def wait_until_ready():
+def until(what, attempt):
+    """Calls `attempt` until it returns a true value, for up to a minute. A failed request counts as false."""
     deadline = time.monotonic() + 60
     while True:
         try:
-            return send("GET", "/health/ready")
-        except urllib.error.URLError:
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.05)
+            if result := attempt():
+                return result
+        except urllib.error.URLError as error:
+            result = error
+        assert time.monotonic() < deadline, f"waited in vain for {what}: {result}"
+        time.sleep(0.05)
 
 
 def put(opening, path, body):
@@ -66,15 +73,15 @@ def sell(name, opens_in=timedelta()):
 
 
 @contextmanager
-def serving(binary, **extra_settings):
-    """Runs `serve` with extra environment variables, and yields its working directory."""
+def serving(binary, role="serve", **extra_settings):
+    """Runs `serve`, or another role, with extra environment variables, and yields its working directory."""
     settings = os.environ | {"USHER_AUTH__OPERATOR_KEY": KEY, "USHER_HTTP__LISTEN": ADDRESS} | extra_settings
     with (
         tempfile.TemporaryDirectory() as folder,
-        subprocess.Popen([binary, "serve"], cwd=folder, env=settings, stderr=subprocess.DEVNULL) as usher,
+        subprocess.Popen([binary, role], cwd=folder, env=settings, stderr=subprocess.DEVNULL) as usher,
     ):
         try:
-            wait_until_ready()
+            until(role, lambda: send("GET", "/health/ready"))
             yield Path(folder)
         finally:
             usher.terminate()
