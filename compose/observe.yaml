@@ -4,6 +4,16 @@
 #
 # Prometheus is at http://127.0.0.1:9090, Grafana at http://127.0.0.1:3000. Any local user can open them.
 services:
+  migrate:
+    command: migrate --analyst
+
+  # Grafana reads the analytics views as usher_analyst, which has no password at first.
+  analyst-password:
+    image: postgres:15.13-bookworm
+    command: [psql, "postgres://usher:usher@postgres:5432/usher", -c, "ALTER ROLE usher_analyst PASSWORD 'analyst'"]
+    depends_on:
+      migrate: { condition: service_completed_successfully }
+
   prometheus:
     image: prom/prometheus:v3.5.0
     ports: ["127.0.0.1:9090:9090"]

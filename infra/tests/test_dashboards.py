@@ -1,4 +1,4 @@
-"""Runs every query of the alerts and dashboards in compose/ against a real Prometheus or Postgres."""
+"""Runs the PromQL of compose/'s alerts and dashboards on a real Prometheus. docs/analysis/check runs the SQL."""
 
 import json
 import os
@@ -12,10 +12,8 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
 
 import pytest
-from pg8000.native import Connection
 
 from deployment import BINARY
 from processes import free_port
@@ -122,30 +120,3 @@ def test_promql_query_succeeds_and_uses_only_existing_metrics(prometheus: str, q
         series = get(f"{prometheus}/series?{urllib.parse.urlencode({'match[]': name})}")["data"]
         measured = re.sub(r"_(bucket|count|sum)$", "", name)
         assert series or f'"{measured}"' in metric_source_lines(), f"nothing measures {name}"
-
-
-@pytest.fixture(scope="module")
-def analytics() -> Iterator[Connection]:
-    """A connection to a temporary database with usher's migrations applied."""
-    server = urlsplit(os.environ["USHER_POSTGRES__URL"])
-
-    def connect(database: str) -> Connection:
-        login = {"user": server.username, "password": server.password}
-        return Connection(**login, host=server.hostname, port=server.port, database=database)
-
-    admin, name = connect("usher"), f"dashboards_{os.getpid()}"
-    admin.run(f"CREATE DATABASE {name}")
-    environment = {"PATH": os.environ["PATH"], "USHER_POSTGRES__URL": server._replace(path=f"/{name}").geturl()}
-    subprocess.run([BINARY, "migrate"], env=environment, check=True, capture_output=True)
-    connection = connect(name)
-    yield connection
-    connection.close()
-    admin.run(f"DROP DATABASE {name}")
-    admin.close()
-
-
-@pytest.mark.parametrize("query", [it for it in panels() if "rawSql" in it.values[0]])
-def test_dashboard_sql_runs_on_a_migrated_database(analytics: Connection, query: dict[str, str]) -> None:
-    # Expand Grafana's macros for the dashboard's time range.
-    rendered = query["rawSql"].replace("$__timeFrom()", "now() - interval '3 hours'").replace("$__timeTo()", "now()")
-    assert isinstance(analytics.run(rendered), list)

@@ -5,11 +5,12 @@ datasources:
     type: prometheus
     url: http://prometheus:9090
     isDefault: true
-  # Reads the analytics views (docs/analytics.md). In production, sign in as usher_analyst.
+  # Reads the analytics views (docs/analytics.md). compose/observe.yaml sets this password.
   - name: Postgres
     uid: postgres
     type: grafana-postgresql-datasource
     url: postgres:5432
-    user: usher
-    secureJsonData: { password: usher }
-    jsonData: { database: usher, sslmode: disable }
+    user: usher_analyst
+    secureJsonData: { password: analyst }
+    # The role may have ten connections. Leave some for people.
+    jsonData: { database: usher, sslmode: disable, maxOpenConns: 5 }
