@@ -109,9 +109,10 @@ def _let_analyst_sign_in_by_iam(connection: Connection) -> None:
     connection.run("CREATE ROLE usher_creator CREATEROLE ROLE CURRENT_USER")
     connection.run("SET LOCAL ROLE usher_creator")
     connection.run(f"CREATE ROLE usher_analyst_iam LOGIN CONNECTION LIMIT {connections}")
-    # Timeouts and read-only mode are not inherited.
+    # Settings are not inherited. Only a superuser can copy `temp_file_limit`, so the parameter group sets that one.
     for name, value in (setting.split("=", 1) for setting in settings):
-        connection.run(f"ALTER ROLE usher_analyst_iam SET {identifier(name)} = {literal(value)}")
+        if name != "temp_file_limit":
+            connection.run(f"ALTER ROLE usher_analyst_iam SET {identifier(name)} = {literal(value)}")
     connection.run("RESET ROLE")
     connection.run("DROP ROLE usher_creator")
     connection.run("GRANT usher_analyst, rds_iam TO usher_analyst_iam")

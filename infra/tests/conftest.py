@@ -45,7 +45,9 @@ def aws(moto: str) -> str:
 @pytest.fixture(scope="session")
 def postgres() -> Iterator[Postgres]:
     with ExitStack() as cleanup:
-        yield Postgres(cleanup, root("prod").one("aws_db_instance")["engine_version"])
+        server = Postgres(cleanup, root("prod").one("aws_db_instance")["engine_version"])
+        server.configure(root("prod"))
+        yield server
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:

@@ -49,6 +49,14 @@ class Postgres:
                 superuser.run("CREATE DATABASE usher OWNER postgres")
             superuser.run(f"ALTER ROLE postgres PASSWORD {literal(self.password)}")
 
+    def configure(self, tf_state: Root) -> None:
+        """Applies the parameter group, except for the parameters that only RDS has."""
+        with self.connect("rdsadmin") as superuser:
+            for parameter in tf_state.one("aws_db_parameter_group")["parameter"]:
+                if not parameter["name"].startswith("rds."):
+                    superuser.run(f"ALTER SYSTEM SET {parameter['name']} = {literal(parameter['value'])}")
+            superuser.run("SELECT pg_reload_conf()")
+
     def connect(self, user: str, password: str | None = None, database: str = "usher") -> Connection:
         return Connection(user, password=password, host="127.0.0.1", port=self.port, database=database)
 

@@ -120,6 +120,10 @@ def test_kafka_brokers_allow_the_session_timeout_that_the_command_role_uses(prod
 def test_only_the_analyst_database_user_can_sign_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
     migrate = prod.start("migrate", prod.containers["migrate"] | {"command": ["migrate", "--analyst"]})
     assert migrate.child.wait() == 0, migrate.log.read_text()
+    assert "temp_file_limit" not in migrate.log.read_text(), "the parameter group sets it"
+    with prod.postgres.connect("rdsadmin") as superuser:
+        # A setting that the rotation is not allowed to copy must not make it fail.
+        superuser.run("ALTER ROLE usher_analyst SET temp_file_limit = '1GB'")
     monkeypatch.setenv("POSTGRES_ADMIN", "rds!db")
     monkeypatch.setenv("POSTGRES_HOST", f"127.0.0.1:{prod.postgres.port}")
     logins = rotation.KINDS["postgres"]
@@ -136,6 +140,8 @@ def test_only_the_analyst_database_user_can_sign_in_with_iam(prod: Deployment, m
         assert superuser.run(members) == [["usher_analyst_iam"]]
     with prod.postgres.connect("usher_analyst_iam") as analyst:
         assert analyst.run("SHOW statement_timeout") == [["30s"]]
+        assert analyst.run("SHOW temp_file_limit") == [["10GB"]]
+        assert analyst.run("SHOW enable_seqscan") == [["off"]]
         [[view], *_] = analyst.run("SELECT viewname FROM pg_views WHERE schemaname = 'analytics'")
         analyst.run(f"SELECT * FROM {view}")
         with pytest.raises(DatabaseError, match="permission denied"):

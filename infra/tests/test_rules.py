@@ -101,7 +101,7 @@ def test_data_stores_load_balancer_and_cloudfront_require_tls(name: str) -> None
     for it in tf_state.all("aws_elasticache_replication_group"):
         assert it.values["transit_encryption_enabled"] and it.values["transit_encryption_mode"] == "required"
     [parameters] = [it.values["parameter"] for it in tf_state.all("aws_db_parameter_group")]
-    assert {"name": "rds.force_ssl", "value": "1"}.items() <= parameters[0].items()
+    assert {it["name"]: it["value"] for it in parameters}["rds.force_ssl"] == "1"
     assert all(it.values["protocol"] == "HTTPS" for it in tf_state.all("aws_lb_listener"))
     for it in tf_state.all("aws_cloudfront_distribution"):
         behaviours = it.values["default_cache_behavior"] + it.values["ordered_cache_behavior"]

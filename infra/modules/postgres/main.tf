@@ -20,6 +20,13 @@ resource "aws_db_parameter_group" "this" {
     value = "1"
   }
 
+  # Keeps an analyst's query from filling the disk. It applies to every session, because `migrate` is no superuser and
+  # cannot set it for one role. A tenth of the initial storage, in kB.
+  parameter {
+    name  = "temp_file_limit"
+    value = floor(var.storage_gb * 1024 * 1024 / 10)
+  }
+
   lifecycle {
     create_before_destroy = true
   }
