@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use sha2::{Digest, Sha256};
 use usher_events::event::{Admitted, Event, HallChanged, ShowingChanged};
 use usher_events::ids::{OpeningId, SeatId};
 use usher_events::ledger::{self, Cause, Entry};
@@ -10,6 +9,7 @@ use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
+use super::attributes::Attributes;
 use super::enrichment;
 use super::kind::WebhookKind;
 use super::receiver::Receiver;
@@ -86,30 +86,13 @@ fn cloud_event(
     data: &Value,
 ) -> Message {
     let (opening, offset, at) = (&located.opening, located.offset, located.event.at());
-    let id = format!("{opening}-{offset}-{part}-{}", id_suffix(subject, at));
-    let mut data = data.clone();
-    data["opening"] = json!(opening);
-    let body = json!({
-        "specversion": "1.0",
-        "id": id,
-        "source": format!("/v1/openings/{opening}"),
-        "type": kind.name(),
-        "subject": subject,
-        "time": at.to_rfc3339(),
-        "datacontenttype": "application/json",
-        // The CloudEvents `sequence` extension: later messages compare greater as strings.
-        "sequence": format!("{offset:020}.{part:04}"),
-        "data": data,
-    });
-    let (order, body) = (MessageOrder { offset, part }, body.to_string());
+    let order = MessageOrder { offset, part };
+    let attributes = Attributes::new(opening, order, at, kind.name(), subject.to_owned());
+    let mut body = json!(attributes);
+    body["data"] = data.clone();
+    body["data"]["opening"] = json!(opening);
+    let (id, body) = (attributes.id, body.to_string());
     Message { order, id, kind, body, since: at, attempts: 0, refusals: 0, fault: None }
-}
-
-/// Returns a hash that makes message ids unique across logs, since a new log reuses offsets and opening ids.
-/// It hashes the time and the CloudEvent subject, which contains a random hold or booking id.
-fn id_suffix(subject: &str, at: Timestamp) -> String {
-    let digest = Sha256::new_with_prefix(subject).chain_update(at.0.to_be_bytes()).finalize();
-    digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Returns the type, subject and data of each webhook that an event produces.

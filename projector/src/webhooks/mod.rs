@@ -5,6 +5,7 @@
 //! receiver delivers them in order per opening, until the receiver accepts them or they become dead letters.
 //! An outbox cannot be rebuilt like a view, because deliveries are not recorded in the log.
 
+mod attributes;
 mod contents;
 mod dispatcher;
 mod embedded;
@@ -20,6 +21,7 @@ mod receiver;
 pub use crate::deprecated::webhooks::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{Courier, Manner};
+pub use attributes::Attributes;
 pub use contents::{OutboxContents, UndeliveredMessage};
 pub use dispatcher::{Dispatcher, RetryPolicy};
 pub use embedded::EmbeddedOutbox;

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use usher_events::plan::{Money, SeatLabel};
 use usher_events::prices::Prices;
 use usher_http::openapi::register;
-use usher_projector::webhooks::WebhookKind;
+use usher_projector::webhooks::{Attributes, WebhookKind};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{OperationBuilder, ParameterBuilder, ParameterIn};
 use utoipa::openapi::request_body::RequestBodyBuilder;
@@ -19,31 +19,6 @@ use utoipa::openapi::{
     Components, Content, HttpMethod, ObjectBuilder, OpenApi, PathItem, Paths, Ref, Required, Response, Type,
 };
 use uuid::Uuid;
-
-/// The CloudEvents attributes of every webhook.
-#[derive(ToSchema)]
-struct WebhookEvent {
-    #[schema(example = "1.0")]
-    specversion: String,
-    /// The event's id: the same for every delivery attempt, and never reused. Deduplicate by it.
-    #[schema(example = "concert-1042-0-9f31c2aa")]
-    id: String,
-    #[schema(example = "/v1/openings/concert")]
-    source: String,
-    /// The event type, which determines the schema of `data`. Ignore types that you do not know.
-    #[schema(example = "booking.confirmed")]
-    r#type: String,
-    /// What the event is about: `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
-    #[schema(example = "bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10")]
-    subject: String,
-    #[schema(format = DateTime, example = "2026-03-01T11:02:00Z")]
-    time: String,
-    #[schema(example = "application/json")]
-    datacontenttype: String,
-    /// The event's order within its opening. It increases when compared as a string.
-    #[schema(example = "00000000000000001042.0000")]
-    sequence: String,
-}
 
 /// The hold that a webhook is about.
 #[derive(ToSchema)]
@@ -316,7 +291,7 @@ fn register_event(kind: WebhookKind, data: Ref, components: &mut Components) -> 
     let own = ObjectBuilder::new().property("data", data).required("data");
     let event = AllOfBuilder::new()
         .description(Some(format!("A webhook whose `type` is `{}`.", kind.name())))
-        .item(register::<WebhookEvent>(components))
+        .item(register::<Attributes>(components))
         .item(own);
     components.schemas.insert(name.clone(), event.into());
     Ref::from_schema_name(name)
