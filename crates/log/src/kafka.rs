@@ -9,6 +9,7 @@
 
 mod admin;
 mod dead_letters;
+mod event_topic;
 mod headers;
 mod health;
 mod members;
@@ -42,6 +43,7 @@ use crate::record::{MAX_RECORD_BYTES, Offset, Record};
 
 pub use self::admin::{TopicAdminError, TopicClient, check_topic, ensure_topics, repair_topic};
 pub use self::dead_letters::{DeadLetter, DeadLetterError, DeadLetters};
+pub use self::event_topic::{CommittedMessage, EventTopic, EventTopicError, OutgoingMessage};
 pub use self::health::wait_for_closed_clients;
 pub use self::members::Members;
 pub use self::options::refused_option;

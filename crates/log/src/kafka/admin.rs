@@ -101,8 +101,7 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
 /// existing topic.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicInfo, TopicAdminError> {
     let admin = TopicClient::connect(config)?;
-    let brokers = admin.layout(&config.topic).await?.broker_count;
-    let replicas = config.replicas.unwrap_or_else(|| brokers.clamp(1, 3));
+    let replicas = admin.replicas_for_new_topics().await?;
     admin.create_if_missing(&config.topic, config.partitions, replicas).await?;
     admin.create_if_missing(&config.dead_letter_topic, 1, replicas).await?;
     let begun = Instant::now();
@@ -195,8 +194,13 @@ impl TopicClient {
         TopicAdminError::Unreachable(self.broker_health.explain_error(error))
     }
 
+    pub(super) async fn replicas_for_new_topics(&self) -> Result<u32, TopicAdminError> {
+        let brokers = self.layout(&self.config.topic).await?.broker_count;
+        Ok(self.config.replicas.unwrap_or_else(|| brokers.clamp(1, 3)))
+    }
+
     /// Creates a missing topic with the best settings that the brokers accept.
-    async fn create_if_missing(
+    pub(super) async fn create_if_missing(
         &self,
         topic: &str,
         partitions: u32,

@@ -159,7 +159,7 @@ fn read_newest(
 }
 
 /// Whether librdkafka recovers from this error by itself.
-fn is_transient(error: &KafkaError) -> bool {
+pub(super) fn is_transient(error: &KafkaError) -> bool {
     use RDKafkaErrorCode::{AllBrokersDown, Authentication, BrokerTransportFailure, SSL};
     let code = error.rdkafka_error_code();
     matches!(code, Some(AllBrokersDown | Authentication | BrokerTransportFailure | SSL))
