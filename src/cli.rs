@@ -5,8 +5,8 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use usher_audit_cli::AuditCommand;
 use usher_audit_cli::verify_draw::VerifyDraw;
+use usher_audit_cli::{AuditCommand, events};
 use usher_backup::log_copy::{self, LogCommand};
 use usher_config::Config;
 use usher_events::time::Timestamp;
@@ -73,6 +73,11 @@ enum Role {
         #[command(subcommand)]
         act: Box<AuditCommand>,
     },
+    /// Print the public events as JSON lines, in the CloudEvents format (see docs/events.md).
+    ///
+    /// Read-only, and safe to run while usher is running. Exit codes: 0 on success, 2 if the command could not run as
+    /// requested, 3 if the log could not be read.
+    Events(events::Options),
     /// Export openings as tables for spreadsheets and analysis (see docs/analytics.md).
     Export(Box<usher_export::Options>),
     /// Generate a key, and print it with the settings to configure.
@@ -224,6 +229,9 @@ impl Cli {
         if let Role::Audit { act } = self.role {
             return runtime.block_on(usher_audit_cli::run(config, *act));
         }
+        if let Role::Events(options) = self.role {
+            return usher_audit_cli::exit_code(runtime.block_on(events::run(&config, options)));
+        }
         if let Role::Export(options) = self.role {
             return runtime
                 .block_on(async { usher_audit_cli::exit_code(usher_export::run(&config, *options).await) });
@@ -267,6 +275,7 @@ async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
         }
         Role::Rehearse(_)
         | Role::Audit { .. }
+        | Role::Events(_)
         | Role::Export(_)
         | Role::Key { .. }
         | Role::VerifyDraw(_)

@@ -18,7 +18,7 @@ const MIN_SAMPLE_DURATION: Duration = Duration::from_millis(500);
 
 /// Decides whether one partition's projection should pause during a burst of writes.
 #[derive(Debug, Default)]
-pub(crate) struct Deferral {
+pub struct Deferral {
     /// The log's end offset, and the time, at which the current growth measurement began.
     sample_start: Option<(Offset, Instant)>,
     last_write_burst_at: Option<Instant>,
@@ -26,7 +26,8 @@ pub(crate) struct Deferral {
 }
 
 impl Deferral {
-    pub(crate) fn record_log_end(&mut self, end: Offset, now: Instant) {
+    /// Records a measurement of the partition's end offset.
+    pub fn record_log_end(&mut self, end: Offset, now: Instant) {
         if let Some((earlier, since)) = self.sample_start {
             let elapsed = now.saturating_duration_since(since);
             if elapsed < MIN_SAMPLE_DURATION {
@@ -40,7 +41,8 @@ impl Deferral {
         self.sample_start = Some((end, now));
     }
 
-    pub(crate) fn record_caught_up(&mut self, now: Instant) {
+    /// Records that the projection has no lag, which lets it be deferred again.
+    pub fn record_caught_up(&mut self, now: Instant) {
         self.caught_up_at = Some(now);
     }
 
@@ -49,7 +51,8 @@ impl Deferral {
         self.caught_up_at = None;
     }
 
-    pub(crate) fn should_defer(&self, now: Instant) -> bool {
+    /// Whether the projection should pause now.
+    pub fn should_defer(&self, now: Instant) -> bool {
         let within =
             |at: Option<Instant>, limit| at.is_some_and(|at| now.saturating_duration_since(at) < limit);
         within(self.last_write_burst_at, STAMPEDE_COOLDOWN) && within(self.caught_up_at, MAX_DEFERRAL)

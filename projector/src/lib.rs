@@ -15,12 +15,12 @@ pub mod booking;
 #[cfg(feature = "servers")]
 pub mod checkpoints;
 pub mod dead_letter;
-mod deferral;
+pub mod deferral;
 mod deprecated;
 mod halt_state;
 pub mod history;
 mod lag;
-mod lineage;
+pub mod lineage;
 pub mod memory_store;
 pub mod page;
 #[cfg(feature = "servers")]

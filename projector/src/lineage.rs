@@ -13,7 +13,7 @@ use usher_log::{Log, Partition, ReadError};
 use crate::store::{Checkpoint, Takeover};
 
 /// Whether reading `log` from its start leads to `checkpoint`. Usually reads one record.
-pub(crate) async fn checkpoint_matches_log(
+pub async fn checkpoint_matches_log(
     log: &dyn Log,
     partition: Partition,
     checkpoint: Checkpoint,
@@ -71,7 +71,7 @@ pub(crate) async fn is_truncated_at(
 ///
 /// Waits while `log` is only a prefix of the previous one, because a restore may still be running and the
 /// records that it appends are not new. `progress` receives the position read so far.
-pub(crate) async fn find_divergence(
+pub async fn find_divergence(
     log: &dyn Log,
     partition: Partition,
     stale: Checkpoint,

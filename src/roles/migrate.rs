@@ -5,7 +5,7 @@ use tracing::{info, warn};
 use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
-use usher_log::kafka::{KafkaConfig, ensure_topics, repair_topic};
+use usher_log::kafka::{EventTopic, KafkaConfig, ensure_topics, repair_topic};
 use usher_projector::analytics::{
     AnalystWriteAccess, analysts_without_temp_file_limit, grant_analyst_access,
 };
@@ -26,6 +26,11 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
                 repair_topic_settings(&kafka).await?;
             }
             let facts = ensure_topics(&kafka).await.map_err(|error| RoleError::Other(error.to_string()))?;
+            if !config.kafka.events_topic.is_empty() {
+                EventTopic::create_if_missing(&kafka, &config.kafka.events_topic)
+                    .await
+                    .map_err(other_error)?;
+            }
             info!(
                 topic = kafka.topic,
                 partitions = facts.partitions,

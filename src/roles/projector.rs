@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use serde_json::json;
+use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_config::Config;
@@ -26,6 +27,7 @@ use usher_reach::database::Database;
 use usher_runtime::listener::ServerLayers;
 use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
+use usher_stream::publisher::Publisher;
 use usher_text::terminal;
 
 use self::sharing::PartitionSharing;
@@ -109,14 +111,13 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     if !config.export.dir.is_empty() {
         tokio::spawn(schedule::run_periodically(Arc::clone(&config), stop.clone()));
     }
-    let (monitoring, task_shutdown, group) =
-        (readiness.clone(), shutdown.clone(), sharing::group_name(&config));
+    let (monitoring, task_shutdown, task_config) = (readiness.clone(), shutdown.clone(), Arc::clone(&config));
     let names = SeatNames::new(Arc::new(PostgresBookings::new(stores.database.clone())), kafka.partitions);
     let webhook_delivery = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
     let mut projecting = tokio::spawn(async move {
         let projected = run_projections(
+            &task_config,
             &kafka,
-            &group,
             stores.into_all_stores(),
             webhook_delivery,
             queues,
@@ -146,9 +147,28 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     served
 }
 
-async fn run_projections(
+/// Starts publishing the public events, if a topic is configured for them.
+fn start_publisher(
+    config: &Config,
     kafka: &kafka::KafkaConfig,
-    group: &str,
+    readiness: &Readiness,
+    stop: CancellationToken,
+) -> Option<JoinHandle<()>> {
+    let topic = Some(&config.kafka.events_topic).filter(|topic| !topic.is_empty())?;
+    let publisher = Publisher {
+        kafka: kafka.clone(),
+        topic: topic.clone(),
+        group: format!("{}{topic}", sharing::group_prefix(&config.kafka.group)),
+        excluded_records: config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect(),
+        spill_dir: config.data.dir.clone(),
+        readiness: readiness.clone(),
+    };
+    Some(publisher.spawn(stop))
+}
+
+async fn run_projections(
+    config: &Config,
+    kafka: &kafka::KafkaConfig,
     stores: Vec<Arc<dyn Store>>,
     webhooks: Option<(Webhooks, Arc<SeatNames>)>,
     queues: redis::RedisQueues,
@@ -173,11 +193,14 @@ async fn run_projections(
     let announcer = Announcer::default();
     let publishing = tokio::spawn(redis::publish(queues, announcer.clone()));
     let projections = Projections::start(&log, kafka.partitions, stores.clone(), &dead_letters, &announcer);
+    let stop_publisher = stop.child_token();
+    let publisher = start_publisher(config, kafka, readiness, stop_publisher.clone());
     let sharing = async {
+        let group = sharing::group_name(config);
         let mut sharing = PartitionSharing::new(kafka, &projections, log, stores);
         // Leave the consumer group early and keep projecting, so that other instances take over without a
         // gap.
-        stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(group))).await;
+        stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(&group))).await;
         stop.cancelled().await;
         Ok(())
     };
@@ -193,7 +216,11 @@ async fn run_projections(
     };
     let webhook_delivery =
         tokio::try_join!(webhook_delivery, sharing, report_projection_health(&projections, readiness, stop));
+    stop_publisher.cancel();
     projections.stop().await;
+    if let Some(publisher) = publisher {
+        publisher.await.map_err(|error| RoleError::Other(format!("the publisher of events: {error}")))?;
+    }
     if let (Some(webhook_delivery), (), ()) = webhook_delivery? {
         webhook_delivery.wait().await;
     }

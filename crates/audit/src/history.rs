@@ -132,7 +132,7 @@ fn is_staff(actor: &str) -> bool {
 }
 
 /// Returns whether the opening with this id and initial title was created by `usher rehearse`.
-pub(crate) fn is_rehearsal(opening: &str, title: &str) -> bool {
+pub fn is_rehearsal(opening: &str, title: &str) -> bool {
     title == "A rehearsal" || opening.starts_with("rehearsal-")
 }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 use usher_events::ids::{HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::{Money, Names, Plan, SeatDetails, SeatLabel, Showing};
@@ -17,7 +18,7 @@ use crate::store::{AsOf, ViewError};
 const MAX_CACHED_SEATS: usize = 1_000_000;
 
 /// A plan's seat labels and prices, indexed by seat id.
-#[derive(Debug)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct NamedHall {
     names: Names,
     index_by_seat: HashMap<SeatId, usize>,
@@ -28,12 +29,18 @@ pub struct NamedHall {
 }
 
 impl NamedHall {
-    fn from_plan(plan: Plan) -> Self {
+    /// Indexes the seats of `plan`.
+    pub fn from_plan(plan: &Plan) -> Self {
         let seats = plan.seating.seats().enumerate();
         let index = seats.map(|(nth, seat)| (seat.seat_guid.clone(), nth)).collect();
         let mut categories = BTreeMap::new();
         plan.seating.seats().for_each(|seat| *categories.entry(seat.category.clone()).or_default() += 1);
-        Self { names: Names::from_plan(&plan), index_by_seat: index, categories, details: plan.details }
+        Self {
+            names: Names::from_plan(plan),
+            index_by_seat: index,
+            categories,
+            details: plan.details.clone(),
+        }
     }
 
     /// Returns all seat ids, in arbitrary order.
@@ -151,7 +158,7 @@ impl SeatNames {
             self.bookings.plan(opening, partition_of(opening, self.partition_count), plan).await?.value;
         let missing_plan =
             || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
-        let hall = Arc::new(NamedHall::from_plan(body.ok_or_else(missing_plan)?));
+        let hall = Arc::new(NamedHall::from_plan(&body.ok_or_else(missing_plan)?));
         if cache.seat_count + hall.index_by_seat.len() > MAX_CACHED_SEATS {
             *cache = NamedHallCache::default();
         }

@@ -45,7 +45,7 @@ pub(super) fn group_name(config: &Config) -> String {
     format!("{}{id:08x}", group_prefix(&config.kafka.group))
 }
 
-fn group_prefix(owners_group: &str) -> String {
+pub(super) fn group_prefix(owners_group: &str) -> String {
     format!("{owners_group}-projectors-")
 }
 

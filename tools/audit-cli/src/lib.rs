@@ -9,6 +9,7 @@
 mod check;
 mod checkpoints;
 mod deprecated;
+pub mod events;
 mod evidence;
 mod extract;
 mod keys;

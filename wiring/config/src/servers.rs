@@ -15,6 +15,17 @@ fn validate_topic_or_prefix_name(name: &str, _: &()) -> garde::Result {
     Err(garde::Error::new("must be 1 to 200 characters of A-Z, a-z, 0-9, `.`, `_` and `-`"))
 }
 
+/// Accepts an empty name, which disables publishing, or a topic that is none of the `private` ones.
+fn validate_events_topic(private: [&str; 2]) -> impl FnOnce(&str, &()) -> garde::Result {
+    move |name, context| match name {
+        "" => Ok(()),
+        name if private.contains(&name) => {
+            Err(garde::Error::new("must differ from `kafka.topic` and `kafka.dead_letter_topic`"))
+        }
+        name => validate_topic_or_prefix_name(name, context),
+    }
+}
+
 #[derive(Debug, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Kafka {
@@ -50,6 +61,8 @@ pub struct Kafka {
     pub topic: String,
     #[garde(custom(validate_topic_or_prefix_name))]
     pub dead_letter_topic: String,
+    #[garde(custom(validate_events_topic([&self.topic, &self.dead_letter_topic])))]
+    pub events_topic: String,
     #[garde(custom(validate_topic_or_prefix_name))]
     pub group: String,
     #[garde(range(min = 0, max = 9))]

@@ -91,6 +91,14 @@ fn an_invalid_redis_prefix_or_kafka_topic_is_rejected() {
 }
 
 #[test]
+fn public_events_cannot_be_published_to_a_private_topic() {
+    for topic in ["usher-log", "usher-dead-letters", "a topic"] {
+        let error = load_with_variables(&[("USHER_KAFKA__EVENTS_TOPIC", topic)]).unwrap_err();
+        assert!(error.contains("events_topic"), "{error}");
+    }
+}
+
+#[test]
 fn the_test_stacks_environment_variables_are_ignored() {
     assert!(load_with_variables(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
 }

@@ -1,0 +1,130 @@
+//! Follows one partition of the log, and queues its public events.
+
+use std::time::{Duration, Instant};
+
+use usher_log::record::{Offset, StoredRecord};
+use usher_log::{Log, Partition, ReadError};
+use usher_projector::deferral::Deferral;
+use usher_projector::lineage::checkpoint_matches_log;
+
+use super::origin::Origin;
+use super::problems::Scope;
+use super::{PublishError, Session, recovery};
+use crate::translator::TranslationError;
+
+/// How often the log's end is measured, and how long to wait after a read error.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Returns `Ok` if a record halts the partition, so that the other partitions continue.
+pub(super) async fn follow(session: &Session<'_>, partition: Partition) -> Result<(), PublishError> {
+    let from = recovery::recover(session, partition).await?;
+    let mut follower = Follower::new(session, partition, from);
+    let mut reader = session.log.read(partition, 0);
+    loop {
+        let read = match follower.wait_while_deferred().await {
+            Ok(()) => tokio::time::timeout(2 * POLL_INTERVAL, reader.next()).await.unwrap_or(Ok(Vec::new())),
+            Err(error) => Err(error),
+        };
+        let scope = Scope::Partition(partition);
+        match read {
+            Ok(records) => match follower.publish(&records).await {
+                Err(PublishError::Translation(
+                    error @ (TranslationError::Invalid { .. } | TranslationError::Newer { .. }),
+                )) => {
+                    session.problems.report(scope, &error);
+                    return Ok(());
+                }
+                published => published.map(|()| session.problems.clear(scope))?,
+            },
+            Err(error @ ReadError::Retryable(_)) => {
+                session.problems.report(scope, &error);
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
+            Err(error @ ReadError::Terminal(_)) => return Err(error.into()),
+        }
+    }
+}
+
+struct Follower<'a> {
+    session: &'a Session<'a>,
+    partition: Partition,
+    /// The first offset whose events the topic lacked when the session began.
+    from: Offset,
+    deferral: Deferral,
+    /// The log's end offset at the last measurement, and when that was.
+    last_measurement: Option<(Offset, Instant)>,
+    lag: metrics::Gauge,
+}
+
+impl<'a> Follower<'a> {
+    fn new(session: &'a Session<'a>, partition: Partition, from: Offset) -> Self {
+        let mut deferral = Deferral::default();
+        // Let a stampede defer the initial replay too.
+        deferral.record_caught_up(Instant::now());
+        let lag = metrics::gauge!("usher_events_lag_records", "partition" => partition.to_string());
+        Self { session, partition, from, deferral, last_measurement: None, lag }
+    }
+
+    /// Leaves the brokers and the processor to the visitors during a stampede, as the analytics do.
+    async fn wait_while_deferred(&mut self) -> Result<(), ReadError> {
+        loop {
+            if self.last_measurement.is_none_or(|(_, at)| at.elapsed() >= POLL_INTERVAL) {
+                self.measure_lag().await?;
+            }
+            if !self.deferral.should_defer(Instant::now()) {
+                return Ok(());
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    async fn measure_lag(&mut self) -> Result<(), ReadError> {
+        let (end, now) = (self.session.log.end(self.partition).await?, Instant::now());
+        let position = self.session.translator.lock().checkpoint(self.partition).position;
+        self.deferral.record_log_end(end, now);
+        if self.last_measurement.replace((end, now)).is_some_and(|(previous_end, _)| position >= previous_end)
+        {
+            self.deferral.record_caught_up(now);
+        }
+        #[allow(clippy::cast_precision_loss, reason = "a gauge")]
+        self.lag.set(end.saturating_sub(position.max(self.from)) as f64);
+        Ok(())
+    }
+
+    /// Queues the events of `records`, including those before a record that cannot be translated.
+    async fn publish(&self, records: &[StoredRecord]) -> Result<(), PublishError> {
+        let Self { session, partition, from, .. } = *self;
+        self.check_log_is_the_same(records).await?;
+        let (mut batch, mut encoded) = (Vec::new(), Ok(()));
+        let translated =
+            session.translator.lock().translate(partition, records, from, |events, checkpoint| {
+                if encoded.is_ok() {
+                    encoded = Origin::Record(checkpoint).encode(partition, &events, &mut batch);
+                }
+            });
+        encoded?;
+        session.enqueue(batch).await;
+        Ok(translated?)
+    }
+
+    /// Detects a log that was restored under a running publisher: it is shorter, or its next records are of
+    /// another tenure and the earlier ones differ.
+    async fn check_log_is_the_same(&self, next: &[StoredRecord]) -> Result<(), PublishError> {
+        let Self { session, partition, .. } = *self;
+        let checkpoint = session.translator.lock().checkpoint(partition);
+        let is_suspect = match next.first() {
+            Some(first) => first.record.stamp().tenure != checkpoint.cursor.tenure,
+            None => self.last_measurement.is_some_and(|(end, _)| end < checkpoint.position),
+        };
+        if is_suspect && !checkpoint_matches_log(&session.log, partition, checkpoint).await? {
+            return Err(PublishError::LogReplaced(partition));
+        }
+        Ok(())
+    }
+}
+
+impl Drop for Follower<'_> {
+    fn drop(&mut self) {
+        self.lag.set(0.0);
+    }
+}

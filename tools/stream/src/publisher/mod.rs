@@ -1,0 +1,192 @@
+//! Publishes the public events to a Kafka topic.
+//!
+//! ```text
+//!   log partition 0 -> follower --+
+//!   log partition 1 -> follower --+--> bounded queue --> one transaction at a time --> topic
+//! ```
+//!
+//! A consumer group elects one projector to publish, and the transactional id fences the others. The topic is the
+//! only record of progress: each message names the log record that it came from, so there is no checkpoint that could
+//! disagree with it. Any failure ends the session, and the next one asks the topic where to continue.
+
+mod election;
+mod follower;
+mod origin;
+mod problems;
+mod recovery;
+
+use std::convert::Infallible;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use futures::future::try_join_all;
+use parking_lot::Mutex;
+use tokio::runtime::Handle;
+use tokio::sync::{mpsc, watch};
+use tokio::task::JoinHandle;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+use tracing::info;
+use usher_http::server::Readiness;
+use usher_log::kafka::{
+    EventTopic, EventTopicError, KafkaConfig, KafkaConfigError, KafkaLog, OutgoingMessage,
+};
+use usher_log::record::Offset;
+use usher_log::{Partition, ReadError};
+use usher_reach::backoff::Backoff;
+
+use self::election::Election;
+use self::problems::{Problems, Scope};
+use crate::translator::{Selection, TranslationError, Translator};
+
+/// The most batches that wait for a transaction, and that one transaction takes.
+const MAX_QUEUED_BATCHES: usize = 32;
+/// The shortest time between the starts of two transactions, which bounds their cost for the brokers.
+const COMMIT_INTERVAL: Duration = Duration::from_millis(100);
+const RESTART_BACKOFF: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(30));
+/// A session that lasts this long counts as working, even if it has had nothing to publish.
+const STABLE_SESSION: Duration = Duration::from_secs(120);
+
+/// Why a publishing session ended.
+#[derive(Debug, thiserror::Error)]
+enum PublishError {
+    #[error(transparent)]
+    Topic(#[from] EventTopicError),
+    #[error(transparent)]
+    Config(#[from] KafkaConfigError),
+    #[error(transparent)]
+    Log(#[from] ReadError),
+    #[error(transparent)]
+    Translation(#[from] TranslationError),
+    #[error("partition {0} of the log was replaced while it was being published")]
+    LogReplaced(Partition),
+    #[error("an event cannot be encoded: {0}")]
+    Encode(#[from] serde_json::Error),
+    #[error(
+        "message {offset} in partition {partition} of the public topic is unreadable: {cause}; upgrade this \
+         instance, or set `kafka.events_topic` to a new topic"
+    )]
+    Unreadable { partition: Partition, offset: Offset, cause: serde_json::Error },
+}
+
+/// The settings of the publisher in one projector.
+pub struct Publisher {
+    /// The brokers and the log.
+    pub kafka: KafkaConfig,
+    /// The topic to publish to.
+    pub topic: String,
+    /// The consumer group that elects the publisher.
+    pub group: String,
+    /// The records in `writer.pass_over`.
+    pub excluded_records: Vec<(Partition, Offset)>,
+    /// The preferred directory for the state of closed openings.
+    pub spill_dir: PathBuf,
+    /// Reports problems as degraded, never as unready, because the views do not depend on publishing.
+    pub readiness: Readiness,
+}
+
+/// What the followers of one publishing session share.
+struct Session<'a> {
+    /// A connection of its own, so that a replay does not compete with the views for their consumers.
+    log: KafkaLog,
+    topic: EventTopic,
+    translator: Mutex<Translator>,
+    /// Messages to commit. A batch is never split between transactions.
+    batches: mpsc::Sender<Vec<OutgoingMessage>>,
+    problems: &'a Problems,
+}
+
+impl Publisher {
+    /// Runs until `stop` is cancelled. It has its own thread, so it never occupies those of the views.
+    pub fn spawn(self, stop: CancellationToken) -> JoinHandle<()> {
+        let runtime = Handle::current();
+        tokio::task::spawn_blocking(move || {
+            let problems = Problems::new(self.readiness.clone());
+            let (sender, election) = watch::channel(Election::Undecided);
+            let running = futures::future::join(
+                election::participate(&self.kafka, &self.group, sender, &problems),
+                self.publish_while_elected(election, &problems),
+            );
+            runtime.block_on(stop.run_until_cancelled(running));
+        })
+    }
+
+    async fn publish_while_elected(&self, mut election: watch::Receiver<Election>, problems: &Problems) {
+        let mut failures = 0;
+        while election.wait_for(|election| *election == Election::Won).await.is_ok() {
+            let started_at = Instant::now();
+            // Keep publishing while the election is undecided: a successor would fence this instance.
+            let failure = tokio::select! {
+                failure = self.take_over_and_publish(problems) => Some(failure),
+                _ = election.wait_for(|election| *election == Election::Lost) => None,
+            };
+            let Some((scope, error)) = failure else {
+                info!("another projector publishes the events now");
+                problems.retain(&[Scope::Election]);
+                continue;
+            };
+            problems.report(scope, &error);
+            failures = if started_at.elapsed() < STABLE_SESSION { failures } else { 0 };
+            tokio::time::sleep(RESTART_BACKOFF.delay(failures)).await;
+            failures += 1;
+            if *election.borrow() != Election::Won {
+                problems.retain(&[Scope::Election]);
+            }
+        }
+    }
+
+    /// Returns the error that ended the session.
+    async fn take_over_and_publish(&self, problems: &Problems) -> (Scope, PublishError) {
+        let topic = match EventTopic::take_over(&self.kafka, &self.topic).await {
+            Ok(topic) => topic,
+            Err(error) => return (Scope::Takeover, error.into()),
+        };
+        info!(topic = self.topic, "this projector publishes the events now");
+        // The last session's error stands until this one has done better.
+        problems.retain(&[Scope::Election, Scope::Session]);
+        let Err(error) = self.publish(topic, problems).await;
+        (Scope::Session, error)
+    }
+
+    async fn publish(&self, topic: EventTopic, problems: &Problems) -> Result<Infallible, PublishError> {
+        let selection =
+            Selection { opening: None, excluded_records: self.excluded_records.clone(), has_gaps: true };
+        let translator = Mutex::new(Translator::new(selection, &[&self.spill_dir, &std::env::temp_dir()]));
+        let (batches, queue) = mpsc::channel(MAX_QUEUED_BATCHES);
+        let session =
+            Session { log: KafkaLog::new(self.kafka.clone())?, topic, translator, batches, problems };
+        let followers = (0..self.kafka.partitions).map(|partition| follower::follow(&session, partition));
+        let (_, never) = tokio::try_join!(try_join_all(followers), commit_batches(&session, queue))?;
+        Ok(never)
+    }
+}
+
+impl Session<'_> {
+    /// Queues `batch` for the next transaction, waiting while the queue is full.
+    async fn enqueue(&self, batch: Vec<OutgoingMessage>) {
+        if !batch.is_empty() {
+            // The queue closes only after a failed commit, whose error ends the session.
+            drop(self.batches.send(batch).await);
+        }
+    }
+}
+
+async fn commit_batches(
+    session: &Session<'_>,
+    mut queue: mpsc::Receiver<Vec<OutgoingMessage>>,
+) -> Result<Infallible, PublishError> {
+    let mut batches = Vec::new();
+    loop {
+        let received =
+            tokio::time::timeout(STABLE_SESSION, queue.recv_many(&mut batches, MAX_QUEUED_BATCHES)).await;
+        let next_commit_at = Instant::now() + COMMIT_INTERVAL;
+        if received.is_ok() {
+            let messages: Vec<_> = batches.drain(..).flatten().collect();
+            let count = messages.len() as u64;
+            session.topic.commit(messages).await?;
+            metrics::counter!("usher_events_published_total").increment(count);
+        }
+        session.problems.clear(Scope::Session);
+        tokio::time::sleep_until(next_commit_at).await;
+    }
+}

@@ -1,0 +1,53 @@
+//! The header in which each published message records where it came from. It is a stored format (docs/formats.md).
+
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+use usher_log::Partition;
+use usher_log::kafka::OutgoingMessage;
+use usher_log::record::Offset;
+use usher_projector::store::Checkpoint;
+
+use crate::vocabulary::PublicEvent;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Origin {
+    /// The event came from the last record that this checkpoint covers.
+    Record(Checkpoint),
+    /// The event withdraws the message at this offset of the topic. Withdrawals go from newest to oldest, so every
+    /// event between that message and this one is withdrawn too.
+    Withdraws(Offset),
+}
+
+impl Origin {
+    /// Encodes `events` as messages with this origin, and appends them to `batch`.
+    pub(super) fn encode(
+        self,
+        partition: Partition,
+        events: &[PublicEvent],
+        batch: &mut Vec<OutgoingMessage>,
+    ) -> Result<(), serde_json::Error> {
+        let origin = Bytes::from(serde_json::to_vec(&self)?);
+        for event in events {
+            let (opening, value) = (event.data.context.opening.clone(), serde_json::to_vec(event)?);
+            batch.push(OutgoingMessage { partition, opening, value, origin: origin.clone() });
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stored_origins_stay_readable_and_are_written_the_same_way() {
+        for stored in [
+            r#"{"record":{"position":8,"cursor":{"tenure":77,"n":4,"open":true},"claim":{"offset":3,"at":1000}}}"#,
+            r#"{"withdraws":12}"#,
+        ] {
+            let origin: Origin = serde_json::from_str(stored).unwrap();
+            assert_eq!(serde_json::to_string(&origin).unwrap(), stored);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! Reports what keeps events from being published, at `/health/ready`, as a metric, and once in the process log.
+
+use std::collections::BTreeMap;
+
+use parking_lot::Mutex;
+use tracing::warn;
+use usher_http::server::Readiness;
+use usher_log::Partition;
+
+const COMPONENT: &str = "events";
+
+/// The part of the publisher that a problem affects. Each has at most one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Scope {
+    Election,
+    Takeover,
+    Session,
+    Partition(Partition),
+}
+
+pub(super) struct Problems {
+    readiness: Readiness,
+    current: Mutex<BTreeMap<Scope, String>>,
+}
+
+impl Problems {
+    pub(super) fn new(readiness: Readiness) -> Self {
+        readiness.set(COMPONENT, Ok(()));
+        Self { readiness, current: Mutex::default() }
+    }
+
+    pub(super) fn report(&self, scope: Scope, problem: &impl ToString) {
+        let problem = problem.to_string();
+        self.change(|current| {
+            if current.insert(scope, problem.clone()).as_ref() != Some(&problem) {
+                warn!(problem, "events are not being published");
+            }
+        });
+    }
+
+    pub(super) fn clear(&self, scope: Scope) {
+        self.change(|current| drop(current.remove(&scope)));
+    }
+
+    /// Clears all problems outside `scopes`.
+    pub(super) fn retain(&self, scopes: &[Scope]) {
+        self.change(|current| current.retain(|scope, _| scopes.contains(scope)));
+    }
+
+    fn change(&self, change: impl FnOnce(&mut BTreeMap<Scope, String>)) {
+        let mut current = self.current.lock();
+        change(&mut current);
+        metrics::gauge!("usher_events_blocked").set(u8::from(!current.is_empty()));
+        match current.values().next() {
+            Some(first) => self.readiness.set_degraded(COMPONENT, first.clone()),
+            None => self.readiness.set(COMPONENT, Ok(())),
+        }
+    }
+}

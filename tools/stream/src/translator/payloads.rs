@@ -1,0 +1,146 @@
+//! The public events about openings, showings and the queue. Each depends on its record alone.
+
+use usher_events::event::{Admitted, EndedVisit, Event, HallChanged, ShowingChanged, TicketState};
+use usher_events::ids::{OpeningId, Ticket};
+use usher_events::plan::Showing;
+use usher_events::{sale_events, writer_events};
+
+use crate::vocabulary::{
+    Admission, Arrival, Cohort, Draw, GateChange, NewOpening, Payload, PolicyChange, Requeue, Schedule,
+    StateChange, TicketChange, Time, Transfer, Visit,
+};
+
+/// A public event's CloudEvents `subject`, and its payload.
+pub(super) type Fact = (String, Payload);
+
+/// Appends the facts of `event` that do not come from the seat ledger.
+pub(super) fn add_queue_and_opening_facts(opening: &OpeningId, event: &Event, facts: &mut Vec<Fact>) {
+    use TicketState::{Away, Done, Inside, Lobby, Spent, Waiting};
+
+    let mut facts = Facts { opening, list: facts };
+    match event {
+        Event::OpeningScheduled(event) => {
+            let schedule = Schedule {
+                title: event.title.clone(),
+                titles: event.titles.clone(),
+                opens_at: Time(event.opens_at),
+                drains_at: event.drains_at.map(Time),
+                closes_at: Time(event.closes_at),
+            };
+            let policy = Box::new(event.policy.clone());
+            facts.opening(Payload::OpeningScheduled(NewOpening { schedule, policy }));
+            for showing in &event.showings {
+                facts.showing(showing, Payload::ShowingAdded(showing.into()));
+            }
+        }
+        Event::OpeningRescheduled(event) => facts.opening(Payload::OpeningRescheduled(Schedule {
+            title: event.title.clone(),
+            titles: event.titles.clone(),
+            opens_at: Time(event.opens_at),
+            drains_at: event.drains_at.map(Time),
+            closes_at: Time(event.closes_at),
+        })),
+        Event::PolicyChanged(event) => facts.opening(Payload::PolicyChanged(PolicyChange {
+            policy: Box::new(event.policy.clone()),
+            changed: event.changed.clone(),
+        })),
+        Event::GateChanged(event) => {
+            facts
+                .opening(Payload::GateChanged(GateChange { bypass: event.bypass, rollover: event.rollover }));
+        }
+        Event::OpeningOpened(_) => facts.opening(Payload::OpeningOpened(StateChange {})),
+        Event::OpeningPaused(_) => facts.opening(Payload::OpeningPaused(StateChange {})),
+        Event::OpeningResumed(_) => facts.opening(Payload::OpeningResumed(StateChange {})),
+        Event::OpeningDrained(_) => facts.opening(Payload::OpeningDrained(StateChange {})),
+        Event::OpeningClosed(_) => facts.opening(Payload::OpeningClosed(StateChange {})),
+        Event::ShowingAdded(event) => {
+            facts.showing(&event.showing, Payload::ShowingAdded((&event.showing).into()))
+        }
+        Event::ShowingChanged(ShowingChanged { showing, .. })
+        | Event::HallChanged(HallChanged { showing, .. }) => {
+            facts.showing(showing, Payload::ShowingChanged(showing.into()));
+        }
+        Event::LobbyClosed(event) => {
+            facts
+                .opening(Payload::LobbyClosed(Cohort { count: event.count, cohort_root: event.cohort_root }));
+        }
+        Event::DrawHeld(event) => facts.opening(Payload::DrawHeld(Draw { order_root: event.order_root })),
+        Event::VisitorJoined(event) => {
+            let (number, state) = (event.number, if event.number.is_some() { Waiting } else { Lobby });
+            facts.ticket(event.ticket, state, |change| Payload::VisitorJoined(Arrival { change, number }));
+        }
+        Event::TicketMoved(event) => facts.ticket(event.to, event.state, |change| {
+            Payload::VisitorMoved(Transfer {
+                arrival: Arrival { change, number: event.number },
+                from: event.from,
+            })
+        }),
+        Event::VisitorsWentAway(event) => facts.tickets(&event.tickets, Away, Payload::VisitorWentAway),
+        Event::VisitorsReturned(event) => facts.tickets(&event.tickets, Waiting, Payload::VisitorReturned),
+        Event::VisitorWaitlisted(event) => facts.ticket(event.ticket, Waiting, Payload::VisitorWaitlisted),
+        Event::VisitorsAdmitted(event) => {
+            let (enter_by, waitlist) = (Time(event.enter_by), event.waitlist);
+            for &Admitted { ticket, number } in &event.admitted {
+                facts.ticket(ticket, TicketState::Admitted, |change| {
+                    Payload::VisitorAdmitted(Admission { change, number, enter_by, waitlist })
+                });
+            }
+        }
+        Event::AdmissionsExpired(event) => {
+            facts.tickets(&event.away, Away, Payload::AdmissionExpired);
+            facts.tickets(&event.spent, Spent, Payload::AdmissionExpired);
+        }
+        Event::VisitorEntered(event) => facts.ticket(event.ticket, Inside, |change| {
+            Payload::VisitorEntered(Visit { change, leave_by: Time(event.leave_by) })
+        }),
+        Event::VisitorsRequeued(event) => {
+            for (tickets, waitlist) in [(&event.waiting, false), (&event.waitlisted, true)] {
+                facts.tickets(tickets, Waiting, |change| {
+                    Payload::VisitorRequeued(Requeue { change, waitlist, skipped: event.skipped })
+                });
+            }
+        }
+        Event::VisitsEnded(event) => facts.visits(&event.visits, Payload::VisitEnded),
+        Event::BookingConfirmed(event) if event.visit_ended => {
+            facts.ticket(event.ticket, Done, Payload::VisitEnded);
+        }
+        Event::VisitorLeft(event) => facts.ticket(event.ticket, event.state, Payload::VisitorLeft),
+        Event::TicketsAbandoned(event) => facts.tickets(&event.tickets, Spent, Payload::VisitorAbandoned),
+        Event::TicketsRemoved(event) => facts.visits(&event.visits, Payload::VisitorRemoved),
+        // Not published: plans and inventory, text that staff type, and sources.
+        Event::PlanAdded(_)
+        | Event::HouseSeatsReleased(_)
+        | Event::MessageChanged(_)
+        | Event::SourceRuled(_)
+        | sale_events!()
+        | writer_events!() => {}
+    }
+}
+
+/// Appends payloads together with their subjects.
+struct Facts<'a> {
+    opening: &'a OpeningId,
+    list: &'a mut Vec<Fact>,
+}
+
+impl Facts<'_> {
+    fn opening(&mut self, payload: Payload) {
+        self.list.push((format!("openings/{}", self.opening), payload));
+    }
+
+    fn showing(&mut self, showing: &Showing, payload: Payload) {
+        self.list.push((format!("showings/{}", showing.showing), payload));
+    }
+
+    fn ticket(&mut self, ticket: Ticket, state: TicketState, payload: impl Fn(TicketChange) -> Payload) {
+        self.list.push((format!("tickets/{ticket}"), payload(TicketChange { ticket, state })));
+    }
+
+    fn tickets(&mut self, tickets: &[Ticket], state: TicketState, payload: impl Fn(TicketChange) -> Payload) {
+        tickets.iter().for_each(|ticket| self.ticket(*ticket, state, &payload));
+    }
+
+    fn visits(&mut self, visits: &[EndedVisit], payload: impl Fn(TicketChange) -> Payload) {
+        visits.iter().for_each(|visit| self.ticket(visit.ticket, visit.state, &payload));
+    }
+}

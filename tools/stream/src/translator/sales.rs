@@ -1,0 +1,252 @@
+//! The public events about holds, bookings and refunds, and the state that supplies their labels and amounts.
+
+use std::collections::HashMap;
+
+use serde::{Deserialize, Serialize};
+use usher_events::event::{Event, RefundReason};
+use usher_events::ids::{HoldId, PlanName, RefundId, SeatId, ShowingId};
+use usher_events::ledger::{self, Cause, Entry, refund_cause};
+use usher_events::plan::{Money, SeatLabel, Showing};
+use usher_events::prices::Fares;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_projector::booking::NamedHall;
+
+use super::UnknownReference;
+use super::payloads::Fact;
+use crate::vocabulary::{
+    BookedSeats, BookingContext, Cancellation, Confirmation, HeldSeats, HoldDeadline, Move, NewHold, Payload,
+    Refund, SaleContext, Time, UnbookedPayment,
+};
+
+/// One opening's halls, holds and unpaid refunds.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Sales {
+    halls: HashMap<PlanName, NamedHall>,
+    showings: HashMap<ShowingId, ShowingState>,
+    /// Ended holds stay, because a payment for one can arrive at any time.
+    holds: HashMap<HoldId, Hold>,
+    due_refunds: HashMap<RefundId, DueRefund>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct ShowingState {
+    plan: PlanName,
+    /// The plan that the showing had before each reset of its seats.
+    former_plans: Vec<PlanName>,
+    is_cancelled: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct Hold {
+    showing: ShowingId,
+    /// How often the showing's seats had been reset when the hold began.
+    resets: usize,
+    seats: Vec<SeatId>,
+    fares: Fares,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct DueRefund {
+    showing: ShowingId,
+    seats: Vec<SeatId>,
+    cause: String,
+    amount: Option<Money>,
+}
+
+type Found<T> = Result<T, UnknownReference>;
+
+fn known<T>(value: Option<T>, kind: &'static str) -> Found<T> {
+    value.ok_or(UnknownReference(kind))
+}
+
+impl Sales {
+    /// Applies `event`, and returns one fact for each of its ledger entries that is also a webhook.
+    pub(super) fn apply(&mut self, event: &Event) -> Found<Vec<Fact>> {
+        self.apply_setup(event);
+        let entries = ledger::entries(event, None);
+        let vacated = entries.first().map_or(&[][..], |first| first.seats);
+        let mut facts = Vec::new();
+        for entry in &entries {
+            let Some(payload) = self.apply_entry(entry, vacated)? else { continue };
+            let subject = match entry.booking {
+                Some(booking) => format!("bookings/{booking}"),
+                None => format!("holds/{}", known(entry.hold, "hold")?),
+            };
+            facts.push((subject, payload));
+        }
+        Ok(facts)
+    }
+
+    fn apply_setup(&mut self, event: &Event) {
+        match event {
+            Event::OpeningScheduled(event) => {
+                self.halls.extend(
+                    event.plans.iter().map(|(name, plan)| (name.clone(), NamedHall::from_plan(plan))),
+                );
+                event.showings.iter().for_each(|showing| self.set_showing(showing, false));
+            }
+            Event::PlanAdded(event) => {
+                self.halls.insert(event.name.clone(), NamedHall::from_plan(&event.plan));
+            }
+            Event::ShowingAdded(event) => self.set_showing(&event.showing, false),
+            Event::ShowingChanged(event) => self.set_showing(&event.showing, false),
+            Event::HallChanged(event) => self.set_showing(&event.showing, event.fresh),
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
+        }
+    }
+
+    fn set_showing(&mut self, showing: &Showing, is_reset: bool) {
+        let (plan, is_cancelled) = (showing.plan.clone(), showing.cancelled);
+        let former_plans = self.showings.remove(&showing.showing).map_or_else(Vec::new, |mut former| {
+            former.former_plans.extend(is_reset.then_some(former.plan));
+            former.former_plans
+        });
+        self.showings.insert(showing.showing.clone(), ShowingState { plan, former_plans, is_cancelled });
+    }
+
+    /// `vacated` holds the seats that a swap or move gave up.
+    fn apply_entry(&mut self, entry: &Entry<'_>, vacated: &[SeatId]) -> Found<Option<Payload>> {
+        Ok(Some(match entry.cause {
+            Cause::Held => Payload::SeatsHeld(self.hold_seats(entry, None)?),
+            Cause::Swapped => Payload::SeatsHeld(self.hold_seats(entry, Some(vacated))?),
+            Cause::Extended | Cause::PaymentStarted | Cause::PaymentEnded => match entry.deadline {
+                Some(at) => {
+                    Payload::HoldExtended(HoldDeadline { held: self.held(entry, &[])?, expires_at: Time(at) })
+                }
+                None => return Ok(None),
+            },
+            Cause::Released => Payload::HoldReleased(self.held(entry, &[])?),
+            Cause::Expired => Payload::HoldExpired(self.held(entry, &[])?),
+            Cause::Booked { late } => {
+                let (booked, hold) = (self.booked(entry, &[entry.seats])?, known(entry.hold, "hold")?);
+                Payload::BookingConfirmed(Confirmation { amount: booked.total.clone(), booked, hold, late })
+            }
+            Cause::Cancelled => Payload::BookingCancelled(self.cancel(entry)?),
+            Cause::MovedTo => Payload::BookingMoved(Move {
+                booked: self.booked(entry, &[entry.remaining, vacated])?,
+                left: vacated.to_vec(),
+                taken: entry.seats.to_vec(),
+            }),
+            Cause::CodeReplaced => {
+                Payload::CodeReplaced(booking_context(entry, known(entry.showing, "showing")?)?)
+            }
+            Cause::Unbooked(reason) => Payload::RefundDue(self.refuse_payment(entry, reason)?),
+            Cause::Refunded => {
+                let due = known(entry.refund.and_then(|refund| self.due_refunds.remove(&refund)), "refund")?;
+                Payload::RefundPaid(due.into_payload(entry)?)
+            }
+            Cause::Blocked(_)
+            | Cause::Unblocked
+            | Cause::SwappedOut
+            | Cause::MovedFrom { .. }
+            | Cause::CheckedIn(_)
+            | Cause::CheckInUndone(_) => return Ok(None),
+        }))
+    }
+
+    fn hold_seats(&mut self, entry: &Entry<'_>, freed: Option<&[SeatId]>) -> Found<NewHold> {
+        let showing = known(entry.showing, "showing")?.clone();
+        let resets = self.showing(&showing)?.former_plans.len();
+        let hold = Hold { showing, resets, seats: entry.seats.to_vec(), fares: entry.fares.clone() };
+        self.holds.insert(known(entry.hold, "hold")?, hold);
+        let held = self.held(entry, freed.unwrap_or_default())?;
+        let hold = HoldDeadline { held, expires_at: Time(known(entry.deadline, "deadline")?) };
+        Ok(NewHold { hold, freed: freed.map(<[SeatId]>::to_vec) })
+    }
+
+    fn cancel(&mut self, entry: &Entry<'_>) -> Found<Cancellation> {
+        let booked = self.booked(entry, &[entry.seats, entry.remaining])?;
+        let showing = &booked.booking.sale.showing;
+        let (mut cause, mut amount) = (None, None);
+        if let Some(refund) = entry.refund {
+            let due = DueRefund {
+                showing: showing.clone(),
+                seats: entry.seats.to_vec(),
+                cause: refund_cause(None, self.showing(showing)?.is_cancelled).to_owned(),
+                amount: self.current_hall(showing)?.total(entry.seats, entry.fares),
+            };
+            (cause, amount) = (Some(due.cause.clone()), due.amount.clone());
+            self.due_refunds.insert(refund, due);
+        }
+        let (freed, remaining) = (entry.seats.to_vec(), entry.remaining.to_vec());
+        Ok(Cancellation { booked, freed, remaining, refund: entry.refund, cause, amount })
+    }
+
+    fn refuse_payment(&mut self, entry: &Entry<'_>, reason: RefundReason) -> Found<UnbookedPayment> {
+        let (id, hold, hall) = self.hold(entry)?;
+        let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &hold.seats);
+        let places = places(hall, &fares, &[&seats]);
+        let due = DueRefund {
+            showing: hold.showing.clone(),
+            cause: refund_cause(Some(reason), self.showing(&hold.showing)?.is_cancelled).to_owned(),
+            amount: hall.total(&seats, &fares),
+            seats,
+        };
+        let refund = due.clone().into_payload(entry)?;
+        self.due_refunds.insert(refund.refund, due);
+        Ok(UnbookedPayment { refund, hold: id, reason, places })
+    }
+
+    /// Describes the entry's hold. Its `places` also list the seats in `freed`.
+    fn held(&self, entry: &Entry<'_>, freed: &[SeatId]) -> Found<HeldSeats> {
+        let (id, Hold { showing, seats, fares, .. }, hall) = self.hold(entry)?;
+        let seats = if entry.seats.is_empty() { seats } else { entry.seats };
+        Ok(HeldSeats {
+            sale: sale_context(entry, showing)?,
+            hold: id,
+            seats: seats.to_vec(),
+            places: places(hall, fares, &[seats, freed]),
+            amount: hall.total(seats, fares),
+        })
+    }
+
+    /// Describes the entry's booking. Its `places` list the seats in `named`.
+    fn booked(&self, entry: &Entry<'_>, named: &[&[SeatId]]) -> Found<BookedSeats> {
+        let showing = known(entry.showing, "showing")?;
+        let hall = self.current_hall(showing)?;
+        Ok(BookedSeats {
+            booking: booking_context(entry, showing)?,
+            seats: entry.remaining.to_vec(),
+            places: places(hall, entry.fares, named),
+            total: hall.total(entry.remaining, entry.fares),
+        })
+    }
+
+    /// Returns the entry's hold, with the hall that its seats belong to.
+    fn hold(&self, entry: &Entry<'_>) -> Found<(HoldId, &Hold, &NamedHall)> {
+        let id = known(entry.hold, "hold")?;
+        let hold = known(self.holds.get(&id), "hold")?;
+        let showing = self.showing(&hold.showing)?;
+        let plan = showing.former_plans.get(hold.resets).unwrap_or(&showing.plan);
+        Ok((id, hold, known(self.halls.get(plan), "plan")?))
+    }
+
+    fn showing(&self, showing: &ShowingId) -> Found<&ShowingState> {
+        known(self.showings.get(showing), "showing")
+    }
+
+    fn current_hall(&self, showing: &ShowingId) -> Found<&NamedHall> {
+        known(self.halls.get(&self.showing(showing)?.plan), "plan")
+    }
+}
+
+impl DueRefund {
+    fn into_payload(self, entry: &Entry<'_>) -> Found<Refund> {
+        let Self { showing, seats, cause, amount } = self;
+        let (booking, refund) = (booking_context(entry, &showing)?, known(entry.refund, "refund")?);
+        Ok(Refund { booking, refund, cause, seats, amount })
+    }
+}
+
+fn places(hall: &NamedHall, fares: &Fares, seats: &[&[SeatId]]) -> Vec<SeatLabel> {
+    fares.priced(hall.labels(&seats.concat()))
+}
+
+fn sale_context(entry: &Entry<'_>, showing: &ShowingId) -> Found<SaleContext> {
+    let ticket = known(entry.ticket, "ticket")?;
+    Ok(SaleContext { showing: showing.clone(), ticket, channel: ticket.channel(), house: entry.is_house() })
+}
+
+fn booking_context(entry: &Entry<'_>, showing: &ShowingId) -> Found<BookingContext> {
+    Ok(BookingContext { sale: sale_context(entry, showing)?, booking: known(entry.booking, "booking")? })
+}

@@ -1,0 +1,93 @@
+//! The fields of events about openings and showings.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use usher_events::ids::{PlanName, ShowingId};
+use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::prices::Prices;
+use utoipa::ToSchema;
+
+use super::Time;
+
+/// An opening's title and times.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct Schedule {
+    pub title: String,
+    /// Translations of the title, by BCP 47 language tag.
+    pub titles: BTreeMap<String, String>,
+    pub opens_at: Time,
+    pub drains_at: Option<Time>,
+    pub closes_at: Time,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct NewOpening {
+    #[serde(flatten)]
+    pub schedule: Schedule,
+    pub policy: Box<Policy>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PolicyChange {
+    /// The whole new policy.
+    pub policy: Box<Policy>,
+    /// The names of the changed rules. Empty in the oldest logs.
+    pub changed: Vec<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+pub struct GateChange {
+    /// Whether the gate lets everybody through.
+    pub bypass: bool,
+    /// Whether the opening is replacing an older one.
+    pub rollover: bool,
+}
+
+/// No further fields: the event's type says what happened.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct StateChange {}
+
+/// A showing after the event.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ShowingDetails {
+    #[schema(value_type = String)]
+    pub showing: ShowingId,
+    pub title: String,
+    /// Translations of the title, by BCP 47 language tag.
+    pub titles: BTreeMap<String, String>,
+    pub starts_at: Time,
+    pub ends_at: Option<Time>,
+    pub time_zone: Option<String>,
+    pub cancelled: bool,
+    /// The name of the hall's seating plan.
+    #[schema(value_type = String)]
+    pub plan: PlanName,
+    pub venue: Option<String>,
+    pub region: Option<String>,
+    /// The showing's id in the operator's own system.
+    pub external_id: Option<String>,
+    /// Prices that override the plan's.
+    pub prices: Prices,
+}
+
+impl From<&Showing> for ShowingDetails {
+    fn from(showing: &Showing) -> Self {
+        let showing = showing.clone();
+        Self {
+            showing: showing.showing,
+            title: showing.title,
+            titles: showing.titles,
+            starts_at: Time(showing.starts_at),
+            ends_at: showing.ends_at.map(Time),
+            time_zone: showing.time_zone,
+            cancelled: showing.cancelled,
+            plan: showing.plan,
+            venue: showing.venue,
+            region: showing.region,
+            external_id: showing.external_id,
+            prices: showing.prices,
+        }
+    }
+}

@@ -1,0 +1,7 @@
+//! Tests the public events that logs produce, and their published schemas.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod schemas;
+mod support;
+mod translation;

@@ -1,0 +1,160 @@
+//! Tests which events a log produces.
+
+use serde_json::{Value, json};
+use usher_events::ids::OpeningId;
+use usher_log::record::StoredRecord;
+use usher_opening::Command;
+use usher_stream::translator::Selection;
+use usher_testing::simulated_sale::{ScriptedSale, shop, staff};
+use usher_testing::small_sale::small_sale;
+
+use crate::support::{data_of, renumber, translate, try_translate};
+
+fn krw(amount: u64) -> Value {
+    json!({"amount": amount, "currency": "KRW"})
+}
+
+fn first_index_of(log: &[StoredRecord], kind: &str) -> usize {
+    log.iter().position(|stored| stored.record.event().unwrap().kind() == kind).unwrap()
+}
+
+#[test]
+fn bookings_and_refunds_carry_their_seats_and_amounts() {
+    let events = translate(&small_sale().log);
+    let fields = |kind, names: &[&str]| -> Value {
+        let pick = |data: &&Value| names.iter().map(|name| data[name].clone()).collect::<Value>();
+        data_of(&events, kind).iter().map(pick).collect()
+    };
+    assert_eq!(
+        fields("booking.confirmed", &["seats", "amount", "late"]),
+        json!([
+            [["A1", "A2"], krw(22_000), false],
+            [["A3"], krw(11_000), true],
+            [["A4", "A5"], krw(22_000), false]
+        ])
+    );
+    assert_eq!(
+        fields("booking.cancelled", &["freed", "amount", "seats", "total"]),
+        json!([[["A5"], krw(11_000), ["A4"], krw(11_000)]])
+    );
+    assert_eq!(
+        fields("refund.due", &["showing", "seats", "amount", "cause"]),
+        json!([["evening", ["A3"], krw(11_000), "already-booked"]])
+    );
+}
+
+#[test]
+fn a_visitors_events_follow_them_from_the_lobby_to_the_booking() {
+    let sale = small_sale();
+    let (events, ticket) = (translate(&sale.log), json!(sale.tickets[1]));
+    let theirs = events.iter().filter(|event| event["data"]["ticket"] == ticket);
+    assert_eq!(
+        theirs.map(|event| event["type"].as_str().unwrap()).collect::<Vec<_>>(),
+        [
+            "visitor.joined",
+            "visitor.admitted",
+            "admission.expired",
+            "visitor.returned",
+            "visitor.admitted",
+            "visitor.entered",
+            "seats.held",
+            "booking.confirmed",
+            "visit.ended",
+            "booking.cancelled",
+        ]
+    );
+}
+
+#[test]
+fn a_booking_by_a_fenced_writer_is_not_published() {
+    let mut log = small_sale().log;
+    log.truncate(first_index_of(&log, "BookingConfirmed") + 1);
+    assert_eq!(data_of(&translate(&log), "booking.confirmed").len(), 1);
+
+    let (mut takeover, mut booking) = (log[0].clone(), log.pop().unwrap());
+    (takeover.offset, booking.offset) = (booking.offset, booking.offset + 1);
+    log.extend([takeover, booking]);
+    assert_eq!(data_of(&translate(&log), "booking.confirmed").len(), 0);
+}
+
+#[test]
+fn continuing_after_any_events_position_skips_nothing_and_changes_nothing() {
+    let log = small_sale().log;
+    let all = translate(&log);
+    for (index, event) in all.iter().enumerate() {
+        let from = event["position"].as_str().unwrap().strip_prefix("0.").unwrap().parse().unwrap();
+        let (rest, _) = try_translate(&log, Selection::default(), from);
+        assert!(all.ends_with(&rest) && rest.len() >= all.len() - index - 1, "after {event}");
+    }
+    let end = all.last().unwrap()["position"].as_str().unwrap();
+    assert_eq!(end, format!("0.{}", log.len()), "nothing is repeated after the last event");
+}
+
+#[test]
+fn refunds_have_their_amounts_after_many_other_openings_have_closed() {
+    let mut sale = ScriptedSale::new(json!({"capacity": 1}));
+    sale.advance_to(1);
+    let ticket = sale.join(1);
+    sale.advance_to(5);
+    sale.enter(ticket);
+    let hold = sale.hold(ticket, "A1 A2");
+    let booking = sale.pay(hold, "p-1");
+    sale.submit(staff(), Command::Close);
+    let closed_at = sale.log.len();
+    sale.submit(shop(), Command::Cancel { booking, seat: None });
+    sale.pay(hold, "p-2");
+    let for_each_opening = |records: &[StoredRecord]| {
+        let mut copies = Vec::new();
+        for opening in 0..30 {
+            let key = OpeningId::new(&format!("week-{opening}")).ok();
+            copies.extend(records.iter().cloned().map(|mut stored| {
+                stored.record.key.clone_from(&key);
+                stored
+            }));
+        }
+        copies
+    };
+    let (sales, refunds) =
+        (for_each_opening(&sale.log[1..closed_at]), for_each_opening(&sale.log[closed_at..]));
+    let mut log = [&sale.log[..1], &sales, &refunds].concat();
+    renumber(&mut log);
+
+    let events = translate(&log);
+    for kind in ["booking.cancelled", "refund.due"] {
+        let amounts: Vec<_> = data_of(&events, kind).iter().map(|data| data["amount"].clone()).collect();
+        assert_eq!(amounts, vec![krw(22_000); 30], "{kind}");
+    }
+}
+
+#[test]
+fn a_corrupt_record_ends_the_events_until_an_operator_passes_over_it() {
+    let mut log = small_sale().log;
+    let (all, index) = (translate(&log), first_index_of(&log, "OpeningPaused"));
+    log[index].record.value = "{".into();
+    let paused = all.iter().position(|event| event["type"] == "opening.paused").unwrap();
+
+    let (events, result) = try_translate(&log, Selection::default(), 0);
+    assert_eq!(events, all[..paused]);
+    let error = result.unwrap_err().to_string();
+    assert!(error.contains(&format!("0@{index}")) && error.contains("writer.pass_over"), "{error}");
+
+    let selection = Selection { excluded_records: vec![(0, index as u64)], ..Selection::default() };
+    assert_eq!(try_translate(&log, selection, 0).0, [&all[..paused], &all[paused + 1..]].concat());
+}
+
+#[test]
+fn a_record_of_a_newer_release_ends_the_events() {
+    let mut log = small_sale().log;
+    log[3].record.value = r#"{"type":"VisitorJoined","v":99,"at":0}"#.into();
+    let error = try_translate(&log, Selection::default(), 9).1.unwrap_err().to_string();
+    assert!(error.contains("upgrade"), "{error}");
+}
+
+#[test]
+fn a_log_without_its_beginning_or_with_a_hole_is_refused() {
+    let log = small_sale().log;
+    for incomplete in [log[3..].to_vec(), [&log[..3], &log[6..]].concat()] {
+        let error = try_translate(&incomplete, Selection::default(), 0).1.unwrap_err().to_string();
+        assert!(error.contains("lacks records"), "{error}");
+    }
+}
