@@ -32,6 +32,8 @@ x-usher: &usher
   security_opt: ["no-new-privileges:true"]
   environment: &settings
     USHER_KAFKA__BROKERS: kafka:19092
+    # The public events (docs/events.md).
+    USHER_KAFKA__EVENTS_TOPIC: usher-events
     USHER_REDIS__URL: redis://redis:6379/0
     USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher
     USHER_AUTH__OPERATOR_KEY: an-operator-key-for-trying-it-out

@@ -5,6 +5,8 @@ locals {
   groups = replace(var.kafka_arn, ":cluster/", ":group/")
   log    = "${local.topics}/usher-log"
   dead   = "${local.topics}/usher-dead-letters"
+  # The topic of public events, if the settings name one. Its name is also the publisher's transactional id.
+  events = compact([lookup(var.settings, "USHER_KAFKA__EVENTS_TOPIC", "")])
 
   read_topic  = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
   write_topic = concat(local.read_topic, ["kafka-cluster:WriteData"])
@@ -17,18 +19,24 @@ locals {
       { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = "${local.groups}/usher-owners" },
       { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
     ]
-    projector = [
+    projector = concat([
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster", "kafka-cluster:WriteDataIdempotently"], Resource = var.kafka_arn },
       { Action = local.read_topic, Resource = local.log },
       { Action = local.write_topic, Resource = local.dead },
       { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = "${local.groups}/usher-owners-projectors-*" },
       { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
-    ]
+      ], flatten([for topic in local.events : [
+        { Action = local.write_topic, Resource = "${local.topics}/${topic}" },
+        {
+          Action   = ["kafka-cluster:DescribeTransactionalId", "kafka-cluster:AlterTransactionalId"]
+          Resource = "${replace(var.kafka_arn, ":cluster/", ":transactional-id/")}/${topic}"
+        },
+    ]]))
     migrate = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"], Resource = var.kafka_arn },
       {
         Action   = ["kafka-cluster:CreateTopic", "kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:AlterTopicDynamicConfiguration"]
-        Resource = [local.log, local.dead]
+        Resource = concat([local.log, local.dead], [for topic in local.events : "${local.topics}/${topic}"])
       },
       # A new database gets the key revocations from the log.
       { Action = local.read_topic, Resource = local.log },

@@ -51,6 +51,35 @@ run "watch_role_has_no_write_access_and_no_secrets" {
   }
 }
 
+run "no_role_may_use_transactions_without_an_events_topic" {
+  assert {
+    condition     = alltrue([for policy in aws_iam_role_policy.task : !strcontains(policy.policy, "TransactionalId")])
+    error_message = "Publishing is off by default."
+  }
+}
+
+run "an_events_topic_is_created_by_migrate_and_written_only_by_the_projector" {
+  variables {
+    settings = { USHER_KAFKA__EVENTS_TOPIC = "public-events" }
+  }
+  assert {
+    condition = alltrue([
+      for role, needed in {
+        projector = ["ReadData", "WriteData", "DescribeTopicDynamicConfiguration", "DescribeTransactionalId", "AlterTransactionalId"]
+        migrate   = ["CreateTopic", "DescribeTopic"]
+        } : length(setsubtract(formatlist("kafka-cluster:%s", needed), flatten([
+          for statement in jsondecode(aws_iam_role_policy.task[role].policy).Statement :
+          statement.Action if strcontains(jsonencode(statement.Resource), "/public-events")
+      ]))) == 0
+    ])
+    error_message = "A role lacks a permission that publishing needs."
+  }
+  assert {
+    condition     = alltrue([for role in ["command", "query", "watch"] : !strcontains(aws_iam_role_policy.task[role].policy, "public-events")])
+    error_message = "No other role has access to the topic."
+  }
+}
+
 run "rejects_an_image_without_a_digest_and_an_unhashed_api_key" {
   command = plan
   variables {
