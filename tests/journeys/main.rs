@@ -12,4 +12,5 @@ mod scaling;
 mod security;
 mod selling;
 mod setup;
+mod stream;
 mod support;

@@ -2,6 +2,7 @@
 
 pub(crate) mod authority;
 pub(crate) mod crowd;
+pub(crate) mod events;
 pub(crate) mod log;
 pub(crate) mod machine;
 pub(crate) mod proxy;

@@ -14,6 +14,7 @@ use usher_testing::{ApiClient, ApiResponse, OPERATOR_KEY, Process, Stack, Visito
 
 use crate::failures::outages::{wait_for_component_error, wait_for_component_health};
 use crate::scaling::projectors::wait_for_partition_counts;
+use crate::support::events::TOPIC_SETTING;
 use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
@@ -92,6 +93,14 @@ async fn assert_join_is_projected(doors: &ApiClient) {
     doors.caught_up(&Visitor::new().join(doors).await.as_of()).await;
 }
 
+async fn wait_until_published(projector: &Process) {
+    until("an event to be published", async || {
+        let metrics = reqwest::get(format!("{}/metrics", projector.url())).await.ok()?.text().await.ok()?;
+        metrics.contains("usher_events_published_total").then_some(())
+    })
+    .await;
+}
+
 fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
     stack.call(&["kafka", "kafka.admin.ConfigCommand", "--alter", "--topic", topic, "--add-config", setting]);
 }
@@ -99,7 +108,7 @@ fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
 #[tokio::test]
 async fn usher_works_with_the_documented_kafka_acls_and_with_those_of_older_releases() {
     let _permit = machine::light_permit().await;
-    let (stack, deployment) = start_deny_by_default_broker().await;
+    let (stack, mut deployment) = start_deny_by_default_broker().await;
     let refused = run_expecting_exit_code(&deployment, &["migrate"], 1).await;
     assert!(refused.contains("not authorised for the topic `usher-log`"), "{refused}");
 
@@ -114,9 +123,15 @@ async fn usher_works_with_the_documented_kafka_acls_and_with_those_of_older_rele
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
-    let fresh = RoleProcesses::start(&deployment, 1).await;
+    deployment.configure(&[(TOPIC_SETTING, "usher-events".to_owned())]);
+    let mut fresh = RoleProcesses::start(&deployment, 1).await;
     wait_for_partition_counts(&[&roles.projector, &fresh.projector], &[2, 2]).await;
     assert_join_is_projected(&fresh.api_client("gala")).await;
+    wait_until_published(&fresh.projector).await;
+    // The successor has to read the public topic to find where to continue.
+    fresh.projector.stop_and_restart().await;
+    assert_join_is_projected(&fresh.api_client("gala")).await;
+    wait_until_published(&fresh.projector).await;
     assert_nothing_denied(&(fresh.commands[0].output() + &fresh.projector.output()));
     drop((roles, fresh));
 

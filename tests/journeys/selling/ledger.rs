@@ -1,9 +1,11 @@
 //! Runs random sales that use every command, and checks that all data sources report the same figures: the
-//! query API, the lists, SQL views, exports, webhooks, the audit report, and the shop's own books.
+//! query API, the lists, SQL views, exports, webhooks, public events, the audit report, and the shop's own books.
 
 mod changes;
 mod figures;
 mod history;
+
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -14,6 +16,7 @@ use uuid::Uuid;
 use self::figures::FigureSources;
 use self::history::RandomSale;
 use crate::selling::embedded::environment;
+use crate::support::events::printed_events;
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
 use crate::support::servers::Deployment;
@@ -145,6 +148,9 @@ async fn assert_sources_agree(
             })
             .await,
         };
+        let stream = printed_events(&["--opening", &api.opening], environment).await;
+        shop.assert_all_are_in(&stream, &api.opening);
+        assert_stream_has_the_sales(&stream, &sources.sales["total"]);
         disagreements.extend(
             sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
         );
@@ -155,6 +161,18 @@ async fn assert_sources_agree(
     let missing: Vec<_> =
         history::WEIGHTED_COMMANDS.iter().filter(|(name, _)| !accepted.contains(name)).collect();
     assert!(missing.is_empty(), "never accepted: {missing:?}");
+}
+
+/// Asserts that the last event of each booking adds up to the API's `total`.
+fn assert_stream_has_the_sales(stream: &[Value], total: &Value) {
+    let bookings = stream.iter().map(|event| &event["data"]).filter(|data| data.get("total").is_some());
+    let latest: BTreeMap<_, _> = bookings.map(|data| (data["booking"].as_str(), data)).collect();
+    for (house, seats, money) in [(false, "sold", "revenue"), (true, "house_booked", "house_value")] {
+        let booked = || latest.values().filter(|data| data["house"] == house);
+        assert_eq!(total[seats], booked().map(|data| data["seats"].as_array().unwrap().len()).sum::<usize>());
+        let amount: u64 = booked().filter_map(|data| data["total"]["amount"].as_u64()).sum();
+        assert_eq!(total[money][0]["amount"].as_u64().unwrap_or(0), amount, "{money}");
+    }
 }
 
 fn with_shop_settings(

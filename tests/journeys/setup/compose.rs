@@ -7,6 +7,7 @@ use usher_testing::{Process, until};
 
 use crate::setup::readme;
 use crate::setup::smoke::{SmokeTarget, SmokeTest};
+use crate::support::events::Subscriber;
 use crate::support::machine;
 use crate::support::proxy::Proxy;
 use crate::support::servers::Deployment;
@@ -52,7 +53,7 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
 async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy() {
     let _permit = machine::light_permit().await;
     let (services, deployment, data) =
-        (compose_services(), Deployment::new().await, tempfile::tempdir().unwrap());
+        (compose_services(), Deployment::new().await.with_events_topic(), tempfile::tempdir().unwrap());
     let smoke = SmokeTest::new();
     let settings = |name: &str| {
         [service_environment(&services[name], &deployment, data.path()), vec![smoke.receiver_setting()]]
@@ -89,4 +90,5 @@ async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy(
     let output =
         tokio::task::block_in_place(|| readme::run_documented_walkthrough(&proxy.url(), &proxy.url()));
     assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
+    Subscriber::new(&deployment).wait_for(1).await;
 }

@@ -6,6 +6,8 @@ use std::sync::{Arc, Mutex, OnceLock, Weak};
 use usher_testing::{ADDRESS_VARIABLES, OPERATOR_KEY, TcpProxy, create_database, stack_env};
 use uuid::Uuid;
 
+use crate::support::events::TOPIC_SETTING;
+
 /// The environment variables and Kafka topic of one test's usher processes.
 #[derive(Debug, Clone)]
 pub(crate) struct Deployment {
@@ -48,6 +50,12 @@ impl Deployment {
             "USHER_RECEIPT__KEYS",
             format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)),
         )]);
+        self
+    }
+
+    /// Makes the projectors publish the public events.
+    pub(crate) fn with_events_topic(mut self) -> Self {
+        self.configure(&[(TOPIC_SETTING, format!("{}-events", self.topic))]);
         self
     }
 

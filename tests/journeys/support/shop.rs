@@ -86,6 +86,24 @@ impl WebhookReceiver {
         of_opening.map(|event| (event["type"].as_str().unwrap().to_owned(), event["data"].clone())).collect()
     }
 
+    /// Asserts that each accepted webhook for `opening` is in `stream`, without its private fields and with no
+    /// other difference than added fields.
+    pub(crate) fn assert_all_are_in(&self, stream: &[Value], opening: &str) {
+        for webhook in
+            self.received.lock().unwrap().iter().filter(|event| event["data"]["opening"] == opening)
+        {
+            let public = stream.iter().find(|event| event["id"] == webhook["id"]);
+            let public = public.unwrap_or_else(|| panic!("the stream lacks {webhook}"));
+            for (name, value) in webhook.as_object().unwrap().iter().filter(|(name, _)| *name != "data") {
+                assert_eq!(public[name], *value, "{name} of {webhook}");
+            }
+            for (name, value) in webhook["data"].as_object().unwrap() {
+                let is_private = ["payment_reference", "reference"].contains(&name.as_str());
+                assert_eq!(public["data"].get(name), (!is_private).then_some(value), "{name} of {webhook}");
+            }
+        }
+    }
+
     /// Waits for the webhooks of `opening` and asserts that they equal `expected`, in order.
     pub(crate) async fn assert_receives(
         &self,
