@@ -6,6 +6,7 @@
 
 mod deployment;
 mod driver;
+pub(crate) mod events;
 pub(crate) mod failover;
 mod figures;
 pub(crate) mod forwarding;
