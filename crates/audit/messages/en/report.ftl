@@ -405,6 +405,7 @@ refund-closed = { $seats }: the hold ended before its deadline, after the openin
 refund-released = { $seats }: the hold was released before the payment was confirmed.
 refund-visit-ended = { $seats }: the hold ended with the visit, before the payment was confirmed.
 refund-seats-taken = { $seats }: the confirmation arrived { $time } after the hold had expired, and a seat was no longer available.
+refund-showing-over = { $seats }: a slow payment was confirmed after the showing had ended.
 refund-too-late = { $seats }: the confirmation arrived { $time } after the hold had expired.
 refund-already-booked = { $seats }: already booked with another payment.
 refund-other-seats = { $seats }: the payment was for other seats than the hold had.

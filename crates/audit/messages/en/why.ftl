@@ -141,6 +141,7 @@ why-code-replaced = { $actor } replaced the door code. The new booking reference
 why-refund-due = Payment { $payment } booked nothing, so a refund became due.
 why-refund-showing-cancelled = The venue had cancelled the showing.
 why-refund-hall-changed = The hold had expired, and the venue had moved the showing to another hall.
+why-refund-showing-over = It was a slow payment, and was reported after the showing had ended.
 why-refund-too-late = It was reported after the hold and the grace period had ended.
 why-refund-seats-taken = The hold had ended, and at least one of its seats was no longer available.
 why-refund-removed = Staff had removed the ticket, which ended the hold.

@@ -390,6 +390,7 @@ refund-closed = { $seats }: 판매 종료 후 선점이 기한 전에 끝났습�
 refund-released = { $seats }: 결제가 확정되기 전에 선점이 해제되었습니다.
 refund-visit-ended = { $seats }: 결제가 확정되기 전에 이용이 종료되어 선점이 해제되었습니다.
 refund-seats-taken = { $seats }: 선점 만료 { $time } 후에 결제 확정이 도착했고, 이미 배정할 수 없는 좌석이 있었습니다.
+refund-showing-over = { $seats }: 입금 대기 결제가 상영이 끝난 뒤에 확정되었습니다.
 refund-too-late = { $seats }: 선점 만료 { $time } 후에 결제 확정이 도착했습니다.
 refund-already-booked = { $seats }: 이미 다른 결제로 예매된 선점입니다.
 refund-other-seats = { $seats }: 선점한 좌석과 결제한 좌석이 달랐습니다.

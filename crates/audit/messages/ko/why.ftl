@@ -126,6 +126,7 @@ why-code-replaced = { $actor }가 입장 코드를 재발급했습니다. 새 �
 why-refund-due = 결제 { $payment } 건은 예매로 이어지지 않아 환불 대상이 되었습니다.
 why-refund-showing-cancelled = 주최 측이 회차를 취소한 뒤였습니다.
 why-refund-hall-changed = 선점이 만료되고 주최 측이 회차의 좌석 배치도를 바꾼 뒤였습니다.
+why-refund-showing-over = 입금 대기 결제가 상영이 끝난 뒤에 통보되었습니다.
 why-refund-too-late = 선점 기한과 유예 시간이 모두 지난 뒤에 결제가 통보되었습니다.
 why-refund-seats-taken = 선점이 끝난 뒤였고, 예매할 수 없게 된 좌석이 있었습니다.
 why-refund-removed = 운영자가 대기표를 제거해 선점이 해제된 뒤였습니다.

@@ -4,7 +4,8 @@ use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, 
 use usher_events::plan::Showing;
 use usher_events::prices::Prices;
 
-use super::{EventTime, History, OpeningEvent};
+use super::{EventTime, History, Hold, OpeningEvent};
+use crate::deadlines::allows_slow_payment;
 use crate::settings::{Difference, Settings};
 
 impl History {
@@ -57,6 +58,13 @@ impl History {
         let versions = self.halls.find(&after.showing).into_iter().flat_map(|at| self.showing_versions(at));
         let before = versions.take_while(|(earlier, _)| earlier.when < when).last();
         before.map(|(_, before)| before.differences(after)).unwrap_or_default()
+    }
+
+    /// Whether `hold` had a slow payment, and its showing was over for such payments at `when`.
+    pub(crate) fn is_slow_payment_after_showing(&self, hold: &Hold, when: EventTime) -> bool {
+        let rules = self.policy_at(when.at).zip(self.showing_at(hold.showing, when));
+        rules.is_some_and(|(policy, showing)| !allows_slow_payment(policy, showing, when.at))
+            && self.hold_records(hold).any(|record| record.payment_deadline().is_some())
     }
 
     /// Whether the venue cancelled a showing between two moments, even if it reinstated it later.

@@ -136,6 +136,9 @@ impl ReportPage<'_> {
             RefundReason::HoldReleased if hold.ended_by == "TicketsRemoved" => "refund-removed",
             _ if cancelled => "refund-showing-cancelled",
             RefundReason::TooLate if replaced => "refund-plan-replaced",
+            RefundReason::TooLate if self.history.is_slow_payment_after_showing(hold, refund.when) => {
+                "refund-showing-over"
+            }
             _ if closed => "refund-closed",
             RefundReason::HoldReleased if hold.ended_by == "HoldReleased" => "refund-released",
             RefundReason::HoldReleased => "refund-visit-ended",

@@ -170,7 +170,7 @@ impl LocalizedExplainer<'_> {
     }
 
     /// Returns the message id for a refund's cause. The recorded reason `too-late` is ambiguous: it also
-    /// covers a cancelled showing or a changed hall.
+    /// covers a cancelled or finished showing and a changed hall.
     fn refund_cause(&self, refund: &Refund) -> &'static str {
         let (history, hold) = (self.history, self.history.sales.hold_by_index(refund.hold));
         let is_cancelled = history.showing_at(hold.showing, refund.when).is_some_and(|it| it.cancelled);
@@ -183,6 +183,9 @@ impl LocalizedExplainer<'_> {
                 "why-refund-showing-cancelled"
             }
             RefundReason::TooLate if has_new_hall => "why-refund-hall-changed",
+            RefundReason::TooLate if history.is_slow_payment_after_showing(hold, refund.when) => {
+                "why-refund-showing-over"
+            }
             RefundReason::TooLate => "why-refund-too-late",
             RefundReason::SeatsTaken => "why-refund-seats-taken",
             RefundReason::HoldReleased if hold.ended_by == "TicketsRemoved" => "why-refund-removed",

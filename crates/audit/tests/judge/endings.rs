@@ -210,6 +210,12 @@ fn explanation_names_the_real_cause_of_a_refund() {
     assert_explained(FIRST_TICKET_EXPLANATION, &["after the hold and the grace period"], |s| {
         s.advance_to(100).pay()
     });
+    assert_explained(FIRST_TICKET_EXPLANATION, &["after the showing had ended", "!grace"], |s| {
+        s.start_payment(Some(3_600));
+        let (starts_at, ends_at) = (Some(OPENS_AT.plus_s(50)), Some(Some(OPENS_AT.plus_s(90))));
+        let patch = ShowingPatch { starts_at, ends_at, ..ShowingPatch::default() };
+        s.execute(staff(), Command::ChangeShowing { showing: evening_showing(), patch }).advance_to(100).pay()
+    });
     assert_explained(FIRST_TICKET_EXPLANATION, &["The venue had cancelled the showing", "!grace"], |s| {
         s.cancel_showing(true).advance_to(11).pay()
     });
