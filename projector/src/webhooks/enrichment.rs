@@ -85,10 +85,12 @@ impl MessageEnricher {
         if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
             add_places_and_amount(data, message.kind, &hall, hold, fares);
         }
-        if let Some(refund) = parse_field(data, "refund")
-            && let Ok(Some(refund)) = self.seat_names.refund(opening, refund).await
-        {
-            data["cause"] = json!(refund.cause());
+        if let Some(refund) = parse_field(data, "refund") {
+            match self.seat_names.refund(opening, refund).await {
+                Ok(Some(refund)) => data["cause"] = json!(refund.cause()),
+                Err(_) if Timestamp::now() < until => return None,
+                Ok(None) | Err(_) => {}
+            }
         }
         Some(body.to_string())
     }

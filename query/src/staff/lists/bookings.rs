@@ -197,13 +197,13 @@ impl StaffList for BookingList {
             checked_in: self.checked_in,
             has_channel_prefix: self.has_channel_prefix,
         };
-        let found = state.bookings.bookings(opening, state.partition_of(opening), &filter, paging).await?;
+        let read_page = || state.bookings.bookings(opening, state.partition_of(opening), &filter, paging);
         state
             .with_priced_seats(
                 opening,
-                found,
+                read_page,
                 |view| (&view.showing, &view.seats, &view.fares, None),
-                ListedBooking::new,
+                |view, seated, _| ListedBooking::new(view, seated),
             )
             .await
     }

@@ -103,9 +103,8 @@ impl StaffList for HoldList {
         let about =
             CommonFilter { showing: self.showing.clone(), ticket: self.ticket, seat: self.seat.clone() };
         let filter = HoldFilter { about, state: self.state };
-        let found = state.bookings.holds(opening, state.partition_of(opening), &filter, paging).await?;
-        let takeover = found.takeover;
-        let row = |view: HoldView, seated| {
+        let read_page = || state.bookings.holds(opening, state.partition_of(opening), &filter, paging);
+        let row = |view: HoldView, seated, takeover| {
             let HoldView { hold, state, ticket, booking, changed, .. } = view;
             let (expires_at, pay_by) = (view.deadline(takeover), view.pay_by(takeover));
             ListedHold {
@@ -123,7 +122,7 @@ impl StaffList for HoldList {
         state
             .with_priced_seats(
                 opening,
-                found,
+                read_page,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
                 row,
             )

@@ -155,12 +155,12 @@ impl StaffList for RefundList {
             state: self.state,
             payment_reference: self.payment_reference.clone(),
         };
-        let found = state.bookings.refunds(opening, state.partition_of(opening), &filter, paging).await?;
-        let row = ListedRefund::new;
+        let read_page = || state.bookings.refunds(opening, state.partition_of(opening), &filter, paging);
+        let row = |view, seated, _| ListedRefund::new(view, seated);
         state
             .with_priced_seats(
                 opening,
-                found,
+                read_page,
                 |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
                 row,
             )

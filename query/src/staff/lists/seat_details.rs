@@ -4,15 +4,18 @@ use std::collections::HashMap;
 
 use serde::Serialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Money, SeatLabel};
+use usher_events::plan::{Money, SeatLabel, Showing};
 use usher_events::prices::Fares;
 use usher_projector::page::Page;
-use usher_projector::store::AsOf;
+use usher_projector::store::{AsOf, Takeover, ViewError};
 use utoipa::ToSchema;
 
 use super::PageResult;
 use crate::staff::spreadsheet::{self, DecimalSeparator};
 use crate::state::QueryState;
+
+/// How often a page is read while halls are being changed, before the request gets 503.
+const MAX_PAGE_READS: usize = 3;
 
 /// Seats of a showing.
 #[derive(Serialize, ToSchema)]
@@ -55,15 +58,39 @@ impl PricedSeats {
 type SeatExtractor<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
 
 impl QueryState {
-    /// Converts a page of view rows to list rows, adding seat labels and prices.
-    pub(super) async fn with_priced_seats<View, Row>(
+    /// Reads a page and the showings that belong to it. If a showing changed its hall in between, the page's seats would
+    /// be looked up in the wrong plan, so both are read again.
+    async fn page_with_showings<View, Read: Future<Output = PageResult<View>>>(
         &self,
         opening: &OpeningId,
-        mut found: AsOf<Page<View>>,
+        read_page: impl Fn() -> Read,
+    ) -> Result<(AsOf<Page<View>>, Vec<Showing>), ViewError> {
+        let read_showings = || self.bookings.showings(opening, self.partition_of(opening));
+        let mut before = read_showings().await?;
+        for _ in 0..MAX_PAGE_READS {
+            let page = read_page().await?;
+            if page.position == before.position {
+                return Ok((page, before.value));
+            }
+            let after = read_showings().await?;
+            // Showings are listed in the order in which they were added, and never removed.
+            if before.value.iter().zip(&after.value).all(|(old, new)| old.plan == new.plan) {
+                return Ok((page, after.value));
+            }
+            before = after;
+        }
+        Err(ViewError { view: "booking view", reason: "showings keep changing their halls".to_owned() })
+    }
+
+    /// Reads a page of view rows and converts them to list rows, adding seat labels and prices.
+    pub(super) async fn with_priced_seats<View, Row, Read: Future<Output = PageResult<View>>>(
+        &self,
+        opening: &OpeningId,
+        read_page: impl Fn() -> Read,
         seats_of: SeatExtractor<View>,
-        row: impl Fn(View, PricedSeats) -> Row,
+        row: impl Fn(View, PricedSeats, Option<Takeover>) -> Row,
     ) -> PageResult<Row> {
-        let showings = self.bookings.showings(opening, self.partition_of(opening)).await?.value;
+        let (mut found, showings) = self.page_with_showings(opening, read_page).await?;
         let showings: HashMap<_, _> =
             showings.iter().map(|showing_info| (&showing_info.showing, showing_info)).collect();
         let mut rows = Vec::with_capacity(found.value.rows.len());
@@ -80,7 +107,7 @@ impl QueryState {
             let title = showing_info.map(|showing_info| showing_info.title.clone()).unwrap_or_default();
             let seated =
                 PricedSeats { showing: showing.clone(), title, seats: seats.to_vec(), amount, places };
-            rows.push(row(view, seated));
+            rows.push(row(view, seated, found.takeover));
         }
         Ok(found.map(|page| Page { rows, total: page.total }))
     }

@@ -33,7 +33,11 @@ pub(super) fn add(document: &mut Value) {
 
 /// Each field has its own id, because usher refuses a booking that has the id of a hold.
 fn example_uuid(field: &str) -> String {
-    let digits = field.bytes().fold(7_u32, |hash, byte| hash.wrapping_mul(16_777_619) ^ u32::from(byte));
+    let digits = match field {
+        // The id that the routes' own examples use.
+        "hold" => 0x4a3b_a2e1,
+        _ => field.bytes().fold(7_u32, |hash, byte| hash.wrapping_mul(16_777_619) ^ u32::from(byte)),
+    };
     format!("{digits:08x}-7c0d-4f6b-9a55-0d1f3c8e2b47")
 }
 
