@@ -23,6 +23,10 @@ pub(crate) fn deserialize_event<'de, D: Deserializer<'de>>(deserializer: D) -> R
         rest: Map<String, Value>,
     }
 
+    // Binary formats keep the event's own text.
+    if !deserializer.is_human_readable() {
+        return Arc::deserialize(deserializer);
+    }
     let text = serde_json::to_vec(&OrderedFields::deserialize(deserializer)?).map_err(de::Error::custom)?;
     serde_json::from_slice(&text).map_err(de::Error::custom)
 }
