@@ -6,6 +6,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use axum::http::HeaderMap;
 use futures::{StreamExt, stream};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -106,6 +107,19 @@ pub(super) async fn report_activity(site: &Site) -> Option<RoomStatus> {
     let statuses =
         stream::iter(batches).map(|batch| send_report(site, batch)).buffer_unordered(MAX_CONCURRENT_REPORTS);
     statuses.fold(None, |earlier, status| async { status.or(earlier) }).await
+}
+
+/// Like [`Site::is_inside`], but asks the owner first instead of waiting for the next report.
+pub(super) async fn is_inside_for_owner(site: &Site, headers: &HeaderMap) -> bool {
+    if !site.is_inside(headers, false) {
+        return false;
+    }
+    if let Some(session) = site.latest_session(headers)
+        && let Some(cookie) = site.session_keys.sign(&session)
+    {
+        send_report(site, vec![(session.ticket, ActiveSession { cookie, is_done: false })]).await;
+    }
+    site.is_inside(headers, false)
 }
 
 /// Fetches the waiting room's current status from its owner.

@@ -60,7 +60,8 @@ pub(super) async fn start_visit(
     let (headers, origin) = (&visitor.headers, site.origins.resolve(&visitor.headers));
     let return_url = pages::return_url(&site, origin, &target);
     let notice = |notice| Ok(pages::notice_page(&site, origin, notice, &target));
-    if site.is_inside(headers, false) {
+    // The owner may have just denied this session. Sending it back on outdated knowledge would start a redirect loop.
+    if activity::is_inside_for_owner(&site, headers).await {
         return pages::redirect(return_url, None);
     }
     if request::is_crawler(headers) {

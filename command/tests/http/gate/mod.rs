@@ -60,6 +60,10 @@ async fn a_non_owners_gate_forwards_the_visitors_address_and_follows_visits_and_
     let readmitted = cookie_of(&at_other.check(&cookie, FORM).await);
     assert_eq!(cookie_of(&at_owner.check(&cookie, FORM).await), readmitted);
 
+    // Sending this cookie back to the site would loop for as long as the owner gets the checks.
+    site::end_visit(&owner, &readmitted).await;
+    assert_ne!(cookie_of(&at_other.start(&readmitted, &[]).await), readmitted);
+
     for (is_on, status) in [(true, 204), (false, 401)] {
         other.send(&bypass::request("concert", is_on)).await.expect_status(200);
         POLLING_WAIT
