@@ -64,7 +64,7 @@ static WEB_FOLDERS: [(&str, Dir<'_>); 7] = [
 ];
 
 /// The embedded files of `web/`, each named by its URL below `/web/` rather than by its source path.
-static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+static SOURCE_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let sources: Vec<_> = WEB_FOLDERS.iter().flat_map(|(folder, dir)| source_files(folder, dir)).collect();
     let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
     let served = |path: &str, text: &'static str| {
@@ -82,6 +82,22 @@ static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     sources.iter().filter_map(|(path, text)| served(path, text)).collect()
 });
 
+fn source_text(name: &str) -> Option<&'static str> {
+    SOURCE_FILES.iter().find(|file| file.name == name).map(|file| &*file.text)
+}
+
+/// The files as they are served: a script includes the `@inline` modules that it imports.
+static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+    let served = |file: &'static StaticFile| {
+        let inlined = bundle::inline(&file.name, &source_text).unwrap_or_else(|error| {
+            tracing::warn!(file = file.name, %error, "failed to inline a module; browsers will load it separately");
+            None
+        });
+        StaticFile::new(&file.name, file.content_type, inlined.map_or(Cow::Borrowed(&*file.text), Cow::Owned))
+    };
+    SOURCE_FILES.iter().map(served).collect()
+});
+
 /// The text files in `dir` and its subfolders, each with its path relative to `web/`.
 fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
     let files = dir
@@ -97,8 +113,7 @@ const ENTRY_SCRIPTS: [&str; 3] =
 /// Each entry script bundled with its imports. Under `/web/v-{hash}/` the bundle is served at the entry
 /// script's URL, so that a release without bundles can still answer that URL with a working script.
 static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
-    let bundled = |entry| match bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text))
-    {
+    let bundled = |entry| match bundle::bundle(entry, &source_text) {
         Ok(text) => Some(StaticFile::new(entry, JS_CONTENT_TYPE, text)),
         Err(error) => {
             tracing::warn!(entry, %error, "failed to bundle a script; browsers will load each module separately");

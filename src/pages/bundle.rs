@@ -40,9 +40,7 @@ pub(super) fn bundle<'a>(
     entry: &str,
     source: &dyn Fn(&str) -> Option<&'a str>,
 ) -> Result<String, BundleError> {
-    let text = "const $modules = {};\n".to_owned();
-    let mut bundle =
-        Bundle { load_source: source, text, import_chain: Vec::new(), added_modules: Vec::new() };
+    let mut bundle = Bundle::new(source, |_| true);
     let exports = bundle.add(entry)?;
     // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
     let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
@@ -51,15 +49,64 @@ pub(super) fn bundle<'a>(
     Ok(format!("{}const {{ {locals}}} = $modules[\"{entry}\"];\nexport {{ {aliases}}};\n", bundle.text))
 }
 
+/// Replaces the imports of `@inline` modules in `module` with those modules. Returns `None` if it has no such import.
+///
+/// The previous release does not serve a new module, so during a rolling release no page may request it.
+pub(super) fn inline<'a>(
+    module: &str,
+    source: &dyn Fn(&str) -> Option<&'a str>,
+) -> Result<Option<String>, BundleError> {
+    let text = source(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
+    let folder = module.split('/').next().unwrap_or_default();
+    let mut bundle = Bundle::new(source, is_marked_inline);
+    let mut lines = Vec::new();
+    for line in logical_lines(text) {
+        match line.strip_prefix("import ").and_then(|statement| parse_import(statement, folder)) {
+            Some((pattern, imported)) if source(&imported).is_some_and(is_marked_inline) => {
+                lines.push(bundle.import(&pattern, &imported)?);
+            }
+            _ => lines.push(line),
+        }
+    }
+    Ok((!bundle.added_modules.is_empty()).then(|| format!("{}{}\n", bundle.text, lines.join("\n"))))
+}
+
+fn is_marked_inline(source: &str) -> bool {
+    source.lines().take(2).any(|line| line == "// @inline")
+}
+
 struct Bundle<'s, 'a> {
     load_source: &'s dyn Fn(&str) -> Option<&'a str>,
+    /// Decides from a module's source whether it is copied into the bundle. Other modules stay imports.
+    should_copy: fn(&str) -> bool,
     text: String,
     /// The chain of imports that led to the current module.
     import_chain: Vec<String>,
     added_modules: Vec<String>,
 }
 
-impl<'a> Bundle<'_, 'a> {
+impl<'s, 'a> Bundle<'s, 'a> {
+    fn new(load_source: &'s dyn Fn(&str) -> Option<&'a str>, should_copy: fn(&str) -> bool) -> Self {
+        let text = "const $modules = {};\n".to_owned();
+        Self { load_source, should_copy, text, import_chain: Vec::new(), added_modules: Vec::new() }
+    }
+
+    /// Makes `module` available in the bundle, and returns the statement that binds its exports to `pattern`.
+    fn import(&mut self, pattern: &str, module: &str) -> Result<String, BundleError> {
+        if !self.added_modules.iter().any(|added| added == module) {
+            if (self.load_source)(module).is_none_or(self.should_copy) {
+                self.add(module)?;
+            } else {
+                let alias = format!("$import{}", self.added_modules.len());
+                self.text += &format!(
+                    "import * as {alias} from \"../{module}\";\n$modules[\"{module}\"] = {alias};\n"
+                );
+                self.added_modules.push(module.to_owned());
+            }
+        }
+        Ok(format!("const {pattern} = $modules[\"{module}\"];"))
+    }
+
     /// Appends `module` after its imports, and returns the names that it exports.
     fn add(&mut self, module: &str) -> Result<Vec<String>, BundleError> {
         if self.import_chain.iter().any(|importer| importer == module) {
@@ -80,10 +127,7 @@ impl<'a> Bundle<'_, 'a> {
             }
             if let Some(rest) = line.strip_prefix("import ") {
                 let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
-                if !self.added_modules.contains(&imported) {
-                    self.add(&imported)?;
-                }
-                block.push(format!("const {pattern} = $modules[\"{imported}\"];"));
+                block.push(self.import(&pattern, &imported)?);
             } else if let Some(rest) = line.strip_prefix("export ") {
                 let (names, declaration) = parse_export(rest).ok_or_else(unsupported)?;
                 exports.extend(names.into_iter().map(str::to_owned));
@@ -184,6 +228,33 @@ const { Z: $Z, } = $modules["a/entry.js"];
 export { $Z as Z, };
 "#;
         assert_eq!(bundle_with_entry(entry).unwrap(), expected);
+    }
+
+    #[test]
+    fn only_modules_marked_inline_are_copied_into_their_importer() {
+        let source = |name: &str| match name {
+            "a/entry.js" => {
+                Some("import { x } from \"./old.js\";\nimport { y } from \"./new.js\";\nexport let z;")
+            }
+            "a/new.js" => Some("// @inline\nimport { x } from \"./old.js\";\nexport const y = x;"),
+            "a/old.js" => Some("export const x = 1;"),
+            _ => None,
+        };
+        let expected = r#"const $modules = {};
+import * as $import0 from "../a/old.js";
+$modules["a/old.js"] = $import0;
+{ // a/new.js
+// @inline
+const { x } = $modules["a/old.js"];
+const y = x;
+$modules["a/new.js"] = { y };
+}
+import { x } from "./old.js";
+const { y } = $modules["a/new.js"];
+export let z;
+"#;
+        assert_eq!(inline("a/entry.js", &source).unwrap().unwrap(), expected);
+        assert_eq!(inline("a/new.js", &source), Ok(None));
     }
 
     #[test]
