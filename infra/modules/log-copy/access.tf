@@ -43,7 +43,8 @@ resource "aws_iam_role_policy" "task" {
       },
       ],
       [for database in each.value.database[*] : { Effect = "Allow", Action = ["secretsmanager:GetSecretValue"], Resource = database.secret_arn }],
-      # A replicated secret is encrypted with AWS's own key, which needs no permission.
+      # Only `restore` needs `kms:Decrypt`, for the target database's secret. The source database's secret is a replica,
+      # encrypted with the AWS managed key, which needs no permission.
       [for database in each.key == "restore" ? var.to.database[*] : [] : {
         Effect    = "Allow"
         Action    = ["kms:Decrypt"]

@@ -115,7 +115,7 @@ def test_everything_runs_in_three_private_subnets_with_its_own_security_group(na
 
 
 @each_environment
-def test_tasks_reach_the_internet_through_nat_and_data_stores_not_at_all(name: str) -> None:
+def test_tasks_reach_the_internet_through_nat_and_data_subnets_have_no_internet_route(name: str) -> None:
     tf_state = root(name)
     tables = {key: it["route_table_id"] for key, it in tf_state.by("subnet_id", "aws_route_table_association").items()}
     routes = [it.values for it in tf_state.all("aws_route") if not it.values["vpc_peering_connection_id"]]

@@ -1,5 +1,5 @@
-//! Turns the OpenAPI document that a role's routes declare into the one that is published. Every addition is derived
-//! from that document, so a new route or enumeration needs no change here.
+//! Turns the OpenAPI document that a role's routes declare into the one that is published. No route is listed
+//! here, so a new route or enumeration needs no change here.
 
 mod examples;
 mod open_enums;

@@ -4,7 +4,7 @@
 //!    its automatic admissions.
 //! 2. The old opening drains, and new visitors queue in the successor.
 //! 3. Once nobody waits in the old opening, its capacity shrinks as its visits
-//!    end, and the successor's visitors are admitted by hand to the freed slots.
+//!    end, and the gate fills the freed slots by sending `AdmitByHand` to the successor.
 //! 4. The old opening is closed when it is empty, and the flag is cleared.
 //!
 //! Release 0.3.0 paused the successor instead of setting the flag. A rollover that 0.3.0 began is also finished with a

@@ -11,7 +11,7 @@ pub(super) fn request(opening: &str, is_on: bool) -> TestRequest {
 }
 
 #[tokio::test]
-async fn a_bypass_opens_a_closed_room_and_survives_a_takeover() {
+async fn a_bypass_lets_requests_through_a_closed_opening_and_survives_a_takeover() {
     let (instance, gate) = TestGate::with_room(json!({"capacity": 1}), json!({})).await;
     operate(&instance, "concert", "close").await;
     assert_eq!(gate.check("", PAGE_LOAD).await.status, 302);

@@ -1,11 +1,12 @@
 -- Reads the current state of queue tickets.
 -- KEYS: the opening's status, tickets, absent, numbers, moved-from, moved-to, departures.
 -- ARGV: the ticket ids.
--- Returns the opening's log position, its checkpoint, the checkpoint at which it was archived (false if it was not),
--- and one result per ticket. A result is false for an unknown ticket, or else: its state, its number (0: none), the
--- count of present visitors ahead (-1 if it is not in the drawn queue), its deadline, the ticket that its place came
--- from, and the ticket that its place moved to ('': none). If the opening is archived, a result is only the state of a
--- ticket that has departed since, or false.
+-- Returns { log position, checkpoint, checkpoint at archiving (false if not archived), results }.
+-- There is one result per ticket: false if it is unknown, or { state, number, ahead, deadline, from, to }.
+--   number: 0 if it has none.
+--   ahead: the count of present visitors ahead, or -1 if it is not in the drawn queue.
+--   from, to: the tickets that its place was moved from and to; each is '' if there is none.
+-- For an archived opening, a result is the ticket's final state if it left or was removed after archiving, or false.
 local status, tickets, absent, numbers, moved_from, moved_to, departures = unpack(KEYS)
 local fields = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
 if fields[4] then return { fields[1], fields[2], fields[4], redis.call('HMGET', departures, unpack(ARGV)) } end

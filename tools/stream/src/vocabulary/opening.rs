@@ -49,7 +49,7 @@ pub struct GateChange {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StateChange {}
 
-/// A showing after the event.
+/// A showing's details after the change that this event reports.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ShowingDetails {
     #[schema(value_type = String)]

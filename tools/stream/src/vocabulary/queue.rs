@@ -23,7 +23,7 @@ pub struct Draw {
     pub order_root: Hash,
 }
 
-/// A queue ticket and its state after the event.
+/// A queue ticket and its state after the change that this event reports.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TicketChange {
     /// The visitor's queue ticket.

@@ -62,7 +62,7 @@ pub struct BookingContext {
     pub booking: BookingId,
 }
 
-/// A booking after the event.
+/// A booking's seats and total after the change that this event reports.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BookedSeats {
     #[serde(flatten)]
@@ -112,7 +112,7 @@ pub struct Cancellation {
     /// Why the refund is due: cancelled or showing-cancelled. Omitted without a refund.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
-    /// The amount to refund; null if nothing was paid.
+    /// The amount to refund; null if `refund` is null or the seats' price is unknown.
     pub amount: Option<Money>,
 }
 
