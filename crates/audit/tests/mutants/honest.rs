@@ -147,6 +147,8 @@ impl HistoryGenerator {
     /// Records the payment of the latest booking with an amount due. Such bookings are rare, so a random command would
     /// seldom pick one.
     fn collect_payment(&mut self) {
+        // The previous command may have made a timer due, for example by cancelling a showing.
+        self.run_timers();
         let payment = self.bookings.iter().rev().find_map(|&(booking, ..)| {
             let result = self.oracle.opening.resource(&Command::AskBooking { booking });
             let CommandResult::Booking { due, .. } = result else { return None };
