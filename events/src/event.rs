@@ -126,7 +126,9 @@ macro_rules! events {
 }
 
 events! {
-    OpeningScheduled = 4 { 1 => OpeningScheduled, 2 => OpeningScheduled, 3 => OpeningScheduled },
+    OpeningScheduled = 5 {
+        1 => OpeningScheduled, 2 => OpeningScheduled, 3 => OpeningScheduled, 4 => OpeningScheduled,
+    },
     OpeningRescheduled = 3 { 1 => OpeningRescheduled, 2 => OpeningRescheduled },
     PlanAdded = 4 { 1 => PlanAdded, 2 => PlanAdded, 3 => PlanAdded },
     ShowingAdded = 3 { 1 => ShowingAdded, 2 => ShowingAdded },
@@ -135,7 +137,7 @@ events! {
     HouseSeatsReleased = 2 { 1 => HouseSeatsReleased },
     SeatsBlocked = 2 { 1 => SeatsBlocked },
     SeatsUnblocked = 2 { 1 => SeatsUnblocked },
-    PolicyChanged = 4 { 1 => PolicyChanged, 2 => PolicyChanged, 3 => PolicyChanged },
+    PolicyChanged = 5 { 1 => PolicyChanged, 2 => PolicyChanged, 3 => PolicyChanged, 4 => PolicyChanged },
     MessageChanged = 1,
     GateChanged = 1,
     OpeningOpened = 1,
@@ -160,7 +162,7 @@ events! {
     TicketsAbandoned = 1,
     TicketsRemoved = 1,
     SourceRuled = 1,
-    SeatsHeld = 2 { 1 => SeatsHeld },
+    SeatsHeld = 3 { 1 => SeatsHeld, 2 => SeatsHeld },
     HoldSwapped = 2 { 1 => HoldSwapped },
     HoldExtended = 1,
     PaymentStarted = 2 { 1 => PaymentStarted },

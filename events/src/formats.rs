@@ -13,23 +13,24 @@ use crate::policy::{Phase, Policy};
 /// first event or event version that the last release cannot read.
 pub const NEWEST: u32 = 4;
 
-/// The highest `max_tickets` that is supported by builds that read only formats up to 3.
+/// The highest `max_tickets` that is supported by builds that read only formats up to 3. They would refuse the
+/// additional joins of a larger queue, and report them as violations in an audit.
 const FORMAT_3_MAX_TICKETS: u32 = 2_000_000;
 
 /// The log formats that an event requires.
 struct FormatRequirements {
-    /// The log format that introduced the event's type, or a later format if the event's values require one.
+    /// The log format that introduced the event's type.
     introduced_in: u32,
-    /// For log formats 2 and 3, whether the event uses a field that the format added. `None` if the format
-    /// added no version of this event type.
-    uses_additions: [Option<bool>; 2],
+    /// For log formats 2 to 4, whether the event uses a field or value that the format added. `None` if the
+    /// format added no version of this event type.
+    uses_additions: [Option<bool>; 3],
 }
 
 impl FormatRequirements {
-    /// Requires format 4 if `max_tickets` exceeds [`FORMAT_3_MAX_TICKETS`]. Older builds can decode such a policy, but
-    /// would refuse the additional joins and report them as violations in an audit.
-    fn with_queue_size(self, policy: &Policy) -> Self {
-        if policy.max_tickets > FORMAT_3_MAX_TICKETS { Self { introduced_in: 4, ..self } } else { self }
+    /// Adds the version of format 4, which the event needs if `is_used`.
+    fn and_in_4(mut self, is_used: bool) -> Self {
+        self.uses_additions[2] = Some(is_used);
+        self
     }
 
     fn min_format(&self) -> u32 {
@@ -55,11 +56,15 @@ impl Event {
     }
 
     fn format_requirements(&self) -> FormatRequirements {
-        let since = |first| FormatRequirements { introduced_in: first, uses_additions: [None, None] };
-        let in_3 =
-            |first, used| FormatRequirements { introduced_in: first, uses_additions: [None, Some(used)] };
-        let in_both =
-            |two, three| FormatRequirements { introduced_in: 1, uses_additions: [Some(two), Some(three)] };
+        let since = |first| FormatRequirements { introduced_in: first, uses_additions: [None; 3] };
+        let in_3 = |first, used| FormatRequirements {
+            introduced_in: first,
+            uses_additions: [None, Some(used), None],
+        };
+        let in_both = |two, three| FormatRequirements {
+            introduced_in: 1,
+            uses_additions: [Some(two), Some(three), None],
+        };
         match self {
             Self::OpeningScheduled(event) => {
                 let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
@@ -73,7 +78,7 @@ impl Event {
                         || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
                         || event.showings.iter().any(showing_needs_format_3),
                 );
-                requirements.with_queue_size(&event.policy)
+                requirements.and_in_4(event.policy.max_tickets > FORMAT_3_MAX_TICKETS)
             }
             Self::OpeningRescheduled(event) => in_both(!event.titles.is_empty(), event.poster.is_some()),
             Self::PlanAdded(event) => {
@@ -89,14 +94,14 @@ impl Event {
                 let [policy_needs_2, policy_needs_3] = policy_format_requirements(&event.policy);
                 let changes_2 =
                     event.changed.iter().any(|rule| FORMAT_2_POLICY_FIELDS.contains(&rule.as_str()));
-                in_both(policy_needs_2 || changes_2, policy_needs_3).with_queue_size(&event.policy)
+                in_both(policy_needs_2 || changes_2, policy_needs_3)
+                    .and_in_4(event.policy.max_tickets > FORMAT_3_MAX_TICKETS)
             }
             Self::SeatsUnblocked(event) => {
-                FormatRequirements { introduced_in: 1, uses_additions: [Some(event.by_hand), None] }
+                FormatRequirements { introduced_in: 1, uses_additions: [Some(event.by_hand), None, None] }
             }
             // Older builds would mistake a channel's hold for a visitor's.
-            Self::SeatsHeld(event) if event.ticket.is_channel() => in_3(4, !event.fares.is_empty()),
-            Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
+            Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()).and_in_4(event.ticket.is_channel()),
             Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
             Self::PaymentStarted(event) => in_3(2, event.pay_by.is_some()),
             Self::PaymentEnded(event) => in_3(2, event.expires_at.is_some()),

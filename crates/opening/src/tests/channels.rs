@@ -133,5 +133,5 @@ fn nobody_can_join_with_a_channels_ticket() {
 #[test]
 fn a_channels_hold_requires_event_format_4() {
     let held = quiet_sale().when(hold(1, kiosk(), &["A1"])).then_accepted();
-    assert_eq!((held.format(), held.version()), (4, 1));
+    assert_eq!((held.format(), held.version()), (4, 3));
 }
