@@ -81,7 +81,7 @@ pub fn is_traced(command: CommandId) -> bool {
 /// The part of usher that a span covers.
 #[derive(Debug, Clone, Copy)]
 pub enum Stage {
-    /// The HTTP request, with the command's name.
+    /// The HTTP request that carries a command. The field is the command's name.
     Request(&'static str),
     /// The writer, from deciding the command until its event is durable.
     Writer,
