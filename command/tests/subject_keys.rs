@@ -76,8 +76,8 @@ async fn a_destroyed_key_is_never_recreated(reopen: &StoreFactory) {
     key_bytes(&*reopen(), &gone).await;
     assert!(reopen().destroy(&gone).await.unwrap());
     assert!(is_destroyed(&*reopen(), &gone).await);
-    assert!(!reopen().destroy(&gone).await.unwrap(), "there is none any more");
-    assert!(is_destroyed(&*reopen(), &gone).await, "and none is made again");
+    assert!(!reopen().destroy(&gone).await.unwrap(), "a second destroy must find no key");
+    assert!(is_destroyed(&*reopen(), &gone).await, "a destroyed key must not be recreated");
     let known = reopen().openings().await.unwrap();
     assert!(!known.contains(&gone) && known.contains(&stays), "{known:?}");
     assert_eq!(key_bytes(&*reopen(), &stays).await, retained);
@@ -133,7 +133,7 @@ async fn a_partly_destroyed_key_is_not_used_and_its_destruction_can_be_retried()
     assert_eq!(
         store.openings().await.unwrap(),
         std::slice::from_ref(&concert),
-        "there is something left to destroy"
+        "a partly destroyed key must still be listed"
     );
     assert!(store.destroy(&concert).await.unwrap());
     assert!(store.openings().await.unwrap().is_empty());

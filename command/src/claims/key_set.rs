@@ -184,7 +184,7 @@ impl KeySet {
     /// Creates the key set of the issuer `name`, to be loaded from `location`, a path or a URL.
     pub(super) fn new(name: &str, location: &str) -> Result<Self, KeySetError> {
         let is_url = location.starts_with("https://") || location.starts_with("http://");
-        let (from, fresh_for) = if is_url {
+        let (source, refresh_interval) = if is_url {
             let url = location.parse().map_err(|fault| KeySetError::Fetch(format!("{location}: {fault}")))?;
             if is_unencrypted_remote(&url) {
                 warn!(
@@ -197,14 +197,8 @@ impl KeySet {
         } else {
             (KeySetSource::File(PathBuf::from(location)), FILE_REFRESH_INTERVAL)
         };
-        let (state, reading) = (Mutex::default(), tokio::sync::Mutex::default());
-        Ok(Self {
-            name: name.to_owned(),
-            source: from,
-            refresh_interval: fresh_for,
-            state,
-            reload_lock: reading,
-        })
+        let (state, reload_lock) = (Mutex::default(), tokio::sync::Mutex::default());
+        Ok(Self { name: name.to_owned(), source, refresh_interval, state, reload_lock })
     }
 
     /// Loads the keys and starts the background refresh. An unreadable file is an error; a URL that fails is
@@ -388,9 +382,13 @@ mod tests {
         let keys = Arc::new(KeySet::new("shop", file.to_str().unwrap()).unwrap());
         keys.start().await.unwrap();
         assert!(keys.key(Some("a")).await.is_ok());
-        assert!(keys.key(None).await.is_ok(), "a set of one needs no names");
+        assert!(keys.key(None).await.is_ok(), "a set with one key must not require a key id");
         std::fs::write(&file, key_set_json(&[ed25519_jwk("a"), ed25519_jwk("b")])).unwrap();
-        assert_eq!(keys.key(Some("b")).await.unwrap_err(), KeyLookupError::Unknown, "it was just read");
+        assert_eq!(
+            keys.key(Some("b")).await.unwrap_err(),
+            KeyLookupError::Unknown,
+            "reloads must be rate-limited"
+        );
         allow_reload(&keys);
         assert!(keys.key(Some("b")).await.is_ok());
         assert_eq!(keys.key(None).await.unwrap_err(), KeyLookupError::Unknown);
@@ -427,7 +425,7 @@ mod tests {
         std::fs::write(&file, key_set_json(&[ed25519_jwk("b")])).unwrap();
         let forgotten = async || keys.state.lock().find(Some("a")).is_none();
         let wait = usher_testing::Wait::up_to(Duration::from_secs(20)).every_ms(5);
-        wait.until("the reload", forgotten).await;
+        wait.until("the revoked key to be dropped", forgotten).await;
     }
 
     /// Starts a server that sends `responses` in order and then repeats the last one. Returns its URL and a
@@ -460,7 +458,11 @@ mod tests {
             start_key_server(vec![http_response("503 Service Unavailable", ""), good]).await;
         let keys = Arc::new(KeySet::new("shop", &url).unwrap());
         keys.start().await.unwrap();
-        assert_eq!(keys.key(Some("a")).await.unwrap_err(), KeyLookupError::Unreadable, "not so soon");
+        assert_eq!(
+            keys.key(Some("a")).await.unwrap_err(),
+            KeyLookupError::Unreadable,
+            "a failed fetch must not be retried at once"
+        );
         assert_eq!(request_count.load(Ordering::SeqCst), 1);
         allow_reload(&keys);
         let many = (0..20).map(|_| {

@@ -2,8 +2,8 @@
 //! common problems.
 
 // These types are only for documentation. The real responses serialise the aggregate's command result.
-#![allow(deprecated, reason = "released schemas stay in the description")]
-#![allow(dead_code, reason = "never made; a test compares them with what is sent")]
+#![allow(deprecated, reason = "released schemas must stay in the OpenAPI document")]
+#![allow(dead_code, reason = "never constructed; a test compares these schemas with real responses")]
 
 use std::collections::BTreeMap;
 

@@ -26,7 +26,7 @@ pub(super) fn routes() -> OpenApiRouter<SharedState> {
 
 /// The tickets that came from one IPv4 address or IPv6 /64.
 #[derive(ToSchema)]
-#[allow(dead_code, reason = "describes `usher_opening::SourceFigures`")]
+#[allow(dead_code, reason = "only the OpenAPI schema of `usher_opening::SourceFigures`")]
 struct SourceFigures {
     /// A keyed hash of the address, different in each opening.
     #[schema(example = "9f31c2aa0b8e4c9f")]
@@ -53,7 +53,7 @@ struct SourceFigures {
 
 /// A report of the sources that have the most tickets in an opening.
 #[derive(ToSchema)]
-#[allow(dead_code, reason = "describes `usher_opening::Resource::Sources`")]
+#[allow(dead_code, reason = "only the OpenAPI schema of `usher_opening::CommandResult::Sources`")]
 struct SourceReport {
     /// The number of active tickets from all sources.
     #[schema(example = 6_000)]

@@ -62,7 +62,7 @@ impl QueueFixture {
 
     fn heartbeat(&self, visitor: u32) -> Result<PresentVisitor, Refusal> {
         let (_, outcome) = self.0.heartbeat(0, &opening_id(), &ticket(visitor)).unwrap();
-        outcome.map(|visitor_status| visitor_status.expect("it is not at rest"))
+        outcome.map(|visitor_status| visitor_status.expect("the opening must not be evicted"))
     }
 
     /// Sends a heartbeat and returns the seconds until the next one is due.
@@ -108,7 +108,7 @@ fn a_visitor_times_out_after_three_heartbeat_intervals() {
     queue.heartbeat_interval(BEN_INDEX);
     assert_eq!(queue.timed_out_within(20), NO_VISITORS);
     queue.heartbeat_interval(BEN_INDEX);
-    assert_eq!(queue.timed_out_within(10), NO_VISITORS, "not before the time");
+    assert_eq!(queue.timed_out_within(10), NO_VISITORS, "no visitor may time out before the deadline");
     assert_eq!(queue.timed_out_within(1 + MAX_SWEEP_DELAY_S), [ANN_INDEX]);
 }
 
@@ -144,10 +144,10 @@ fn a_command_counts_as_a_heartbeat() {
 fn a_heartbeat_from_a_second_tab_does_not_shorten_the_deadline() {
     let queue = QueueFixture::empty(DEFAULT_RULES);
     queue.set_ticket(ANN_INDEX, 100_000, TicketState::Waiting);
-    assert!(queue.heartbeat_interval(ANN_INDEX) >= 175, "one page");
+    assert!(queue.heartbeat_interval(ANN_INDEX) >= 175, "the first tab must get a long interval");
     queue.apply_change(PresenceChangeKind::Rules(PresenceRules { serving_number: 99_999, ..DEFAULT_RULES }));
-    assert!(queue.heartbeat_interval(ANN_INDEX) <= 10, "another one, which is closed at once");
-    assert_eq!(queue.timed_out_within(590), NO_VISITORS, "the first one comes in time");
+    assert!(queue.heartbeat_interval(ANN_INDEX) <= 10, "the second tab must get a short interval");
+    assert_eq!(queue.timed_out_within(590), NO_VISITORS, "the first tab's deadline must still apply");
 }
 
 #[test]
@@ -217,7 +217,11 @@ fn an_away_visitor_returns_after_a_heartbeat() {
     let queue = QueueFixture::with_two_waiting_visitors();
     queue.make_away(ANN_INDEX);
     let visitor_status = PresentVisitor::new(TicketState::Away, 2);
-    assert_eq!(queue.heartbeat(ANN_INDEX), Ok(visitor_status), "by the log they are not back yet");
+    assert_eq!(
+        queue.heartbeat(ANN_INDEX),
+        Ok(visitor_status),
+        "the state must stay away until the return is logged"
+    );
     assert_eq!(queue.take_returned(), [ANN_INDEX]);
     queue.set_ticket(ANN_INDEX, 1, TicketState::Waiting);
     assert_eq!(queue.heartbeat(ANN_INDEX).unwrap().state, TicketState::Waiting);
@@ -411,7 +415,7 @@ fn a_visit_times_out_when_idle_or_shortly_after_reaching_a_completion_page() {
     queue.send_command(ANN_INDEX);
     assert_eq!(after(60), []);
     queue.heartbeat_interval(ANN_INDEX);
-    assert_eq!(after(1), [(ticket(ANN_INDEX), OverdueCause::Idle)], "a heartbeat is not activity");
+    assert_eq!(after(1), [(ticket(ANN_INDEX), OverdueCause::Idle)], "a heartbeat must not count as activity");
     queue.set_ticket(ANN_INDEX, 1, TicketState::Left);
     assert_eq!(touch(ANN_INDEX, false), Some(false));
 
@@ -422,7 +426,7 @@ fn a_visit_times_out_when_idle_or_shortly_after_reaching_a_completion_page() {
     assert_eq!(
         after(1),
         [(ticket(BEN_INDEX), OverdueCause::ReachedDonePath)],
-        "later requests do not extend the grace"
+        "later requests must not extend the grace period"
     );
     queue.0.stop_tracking(0);
     assert_eq!(touch(BEN_INDEX, false), None);

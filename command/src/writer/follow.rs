@@ -42,11 +42,11 @@ struct FollowerState {
 }
 
 impl Followers {
-    /// Instructs the partition's follower to read from `from`, or to stop reading if it is `None`.
-    pub(super) fn follow(&self, partition: PartitionId, from: Option<Offset>) {
+    /// Instructs the partition's follower to read from `start_offset`, or to stop reading if it is `None`.
+    pub(super) fn follow(&self, partition: PartitionId, start_offset: Option<Offset>) {
         if let Some(state) = self.states.get(partition as usize) {
-            state.instruction.send_modify(|order| {
-                *order = FollowInstruction { generation: order.generation + 1, start_offset: from }
+            state.instruction.send_modify(|instruction| {
+                *instruction = FollowInstruction { generation: instruction.generation + 1, start_offset }
             });
         }
     }
@@ -87,16 +87,16 @@ impl Followers {
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
     let mut states = Vec::with_capacity(inboxes.len());
     for (partition, inbox) in (0..).zip(inboxes) {
-        let (order, orders) = watch::channel(FollowInstruction { generation: 0, start_offset: None });
-        let (stopped, stops) = watch::channel(false);
+        let (instruction, instructions) =
+            watch::channel(FollowInstruction { generation: 0, start_offset: None });
+        let (stop_signal, stops) = watch::channel(false);
         states.push(FollowerState {
-            instruction: order,
+            instruction,
             applied_offset: AtomicU64::new(0),
             has_caught_up: AtomicBool::new(false),
-            stop_signal: stopped,
+            stop_signal,
         });
-        let follower =
-            Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions: orders };
+        let follower = Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions };
         tokio::spawn(async move {
             let mut stops = stops;
             tokio::select! {

@@ -118,7 +118,11 @@ mod tests {
             let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
             halls.deduplicate_halls(&mut opening);
-            assert_eq!(serde_json::to_value(&opening).unwrap(), before, "it is what it was");
+            assert_eq!(
+                serde_json::to_value(&opening).unwrap(),
+                before,
+                "sharing must not change the opening"
+            );
             opening
         });
         assert!(Arc::ptr_eq(hall(&openings[0]), hall(&openings[1])));
@@ -126,7 +130,7 @@ mod tests {
         let [first, second, _last] = openings;
         drop((first, second));
         halls.drop_unused([].into_iter());
-        assert_eq!(halls.in_memory.len(), 1, "a hall that nobody has is forgotten");
+        assert_eq!(halls.in_memory.len(), 1, "an unused hall must be dropped");
     }
 
     #[test]
@@ -137,7 +141,11 @@ mod tests {
             let mut opening = test_opening::opening_with_seats(seats);
             let before = serde_json::to_value(&opening).unwrap();
             let shelved = halls.spill_opening(&mut opening, &spill_file).unwrap();
-            assert_eq!(serde_json::to_value(&opening).unwrap(), before, "it is there still");
+            assert_eq!(
+                serde_json::to_value(&opening).unwrap(),
+                before,
+                "spilling must not change the opening"
+            );
             (before, shelved)
         });
         assert_eq!(halls.spilled().count(), 1);
@@ -148,6 +156,6 @@ mod tests {
         });
         assert!(Arc::ptr_eq(hall(&restored[0]), hall(&restored[1])));
         halls.drop_unused([].into_iter());
-        assert_eq!(halls.spilled().count(), 0, "nobody on the shelf has it any more");
+        assert_eq!(halls.spilled().count(), 0, "a hall that no spilled opening uses must be dropped");
     }
 }

@@ -144,11 +144,11 @@ impl Writers {
             awaited_beacons: watch::Sender::default(),
         };
         let mailboxes = inboxes.into_iter().map(mailbox).collect();
-        let (partitions, patience) = (config.partitions, config.patience);
+        let (partition_count, command_timeout) = (config.partitions, config.patience);
         Self {
             shared: Arc::new(WritersInner {
-                partition_count: partitions,
-                command_timeout: patience,
+                partition_count,
+                command_timeout,
                 mailboxes,
                 presence,
                 logged_keys: watch::Sender::default(),

@@ -90,7 +90,7 @@ impl Snapshots {
 
     /// Starts the thread that writes snapshots. It exits when every scheduler has been dropped.
     pub(super) fn start_saving_thread(&self) -> io::Result<(SnapshotScheduler, JoinHandle<()>)> {
-        let (writer, states) = bounded::<(PartitionId, PartitionState)>(1);
+        let (save_sender, states) = bounded::<(PartitionId, PartitionState)>(1);
         let snapshots = self.clone();
         let builder = std::thread::Builder::new().name("usher-snapshots".to_owned());
         let thread = builder.spawn(move || {
@@ -102,10 +102,7 @@ impl Snapshots {
                 }
             }
         })?;
-        Ok((
-            SnapshotScheduler { snapshots: self.clone(), save_sender: writer, last_checks: HashMap::new() },
-            thread,
-        ))
+        Ok((SnapshotScheduler { snapshots: self.clone(), save_sender, last_checks: HashMap::new() }, thread))
     }
 
     /// Loads the partition's snapshot, if a usable one exists.
@@ -243,14 +240,14 @@ mod tests {
 
     #[test]
     fn a_snapshot_is_taken_once_a_day_if_there_are_enough_new_records() {
-        let (writer, taken) = bounded(9);
+        let (save_sender, taken) = bounded(9);
         let snapshots = Snapshots::in_directory(PathBuf::new()).min_new_records(10);
-        let mut scheduler = SnapshotScheduler { snapshots, save_sender: writer, last_checks: HashMap::new() };
+        let mut scheduler = SnapshotScheduler { snapshots, save_sender, last_checks: HashMap::new() };
         for (position, day, takes) in
             [(9, 1, false), (50, 1, false), (51, 2, true), (99, 2, false), (60, 3, false), (61, 4, true)]
         {
             scheduler.snapshot_if_due(0, &state_at(position, day));
-            assert_eq!(taken.try_recv().is_ok(), takes, "{position} on day {day}");
+            assert_eq!(taken.try_recv().is_ok(), takes, "position {position} on day {day}");
         }
     }
 }

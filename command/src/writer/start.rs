@@ -100,8 +100,8 @@ mod tests {
     fn clock_skew_is_zero_if_the_append_time_is_between_sending_and_acknowledgement() {
         let skew =
             |sent, appended, seen| clock_skew_ms(Timestamp(sent), Timestamp(appended), Timestamp(seen));
-        assert_eq!(skew(1_000, 1_500, 9_000), 0, "a slow log is not a wrong clock");
-        assert_eq!(skew(1_000, 400, 1_200), 600, "the log is behind");
-        assert_eq!(skew(1_000, 4_200, 1_200), 3_000, "the log is ahead");
+        assert_eq!(skew(1_000, 1_500, 9_000), 0, "a slow append must not count as clock skew");
+        assert_eq!(skew(1_000, 400, 1_200), 600, "the log's clock is 600 ms behind");
+        assert_eq!(skew(1_000, 4_200, 1_200), 3_000, "the log's clock is 3 s ahead");
     }
 }

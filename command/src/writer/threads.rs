@@ -181,18 +181,18 @@ struct WriterThread {
 
 impl WriterThread {
     fn new(
-        index: usize,
-        stride: usize,
+        thread_index: usize,
+        thread_count: usize,
         config: &Arc<WriterConfig>,
         log: &Arc<dyn Log>,
         (writers, followers, presence): (&Writers, &Followers, &Arc<Presence>),
-        (own, inbox): (Sender, Receiver),
+        (own_sender, inbox): (Sender, Receiver),
         scheduler: Option<SnapshotScheduler>,
     ) -> Self {
-        let sink = own.clone();
+        let sink = own_sender.clone();
         let partitions = (0..config.partitions)
-            .skip(index)
-            .step_by(stride)
+            .skip(thread_index)
+            .step_by(thread_count)
             .map(|id| {
                 let mut partition = Partition::new(id, Arc::clone(config));
                 // Block takeovers until the follower reports the log's end offset.
@@ -202,14 +202,14 @@ impl WriterThread {
             .collect();
         Self {
             inbox,
-            own_sender: own,
+            own_sender,
             log: Arc::clone(log),
             report_sink: Arc::new(move |reports| drop(sink.send(WriterInput::AppendReports(reports)))),
             writers: writers.clone(),
             followers: followers.clone(),
             presence: Arc::clone(presence),
-            thread_index: index,
-            thread_count: stride,
+            thread_index,
+            thread_count,
             partitions,
             snapshot_scheduler: scheduler,
             read_batch_permits: HashMap::new(),

@@ -190,7 +190,7 @@ impl TestWriter {
     /// Runs the oldest requested hash job and delivers its result.
     pub(crate) fn run_next_hash_job(&mut self, now: Timestamp) {
         let HashRequest { purpose, opening, job, seed } =
-            self.hash_requests.pop_front().expect("no hashes are asked for");
+            self.hash_requests.pop_front().expect("a hash job must be pending");
         self.partition.on_hash_result(purpose, &opening, job.run(seed), now, FIXED_RANDOM_INPUT);
         self.drain_outputs();
     }

@@ -63,9 +63,9 @@ fn joined_number(reply: Option<&Reply>) -> Option<u32> {
     match reply {
         Some(Reply::Done { resource, .. }) => match **resource {
             CommandResult::Ticket { number, .. } => number,
-            _ => panic!("not a ticket: {resource:?}"),
+            _ => panic!("expected a ticket, got {resource:?}"),
         },
-        other => panic!("not done: {other:?}"),
+        other => panic!("expected `Reply::Done`, got {other:?}"),
     }
 }
 
@@ -103,7 +103,7 @@ fn hashing_a_lobby_delays_only_the_commands_of_its_own_opening() {
     assert!(is_success_reply(writer.reply(elsewhere)));
     writer.run_next_hash_job(now);
     writer.append_pending(&mut log, now);
-    assert_eq!(joined_number(writer.reply(late)), Some(21), "behind the whole lobby");
+    assert_eq!(joined_number(writer.reply(late)), Some(21), "a late join must be numbered after the lobby");
     assert!(is_success_reply(writer.reply(left)));
 }
 
@@ -113,7 +113,7 @@ fn joins_and_leaves_continue_while_the_draw_is_hashed() {
     let concert = fill_and_close_lobby(&mut writer, &mut log, None);
     let now = at(OPENS_AT_S + 1);
     writer.tick(now);
-    assert_eq!(writer.hash_requests.len(), 1, "the order is hashed once, however often time passes");
+    assert_eq!(writer.hash_requests.len(), 1, "a tick must not request the draw's hashes again");
     let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, now);
     let left = writer.send(&concert, Command::Leave { ticket: ticket(1) }, now);
     writer.append_pending(&mut log, now);
@@ -145,19 +145,23 @@ fn an_opening_closed_while_its_draw_is_hashed_is_not_drawn() {
 fn joins_are_numbered_at_once_while_the_draw_waits_for_its_beacon_round() {
     let (mut writer, mut log) = (TestWriter::new(), TestLog::default());
     let concert = fill_and_close_lobby(&mut writer, &mut log, Some(beacon()));
-    assert_eq!(writer.awaited_beacons, [(concert.clone(), beacon())], "whoever brings rounds is told");
+    assert_eq!(
+        writer.awaited_beacons,
+        [(concert.clone(), beacon())],
+        "the awaited beacon round must be announced"
+    );
     writer.tick(at(600));
-    assert!(writer.hash_requests.is_empty(), "never drawn without it");
+    assert!(writer.hash_requests.is_empty(), "the draw must wait for its beacon round");
     let joined = writer.send(&concert, Command::Join { ticket: ticket(99) }, at(600));
     writer.append_pending(&mut log, at(600));
     assert_eq!(joined_number(writer.reply(joined)), Some(21));
     let submission = writer.send(&concert, submit_beacon_command(), at(601));
     writer.run_next_hash_job(at(602));
-    assert!(writer.reply(submission).is_none(), "no answer before it is durable");
+    assert!(writer.reply(submission).is_none(), "the reply must wait until the draw is durable");
     writer.append_pending(&mut log, at(602));
     assert!(is_success_reply(writer.reply(submission)));
     let order = expected_draw_order(&writer, true);
-    let [held] = &draw_events(&log, &concert)[..] else { panic!("drawn once") };
+    let [held] = &draw_events(&log, &concert)[..] else { panic!("expected exactly one draw event") };
     let expected = DrawHeld {
         at: at(602).max(held.at),
         seed: writer.draw_seed("concert"),
@@ -166,7 +170,7 @@ fn joins_are_numbered_at_once_while_the_draw_waits_for_its_beacon_round() {
     };
     assert_eq!(*held, DrawHeld { at: held.at, ..expected });
     assert_numbered_in_order(&writer, &concert, &order);
-    assert!(writer.awaited_beacons.is_empty(), "nobody need bring it any more");
+    assert!(writer.awaited_beacons.is_empty(), "no beacon round may be awaited after the draw");
     writer.tick(at(603));
     writer.append_pending(&mut log, at(603));
     assert!(log.events(&concert).iter().any(|event| matches!(event, Event::OpeningOpened(_))));
@@ -194,7 +198,9 @@ fn a_beacon_round_is_refused_while_the_lobby_is_open() {
     let concert = fill_lobby(&mut writer, &mut log, Some(beacon()));
     let early = writer.send(&concert, submit_beacon_command(), at(OPENS_AT_S - 1));
     writer.append_pending(&mut log, at(OPENS_AT_S - 1));
-    let Some(Reply::Refused { refusal, .. }) = writer.reply(early) else { panic!("not refused") };
+    let Some(Reply::Refused { refusal, .. }) = writer.reply(early) else {
+        panic!("the early beacon round must be refused")
+    };
     assert!(matches!(**refusal, Refusal::WrongState { .. }));
     // The beacon round can be submitted again at the opening time. It then waits until the lobby has been
     // hashed.
@@ -233,7 +239,11 @@ fn a_follower_hashes_a_large_draw_off_thread_and_loses_no_record() {
     let read = log.len();
     let waits_at = follower.partition.state().position;
     assert_eq!(follower.partition.pending_draw_offset(), Some(waits_at));
-    assert_eq!(queue_number(&follower, &concert, ticket(99)), None, "what comes after the draw waits for it");
+    assert_eq!(
+        queue_number(&follower, &concert, ticket(99)),
+        None,
+        "records after the draw must not be applied before it is hashed"
+    );
     owner.send(&concert, Command::Join { ticket: ticket(98) }, at(3));
     owner.append_pending(&mut log, at(3));
     follower.read_log_from(&log, read, at(3));
@@ -284,7 +294,7 @@ fn a_submitted_beacon_round_survives_the_end_of_the_tenure() {
         }
         let stale = writer.hash_requests.pop_front();
         force_tenure_end(&mut writer, at(2));
-        assert!(writer.awaited_beacons.is_empty(), "somebody else may own the partition");
+        assert!(writer.awaited_beacons.is_empty(), "only the owner may await a beacon round");
         writer.take_over(&mut log, at(4));
         if let Some(order) = stale {
             let made = order.job.run(order.seed);
@@ -293,7 +303,7 @@ fn a_submitted_beacon_round_survives_the_end_of_the_tenure() {
         assert!(draw_events(&log, &concert).is_empty() && writer.reply(submission).is_none());
         writer.run_next_hash_job(at(5));
         writer.append_pending(&mut log, at(5));
-        assert!(is_success_reply(writer.reply(submission)), "landed: {was_decided}");
+        assert!(is_success_reply(writer.reply(submission)), "was_decided: {was_decided}");
         assert!(log.len() > before);
         assert_numbered_in_order(&writer, &concert, &expected_draw_order(&writer, true));
     }

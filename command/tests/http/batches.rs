@@ -37,17 +37,23 @@ impl InstancePair {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let owner =
             instance_at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), FORWARD_TIMEOUT);
-        let (received, is_older) = (Arc::<Mutex<Vec<TestRequest>>>::default(), Arc::<AtomicBool>::default());
-        let shared = (Arc::clone(&received), Arc::clone(&is_older));
+        let (owner_requests, rejects_batches) =
+            (Arc::<Mutex<Vec<TestRequest>>>::default(), Arc::<AtomicBool>::default());
+        let shared = (Arc::clone(&owner_requests), Arc::clone(&rejects_batches));
         let recording = from_fn(move |request: Request, next: Next| {
-            let (received, is_older) = shared.clone();
+            let (owner_requests, rejects_batches) = shared.clone();
             async move {
                 let (head, body) = request.into_parts();
                 let body = to_bytes(body, usize::MAX).await.unwrap();
                 let (method, path, headers) =
                     (head.method.clone(), head.uri.path().into(), head.headers.clone());
-                received.lock().unwrap().push(TestRequest { method, path, headers, body: body.to_vec() });
-                if head.uri.path() == COMMAND_BATCHES_PATH && is_older.load(Ordering::SeqCst) {
+                owner_requests.lock().unwrap().push(TestRequest {
+                    method,
+                    path,
+                    headers,
+                    body: body.to_vec(),
+                });
+                if head.uri.path() == COMMAND_BATCHES_PATH && rejects_batches.load(Ordering::SeqCst) {
                     return StatusCode::NOT_FOUND.into_response();
                 }
                 next.run(Request::from_parts(head, Body::from(body))).await
@@ -55,10 +61,10 @@ impl InstancePair {
         });
         let router = owner.router.clone().layer(recording);
         tokio::spawn(usher_http::server::serve(listener, router, std::future::pending()));
-        let other = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
+        let non_owner = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
         owner.own_all_partitions().await;
-        other.wait_for_other_owner().await;
-        Self { owner, non_owner: other, owner_requests: received, rejects_batches: is_older }
+        non_owner.wait_for_other_owner().await;
+        Self { owner, non_owner, owner_requests, rejects_batches }
     }
 
     /// The requests that the owner got from the other instance since the last call.

@@ -35,7 +35,11 @@ async fn the_scheduled_beacon_round_is_accepted_and_the_opening_opens() {
     let instance = Instance::new().await;
     instance.send(&schedule(&opening_with_beacon())).await.expect_status(201);
     let before = instance.send(&join(&visitor('a'))).await.expect_status(201);
-    assert_eq!((&before["state"], &before["number"]), (&json!("waiting"), &json!(1)), "while it is drawn");
+    assert_eq!(
+        (&before["state"], &before["number"]),
+        (&json!("waiting"), &json!(1)),
+        "a join must be numbered while the draw is pending"
+    );
     let response = instance.send(&submit_round(&valid_round_body())).await.expect_status(200);
     assert_eq!(response["opening"], "concert");
     let again = instance
@@ -45,7 +49,10 @@ async fn the_scheduled_beacon_round_is_accepted_and_the_opening_opens() {
     assert_eq!(again["state"], "open");
     let before = instance.event_count().await;
     instance.send(&submit_round(&valid_round_body())).await.expect_status(200);
-    assert!(instance.event_count().await <= before + 1, "nothing but a sign of life");
+    assert!(
+        instance.event_count().await <= before + 1,
+        "a repeated round may append only a writer heartbeat"
+    );
 }
 
 #[tokio::test]

@@ -110,7 +110,7 @@ fn randomly_broken_plan(random: &mut StdRng) -> (Value, String) {
 /// Returns the JSON value at a path like `zones[0].name`.
 fn value_at_path<'a>(plan: &'a mut Value, path: &str) -> &'a mut Value {
     let pointer = path.replace('[', "/").replace(']', "").replace('.', "/");
-    plan.pointer_mut(&format!("/{pointer}")).unwrap_or_else(|| panic!("there is no {path}"))
+    plan.pointer_mut(&format!("/{pointer}")).unwrap_or_else(|| panic!("the plan has no value at {path}"))
 }
 
 #[test]

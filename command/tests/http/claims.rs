@@ -148,7 +148,10 @@ async fn a_rejected_claim_gets_a_reason_and_is_not_echoed() {
             .await
             .expect_problem(422, "invalid");
     }
-    assert!(shop.subject_key_store.openings().await.unwrap().is_empty(), "no key was made for them");
+    assert!(
+        shop.subject_key_store.openings().await.unwrap().is_empty(),
+        "a rejected claim must not create a subject key"
+    );
 }
 
 #[tokio::test]
@@ -256,7 +259,7 @@ async fn the_claim_requirement_can_change_while_the_opening_is_open() {
     shop.instance.send_expecting_refusal(join(&visitor('b'))).await.expect_problem(403, "claim-needed");
     shop.instance.send(&join_as('b', "kim")).await.expect_status(201);
     let changed = shop.instance.send(&change(2, json!(null))).await.expect_status(200);
-    assert!(changed["policy"].get("join").is_none(), "anyone, as before there was a choice");
+    assert!(changed["policy"].get("join").is_none(), "null must remove the claim requirement");
     shop.instance.send(&join(&visitor('c'))).await.expect_status(201);
     shop.instance.send_expecting_refusal(change(3, json!("friends"))).await.expect_problem(422, "invalid");
 }

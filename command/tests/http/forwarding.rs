@@ -76,7 +76,9 @@ impl Instance {
     pub(crate) async fn wait_for_other_owner(&self) {
         let (writers, concert) = (self.writers(), OpeningId::new("concert").unwrap());
         POLLING_WAIT
-            .until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_)))
+            .until("another instance to own the partition", async || {
+                matches!(writers.owner(&concert), Owner::Other(_))
+            })
             .await;
     }
 }
@@ -150,7 +152,7 @@ async fn a_command_is_deduplicated_whether_sent_directly_or_forwarded() {
         .await
         .expect_status(200);
     let repeated = owner.send(&resume).await.expect_status(200);
-    assert_eq!(repeated["state"], "paused", "it was done once");
+    assert_eq!(repeated["state"], "paused", "the repeated resume must have no effect");
     other.send(&join(&visitor('a'))).await.expect_status(201);
     other.send(&admit(3, 1)).await.expect_status(201);
     owner.send(&admit(3, 1)).await.expect_status(200);
@@ -278,7 +280,7 @@ async fn assert_outcome_unknown(address: &str, timeout: Duration) {
     other.wait_for_other_owner().await;
     let response =
         tokio::time::timeout(TEST_TIMEOUT, other.send_expecting_refusal(join(&visitor('a')))).await;
-    let response = response.expect("the forwarder stops waiting");
+    let response = response.expect("forwarding must time out");
     assert!(response.headers.contains_key("retry-after"));
     response.expect_problem(503, "outcome-unknown");
 }
@@ -287,15 +289,15 @@ async fn assert_outcome_unknown(address: &str, timeout: Duration) {
 async fn an_unresponsive_owner_results_in_outcome_unknown() {
     let (address, connections) = unresponsive_owner(false).await;
     assert_outcome_unknown(&address, Duration::from_millis(300)).await;
-    POLLING_WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
-    assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
+    POLLING_WAIT.until("the forwarder to connect", async || connections.load(Ordering::SeqCst) > 0).await;
+    assert_eq!(connections.load(Ordering::SeqCst), 1, "the command must not be resent");
 }
 
 #[tokio::test]
 async fn forwarding_times_out_if_the_owner_stays_connected_but_never_responds() {
     let (address, requests) = hanging_owner().await;
     assert_outcome_unknown(&address, Duration::from_millis(300)).await;
-    assert!(requests.load(Ordering::SeqCst) <= 1, "it is never sent again");
+    assert!(requests.load(Ordering::SeqCst) <= 1, "the command must not be resent");
 }
 
 #[tokio::test]
@@ -308,9 +310,11 @@ async fn a_forwarded_request_stops_waiting_once_its_owner_is_replaced() {
     other.wait_for_other_owner().await;
     let router = other.router.clone();
     let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).to_http_request()));
-    POLLING_WAIT.until("a request", async || requests.load(Ordering::SeqCst) > 0).await;
+    POLLING_WAIT
+        .until("the owner to receive the forwarded request", async || requests.load(Ordering::SeqCst) > 0)
+        .await;
     other.own_all_partitions().await;
-    let response = tokio::time::timeout(TEST_TIMEOUT, sent).await.expect("the takeover ends the wait");
+    let response = tokio::time::timeout(TEST_TIMEOUT, sent).await.expect("the takeover must end the wait");
     crate::http::instance::read_response(response.unwrap().unwrap())
         .await
         .expect_problem(503, "outcome-unknown");
@@ -320,7 +324,7 @@ async fn a_forwarded_request_stops_waiting_once_its_owner_is_replaced() {
 async fn a_dropped_connection_results_in_outcome_unknown_without_a_retry() {
     let (address, connections) = unresponsive_owner(true).await;
     assert_outcome_unknown(&address, LONG_FORWARD_TIMEOUT).await;
-    assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
+    assert_eq!(connections.load(Ordering::SeqCst), 1, "the command must not be resent");
 }
 
 /// Starts an owner that hangs on requests for openings named `stuck…`, and an instance that owns nothing.

@@ -54,5 +54,5 @@ async fn during_a_handover_the_owner_proves_ownership_before_refusing_a_heartbea
 
     let before = records();
     old.send(&heartbeat_request(&visitor('a'))).await.expect_problem(404, "unknown-ticket");
-    assert!(records() > before, "only a confirmed record shows that no successor has accepted the join");
+    assert!(records() > before, "the owner must prove its ownership with a record before refusing");
 }

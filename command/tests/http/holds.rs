@@ -42,7 +42,7 @@ async fn a_hold_with_taken_seats_is_refused_with_a_reason_for_each_taken_seat() 
     assert_eq!(
         labelled_seats,
         ["G1", "G7", "G2", "G3", "G4"],
-        "those that are taken, and those to take instead"
+        "`places` must list the taken seats, then the alternative"
     );
     instance.send(&hold(2, &b, &["G2"])).await.expect_status(201);
 }

@@ -131,7 +131,11 @@ impl Instance {
     pub(crate) async fn own_all_partitions(&self) {
         self.threads().set_wanted_partitions(&(0..PARTITION_COUNT).collect::<Vec<_>>());
         let writers = self.writers();
-        POLLING_WAIT.until("ownership", async || writers.owned_count() == PARTITION_COUNT as usize).await;
+        POLLING_WAIT
+            .until("the instance to own all partitions", async || {
+                writers.owned_count() == PARTITION_COUNT as usize
+            })
+            .await;
     }
 
     /// Simulates the consumer group assigning `partitions` to this instance.
@@ -175,8 +179,12 @@ impl Instance {
         async move {
             let before = self.event_count().await;
             let test_response = self.send(&call).await;
-            assert!(test_response.status >= 400, "{from}: {}", test_response.body);
-            assert_eq!(self.event_count().await, before, "{from}: something was appended");
+            assert!(test_response.status >= 400, "{from}: expected a refusal, got {}", test_response.body);
+            assert_eq!(
+                self.event_count().await,
+                before,
+                "{from}: a refused request must not append an event"
+            );
             test_response
         }
     }

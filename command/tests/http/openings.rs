@@ -63,10 +63,10 @@ async fn a_merge_patch_updates_the_current_policy() {
     let changed = instance.send(&faster).await.expect_status(200);
     assert_eq!(changed["policy"]["capacity"], 20);
     assert_eq!(changed["policy"]["admissions_per_minute"], 60);
-    assert_eq!(changed["policy"]["max_seats"], 4, "what is not named stays");
+    assert_eq!(changed["policy"]["max_seats"], 4, "an omitted field must keep its value");
     let back = json!({"capacity": null, "admissions_per_minute": null, "no_single_seat": null});
     let changed = instance.send(&change(2, back)).await.expect_status(200);
-    assert_eq!(changed["policy"]["capacity"], 200, "null brings the default back");
+    assert_eq!(changed["policy"]["capacity"], 200, "null must restore the default");
     assert_eq!(changed["policy"]["admissions_per_minute"], json!(null));
 }
 
@@ -150,7 +150,7 @@ async fn repeating_a_change_with_the_same_idempotency_key_has_no_second_effect()
     instance.send(&resume).await.expect_status(200);
     instance.send(&pause).await.expect_status(200);
     let repeated = instance.send(&resume).await.expect_status(200);
-    assert_eq!(repeated["state"], "paused", "the opening as it is now, not as it was");
+    assert_eq!(repeated["state"], "paused", "a repeated request must return the current state");
     let other = post(format!("{CONCERT_PATH}/drain")).bearer(OPERATOR_KEY).idempotency_key(1);
     instance.send_expecting_refusal(other).await.expect_problem(422, "id-reused");
 }

@@ -44,7 +44,7 @@ async fn entering_returns_a_pass_that_describes_the_visit() {
     assert_eq!((claims.sub.to_string(), claims.max_seats), (a.ticket.clone(), 4));
     assert_eq!(claims.exp - claims.iat, 60);
     assert_eq!(entered["max_seats"], 4);
-    assert_ne!(fetch_pass(&instance, &a).await, pass, "a fresh one each time");
+    assert_ne!(fetch_pass(&instance, &a).await, pass, "each request must return a new pass");
 }
 
 #[tokio::test]

@@ -145,5 +145,5 @@ async fn the_as_of_position_in_responses_never_decreases() {
     let unknown = unknown.bearer(&visitor('a').secret);
     let refused = position(instance.send(&unknown).await.expect_problem(404, "unknown-hold"));
     assert_eq!(b, (a.0.clone(), a.1 + 1));
-    assert_eq!(refused, b, "a refusal is true of all that was told before");
+    assert_eq!(refused, b, "a refusal must report the position of the latest accepted command");
 }

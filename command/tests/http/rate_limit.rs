@@ -89,7 +89,7 @@ async fn the_per_opening_limit_applies_across_all_clients() {
     let responses = join_all(calls.iter().cycle().take(200).map(|call| instance.send(call))).await;
     let (refused, taken): (Vec<_>, Vec<_>) =
         responses.into_iter().partition(|response| response.status == 429);
-    assert!(taken.len() >= 3 && !refused.is_empty(), "{} taken", taken.len());
+    assert!(taken.len() >= 3 && !refused.is_empty(), "{} of 200 joins were accepted", taken.len());
     assert!(taken.iter().all(|response| response.status < 300));
     for refused in refused {
         assert_eq!(header_value(&refused, "ratelimit-policy"), r#""opening";q=3;w=1"#);
@@ -109,7 +109,10 @@ async fn percent_encoding_the_path_does_not_bypass_the_per_opening_limit() {
     let calls: Vec<TestRequest> =
         ('a'..='z').flat_map(|letter| [join(&visitor(letter)), spelled(letter)]).collect();
     let responses = join_all(calls.iter().map(|call| instance.send(call))).await;
-    assert!(responses.iter().all(|response| response.headers.contains_key("ratelimit")), "all are counted");
+    assert!(
+        responses.iter().all(|response| response.headers.contains_key("ratelimit")),
+        "every join must count against the limit"
+    );
     assert!(responses.iter().any(|response| response.status == 429));
 }
 
@@ -265,7 +268,7 @@ async fn a_flood_from_one_address_does_not_fill_the_lobby_and_others_join_meanwh
         }
         instance.send_from(SCHOOL_ADDRESS, &join(&visitor(letter))).await.expect_status(201);
     }
-    assert!(taken >= 10_000 && refused > 0, "{taken} taken, {refused} refused");
+    assert!(taken >= 10_000 && refused > 0, "{taken} joins were accepted and {refused} refused");
 }
 
 #[tokio::test]

@@ -38,7 +38,7 @@ async fn a_receipt_contains_the_number_and_the_hash_chain_head() {
         (fetch_verified_receipt(&instance, 'a').await, fetch_verified_receipt(&instance, 'b').await);
     assert_eq!((ann.ticket.to_string(), ann.number), (visitor('a').ticket, Some(1)));
     assert_eq!((ben.opening.as_str(), ben.number), ("concert", Some(2)));
-    assert_eq!((ann.seq, ann.chain), (ben.seq, ben.chain), "nothing happened in between");
+    assert_eq!((ann.seq, ann.chain), (ben.seq, ben.chain), "both receipts must have the same chain head");
     instance.send(&join(&visitor('c'))).await.expect_status(201);
     let later = fetch_verified_receipt(&instance, 'a').await;
     assert_eq!(later.seq, ann.seq + 1);

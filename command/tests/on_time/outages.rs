@@ -86,7 +86,7 @@ fn overdue_timers_run_before_the_first_command_after_an_outage() {
     assert_eq!(
         writer.ticket_state(visitor_ticket(9)),
         TicketState::Waiting,
-        "behind the lobby, not drawn with it"
+        "the lobby must close before the late join is decided"
     );
 }
 
@@ -118,7 +118,7 @@ fn admissions_do_not_burst_after_an_outage() {
     writer.outage_until(at(600));
     writer.advance_to(at(602));
     let after = writer.admissions().len() - before;
-    assert!((2..=4).contains(&after), "{after} in two seconds at one a second");
+    assert!((2..=4).contains(&after), "{after} admissions in 2 s, at a rate of one a second");
 }
 
 #[test]

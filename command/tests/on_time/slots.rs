@@ -59,7 +59,7 @@ fn assert_second_admitted_promptly(writer: &mut TestWriter, freed: Timestamp) {
     let (next, admitted_at) = writer.admissions()[1];
     let waited = admitted_at.ms_since(freed);
     assert_eq!(next, visitor_ticket(2));
-    assert!((0..=MAX_ADMISSION_DELAY_MS).contains(&waited), "the next one waited {waited} ms");
+    assert!((0..=MAX_ADMISSION_DELAY_MS).contains(&waited), "the second visitor waited {waited} ms");
 }
 
 #[test]
@@ -142,7 +142,10 @@ fn visitors_who_leave_in_quick_succession_are_each_replaced_promptly() {
     assert_eq!(admitted.len(), 7);
     for (freed, admitted) in freed.iter().zip(&admitted) {
         let waited = admitted.ms_since(*freed);
-        assert!((0..=MAX_ADMISSION_DELAY_MS).contains(&waited), "{waited} ms: {freed:?} {admitted:?}");
+        assert!(
+            (0..=MAX_ADMISSION_DELAY_MS).contains(&waited),
+            "waited {waited} ms: slot freed at {freed:?}, visitor admitted at {admitted:?}"
+        );
     }
 }
 
@@ -154,11 +157,11 @@ fn the_admission_rate_spaces_admissions_without_bursts_or_extra_delay() {
     let times = |writer: &TestWriter| -> Vec<Timestamp> {
         writer.admissions().into_iter().map(|(_, at)| at).collect()
     };
-    assert_eq!(times(&writer), [at(0), at(10)], "the rate, then the capacity");
+    assert_eq!(times(&writer), [at(0), at(10)], "admissions must follow the rate and stop at the capacity");
     writer.submit_ok(leave(1));
     writer.submit_ok(leave(2));
     writer.advance_to(at(65));
-    assert_eq!(times(&writer)[2..], [at(60)], "no burst of what the capacity held back");
+    assert_eq!(times(&writer)[2..], [at(60)], "freed capacity must not cause a burst of admissions");
     writer.advance_to(at(80));
     // The admission rate limiter may admit up to 100 ms early, to make up for earlier delays.
     let fourth = times(&writer)[3];

@@ -156,7 +156,7 @@ impl TestWriter {
     }
 
     fn partition(&mut self) -> &mut Partition<u64> {
-        self.partition.as_mut().expect("the process runs")
+        self.partition.as_mut().expect("the writer must be running")
     }
 
     /// Advances the clock to `then`, firing each timer when it is due.
@@ -238,7 +238,7 @@ impl TestWriter {
         let submitted = SubmittedCommand { opening: opening_id(), request, patience_until, reply_to: token };
         self.partition().submit(Box::new(submitted), now);
         self.drain_outputs();
-        match self.replies.remove(&token).expect("every command is answered at once here") {
+        match self.replies.remove(&token).expect("the test writer must reply to every command at once") {
             Reply::Done { resource, .. } => Ok(*resource),
             Reply::Refused { refusal, .. } => Err(*refusal),
             other => panic!("{other:?}"),

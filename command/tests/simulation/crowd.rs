@@ -148,7 +148,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
 
 fn request(actor: Actor, id: Option<CommandId>, command: Command) -> Request {
     let digest = command.digest(&opening());
-    let id = id.or_else(|| command.own_id(&digest)).expect("every command has an id");
+    let id = id.or_else(|| command.own_id(&digest)).expect("a command must be given an id or derive its own");
     Request { id, digest, actor, now: Timestamp(0), command }
 }
 

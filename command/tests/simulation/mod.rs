@@ -46,8 +46,9 @@ fn run_seed(seed: u64, rules: WriterRules) -> Result<CoverageCounts, String> {
 
 #[test]
 fn invariants_hold_under_all_injected_faults() {
-    let one =
-        std::env::var("USHER_STACK_SEED").ok().map(|seed| seed.parse::<u64>().expect("a seed is a number"));
+    let one = std::env::var("USHER_STACK_SEED")
+        .ok()
+        .map(|seed| seed.parse::<u64>().expect("USHER_STACK_SEED must be a number"));
     let seeds = one.map_or(0..SEED_COUNT, |seed| seed..seed + 1);
     let all = Mutex::new(CoverageCounts::default());
     let cores = std::thread::available_parallelism().unwrap().get();
@@ -115,20 +116,20 @@ fn first_failing_seed(rules: WriterRules) -> Option<(u64, String)> {
 fn simulation_detects_replies_sent_before_they_are_durable() {
     let (seed, violation) =
         first_failing_seed(WriterRules { reply_when_durable: false, ..WriterRules::default() })
-            .expect("caught");
+            .expect("some seed must detect the early replies");
     println!("replies before durability: seed {seed}: {violation}");
 }
 
 #[test]
 fn simulation_detects_a_failed_append_that_does_not_end_the_tenure() {
-    let (seed, violation) =
-        first_failing_seed(WriterRules { latch: false, ..WriterRules::default() }).expect("caught");
-    println!("no latch: seed {seed}: {violation}");
+    let (seed, violation) = first_failing_seed(WriterRules { latch: false, ..WriterRules::default() })
+        .expect("some seed must detect that the tenure continues");
+    println!("tenure continues after a failed append: seed {seed}: {violation}");
 }
 
 #[test]
 fn simulation_detects_fenced_records_being_folded() {
-    let (seed, violation) =
-        first_failing_seed(WriterRules { void: false, ..WriterRules::default() }).expect("caught");
-    println!("no voiding: seed {seed}: {violation}");
+    let (seed, violation) = first_failing_seed(WriterRules { void: false, ..WriterRules::default() })
+        .expect("some seed must detect the folded fenced records");
+    println!("fenced records are folded: seed {seed}: {violation}");
 }

@@ -97,14 +97,14 @@ pub(crate) struct World {
 
 impl World {
     pub(crate) fn new(seed: u64, rules: WriterRules) -> Self {
-        let directory = TempDir::new().expect("there is room");
+        let directory = TempDir::new().expect("cannot create a temporary directory");
         let config = WriterConfig {
             rules,
             // Use a short command timeout in only a quarter of the runs, because those runs make less
             // progress.
             patience: Duration::from_secs(if seed.is_multiple_of(4) { 5 } else { 60 }),
             max_in_flight: 64,
-            shelf: Some(SpillFile::temporary(directory.path()).expect("there is room")),
+            shelf: Some(SpillFile::temporary(directory.path()).expect("cannot create a spill file")),
             ..WriterConfig::new(1, String::new(), crowd::draw_keys())
         };
         let crowd = Crowd::new();
@@ -209,7 +209,7 @@ impl World {
             }
         }
         self.unanswered_count = self.outstanding_tokens.iter().flatten().count();
-        Err(format!("{} callers got no answer in peace", self.unanswered_count))
+        Err(format!("{} callers got no reply after fault injection stopped", self.unanswered_count))
     }
 
     /// The partition state machine of the process that is the owner once the run has finished.
@@ -383,8 +383,8 @@ impl World {
             let snapshots = Snapshots::in_directory(self.directory.path().to_owned());
             snapshots
                 .save(0, self.nodes[source_node].partition.state().clone())
-                .expect("a state can be kept");
-            node.partition.resume(snapshots.load(0).expect("and read again"));
+                .expect("cannot save the snapshot");
+            node.partition.resume(snapshots.load(0).expect("the saved snapshot must load"));
         }
         self.nodes[node_index] = node;
         // A real caller's connection would break. Here every waiting client retries the same command with the

@@ -52,17 +52,21 @@ fn an_inapplicable_record_halts_its_partition_until_an_operator_skips_it() {
     cluster.read_log(late);
     cluster.set_wanted(late, true);
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight_count(late), 0, "nobody knows which seats are free");
+    assert_eq!(cluster.in_flight_count(late), 0, "a halted partition must not be taken over");
     assert!(
         cluster.blocking_error(late).contains(&format!("record at offset {offset} cannot be applied")),
         "{}",
         cluster.blocking_error(late)
     );
-    assert!(!cluster.partition(late).is_caught_up(), "and no snapshot is taken of it");
+    assert!(!cluster.partition(late).is_caught_up(), "a halted partition must not count as caught up");
     let skipping = BTreeSet::from([LogLocation { partition: 0, offset }]);
     let skipping = cluster.add_node(WriterConfig { pass_over: skipping, ..config() });
     cluster.make_owner(skipping);
     let chained = &cluster.partition(skipping).state().openings[&opening()];
-    assert_eq!((chained.seq, chained.chain), (99, Hash([9; 32])), "its chain goes on behind the record");
+    assert_eq!(
+        (chained.seq, chained.chain),
+        (99, Hash([9; 32])),
+        "a skipped record must advance the hash chain"
+    );
     cluster.send_ok(skipping, join(9));
 }

@@ -50,7 +50,7 @@ fn an_opening_accepts_commands_for_half_a_year_after_its_last_showing() {
         cluster.append_and_report(0);
         assert_eq!(*cluster.expect_refused(late).0, Refusal::Archived { over_at: at(SHOWING_STARTS_AT_S) });
     }
-    assert_eq!(archived_opening(&mut cluster, 0), None, "it is forgotten a day later");
+    assert_eq!(archived_opening(&mut cluster, 0), None, "the opening must stay loaded for another day");
 }
 
 #[test]
@@ -67,9 +67,17 @@ fn the_owner_and_followers_archive_an_opening_at_the_same_record() {
     let archived_state = Some(ArchivedOpening { seq, chain, over_at: at(SHOWING_STARTS_AT_S) });
     assert_eq!(archived_opening(&mut cluster, 0), archived_state);
     cluster.read_log(1);
-    assert_eq!(archived_opening(&mut cluster, 1), archived_state, "by the log's time, not by a clock");
+    assert_eq!(
+        archived_opening(&mut cluster, 1),
+        archived_state,
+        "a follower must archive at the same record"
+    );
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight_count(0), 0, "it has no timers, and refusals are not counted");
+    assert_eq!(
+        cluster.in_flight_count(0),
+        0,
+        "an archived opening must not append timer events or refusal counts"
+    );
 }
 
 #[test]

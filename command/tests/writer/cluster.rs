@@ -141,7 +141,7 @@ impl TestCluster {
     fn take_in_flight(&mut self, node: usize, count: usize) -> Vec<Record> {
         assert!(
             self.in_flight_count(node) >= count,
-            "{} records are on their way",
+            "too few records are in flight: {}",
             self.in_flight_count(node)
         );
         self.nodes[node].unappended_records.drain(..count).collect()
@@ -297,7 +297,7 @@ impl TestCluster {
                 Output::Append(records) => self.nodes[node].unappended_records.extend(records),
                 Output::Reply(token, reply) => self.replies.push((token, reply)),
                 Output::Owner(owner) => self.nodes[node].owner = owner,
-                Output::Hash(_) => panic!("few tickets are hashed at once"),
+                Output::Hash(_) => panic!("these tests' lobbies must be small enough to hash inline"),
                 Output::Fault(fault) => self.nodes[node].blocking_error = fault,
                 Output::Follow(_) | Output::Unfollow | Output::Beacons(_) | Output::Changed(..) => {}
             }
@@ -351,7 +351,7 @@ impl TestCluster {
     pub(crate) fn reply(&self, token: u64) -> Option<&Reply> {
         let mut replies = self.replies.iter().filter(|(answered, _)| *answered == token);
         let reply = replies.next().map(|(_, reply)| reply);
-        assert!(replies.next().is_none(), "answered twice");
+        assert!(replies.next().is_none(), "a command must get only one reply");
         reply
     }
 
@@ -360,7 +360,7 @@ impl TestCluster {
     pub(crate) fn expect_done(&self, token: u64) -> Offset {
         match self.reply(token) {
             Some(Reply::Done { position, .. }) => *position,
-            other => panic!("answered with {other:?}"),
+            other => panic!("expected `Reply::Done`, got {other:?}"),
         }
     }
 
@@ -369,7 +369,7 @@ impl TestCluster {
     pub(crate) fn expect_refused(&self, token: u64) -> (&Refusal, Offset) {
         match self.reply(token) {
             Some(Reply::Refused { refusal, position }) => (refusal, *position),
-            other => panic!("answered with {other:?}"),
+            other => panic!("expected `Reply::Refused`, got {other:?}"),
         }
     }
 

@@ -35,8 +35,7 @@ fn delayed_command_strategy(pauses: &'static [i64], payments: u32) -> impl Strat
         2 => (1..8_u128, prop::option::of(0..6_usize)).prop_map(|(id, one)| cancel_booking(id, one)),
         1 => (0..2_u8).prop_map(|day| set_message_command(&format!("Doors open at {day}"))),
     ];
-    (prop::sample::select(pauses), command)
-        .prop_map(|(after_s, command)| DelayedCommand { delay_s: after_s, command })
+    (prop::sample::select(pauses), command).prop_map(|(delay_s, command)| DelayedCommand { delay_s, command })
 }
 
 /// Generates the commands sent before and after the opening closes.
@@ -86,14 +85,14 @@ fn run_history(
     outcomes: &mut BTreeMap<&'static str, usize>,
 ) {
     let mut cluster = opened_with_long_payment_grace();
-    for DelayedCommand { delay_s: after_s, command } in before {
-        advance_and_flush(&mut cluster, after_s);
+    for DelayedCommand { delay_s, command } in before {
+        advance_and_flush(&mut cluster, delay_s);
         cluster.send(0, command);
         cluster.append_and_report(0);
     }
     cluster.send_ok(0, Command::Close);
-    for (key, DelayedCommand { delay_s: after_s, command }) in (1_000..).zip(after) {
-        advance_and_flush(&mut cluster, after_s);
+    for (key, DelayedCommand { delay_s, command }) in (1_000..).zip(after) {
+        advance_and_flush(&mut cluster, delay_s);
         let is_evicted = cluster.partition(0).state().evicted().count() == 1;
         let (opening, last_at) = replay_log(&cluster);
         let mut submitted = request(command.clone(), key);
@@ -121,7 +120,9 @@ fn run_history(
                     _ => "again",
                 }
             }
-            (decided, reply) => panic!("{command:?} led to {decided:?}, and was answered {reply:?}"),
+            (decided, reply) => {
+                panic!("{command:?}: replaying the log decides {decided:?}, but the writer replied {reply:?}")
+            }
         };
         if is_evicted {
             *outcomes.entry(kind).or_default() += 1;
@@ -147,7 +148,10 @@ fn the_eviction_property_test_covers_every_kind_of_command_outcome() {
         run_history(before, after, &mut outcomes);
     }
     for kind in ["BookingConfirmed", "BookingCancelled", "RefundDue", "again", "refused"] {
-        assert!(outcomes.get(kind).is_some_and(|count| *count >= 3), "{kind} in {outcomes:?}");
+        assert!(
+            outcomes.get(kind).is_some_and(|count| *count >= 3),
+            "too few {kind} outcomes in {outcomes:?}"
+        );
     }
 }
 
@@ -155,7 +159,11 @@ fn the_eviction_property_test_covers_every_kind_of_command_outcome() {
 fn copies_in_memory(cluster: &mut TestCluster) -> usize {
     let partition = cluster.partition(0);
     let copies = partition.state().openings.len() + partition.working_copies();
-    assert_eq!(partition.state().evicted().count(), usize::from(copies == 0), "it is somewhere");
+    assert_eq!(
+        partition.state().evicted().count(),
+        usize::from(copies == 0),
+        "the opening must be either in memory or evicted"
+    );
     copies
 }
 
@@ -165,27 +173,35 @@ fn a_closed_opening_is_evicted_after_a_minute_without_events() {
     advance_and_flush(&mut cluster, 580);
     cluster.send_ok(0, hold(1, 1, &[0]));
     advance_and_flush(&mut cluster, 400);
-    assert_eq!(copies_in_memory(&mut cluster), 2, "it is open");
+    assert_eq!(copies_in_memory(&mut cluster), 2, "an open opening must not be evicted");
     cluster.send_ok(0, Command::Close);
     advance_and_flush(&mut cluster, 200);
     cluster.send_ok(0, set_message_command("Thanks for coming"));
     advance_and_flush(&mut cluster, 59);
-    assert_eq!(copies_in_memory(&mut cluster), 2, "somebody may still be paying");
+    assert_eq!(
+        copies_in_memory(&mut cluster),
+        2,
+        "the opening must stay in memory for a minute after an event"
+    );
     advance_and_flush(&mut cluster, 61);
     assert_eq!(copies_in_memory(&mut cluster), 0);
     let late = cluster.send(0, confirm_hold(1, "p-1"));
     cluster.advance_ms(120_000);
-    assert_eq!(copies_in_memory(&mut cluster), 2, "its payment is not durable yet");
+    assert_eq!(
+        copies_in_memory(&mut cluster),
+        2,
+        "an opening with an unconfirmed record must not be evicted"
+    );
     cluster.expect_unknown(late);
     cluster.append_and_report(0);
     advance_and_flush(&mut cluster, 120);
-    assert_eq!(copies_in_memory(&mut cluster), 1, "who came once may come again");
+    assert_eq!(copies_in_memory(&mut cluster), 1, "a reloaded opening must stay in memory for longer");
     advance_and_flush(&mut cluster, 3_600);
     assert_eq!(copies_in_memory(&mut cluster), 0);
     let again = cluster.send(0, confirm_hold(1, "p-1"));
     cluster.append_and_report(0);
     let Some(Reply::Done { created: false, resource, .. }) = cluster.reply(again) else {
-        panic!("it was paid")
+        panic!("the repeated payment must return the existing booking")
     };
     assert!(matches!(**resource, CommandResult::Booking { state: BookingState::Booked, late: true, .. }));
 }
@@ -206,7 +222,9 @@ fn querying_an_evicted_openings_end_time_does_not_reload_it() {
     advance_until_evicted(&mut cluster);
     let submitted = cluster.send(0, Command::AskWhenOver);
     cluster.append_and_report(0);
-    let Some(Reply::Done { resource, .. }) = cluster.reply(submitted) else { panic!("it is known") };
+    let Some(Reply::Done { resource, .. }) = cluster.reply(submitted) else {
+        panic!("the query must succeed")
+    };
     assert_eq!(**resource, over_at);
     assert_eq!(copies_in_memory(&mut cluster), 0);
 }
@@ -223,11 +241,17 @@ fn ticket_queries_work_on_an_evicted_opening() {
         cluster.reply(submitted).cloned().unwrap()
     };
     // The third visitor was never admitted.
-    let Reply::Done { resource, .. } = query_ticket(3) else { panic!("they wait still") };
+    let Reply::Done { resource, .. } = query_ticket(3) else {
+        panic!("the query for a waiting ticket must succeed")
+    };
     assert!(matches!(*resource, CommandResult::There { state: TicketState::Waiting, next_in_s: 60.. }));
-    let Reply::Refused { refusal, .. } = query_ticket(1) else { panic!("their visit is over") };
+    let Reply::Refused { refusal, .. } = query_ticket(1) else {
+        panic!("the query for a spent ticket must be refused")
+    };
     assert_eq!(*refusal, Refusal::Gone { state: TicketState::Spent });
-    let Reply::Refused { refusal, .. } = query_ticket(9) else { panic!("nobody knows them") };
+    let Reply::Refused { refusal, .. } = query_ticket(9) else {
+        panic!("the query for an unknown ticket must be refused")
+    };
     assert_eq!(*refusal, Refusal::UnknownTicket);
 }
 
@@ -253,7 +277,7 @@ fn a_command_for_a_corrupted_evicted_opening_succeeds_after_a_log_replay() {
     cluster.complete_takeover(late);
     cluster.append_and_report(late);
     let Some(Reply::Done { created: true, resource, .. }) = cluster.reply(submitted) else {
-        panic!("it was held")
+        panic!("the payment must be accepted after the replay")
     };
     assert!(matches!(**resource, CommandResult::Booking { state: BookingState::Booked, .. }));
 }

@@ -23,7 +23,9 @@ fn with_older_instance() -> (TestCluster, Arc<AtomicU32>) {
 }
 
 fn schedule_needing_newer_format() -> Command {
-    let Command::Schedule(mut scheduled) = schedule(&draw_keys("k")) else { panic!("it schedules") };
+    let Command::Schedule(mut scheduled) = schedule(&draw_keys("k")) else {
+        panic!("expected `Command::Schedule`")
+    };
     scheduled.policy.booking_names_seats = true;
     Command::Schedule(scheduled)
 }
@@ -43,7 +45,9 @@ fn a_policy_rule_in_a_newer_format_is_refused_until_older_instances_are_gone() {
 fn max_tickets_over_two_million_is_refused_while_an_instance_reads_only_event_format_3() {
     let (mut cluster, format) = with_older_instance();
     format.store(3, Ordering::Relaxed);
-    let Command::Schedule(mut large) = schedule(&draw_keys("k")) else { panic!("it schedules") };
+    let Command::Schedule(mut large) = schedule(&draw_keys("k")) else {
+        panic!("expected `Command::Schedule`")
+    };
     large.policy.max_tickets = 2_000_001;
     let early = cluster.send(0, Command::Schedule(large.clone()));
     cluster.append_and_report(0);

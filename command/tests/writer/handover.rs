@@ -17,7 +17,7 @@ fn a_stopping_owner_finishes_in_flight_records_and_then_becomes_a_follower() {
     let mut cluster = TestCluster::with_scheduled_opening();
     let sent = cluster.send(0, join(1));
     cluster.set_wanted(0, false);
-    assert!(cluster.is_serving(0), "its record is in flight");
+    assert!(cluster.is_serving(0), "the owner must serve until its in-flight record is confirmed");
     cluster.append_and_report(0);
     cluster.expect_done(sent);
     assert!(!cluster.is_serving(0));
@@ -40,8 +40,11 @@ fn an_owner_told_to_stop_decides_no_new_commands_or_timers() {
     // The stopping owner does not even run the timers that are due.
     cluster.advance_to(at(1));
     cluster.append_next_records(0, 1);
-    assert_eq!(cluster.in_flight_count(0), 0, "else it would never be done with what is in flight");
-    assert!(cluster.partition(0).next_tick() > at(1), "it has nothing to do");
+    assert_eq!(cluster.in_flight_count(0), 0, "a stopping owner must not append new records");
+    assert!(
+        cluster.partition(0).next_tick() > at(1),
+        "a stopping owner must not schedule ticks for due timers"
+    );
     cluster.deliver_reports(0);
     cluster.expect_done(sent);
     cluster.expect_no_reply(waiting);
@@ -138,7 +141,7 @@ fn during_a_handover_the_owner_decides_commands_until_another_takes_over() {
     let mut cluster = TestCluster::with_open_opening();
     cluster.partition(0).retire();
     cluster.send_ok(0, hold(1, 1, &[0]));
-    assert!(cluster.is_serving(0), "nobody else decides yet");
+    assert!(cluster.is_serving(0), "a retiring owner must serve until another takes over");
     cluster.read_log(1);
     cluster.make_owner(1);
     // The new owner's takeover is in the log, but the old owner has not seen it.
@@ -148,7 +151,11 @@ fn during_a_handover_the_owner_decides_commands_until_another_takes_over() {
     cluster.read_log(0);
     assert!(redirects_to(cluster.reply(late), "http://1"), "{:?}", cluster.reply(late));
     cluster.advance_ms(60_000);
-    assert_eq!(cluster.in_flight_count(0), 0, "it takes nothing back, though it is still suggested to it");
+    assert_eq!(
+        cluster.in_flight_count(0),
+        0,
+        "a retired owner must not take the partition back, even if it is still assigned"
+    );
     assert_eq!(*cluster.owner(0), Owner::Other("http://1".into()));
 }
 

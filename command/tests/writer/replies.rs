@@ -50,7 +50,10 @@ fn a_slow_append_times_out_as_unknown_but_still_takes_effect() {
     cluster.append_and_report(0);
     let again = cluster.send(0, join(1));
     cluster.append_and_report(0);
-    assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })), "it had joined");
+    assert!(
+        matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })),
+        "the timed-out join must have taken effect"
+    );
 }
 
 #[test]
@@ -63,7 +66,7 @@ fn a_command_sees_the_effects_of_earlier_unconfirmed_commands() {
     cluster.append_and_report(0);
     assert_eq!(cluster.expect_done(held), end + 1);
     let (refusal, position) = cluster.expect_refused(refused);
-    assert_eq!(position, end + 1, "true of what it was decided on");
+    assert_eq!(position, end + 1, "a refusal must report the position that it was decided at");
     let Refusal::SeatsTaken { conflicts, .. } = refusal else { panic!("{refusal:?}") };
     assert_eq!((conflicts.len(), conflicts[0].why), (1, SeatProblem::Held));
 }
@@ -97,7 +100,11 @@ fn an_idle_writer_proves_ownership_with_a_heartbeat_before_refusing_a_command() 
     }
     cluster.append_and_report(0);
     for token in tokens {
-        assert_eq!(cluster.expect_refused(token).1, end, "true of what it was decided on");
+        assert_eq!(
+            cluster.expect_refused(token).1,
+            end,
+            "a refusal must report the position that it was decided at"
+        );
     }
     assert_eq!((cluster.heartbeat_count(), cluster.end_offset()), (1, end + 1));
     let immediate = cluster.send(0, invalid_command());
@@ -147,7 +154,11 @@ fn no_op_commands_wait_for_one_shared_writer_heartbeat() {
     assert_eq!((cluster.in_flight_count(0), cluster.heartbeat_count()), (1, 0));
     cluster.append_and_report(0);
     for token in tokens {
-        assert_eq!(cluster.expect_done(token), end, "true of what it was decided on");
+        assert_eq!(
+            cluster.expect_done(token),
+            end,
+            "a reply must report the position that it was decided at"
+        );
         let Some(Reply::Done { created: false, resource, .. }) = cluster.reply(token) else { panic!() };
         assert!(matches!(resource.as_ref(), CommandResult::Entry { state: TicketState::Inside, .. }));
     }
@@ -189,7 +200,7 @@ fn a_retry_gets_its_reply_once_the_original_is_durable() {
     assert!(matches!(cluster.reply(again), Some(Reply::Done { created: false, .. })));
     let later = cluster.send(0, hold(1, 1, &[0]));
     cluster.expect_done(later);
-    assert_eq!(cluster.in_flight_count(0), 0, "a repeat needs no record");
+    assert_eq!(cluster.in_flight_count(0), 0, "a retry must not append a record");
 }
 
 #[test]
@@ -232,7 +243,10 @@ fn an_append_reported_at_an_unexpected_offset_ends_the_tenure() {
     cluster.read_log(0);
     cluster.complete_takeover(0);
     cluster.append_and_report(0);
-    assert!(matches!(cluster.reply(token), Some(Reply::Done { created: false, .. })), "it had landed");
+    assert!(
+        matches!(cluster.reply(token), Some(Reply::Done { created: false, .. })),
+        "the retry must find the original command in the log"
+    );
 }
 
 #[test]
@@ -266,7 +280,9 @@ fn replies_carry_the_log_position_that_they_reflect() {
 fn an_oversized_event_is_refused_without_ending_the_tenure() {
     let mut cluster = TestCluster::new(1);
     cluster.make_owner(0);
-    let Command::Schedule(mut large_schedule) = schedule(&draw_keys("k")) else { panic!("it schedules") };
+    let Command::Schedule(mut large_schedule) = schedule(&draw_keys("k")) else {
+        panic!("expected `Command::Schedule`")
+    };
     let mut plan = large_schedule.plans.values().next().unwrap().clone();
     let row = &mut plan.seating.zones[0].rows[0].seats;
     let seat = row[0].clone();

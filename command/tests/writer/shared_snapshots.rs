@@ -68,7 +68,7 @@ impl LogFixture {
         let fixture = Self { owner: take_over(&log, None).await, log };
         for name in ["ballet", "concert", "matinee"] {
             let mut command = schedule_at(&draw_keys("k"), Timestamp::now().plus_s(36_000));
-            let Command::Schedule(schedule) = &mut command else { panic!("it schedules") };
+            let Command::Schedule(schedule) = &mut command else { panic!("expected `Command::Schedule`") };
             schedule.seed_commitment =
                 draw_keys("k").commit(&opening_id(name), schedule_id(&opening_id(name))).unwrap().1;
             fixture.send_ok(name, command).await;
@@ -131,10 +131,10 @@ impl LogFixture {
     }
 
     async fn assert_shared_snapshot_equals_the_log(&self, database: &PgPool) {
-        let mut state = self.download(database).await.expect("there is a snapshot");
+        let mut state = self.download(database).await.expect("a shared snapshot must exist");
         assert!(
             state.restore_evicted(&opening_id("matinee")).unwrap(),
-            "a closed opening is decoded only on demand"
+            "a closed opening must stay evicted until it is needed"
         );
         let replayed = self.replay_log().await;
         assert!(serde_json::to_value(state).unwrap() == serde_json::to_value(replayed).unwrap());

@@ -60,7 +60,7 @@ fn a_snapshot_beyond_the_end_of_the_log_is_not_used() {
     let mut cluster = TestCluster::new(1);
     cluster.partition(0).resume(snapshot_of_another_log());
     cluster.set_wanted(0, true);
-    assert_eq!(cluster.in_flight_count(0), 0, "it may be of another log");
+    assert_eq!(cluster.in_flight_count(0), 0, "a snapshot must be verified before it is used");
     cluster.partition(0).catch_up_to(0);
     assert!(cluster.partition(0).state().openings.is_empty());
     cluster.tick(0);

@@ -20,7 +20,7 @@ fn commands_wait_during_a_takeover_and_are_decided_after_it() {
     cluster.append_next_records(0, 1);
     cluster.deliver_reports(0);
     let earlier = cluster.send(0, join(1));
-    assert!(!cluster.is_serving(0), "the takeover is not folded");
+    assert!(!cluster.is_serving(0), "a writer must not serve before it has replayed its takeover");
     cluster.expect_no_reply(early);
     cluster.read_log(0);
     assert!(cluster.is_serving(0));
@@ -44,7 +44,7 @@ fn a_command_that_times_out_without_an_owner_gets_unknown_and_is_dropped() {
     cluster.advance_ms(1_000);
     cluster.expect_unknown(second);
     cluster.make_owner(0);
-    assert_eq!(cluster.events(), [], "who was told so is decided no more");
+    assert_eq!(cluster.events(), [], "a timed-out command must not be decided later");
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn no_takeover_starts_before_the_instance_has_caught_up() {
     cluster.advance_ms(60_000);
     assert_eq!(cluster.in_flight_count(late), 0);
     cluster.read_log(late);
-    assert_eq!(cluster.in_flight_count(late), 1, "it takes over");
+    assert_eq!(cluster.in_flight_count(late), 1, "the takeover must start once the instance has caught up");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn a_takeover_whose_record_is_lost_is_retried_after_a_backoff() {
     cluster.set_wanted(0, true);
     cluster.lose_next_records(0, 1);
     cluster.deliver_reports(0);
-    assert_eq!(cluster.in_flight_count(0), 0, "not at once");
+    assert_eq!(cluster.in_flight_count(0), 0, "the retry must wait for the backoff");
     cluster.advance_ms(100);
     cluster.complete_takeover(0);
     assert!(cluster.is_serving(0));
@@ -91,7 +91,7 @@ fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
         cluster.now = Timestamp(cluster.now.0 + behind_ms);
         cluster.deliver_reports(0);
         cluster.read_log(0);
-        assert_eq!(cluster.is_serving(0), serves, "{behind_ms} ms");
+        assert_eq!(cluster.is_serving(0), serves, "with the log's clock {behind_ms} ms behind");
     }
     let mut ahead = TestCluster::new(1);
     ahead.set_wanted(0, true);
@@ -104,7 +104,7 @@ fn an_instance_with_over_two_seconds_of_clock_skew_does_not_serve() {
     assert!(ahead.blocking_error(0).contains("clock"), "{}", ahead.blocking_error(0));
     ahead.advance_ms(10_000);
     ahead.complete_takeover(0);
-    assert!(ahead.is_serving(0), "once the clocks agree, it serves");
+    assert!(ahead.is_serving(0), "the instance must serve once the clocks agree");
     assert_eq!(ahead.blocking_error(0), "");
 }
 
@@ -128,7 +128,7 @@ fn an_instance_with_the_wrong_draw_key_does_not_take_over() {
     }
     cluster.read_log(1);
     cluster.set_wanted(1, true);
-    assert_eq!(cluster.in_flight_count(1), 1, "with the right keys it takes over");
+    assert_eq!(cluster.in_flight_count(1), 1, "an instance with the right keys must take over");
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn an_instance_waits_at_least_a_second_before_taking_a_partition_back() {
     cluster.advance_ms(999);
     assert_eq!(cluster.in_flight_count(0), 0);
     cluster.advance_ms(501);
-    assert_eq!(cluster.in_flight_count(0), 1, "it is still wanted, too");
+    assert_eq!(cluster.in_flight_count(0), 1, "the instance must try to take the partition back");
 }
 
 /// Builds a record with an event type that this binary does not know.
@@ -196,7 +196,7 @@ fn an_undecodable_record_prevents_takeovers() {
     cluster.advance_ms(60_000);
     assert_eq!(cluster.in_flight_count(0), 0);
     cluster.expect_unknown(waiting);
-    assert_eq!(cluster.partition(0).state().position, 1, "it stands before the record");
+    assert_eq!(cluster.partition(0).state().position, 1, "replay must stop before the undecodable record");
     assert!(
         cluster.blocking_error(0).starts_with("record at offset 1 cannot be folded"),
         "{}",
@@ -236,5 +236,5 @@ fn a_follower_has_the_owners_state_but_runs_no_timers() {
     assert!(matches!(due, Some(DueTimer::Decide(Command::EndVisits))), "{due:?}");
     cluster.now = at(700);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight_count(1), 0, "a follower has no timers");
+    assert_eq!(cluster.in_flight_count(1), 0, "a follower must not run timers");
 }

@@ -265,8 +265,11 @@ async fn an_instance_starts_with_a_missing_intact_or_truncated_snapshot() {
         let config = WriterConfig { snapshots: snapshots.clone(), ..config("http://one") };
         let threads = start_as_owner(config, &log).await;
         let again = send(&threads.writers(), join(1), 1).await;
-        assert!(matches!(again, Reply::Done { created: false, .. }), "{remaining}: {again:?}");
-        Wait::DEFAULT.every_ms(5).until("the snapshot", async || file.exists()).await;
+        assert!(
+            matches!(again, Reply::Done { created: false, .. }),
+            "with {remaining} of the snapshot left: {again:?}"
+        );
+        Wait::DEFAULT.every_ms(5).until("the snapshot file to be written", async || file.exists()).await;
         tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
     }
 }

@@ -31,11 +31,11 @@ fn no_timer_fires_before_the_takeover_completes() {
     cluster.now = at(100);
     cluster.set_wanted(1, true);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight_count(1), 1, "nothing but the takeover");
+    assert_eq!(cluster.in_flight_count(1), 1, "only the takeover record may be in flight");
     cluster.append_next_records(1, 1);
     cluster.deliver_reports(1);
     cluster.tick(1);
-    assert_eq!(cluster.in_flight_count(1), 0, "it is not folded yet");
+    assert_eq!(cluster.in_flight_count(1), 0, "no timer may fire before the takeover is replayed");
     cluster.read_log(1);
     cluster.tick(1);
     cluster.append_and_report(1);
@@ -74,7 +74,7 @@ fn deadlines_that_pass_during_an_outage_are_extended() {
         cluster.append_and_report(1);
         let chained = &cluster.partition(1).state().openings[&opening()];
         let (state, _) = chained.opening.queue().ticket(&ticket(1)).unwrap();
-        assert_eq!(state == TicketState::Inside, inside, "at {second}");
+        assert_eq!(state == TicketState::Inside, inside, "at {second} s");
     }
     let kinds = event_kinds(&cluster.events());
     assert!(kinds.ends_with(&["HoldsExpired", "VisitsEnded", "VisitorsAdmitted"]), "{kinds:?}");

@@ -57,9 +57,8 @@ struct BatchTransport {
 }
 
 impl BatchSender {
-    pub(super) fn new(forwarder: Forwarder, passes: Arc<PassKeys>) -> Self {
-        let transport =
-            Arc::new(BatchTransport { forwarder, pass_keys: passes, rejected_at: Mutex::default() });
+    pub(super) fn new(forwarder: Forwarder, pass_keys: Arc<PassKeys>) -> Self {
+        let transport = Arc::new(BatchTransport { forwarder, pass_keys, rejected_at: Mutex::default() });
         let sending = Arc::clone(&transport);
         Self { transport, batcher: Batcher::new(move |to, batch| Arc::clone(&sending).send(to, batch)) }
     }

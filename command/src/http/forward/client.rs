@@ -137,14 +137,13 @@ impl Forwarder {
 
     /// Logs a failure to communicate with the instance at `address`, at most once a second.
     pub(in crate::http) fn warn_throttled(&self, address: &str, fault: &str, message: &str) {
-        let LogThrottle { started_at: started, last_logged_second: last, suppressed_count: held_back } =
-            &*self.warning_throttle;
-        let second = started.elapsed().as_secs() + 1;
-        if last.swap(second, Ordering::Relaxed) == second {
-            held_back.fetch_add(1, Ordering::Relaxed);
+        let LogThrottle { started_at, last_logged_second, suppressed_count } = &*self.warning_throttle;
+        let second = started_at.elapsed().as_secs() + 1;
+        if last_logged_second.swap(second, Ordering::Relaxed) == second {
+            suppressed_count.fetch_add(1, Ordering::Relaxed);
             return;
         }
-        let held_back = held_back.swap(0, Ordering::Relaxed);
+        let held_back = suppressed_count.swap(0, Ordering::Relaxed);
         warn!(address, fault, held_back, "{message}");
     }
 }

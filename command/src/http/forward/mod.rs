@@ -106,8 +106,8 @@ pub(super) async fn forward_to_owner(
 
 impl ForwardingState {
     pub(super) fn new(state: CommandState, forwarder: Forwarder) -> Self {
-        let batches = BatchSender::new(forwarder.clone(), state.passes);
-        Self { writers: state.writers, keys: state.keys, forwarder, batch_sender: batches }
+        let batch_sender = BatchSender::new(forwarder.clone(), state.passes);
+        Self { writers: state.writers, keys: state.keys, forwarder, batch_sender }
     }
 
     async fn route(&self, request: Request, next: Next) -> Result<Response, Problem> {
@@ -167,21 +167,18 @@ impl ForwardingState {
         request: &Request<Bytes>,
     ) -> Result<Response<Bytes>, Problem> {
         let priority = batch_priority(request).unwrap_or(Priority::High);
-        let lane = ChannelKey { partition: self.writers.partition_of(opening), priority };
+        let channel_key = ChannelKey { partition: self.writers.partition_of(opening), priority };
         let sending = async {
             if let Some(command) = command.filter(|_| request.body().len() <= MAX_MEMBER_BYTES) {
-                let to = Destination {
-                    address: Arc::clone(&address),
-                    opening: opening.clone(),
-                    channel_key: lane,
-                };
+                let to = Destination { address: Arc::clone(&address), opening: opening.clone(), channel_key };
                 let member = BatchMember { command, traceparent: traceparent(request) };
                 if let Some(response) = self.batch_sender.send(to, member).await? {
                     return Ok(response);
                 }
             }
-            let _permit = self.forwarder.reserve(lane)?;
-            Box::pin(self.forwarder.send(lane, &address, forwarded_copy(request), MAX_RESPONSE_BYTES)).await
+            let _permit = self.forwarder.reserve(channel_key)?;
+            Box::pin(self.forwarder.send(channel_key, &address, forwarded_copy(request), MAX_RESPONSE_BYTES))
+                .await
         };
         let replaced = async {
             self.writers.owner_changed(opening, &Owner::Other(Arc::clone(&address))).await;

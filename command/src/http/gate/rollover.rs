@@ -319,7 +319,11 @@ mod tests {
             ((Draining, 1, 0, 0), (Paused, 1, 0, 9), vec![RolloverStep::Close(opening_id(0))]),
             ((Closed, 5, 4, 7), (Paused, 5, 0, 9), vec![RolloverStep::Admit(1)]),
         ] {
-            assert_eq!(planned_steps(1, &[old, new]), expected, "paused by 0.3.0: {old:?} {new:?}");
+            assert_eq!(
+                planned_steps(1, &[old, new]),
+                expected,
+                "with a successor that release 0.3.0 paused: {old:?} {new:?}"
+            );
             for state in [Open, Draining] {
                 let members = vec![summary(0, old), held(1, (state, new.1, new.2, new.3))];
                 assert_eq!(steps_of(members), expected, "{state:?}: {old:?} {new:?}");

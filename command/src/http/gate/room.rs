@@ -53,10 +53,10 @@ impl WaitingRoom {
         Self::from_openings(owned_openings(writers, first)?)
     }
 
-    pub(super) fn from_openings(members: Vec<OpeningSummary>) -> Option<Self> {
-        let last = members.len().checked_sub(1)?;
-        let current = members.iter().position(accepts_joins).unwrap_or(last);
-        Some(Self { openings: members, current })
+    pub(super) fn from_openings(openings: Vec<OpeningSummary>) -> Option<Self> {
+        let last = openings.len().checked_sub(1)?;
+        let current = openings.iter().position(accepts_joins).unwrap_or(last);
+        Some(Self { openings, current })
     }
 
     pub(super) fn openings(&self) -> &[OpeningSummary] {

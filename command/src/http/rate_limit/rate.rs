@@ -59,8 +59,8 @@ impl<C: Clock> RateLimit<C> {
     }
 
     /// Spreads the retries of refused clients over up to the given number of extra seconds.
-    pub(super) fn with_retry_jitter(self, spread_s: u64) -> Self {
-        Self { retry_jitter_s: spread_s, ..self }
+    pub(super) fn with_retry_jitter(self, retry_jitter_s: u64) -> Self {
+        Self { retry_jitter_s, ..self }
     }
 
     fn bucket_key(&self, client: &impl Hash) -> u64 {
@@ -142,8 +142,8 @@ mod tests {
         }
         let refused = RemainingQuota { joins: 0, retry_after: Some(Duration::from_secs(1)) };
         assert_eq!(rate.take(&"here"), refused);
-        assert_eq!(rate.take(&"here"), refused, "who is refused is not punished for it");
-        assert_eq!(rate.take(&"there").retry_after, None, "others are not either");
+        assert_eq!(rate.take(&"here"), refused, "a refused request must not lengthen the wait");
+        assert_eq!(rate.take(&"there").retry_after, None, "other clients must not be limited");
         clock.advance(Duration::from_millis(2_500));
         let again: Vec<bool> = (0..3).map(|_| rate.take(&"here").retry_after.is_none()).collect();
         assert_eq!(again, [true, true, false]);
@@ -180,6 +180,6 @@ mod tests {
         clock.advance(Duration::from_secs(61));
         rate.last_sweep_s.store(0, Ordering::Relaxed);
         assert_eq!(rate.take(&"here").joins, 59);
-        assert!(rate.limiter.len() < 10, "who came long ago is forgotten");
+        assert!(rate.limiter.len() < 10, "idle clients must be evicted");
     }
 }

@@ -73,6 +73,6 @@ mod tests {
             (Some(proxy), None)
         );
         joins.record(proxy, after_s(300));
-        assert_eq!(joins.reported_proxy(after_s(300)), None, "the count starts again");
+        assert_eq!(joins.reported_proxy(after_s(300)), None, "the count must restart after five minutes");
     }
 }

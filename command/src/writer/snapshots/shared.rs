@@ -117,8 +117,8 @@ impl SharedSnapshots {
         let read =
             tokio::task::spawn_blocking(move || snapshot::read::<SnapshotIndex>(&file, &snapshot_version()))
                 .await?;
-        Ok(read.ok().and_then(|(index, shelf)| {
-            Some(LocalSnapshot { head: SnapshotHead::from_state(&index.state)?, index, spill_file: shelf })
+        Ok(read.ok().and_then(|(index, spill_file)| {
+            Some(LocalSnapshot { head: SnapshotHead::from_state(&index.state)?, index, spill_file })
         }))
     }
 }

@@ -25,11 +25,17 @@ async fn a_bypass_lets_requests_through_a_closed_opening_and_survives_a_takeover
 
     // Start a new gate, which has nothing cached. It can only see the bypass if the new owner restores it from the log.
     instance.release_partitions();
-    POLLING_WAIT.until("no owner", async || instance.writers().owned_count() == 0).await;
+    POLLING_WAIT
+        .until("the instance to give up its partitions", async || instance.writers().owned_count() == 0)
+        .await;
     let restarted = TestGate::new(&instance, &json!({}));
     assert_eq!(restarted.check("", &[]).await.status, 503);
     instance.own_all_partitions().await;
-    POLLING_WAIT.until("the bypass", async || restarted.check("", &[]).await.status == 204).await;
+    POLLING_WAIT
+        .until("the bypass", async || {
+            restarted.check("the gate to apply the bypass", &[]).await.status == 204
+        })
+        .await;
 
     assert_eq!(instance.send(&request("concert", false)).await.expect_status(200)["bypass"], false);
     assert_eq!(restarted.check("", PAGE_LOAD).await.status, 302);

@@ -27,7 +27,7 @@ async fn a_visitor_stays_on_a_listed_hostname_and_shares_the_cookie_within_its_d
         assert_eq!(
             gate.check(&format!("{ended}; {cookie}"), &[]).await.status,
             204,
-            "a stale cookie is skipped"
+            "a stale cookie must be ignored"
         );
     }
 }

@@ -37,7 +37,7 @@ fn valid_records(records: &[StoredRecord]) -> Vec<ValidRecord<'_>> {
         if is_valid {
             valid.push(ValidRecord {
                 stored,
-                event: stored.record.event().expect("a writer writes what it can read"),
+                event: stored.record.event().expect("every valid record must be decodable"),
             });
         }
     }
@@ -97,8 +97,8 @@ fn check_hash_chain(valid: &[ValidRecord<'_>]) -> Result<(), String> {
         let headers = &record.stored.record.headers;
         seq += 1;
         let expected = chain(&last, key, &record.stored.record.value, headers);
-        rule!(headers.seq == seq, "offset {}: seq {} where {seq} follows", record.stored.offset, headers.seq);
-        rule!(headers.chain == expected, "offset {}: the chain is broken", record.stored.offset);
+        rule!(headers.seq == seq, "offset {}: seq is {}, expected {seq}", record.stored.offset, headers.seq);
+        rule!(headers.chain == expected, "offset {}: the hash chain is broken", record.stored.offset);
         last = headers.chain;
     }
     Ok(())
@@ -143,18 +143,18 @@ fn check_same_state(state: &PartitionState, owner: &PartitionState) -> Result<()
     let comparable = |state: &PartitionState| {
         let chained = state.openings.get(&opening());
         let chained = chained.map(|chained| {
-            let opening = serde_json::to_value(&chained.opening).expect("an opening can be kept");
+            let opening = serde_json::to_value(&chained.opening).expect("the opening must serialise");
             (opening, chained.seq, chained.chain)
         });
         (chained, state.archived.get(&opening()).cloned())
     };
     rule!(
         state.cursor == owner.cursor,
-        "the owner thinks to be at {:?}, not {:?}",
+        "the owner's cursor is {:?}, but replaying the log gives {:?}",
         owner.cursor,
         state.cursor
     );
-    rule!(comparable(state) == comparable(owner), "the owner's opening is not what the log makes");
+    rule!(comparable(state) == comparable(owner), "the owner's opening differs from a replay of the log");
     Ok(())
 }
 
@@ -165,6 +165,6 @@ fn check_owner_has_all_events(state: &PartitionState, owner: &PartitionState) ->
         state.openings.get(&opening()).map(|chained| chained.seq).or(archived)
     };
     let (known, logged) = (seq(owner), seq(state));
-    rule!(known == logged, "the owner has {known:?} records of the opening, the log {logged:?}");
+    rule!(known == logged, "the owner has {known:?} records of the opening, but the log has {logged:?}");
     Ok(())
 }

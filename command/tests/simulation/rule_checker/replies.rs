@@ -65,7 +65,7 @@ pub(super) fn check_replies(
     }
     check_owner_has_all_events(&replay.state, &owner)?;
     let beyond = replay.replies_by_position.keys().find(|position| **position > records.len() as u64);
-    rule!(beyond.is_none(), "an answer is as of {beyond:?}, which is not there");
+    rule!(beyond.is_none(), "a reply's position {beyond:?} is beyond the end of the log");
     Ok(())
 }
 
@@ -114,14 +114,17 @@ impl LogReplay<'_> {
         let due = self.opening().due(event.at());
         let noticed = matches!(event, Event::VisitorsWentAway(_) | Event::VisitorsReturned(_));
         if noticed || !actor.starts_with("timer:") {
-            rule!(due.is_none(), "{} was decided before {due:?}, which was due", event.kind());
+            rule!(due.is_none(), "{} was decided before the due timer {due:?}", event.kind());
             return Ok(());
         }
         // The timers that close the lobby and draw need hashes, so `HistoryChecker` checks those instead.
         if let Some(DueTimer::Decide(command)) = due {
             let due = self.opening().due_at(&command, event.at()).unwrap_or_default();
             let id = command.timer_id(&opening(), due);
-            rule!(stored.record.headers.command_id == id, "{actor} has another id than its deadline gives");
+            rule!(
+                stored.record.headers.command_id == id,
+                "the command id of {actor} does not match its deadline"
+            );
             let digest = command.digest(&opening());
             let actor = Actor::Timer(command.name());
             return self.check_decision_is_deterministic(
@@ -130,7 +133,7 @@ impl LogReplay<'_> {
             );
         }
         let hashed = matches!(event, Event::LobbyClosed(_) | Event::DrawHeld(_));
-        rule!(hashed, "{actor} was not due");
+        rule!(hashed, "{actor} fired before it was due");
         Ok(())
     }
 
@@ -139,7 +142,7 @@ impl LogReplay<'_> {
         let again = self.opening().decide(&Request { now: event.at(), ..request.clone() });
         rule!(
             again.as_ref() == Ok(&Decision::Accepted(event.clone())),
-            "{} led to {event:?}, and again to {again:?}",
+            "{} produced {event:?}, but deciding it again gives {again:?}",
             request.command.name()
         );
         Ok(())
@@ -151,13 +154,13 @@ impl LogReplay<'_> {
         let Request { id, digest, command, .. } = &observed.request;
         match &observed.reply {
             Reply::Done { created, resource, .. } => {
-                rule!(!created || last == Some(*id), "was acknowledged, and is not in the log");
+                rule!(!created || last == Some(*id), "the command was acknowledged, but is not in the log");
                 let mut now = self.opening().resource(command);
                 if let CommandResult::Receipt { seq, chain, .. } = &mut now {
                     let chained = &self.state.openings[&opening()];
                     (*seq, *chain) = (chained.seq, chained.chain);
                 }
-                rule!(**resource == now, "was told {resource:?}, and is {now:?}");
+                rule!(**resource == now, "the reply was {resource:?}, but replaying the log gives {now:?}");
                 self.check_prior_effect(command, *id, digest)?;
                 self.check_settlement(command, resource)
             }
@@ -187,10 +190,10 @@ impl LogReplay<'_> {
                 | Command::AdmitByHand { .. }
                 | Command::AddShowing { .. }
         );
-        rule!(!known || effect.is_some(), "was said to be done before, and was not");
+        rule!(!known || effect.is_some(), "the command was reported as done, but has no event in the log");
         // A payment may be retried under any booking id, so its digest can differ.
         let same = matches!(command, Command::Confirm { .. }) || effect.is_none_or(|effect| effect == digest);
-        rule!(same, "passed for another command of the same id");
+        rule!(same, "the command was treated as a retry of a different command with the same id");
         Ok(())
     }
 
@@ -199,7 +202,7 @@ impl LogReplay<'_> {
         let Command::Confirm { hold, payment_reference, .. } = command else { return Ok(()) };
         let booked = self.history_checker.settlement(*hold, payment_reference);
         let told = matches!(resource, CommandResult::Booking { .. });
-        rule!(booked == Some(told), "was told to be booked: {told}, and the log says {booked:?}");
+        rule!(booked == Some(told), "the reply says booked = {told}, but the log says {booked:?}");
         Ok(())
     }
 
@@ -213,19 +216,28 @@ impl LogReplay<'_> {
             _ => last_at,
         };
         let again = self.opening().decide(&Request { now, ..request.clone() });
-        rule!(again.as_ref() == Err(refusal), "was refused with {refusal:?}, and again leads to {again:?}");
+        rule!(
+            again.as_ref() == Err(refusal),
+            "the command was refused with {refusal:?}, but deciding it again gives {again:?}"
+        );
         let id_known = self.accepted_digests.get(&request.id).is_some_and(|effect| *effect != request.digest);
         let is_id_conflict = matches!(refusal, Refusal::IdReused | Refusal::IdInUse);
         // A duplicate showing conflicts by its showing id, not by the command id.
         let is_name_conflict = matches!(request.command, Command::AddShowing { .. });
-        rule!(!is_id_conflict || id_known || is_name_conflict, "the id was used by nobody");
+        rule!(
+            !is_id_conflict || id_known || is_name_conflict,
+            "the command was refused for an id conflict, but no other command used its id"
+        );
         let merchant = matches!(request.actor, Actor::Merchant(_));
         if let (Command::Confirm { hold, payment_reference, .. }, true) = (&request.command, merchant) {
             let settled = self.history_checker.settlement(*hold, payment_reference);
-            rule!(settled.is_none(), "was refused with {refusal:?}, and is settled: {settled:?}");
+            rule!(
+                settled.is_none(),
+                "a payment was refused with {refusal:?}, but the log has its settlement: {settled:?}"
+            );
             let unknown = *refusal == Refusal::UnknownOpening
                 || *refusal == Refusal::UnknownHold && !self.history_checker.knows_hold(*hold);
-            rule!(unknown || is_id_conflict, "a payment was refused with {refusal:?}");
+            rule!(unknown || is_id_conflict, "a payment must be settled, but was refused with {refusal:?}");
         }
         Ok(())
     }

@@ -36,7 +36,11 @@ pub(super) fn check_views(
         for ValidRecord { stored, event } in valid {
             let results = whole.query_for_event(event).await.map_err(to_message)?;
             let again = batched.query_for_event(event).await.map_err(to_message)?;
-            rule!(results == again, "offset {}: a view answers {results:?}, and {again:?}", stored.offset);
+            rule!(
+                results == again,
+                "offset {}: the views depend on the batch size: {results:?} versus {again:?}",
+                stored.offset
+            );
         }
         whole.check_against_owner(world, valid).await
     })
@@ -49,7 +53,7 @@ impl Views {
         let mut checkpoint = Checkpoint::default();
         for step in records.chunks(batch_size) {
             let judged = validate_records(0, checkpoint, step);
-            rule!(judged.poison.is_none(), "no view understands {:?}", judged.poison);
+            rule!(judged.poison.is_none(), "the projector rejected a record: {:?}", judged.poison);
             for store in [&views.queues as &dyn Store, &views.bookings] {
                 store
                     .apply(&judged.batch)
@@ -100,7 +104,11 @@ impl Views {
                     let view = view.map_err(|fault| fault.to_string())?.value;
                     let view = view.map(|view| (view.state, view.number));
                     let known = chained.opening.queue().ticket(&event.ticket);
-                    rule!(view == known, "{} is {known:?}, and {view:?} by the view", event.ticket);
+                    rule!(
+                        view == known,
+                        "ticket {} is {known:?} in the owner's state, but {view:?} in the view",
+                        event.ticket
+                    );
                 }
                 Event::SeatsHeld(event) => {
                     let view = self.bookings.hold(&opening(), 0, event.hold).await;
@@ -114,7 +122,11 @@ impl Views {
                     let viewed =
                         view.value.map(|hold| (hold.seats, hold.expires_at.effective_at(view.takeover)));
                     let known = Some((seats, expires_at));
-                    rule!(viewed == known, "hold {} is {known:?}, and {viewed:?} by the view", event.hold);
+                    rule!(
+                        viewed == known,
+                        "hold {} is {known:?} in the owner's state, but {viewed:?} in the view",
+                        event.hold
+                    );
                 }
                 _ => {}
             }

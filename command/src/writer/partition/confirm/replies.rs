@@ -40,18 +40,18 @@ impl<T> PendingReplies<T> {
         Self { pending: VecDeque::new() }
     }
 
-    /// Holds `outcome`, which describes the state after record `as_of`, until record `n` is confirmed and all earlier
-    /// replies are released.
+    /// Holds `outcome`, which describes the state after record `as_of_record`, until record `n` is confirmed
+    /// and all earlier replies are released.
     pub(crate) fn push(
         &mut self,
         n: u64,
-        as_of: u64,
+        as_of_record: u64,
         submitted: Box<SubmittedCommand<T>>,
         outcome: CommandOutcome,
     ) {
         self.pending.push_back(PendingReply {
             awaited_record: n.max(self.last_awaited_record()),
-            as_of_record: as_of,
+            as_of_record,
             submitted,
             outcome,
         });
@@ -73,9 +73,9 @@ impl<T> PendingReplies<T> {
         confirmed: u64,
         epoch: Offset,
     ) -> Option<(Box<SubmittedCommand<T>>, Reply)> {
-        let PendingReply { as_of_record: as_of, submitted, outcome, .. } =
+        let PendingReply { as_of_record, submitted, outcome, .. } =
             self.pending.pop_front_if(|pending| pending.awaited_record <= confirmed)?;
-        let position = epoch + as_of + 1;
+        let position = epoch + as_of_record + 1;
         let reply = match outcome {
             CommandOutcome::Done { created, resource } => Reply::Done { created, resource, position },
             CommandOutcome::Refused(refusal) => Reply::Refused { refusal, position },

@@ -222,14 +222,15 @@ impl<T> Partition<T> {
         let affects_beacon =
             matches!(*event, Event::LobbyClosed(_) | Event::DrawHeld(_) | Event::OpeningClosed(_));
         let by_visitor = matches!(request.actor, Actor::Visitor(_));
-        let fact =
+        let envelope =
             EventEnvelope { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
         let (seq, chain) = (headers.seq, headers.chain);
         // Clone the id before applying the event: the clone's atomic reference count update would otherwise
         // wait for all of the event's memory writes.
         let (key, id) = (Some(opening.clone()), opening.clone());
-        if let Err(fault) = chained.fold(&fact, seq, chain) {
-            error!(target: DECIDE, %opening, %fault, event = fact.event.kind(), "cannot apply a decided event");
+        if let Err(fault) = chained.fold(&envelope, seq, chain) {
+            let event = envelope.event.kind();
+            error!(target: DECIDE, %opening, %fault, event, "cannot apply a decided event");
             self.end_tenure(self.now);
             return Err(AppendFailure::Failed);
         }
@@ -238,7 +239,7 @@ impl<T> Partition<T> {
         }
         let due = chained.opening.next_due(self.now.max(chained.last_at));
         self.working_set.set_timer(opening, due);
-        let effect = RecordEffect::Opening { opening: id, envelope: fact, seq, chain };
+        let effect = RecordEffect::Opening { opening: id, envelope, seq, chain };
         self.pipeline.push(Record { key, value, headers }, effect, self.now);
         Ok(())
     }

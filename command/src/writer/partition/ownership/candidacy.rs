@@ -31,14 +31,8 @@ pub(crate) struct TakeoverState {
 
 impl TakeoverState {
     pub(crate) fn new() -> Self {
-        let (attempted_at, not_before) = (Timestamp(0), Timestamp(i64::MIN));
-        Self {
-            is_wanted: false,
-            is_retiring: false,
-            attempted_at,
-            next_attempt_at: not_before,
-            failure_count: 0,
-        }
+        let (attempted_at, next_attempt_at) = (Timestamp(0), Timestamp(i64::MIN));
+        Self { is_wanted: false, is_retiring: false, attempted_at, next_attempt_at, failure_count: 0 }
     }
 
     pub(super) fn set_wanted(&mut self, wanted: bool) {

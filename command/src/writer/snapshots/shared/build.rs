@@ -41,7 +41,7 @@ impl SharedSnapshots {
         &self,
         partition: PartitionId,
         stored: Option<SnapshotHead>,
-        pass_over: &BTreeSet<LogLocation>,
+        skipped_records: &BTreeSet<LogLocation>,
     ) -> Result<()> {
         let end = with_timeout("reading the log", READ_TIMEOUT, async { Ok(self.log.end(partition).await?) })
             .await?;
@@ -75,7 +75,8 @@ impl SharedSnapshots {
         };
         info!(partition, from = state.position, to = end, "replaying the log");
         let mut reader = self.log.read(partition, state.position);
-        let mut replay = SnapshotBuilder { partition, state, spill_file, skipped_records: pass_over.clone() };
+        let mut replay =
+            SnapshotBuilder { partition, state, spill_file, skipped_records: skipped_records.clone() };
         while replay.state.position < end {
             let records = with_timeout("reading the log", READ_TIMEOUT, next_records(&mut *reader)).await?;
             replay = spawn_blocking(move || replay.fold(records).map(|()| replay)).await??;
