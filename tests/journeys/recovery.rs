@@ -174,7 +174,7 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     let mut site = OperatorShell::new();
     let usher = site.start_serve().await;
     let mut following = site.spawn(&follow);
-    until("the first copy", async || following.output().contains("up to date")).await;
+    until("the first backup", async || following.output().contains("up to date")).await;
     site.verify_earlier_sales_and_sell(&usher).await;
     usher.stop().await;
     following.stop().await;
@@ -275,7 +275,7 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     site.run(&restore_dump);
     let roles = site.start_roles().await;
     site.verify_earlier_sales_and_sell(&roles).await;
-    assert_eq!(site.run(generations), generations_at_dump, "the views catch up without a rebuild");
+    assert_eq!(site.run(generations), generations_at_dump, "the views must catch up without a rebuild");
     roles.stop().await;
 
     let [redis] = shell_blocks(OPERATIONS_DOC, "Redis has lost keys");

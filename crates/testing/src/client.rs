@@ -232,7 +232,7 @@ pub struct Visitor {
 }
 
 impl Visitor {
-    #[expect(clippy::new_without_default, reason = "every visitor is different")]
+    #[expect(clippy::new_without_default, reason = "each call creates a visitor with a new random secret")]
     pub fn new() -> Self {
         let mut bytes = [0; 32];
         bytes[..16].copy_from_slice(Uuid::new_v4().as_bytes());

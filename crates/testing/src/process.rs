@@ -67,8 +67,8 @@ fn spawn_logged(command: &mut Command, log: &NamedTempFile) -> ChildGuard {
 impl Process {
     /// Starts `command`, which the caller has configured to listen on `port`.
     pub fn spawn(mut command: Command, port: u16) -> Self {
-        let log = NamedTempFile::new().unwrap();
-        Self { child: spawn_logged(&mut command, &log), command, port, output_file: log }
+        let output_file = NamedTempFile::new().unwrap();
+        Self { child: spawn_logged(&mut command, &output_file), command, port, output_file }
     }
 
     pub fn id(&self) -> u32 {

@@ -13,7 +13,7 @@ const STARTUP_WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(10);
 
 /// Creates an empty database on the server of `url`, and returns the new database's URL.
 pub async fn create_database(url: &str, name: &str) -> String {
-    let mut server = PgConnection::connect(url).await.expect("Postgres is reachable");
+    let mut server = PgConnection::connect(url).await.expect("Postgres must be reachable");
     server.execute(AssertSqlSafe(format!("CREATE DATABASE {name}"))).await.unwrap();
     server.close().await.unwrap();
     format!("{}/{name}", url.rsplit_once('/').unwrap().0)

@@ -122,7 +122,8 @@ impl ScriptedSale {
 
     /// Submits a command that must be accepted.
     pub fn submit(&mut self, actor: Actor, command: Command) -> Arc<Event> {
-        self.try_submit(actor, command).unwrap_or_else(|refusal| panic!("refused: {refusal:?}"))
+        self.try_submit(actor, command)
+            .unwrap_or_else(|refusal| panic!("the command was refused: {refusal:?}"))
     }
 
     pub fn try_submit(&mut self, actor: Actor, command: Command) -> Result<Arc<Event>, Refusal> {
@@ -137,7 +138,10 @@ impl ScriptedSale {
     fn decide(&mut self, request: Request) -> Result<Arc<Event>, Refusal> {
         match self.opening.decide(&request)? {
             Decision::Accepted(event) => Ok(self.append(&request, event)),
-            other => panic!("{} led to {other:?}", request.command.name()),
+            other => panic!(
+                "{} must be accepted or refused, but the decision was {other:?}",
+                request.command.name()
+            ),
         }
     }
 
@@ -176,7 +180,7 @@ impl ScriptedSale {
                     let seed = job.needs_seed().map(|_| SEED);
                     job.run(seed)
                 }
-                None => panic!("nothing is due"),
+                None => panic!("`next_due` announced a timer, but `due` returned none"),
             };
             let due = self.opening.due_at(&command, self.now).unwrap_or(self.now);
             self.decide(Request::for_timer(&opening(), command, due, self.now)).unwrap();

@@ -64,7 +64,8 @@ pub fn small_sale() -> SmallSale {
         Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types: Default::default() }
     };
     let command = hold_a3(&mut sale);
-    sale.try_submit(Actor::Visitor(four), command).expect_err("the seat is held");
+    sale.try_submit(Actor::Visitor(four), command)
+        .expect_err("a hold of a seat that is already held must be refused");
     let given_back = sale.hold(four, "A4");
     sale.advance_to(50);
     sale.submit(staff(), Command::Pause);

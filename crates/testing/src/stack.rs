@@ -78,7 +78,8 @@ impl Stack {
 
     /// The values of [`ADDRESS_VARIABLES`]. The shared stack supplies the servers that this one did not start.
     pub fn addresses(&self) -> [String; 3] {
-        let exports = std::fs::read_to_string(self.path().join("env")).expect("the stack is up");
+        let exports = std::fs::read_to_string(self.path().join("env"))
+            .expect("a running stack must have an `env` file");
         ADDRESS_VARIABLES.map(|name| {
             let value = exports.lines().find_map(|line| line.strip_prefix(&format!("export {name}=")));
             value.map_or_else(|| stack_env(name), |value| value.trim_matches(['\'', '"']).replace('\\', ""))
@@ -89,7 +90,7 @@ impl Stack {
     pub fn call(&self, arguments: &[&str]) {
         let mut command = stack_command();
         command.args(arguments).env("USHER_STACK_DIR", self.path()).env("KAFKA_OPTS", &self.java_options);
-        let output = command.env_remove("USHER_KAFKA__BROKERS").output().expect("compose/stack runs");
+        let output = command.env_remove("USHER_KAFKA__BROKERS").output().expect("cannot run compose/stack");
         assert!(output.status.success(), "stack {arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
     }
 }

@@ -19,7 +19,7 @@ async fn login_completes_and_joins_the_pool_after_its_caller_is_cancelled() {
 
     // Drop the caller's future, as a timeout would, while the proxy stalls the Postgres login.
     let (mut client, _) = tokio::select! {
-        acquired = database.acquire() => panic!("the login was not held: {acquired:?}"),
+        acquired = database.acquire() => panic!("the proxy must stall the login: {acquired:?}"),
         accepted = proxy.accept() => accepted.unwrap(),
     };
     assert_eq!(database.num_idle(), 0);
@@ -27,7 +27,7 @@ async fn login_completes_and_joins_the_pool_after_its_caller_is_cancelled() {
     // The proxy forwards only this one connection.
     let mut server = TcpStream::connect(postgres).await.unwrap();
     tokio::spawn(async move { tokio::io::copy_bidirectional(&mut client, &mut server).await });
-    until("the abandoned login is in the pool", async || database.num_idle() == 1).await;
+    until("the abandoned connection to reach the pool", async || database.num_idle() == 1).await;
     let one: i32 = sqlx::query_scalar("SELECT 1").fetch_one(&database).await.unwrap();
     assert_eq!(one, 1);
 }

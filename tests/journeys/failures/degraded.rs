@@ -35,7 +35,9 @@ impl UpdatesStream {
     async fn wait_for_text(&mut self, text: &str) {
         let mut received = String::new();
         while !received.contains(text) {
-            received += &String::from_utf8_lossy(&self.0.chunk().await.unwrap().expect("the stream goes on"));
+            received += &String::from_utf8_lossy(
+                &self.0.chunk().await.unwrap().expect("the stream ended before the expected text"),
+            );
         }
     }
 }
@@ -47,7 +49,7 @@ async fn wait_for_status(client: &ApiClient, condition: impl Fn(&Value) -> bool)
         assert_eq!(status.status, 200, "{status:?}");
         if condition(&status.body) { Ok(status.body) } else { Err(status) }
     };
-    Wait::up_to(TIMEOUT).until("the status", check).await
+    Wait::up_to(TIMEOUT).until("the expected opening status", check).await
 }
 
 async fn assert_waiting_room_survives_outage(
@@ -89,7 +91,11 @@ async fn assert_waiting_room_survives_outage(
         assert_eq!(listed["openings"][0]["opening"], "journey", "{listed}");
     }
     assert_eq!(cold.query("", "").await.body["seats_unknown"], true);
-    assert_eq!(cold.query("/showings", "").await.status, 503, "unknown is not the same as empty");
+    assert_eq!(
+        cold.query("/showings", "").await.status,
+        503,
+        "unknown showings must not be served as an empty list"
+    );
     let mut new_stream = UpdatesStream::open(&cold).await;
     assert_eq!(buyer.book(&warm, Uuid::new_v4(), hold).await.status, 201);
     for stream in [&mut old_stream, &mut new_stream] {
@@ -103,7 +109,7 @@ async fn assert_waiting_room_survives_outage(
     }
     wait_for_component_health(&query, "postgres", true).await;
     old_stream.wait_for_text(r#""seat":"S1""#).await;
-    new_stream.0.bytes().await.expect("a stream without seats ends, so that its client reconnects");
+    new_stream.0.bytes().await.expect("a stream without seats must end, so that its client reconnects");
     UpdatesStream::open(&cold).await.wait_for_text("event: seats").await;
 }
 
@@ -142,5 +148,5 @@ async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting(
     assert_eq!(warned("receipt.keys (USHER_RECEIPT__KEYS)"), [true, false, false]);
     assert_eq!(warned("webhooks.receivers"), [false, true, false]);
     assert_eq!(warned("pages.payment_url"), [false, false, true]);
-    assert_eq!(warned("auth.operator_key"), [false; 3], "it is set");
+    assert_eq!(warned("auth.operator_key"), [false; 3], "a key that is set must not cause a warning");
 }

@@ -37,7 +37,10 @@ pub(crate) async fn wait_for_component_health(process: &Process, part: &str, hea
             ready.as_ref().map(|ready| ready["parts"][part].is_null() && ready["parts"].get(part).is_some());
         if state == Some(healthy) { Ok(()) } else { Err(ready) }
     };
-    Wait::up_to(DETECTION_TIMEOUT).every_ms(100).until(&format!("{part} to be well: {healthy}"), check).await;
+    Wait::up_to(DETECTION_TIMEOUT)
+        .every_ms(100)
+        .until(&format!("{part} to report healthy = {healthy}"), check)
+        .await;
 }
 
 /// Waits until the process's readiness reports an error for `part`, and returns it.
@@ -66,7 +69,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
     let away = client.query("", "").await;
     assert_eq!((away.status, &away.body["type"]), (503, &"urn:usher:problem:view-unavailable".into()));
     let joined = Visitor::new().join(&client).await;
-    assert_eq!(joined.status, 201, "commands need no view");
+    assert_eq!(joined.status, 201, "joins must succeed while Redis is down");
     stack.call(&["service", "start", "redis"]);
     wait_for_component_health(&roles.query, "redis", true).await;
 
@@ -118,7 +121,7 @@ async fn roles_report_each_server_outage_and_recover_after_it() {
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
         let log = process.output();
         let warnings = log.lines().filter(|line| line.contains(" WARN ") || line.contains(" ERROR ")).count();
-        assert!(warnings < 40, "{warnings} warnings of three outages: {log}");
+        assert!(warnings < 40, "three outages logged too many warnings ({warnings}): {log}");
     }
 }
 

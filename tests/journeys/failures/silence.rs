@@ -79,7 +79,7 @@ async fn stalled_views_are_reported_with_their_lag() {
     };
     let (message, ready) = Wait::DEFAULT.every_ms(200).until("the stall to be reported", reported).await;
     assert!(message.contains(" behind the log and has not moved for "), "{message}");
-    assert_eq!(ready["ready"], true, "the others go on");
+    assert_eq!(ready["ready"], true, "a stalled view must not make the projector unready");
     let metrics = reqwest::get(format!("{}/metrics", roles.projector.url())).await.unwrap();
     let metrics = metrics.text().await.unwrap();
     let gauge = format!("usher_projection_lag{{projection=\"history\",partition=\"{partition}\"}} ");

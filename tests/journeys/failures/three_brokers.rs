@@ -22,12 +22,12 @@ fn partition_leader(deployment: &Deployment, opening: &str) -> i32 {
     partitions
         .iter()
         .find(|found| found.id().cast_unsigned() == partition)
-        .expect("the partition is there")
+        .expect("the topic's metadata must list the partition")
         .leader()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: needs three brokers"]
+#[ignore = "trial: needs three brokers"]
 async fn writes_continue_when_the_leader_of_three_kafka_brokers_is_killed() {
     let _permit = machine::exclusive_permit().await;
     let stack = Stack::three_brokers();

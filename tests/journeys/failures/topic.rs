@@ -72,7 +72,7 @@ impl<'a> TopicAdmin<'a> {
 async fn join_once(client: &ApiClient) -> ApiResponse {
     let path = format!("/tickets/{}", Visitor::new().ticket);
     let response = client.once(&client.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
-    response.expect("the join is answered")
+    response.expect("the join got no response")
 }
 
 #[tokio::test]
@@ -102,7 +102,7 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     assert!(refused.retry_after.is_some(), "{refused:?}");
 
     let mut migrate = Process::start(&["migrate"], &deployment.environment);
-    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.output());
+    assert_eq!(migrate.exited().await, Some(1), "`migrate` must fail without --repair: {}", migrate.output());
     succeeds(&["migrate", "--repair"], &deployment.environment).await;
     for role in [&roles.commands[0], &roles.projector] {
         role.ready().await;
@@ -110,7 +110,11 @@ async fn commands_are_refused_while_topic_retention_is_finite_until_repaired() {
     }
     assert_eq!(Visitor::new().join(&client).await.status, 201);
     let settings = admin.settings().await;
-    assert_eq!((&*settings["retention.ms"], &*settings["segment.ms"]), ("-1", "3600000"), "others' stay");
+    assert_eq!(
+        (&*settings["retention.ms"], &*settings["segment.ms"]),
+        ("-1", "3600000"),
+        "--repair must restore retention.ms and leave segment.ms unchanged"
+    );
 }
 
 #[tokio::test]

@@ -33,7 +33,7 @@ async fn append_bad_hold(deployment: &Deployment, visitor: &Visitor) -> u64 {
     record.headers.n += 1;
     record.headers.seq += 1;
     kafka.append(0, vec![record], &(Arc::new(drop) as ReportSink));
-    until("the append", async || kafka.end(0).await.unwrap() > offset).await;
+    until("the bad record to be appended", async || kafka.end(0).await.unwrap() > offset).await;
     offset
 }
 
@@ -65,5 +65,8 @@ async fn sale_continues_after_the_writer_and_projection_skip_a_bad_record() {
     query.ready().await;
     let (client, hold) = (ApiClient::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
     let path = format!("/holds/{hold}?after={}", visitor.hold(&client, hold, &["S1"]).await.as_of());
-    until("the view", async || client.query(&path, &visitor.secret).await.status == 200).await;
+    until("the hold to reach the booking view", async || {
+        client.query(&path, &visitor.secret).await.status == 200
+    })
+    .await;
 }

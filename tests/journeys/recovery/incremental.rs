@@ -58,8 +58,15 @@ async fn a_backup_interrupted_at_any_point_is_completed_by_the_next_run() {
     for (end, is_inside_frame) in frames.flat_map(|at| [(at, false), (at + 45, true)]) {
         fs::write(site.path("backup.usher"), &whole[..end]).unwrap();
         let printed = site.run(back_up);
-        assert!(!is_inside_frame || printed.contains("has been copied again"), "cut at {end}: {printed}");
+        assert!(
+            !is_inside_frame || printed.contains("has been copied again"),
+            "backup truncated at byte {end}: {printed}"
+        );
         site.run("rm -rf restored; usher log copy --from backup.usher --to restored");
-        assert_eq!(site.run("usher events --log restored 2>/dev/null | sort"), expected, "cut at {end}");
+        assert_eq!(
+            site.run("usher events --log restored 2>/dev/null | sort"),
+            expected,
+            "backup truncated at byte {end}"
+        );
     }
 }

@@ -50,7 +50,11 @@ async fn query_role_returns_503_during_a_view_rebuild_and_then_omits_lost_bookin
     succeeds(&["log", "copy", "--from", &backup, "--to", "kafka"], &deployment.environment).await;
     let mut list = Process::start(&["projector", "lost-records"], &deployment.environment);
     assert_eq!(list.exited().await, Some(0), "{}", list.output());
-    assert!(list.output().contains(r#""seats":["S2"]"#), "a restore's losses are listed: {}", list.output());
+    assert!(
+        list.output().contains(r#""seats":["S2"]"#),
+        "the lost seat S2 must be listed: {}",
+        list.output()
+    );
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     let doors = ApiClient::new(vec![command.url()], roles.query.url(), "gala");

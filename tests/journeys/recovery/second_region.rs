@@ -15,7 +15,7 @@ use crate::support::{log, machine};
 const MAX_DATA_LOSS: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial with two stacks of servers"]
+#[ignore = "trial: needs two server stacks"]
 async fn failover_to_a_second_region_loses_only_the_last_seconds() {
     let _permit = machine::exclusive_permit().await;
     let regions = [Stack::up(1), Stack::up(1)];

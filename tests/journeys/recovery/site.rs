@@ -51,12 +51,12 @@ pub(super) struct OperatorShell {
 impl OperatorShell {
     /// A shell with default settings and a test shop.
     pub(super) fn new() -> Self {
-        let (dir, smoke) = (tempfile::tempdir().unwrap(), SmokeTest::new());
+        let (dir, smoke_test) = (tempfile::tempdir().unwrap(), SmokeTest::new());
         Self {
             dir,
-            settings: smoke.settings().into(),
+            settings: smoke_test.settings().into(),
             operator_key: OPERATOR_KEY.to_owned(),
-            smoke_test: smoke,
+            smoke_test,
             sale_count: 0,
         }
     }

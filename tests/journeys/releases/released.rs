@@ -58,7 +58,7 @@ pub(crate) fn released_dir() -> PathBuf {
 /// The folder and binary of the release to record, if `USHER_RELEASED` is set.
 fn release_to_record() -> Option<(PathBuf, String)> {
     let recorded = std::env::var("USHER_RELEASED").ok()?;
-    let (commit, binary) = recorded.split_once('=').expect("USHER_RELEASED is COMMIT=path/to/usher");
+    let (commit, binary) = recorded.split_once('=').expect("USHER_RELEASED must be COMMIT=path/to/usher");
     fs::create_dir_all(released_dir().join(commit)).unwrap();
     Some((released_dir().join(commit), binary.to_owned()))
 }
@@ -75,7 +75,7 @@ fn run_program(program: &str, arguments: &[&str]) {
         .args(arguments)
         .env_remove("USHER_RELEASED")
         .output()
-        .expect("the program is there");
+        .unwrap_or_else(|error| panic!("cannot run {program}: {error}"));
     assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
 }
 
@@ -174,7 +174,7 @@ pub(crate) async fn assert_scenario_continues(
         let now = at(opening).query(&format!("/{rest}"), OPERATOR_KEY).await;
         assert!(
             now.status == 200 && is_json_subset(then, &now.body),
-            "{path}: {then:#}\nis now {:#}",
+            "the response of {path} changed\nrecorded: {then:#}\nactual: {:#}",
             now.body
         );
     }

@@ -11,7 +11,7 @@ use crate::support::servers::Deployment;
 const RESTART_ROUNDS: usize = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial of some minutes"]
+#[ignore = "trial: takes several minutes"]
 async fn no_acknowledged_command_is_lost_during_repeated_rolling_restarts() {
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;

@@ -36,9 +36,10 @@ async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial with the binary of a9d1706"]
+#[ignore = "trial: needs the binary of release a9d1706"]
 async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
-    let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
+    let old =
+        std::env::var("USHER_OLDER").expect("set USHER_OLDER to the binary from `.ci/released a9d1706`");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
     // Following docs/formats.md, upgrade the tables and projector first, while everything else is old.
@@ -87,9 +88,10 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial with the binary of a9d1706"]
+#[ignore = "trial: needs the binary of release a9d1706"]
 async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs() {
-    let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
+    let old =
+        std::env::var("USHER_OLDER").expect("set USHER_OLDER to the binary from `.ci/released a9d1706`");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start(&deployment, 1).await;
@@ -108,16 +110,17 @@ async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs()
     older.stop().await;
     Wait::DEFAULT
         .every_ms(200)
-        .until("the newer instance", async || try_start_payment(&doors).await.0 != 503)
+        .until("the newer instance to accept payments", async || try_start_payment(&doors).await.0 != 503)
         .await;
     assert_eq!(try_start_payment(&doors).await.0, 201);
 }
 
 /// Follows the steps of "Upgrades" in docs/operations.md, starting with every role on the old release.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial with the binary of 128acf0"]
+#[ignore = "trial: needs the binary of release 128acf0"]
 async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
-    let old = std::env::var("USHER_PREVIOUS").expect("USHER_PREVIOUS is what `.ci/released 128acf0` built");
+    let old = std::env::var("USHER_PREVIOUS")
+        .expect("set USHER_PREVIOUS to the binary from `.ci/released 128acf0`");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
@@ -158,9 +161,10 @@ async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
 
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial with the binary of 3b93b69"]
+#[ignore = "trial: needs the binary of release 3b93b69"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69() {
-    let old = std::env::var("USHER_LATEST").expect("USHER_LATEST is what `.ci/released 3b93b69` built");
+    let old =
+        std::env::var("USHER_LATEST").expect("set USHER_LATEST to the binary from `.ci/released 3b93b69`");
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await.with_receipt_key();
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;

@@ -45,7 +45,7 @@ async fn open_event_stream(usher: &Process, wanted: &str) -> (TcpStream, String)
         }
         (page, String::from_utf8(text).unwrap())
     };
-    tokio::time::timeout(TIMEOUT, opened).await.expect("every page is answered")
+    tokio::time::timeout(TIMEOUT, opened).await.expect("timed out opening the event stream")
 }
 
 /// Whether the liveness check succeeds.
@@ -100,7 +100,11 @@ async fn excess_connections_are_refused_immediately_while_others_are_served() {
         assert!(text.contains("retry-after: "), "{text}");
         refused += 1;
     }
-    assert!(pages.len() > 50 && refused > 50, "{} listen, {refused} do not", pages.len());
+    assert!(
+        pages.len() > 50 && refused > 50,
+        "expected over 50 open and over 50 refused streams, got {} and {refused}",
+        pages.len()
+    );
     // Fill the connection limit with idle connections. Further ones are closed before they send a request.
     let address = usher.url().replace("http://", "");
     let mut silent = Vec::new();
@@ -110,9 +114,9 @@ async fn excess_connections_are_refused_immediately_while_others_are_served() {
     let last = silent.last_mut().unwrap();
     // Use a short timeout, because the server eventually closes idle connections too.
     let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
-    ended.expect("it is refused at once").unwrap();
+    ended.expect("a connection over the limit must be closed at once").unwrap();
     // The earlier idle connections get a brief grace period to send a request, so poll until they are closed.
-    until("the liveness check", async || is_live(&usher).await).await;
+    until("the liveness check to pass", async || is_live(&usher).await).await;
     assert_new_connections_work(&usher, &doors).await;
     let readiness: Value = usher.readiness().await.unwrap();
     assert!(readiness["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{readiness}");

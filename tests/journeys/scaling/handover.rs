@@ -74,7 +74,11 @@ async fn a_replaying_instance_takes_no_partition_and_delays_no_sale_or_event_for
     }
     assert_eq!(consumer_group_size(&deployment), 1);
     assert_eq!(owning_instances(&roles, &deployment).await, [roles.commands[0].url()].into());
-    assert_eq!(replaying.readiness().await.unwrap()["ready"], false, "its replay must outlast the test");
+    assert_eq!(
+        replaying.readiness().await.unwrap()["ready"],
+        false,
+        "the instance's replay must outlast the test"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -86,9 +90,9 @@ async fn an_instance_with_a_session_timeout_that_kafka_rejects_is_unready_and_sa
     deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
     let refused = Process::start(&["command"], &deployment.environment);
 
-    until("the refusal", async || {
+    until("readiness to report the rejected session timeout", async || {
         refused.readiness().await.is_some_and(|readiness| {
-            assert_eq!(readiness["ready"], false, "it could not take over from the other instance");
+            assert_eq!(readiness["ready"], false, "an instance that Kafka rejects must be unready");
             assert!(!readiness.to_string().contains("an older usher"), "{readiness}");
             readiness["parts"]["writer"].to_string().contains("`kafka.session_timeout_ms` must be between")
         })
@@ -106,7 +110,7 @@ async fn an_instance_is_ready_even_if_no_partition_is_left_for_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: six instances and slow replays"]
+#[ignore = "trial: runs six instances with slow replays"]
 async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_nobody_a_turn() {
     let _permit = machine::exclusive_permit().await;
     let mut deployment = Deployment::new().await.with_receipt_key();
@@ -146,5 +150,5 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     sale.wait_for_bookings(2).await;
 
     let (longest, command) = sale.end(&roles, &deployment).await.slowest_command;
-    assert!(longest <= MAX_COMMAND_LATENCY, "{longest:.2?} for {command}");
+    assert!(longest <= MAX_COMMAND_LATENCY, "{command} was too slow: {longest:.2?}");
 }

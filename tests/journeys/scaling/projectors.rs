@@ -19,7 +19,7 @@ async fn metric_sum(process: &Process, name: &str) -> Option<u32> {
 
 /// Waits until the projectors have these numbers of partitions, in ascending order.
 pub(crate) async fn wait_for_partition_counts(projectors: &[&Process], expected: &[u32]) {
-    until(&format!("the partitions are divided as {expected:?}"), async || {
+    until(&format!("the projectors' partition counts to be {expected:?}"), async || {
         let mut counts = Vec::new();
         for projector in projectors {
             counts.extend(metric_sum(projector, "usher_projector_partitions").await);
@@ -47,7 +47,7 @@ async fn schedule_opening_per_partition(roles: &RoleProcesses) -> Vec<ApiClient>
 async fn assert_joins_are_projected(openings: &[ApiClient]) {
     for doors in openings {
         let as_of = Visitor::new().join(doors).await.as_of();
-        until(&format!("all views have {as_of}"), async || {
+        until(&format!("all views to reach {as_of}"), async || {
             let lag = doors.query("/views", OPERATOR_KEY).await;
             lag.as_of() == as_of
                 && lag.body["views"].as_object().unwrap().values().all(|view| view["behind"] == 0)
@@ -71,7 +71,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
     };
     let before = conflicts().await;
     assert_joins_are_projected(&openings).await;
-    assert_eq!(conflicts().await, before, "each record is applied by one instance");
+    assert_eq!(conflicts().await, before, "each record must be applied by only one projector");
 
     other.signal("STOP");
     assert_joins_are_projected(&openings).await;
@@ -80,7 +80,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
     wait_for_partition_counts(&[&roles.projector, &other], &[2, 2]).await;
     assert_joins_are_projected(&openings).await;
     for projector in [&roles.projector, &other] {
-        until("no lag is reported", async || metric_sum(projector, "usher_projection_lag").await == Some(0))
+        until("the lag to reach 0", async || metric_sum(projector, "usher_projection_lag").await == Some(0))
             .await;
     }
 
@@ -118,7 +118,10 @@ async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
     deployment.configure(&[("USHER_POSTGRES__URL", url)]);
     proxy.stall_on(Some("unlucky"));
     let cut_off = Process::start(&["projector"], &deployment.environment);
-    until("it leaves the group", async || cut_off.output().contains("a projection is stalled")).await;
+    until("the disconnected projector to report a stall", async || {
+        cut_off.output().contains("a projection is stalled")
+    })
+    .await;
     assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
 
     proxy.stall_on(None);
@@ -147,7 +150,7 @@ async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
         .configure(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
     let roles = RoleProcesses::start(&deployment, 1).await;
     assert_joins_are_projected(&schedule_opening_per_partition(&roles).await).await;
-    until("it is within its budget", async || {
+    until("the projector's threads and broker sockets to be within their limits", async || {
         let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
         threads < 50 && (1..10).contains(&broker_sockets(&roles.projector, &deployment.brokers).len())
     })

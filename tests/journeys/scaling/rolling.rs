@@ -59,13 +59,13 @@ async fn poll_ticket(doors: ApiClient, stop: Arc<AtomicBool>) {
     while doors.query(&format!("{path}?after={}", joined.as_of()), "").await.status == 503 {}
     while !stop.load(Ordering::Relaxed) {
         let seen = doors.query(&path, "").await;
-        assert!(matches!(seen.status, 200 | 503), "the place is lost: {seen:?}");
+        assert!(matches!(seen.status, 200 | 503), "the ticket must stay readable during restarts: {seen:?}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: six restarts under load"]
+#[ignore = "trial: restarts six processes under load"]
 async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place() {
     let _permit = machine::exclusive_permit().await;
     let mut deployment = Deployment::new().await;

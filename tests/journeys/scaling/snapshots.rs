@@ -86,14 +86,14 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
             .await
             .is_some_and(|readiness| readiness.to_string().contains("downloading snapshots"))
     };
-    until("it downloads", is_downloading).await;
+    until("the snapshot download to start", is_downloading).await;
     assert!(reqwest::get(format!("{}/health/live", stopped.url())).await.unwrap().status().is_success());
     let path = format!("/tickets/{}", visitors[0].ticket);
     let refused =
         api_client(&stopped).once(&stopped.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
     assert_eq!(refused.body["type"], "urn:usher:problem:starting");
     stopped.stop().await;
-    assert!(!stopped.output().contains("timed out"), "it did not wait for the download");
+    assert!(!stopped.output().contains("timed out"), "shutdown must not wait for the snapshot download");
 
     assert_has_joined_visitors(&command, &visitors).await;
     for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAY_LOG_LINE] {

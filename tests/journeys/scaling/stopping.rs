@@ -25,8 +25,9 @@ async fn serve_with_shutdown_delay(dir: &tempfile::TempDir, delay_s: &str) -> Pr
 
 /// Waits until the readiness check reports that the process is stopping.
 async fn wait_until_stopping(usher: &Process) {
-    let stopping =
-        async || usher.readiness().await.expect("it still answers")["parts"]["serving"] == "stopping";
+    let stopping = async || {
+        usher.readiness().await.expect("readiness must still be served")["parts"]["serving"] == "stopping"
+    };
     Wait::DEFAULT.every_ms(10).until("the shutdown to begin", stopping).await;
 }
 
@@ -43,7 +44,7 @@ async fn serves_during_shutdown_delay_and_ignores_a_duplicate_sigterm() {
     wait_until_stopping(&usher).await;
     let response = reqwest::get(format!("{}/v1/openings/late", usher.url())).await.unwrap();
     assert_eq!(response.status(), StatusCode::OK);
-    assert_eq!(response.headers()["connection"], "close", "the next request goes elsewhere");
+    assert_eq!(response.headers()["connection"], "close", "a stopping process must close connections");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     tokio::time::sleep(DUPLICATE_SIGNAL_WINDOW).await;
     assert!(usher.is_running(), "{}", usher.output());

@@ -119,7 +119,7 @@ async fn usher_works_with_the_documented_kafka_acls_and_with_those_of_older_rele
     roles.api_client("gala").schedule_in(1_000, 4, 1).await;
     assert_join_is_projected(&roles.api_client("gala")).await;
     let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
-    until("the remedy is logged", async || roles.projector.output().contains(remedy)).await;
+    until("the remedy to be logged", async || roles.projector.output().contains(remedy)).await;
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
@@ -180,7 +180,7 @@ async fn add_plan(doors: &ApiClient, name: &str, rows: usize) -> ApiResponse {
 }
 
 #[tokio::test]
-#[ignore = "a trial: beside other tests, a debug build cannot parse 9 MB within the request timeout"]
+#[ignore = "trial: beside other tests, a debug build cannot parse 9 MB within the request timeout"]
 async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     let _permit = machine::exclusive_permit().await;
     let dir = tempfile::tempdir().unwrap();
@@ -199,7 +199,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     let refused = add_plan(&doors, "arena", 550).await;
     assert_eq!((refused.status, &refused.body["max_bytes"]), (413, &json!(8_372_224)), "{refused:?}");
     assert!(refused.body["detail"].as_str().unwrap().contains("max.message.bytes"), "{refused:?}");
-    assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "the name is still free");
+    assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "a refused plan must not use up its name");
 
     // The running roles notice when the topic's message size limit is lowered, and raised again.
     configure_topic(&stack, &deployment.topic, "max.message.bytes=1000000");
@@ -211,7 +211,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     wait_for_component_health(&roles.commands[0], "topic", true).await;
     assert_eq!(add_plan(&doors, "stadium", 70).await.status, 201);
     assert_join_is_projected(&doors).await;
-    assert_eq!(takeovers().await, before, "no tenure has ended");
+    assert_eq!(takeovers().await, before, "an oversized record must not cause a takeover");
 }
 
 /// An event caused by a timer lists a bounded number of items, and no item is larger than a seat id.

@@ -120,9 +120,10 @@ struct QueryPoller {
 
 impl QueryPoller {
     fn start(doors: &ApiClient) -> Self {
-        let (stop, counts) =
+        let (stop, total_and_failed_counts) =
             (Arc::new(AtomicBool::new(false)), [(); 2].map(|()| Arc::new(AtomicU32::new(0))));
-        let (doors, stopped, [total, failed]) = (doors.clone(), Arc::clone(&stop), counts.clone());
+        let (doors, stopped, [total, failed]) =
+            (doors.clone(), Arc::clone(&stop), total_and_failed_counts.clone());
         let task = tokio::spawn(async move {
             while !stopped.load(Ordering::Relaxed) {
                 let seats = doors.query("/showings/evening/seats", "").await;
@@ -135,7 +136,7 @@ impl QueryPoller {
                 tokio::time::sleep(Duration::from_millis(20)).await;
             }
         });
-        Self { stop, total_and_failed_counts: counts, task }
+        Self { stop, total_and_failed_counts, task }
     }
 
     async fn stop(self) -> (u32, u32) {

@@ -35,17 +35,17 @@ type EnvironmentSettings = Vec<(&'static str, String)>;
 
 impl Brokers {
     pub(crate) fn start() -> Self {
-        let (authority, provider) = (CertificateAuthority::new(), IdentityProvider::start());
+        let (authority, identity_provider) = (CertificateAuthority::new(), IdentityProvider::start());
         authority.issue_certificate("broker", &["127.0.0.1"]);
         authority.issue_certificate("usher", &[]);
-        let ports = [(); 5].map(|()| free_port());
-        let [tls, mutual, password, scram, token] = ports;
+        let listener_ports = [(); 5].map(|()| free_port());
+        let [tls, mutual, password, scram, token] = listener_ports;
         let rotation_port = free_port();
         let (keys, trusted) = (authority.file_path("broker.both.pem"), authority.file_path("authority.pem"));
         let module = "org.apache.kafka.common.security";
         let escaped = PASSWORD.replace('\\', r"\\").replace('"', "\\\"").replace('\\', r"\\");
         let escaped = escaped.replace('é', r"\u00e9");
-        let provided = &provider.address;
+        let provided = &identity_provider.address;
         let settings = format!(
             "listeners=TLS://127.0.0.1:{tls},MUTUAL://127.0.0.1:{mutual},PASSWORD://127.0.0.1:{password},\
              SCRAM://127.0.0.1:{scram},TOKEN://127.0.0.1:{token},ROTATION://127.0.0.1:{rotation_port}\n\
@@ -75,7 +75,7 @@ impl Brokers {
             let user = format!("{mechanism}=[password=a-password]");
             stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &user]].concat());
         }
-        Self { stack, authority, identity_provider: provider, listener_ports: ports, rotation_port }
+        Self { stack, authority, identity_provider, listener_ports, rotation_port }
     }
 
     /// usher's settings for each authentication method.
@@ -190,7 +190,7 @@ async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
         };
         let why = Wait::up_to(DIAGNOSIS_TIMEOUT).every_ms(100).until(said, reported).await;
         println!("{:.1?}: {why}", begun.elapsed());
-        assert!(!command.output().contains("wrong\""), "a password is never told: {}", command.output());
+        assert!(!command.output().contains("wrong\""), "a password must not be logged: {}", command.output());
     }
 }
 

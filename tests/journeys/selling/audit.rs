@@ -196,7 +196,7 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
         metrics.lines().find_map(|it| it.strip_prefix(&line)?.parse::<u64>().ok())
     };
     let metrics = |url: String| async move { reqwest::get(format!("{url}/metrics")).await?.text().await };
-    until("both violations", async || {
+    until("both violations to appear in the metrics", async || {
         let printed = metrics(watching.url()).await.unwrap_or_default();
         let counted = broken(&printed, "seats") == Some(1) && broken(&printed, "unchanged") == Some(1);
         counted.then_some(()).ok_or(printed)
@@ -204,7 +204,7 @@ async fn audit_watch_reports_a_rule_violation_in_metrics_logs_and_exit_code() {
     .await;
     assert!(watching.output().contains("A RULE WAS BROKEN"), "{}", watching.output());
     let printed = metrics(honest.url()).await.unwrap();
-    assert_eq!(broken(&printed, "seats"), Some(0), "an honest log breaks none: {printed}");
+    assert_eq!(broken(&printed, "seats"), Some(0), "a valid log must have no violations: {printed}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
         watching.signal("TERM");
         assert_eq!(watching.exited().await, Some(code), "{}", watching.output());

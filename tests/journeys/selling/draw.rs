@@ -53,7 +53,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     let drawn = async || !doors.query("/draw", "").await.body["order_root"].is_null();
     Wait::DEFAULT.every_ms(20).until("the draw", drawn).await;
     let joined = late.join(&doors).await;
-    assert_eq!(joined.body["number"], VISITOR_COUNT, "behind the whole lobby");
+    assert_eq!(joined.body["number"], VISITOR_COUNT, "a late visitor must be numbered after the whole lobby");
     doors.caught_up(&joined.as_of()).await;
 
     let draw = doors.query("/draw", "").await.body;
@@ -75,7 +75,7 @@ async fn verify_draw_accepts_the_published_draw_and_rejects_a_forged_one() {
     assert!(succeeded && printed.matches("ok    the proofs of ticket").count() == 5, "{printed}");
     let (succeeded, printed) =
         run_verify_draw(vec![arguments[0].clone(), "--ticket".to_owned(), late.ticket.to_string()]).await;
-    assert!(!succeeded, "who came late was not drawn: {printed}");
+    assert!(!succeeded, "a ticket that joined after the draw must fail verification: {printed}");
 
     let changed = dir.path().join("draw.json");
     let mut forged = draw.clone();

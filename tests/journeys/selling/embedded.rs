@@ -148,7 +148,7 @@ async fn a_second_process_on_the_same_data_directory_exits_with_an_error() {
     let doors = ApiClient::new(vec![first.url()], first.url(), "journey");
     let hold = format!("/holds/{}", Uuid::new_v4());
     let unknown = doors.once(&first.url(), Method::PUT, &hold, &Visitor::new().secret, None).await.unwrap();
-    assert_eq!(unknown.status, 422, "the first one still answers: {unknown:?}");
+    assert_eq!(unknown.status, 422, "the first process must keep serving: {unknown:?}");
 }
 
 /// The request body for an opening that opens in a year.
@@ -202,7 +202,11 @@ async fn a_partition_with_a_missing_draw_key_is_reported_and_others_keep_working
     assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_future_opening())).await.status, 201);
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     let stuck = ApiClient { opening: "journey".to_owned(), ..doors };
-    assert_eq!(stuck.query("", "").await.body["state"], "scheduled", "its views are there");
+    assert_eq!(
+        stuck.query("", "").await.body["state"],
+        "scheduled",
+        "an opening with a wrong draw key must stay readable"
+    );
 }
 
 #[tokio::test]
@@ -234,7 +238,7 @@ async fn a_full_disk_logs_one_error_and_exits_without_losing_acknowledged_data()
     again.ready().await;
     for opening in acknowledged_openings {
         let doors = ApiClient::new(vec![again.url()], again.url(), &opening);
-        assert_eq!(doors.query("", "").await.status, 200, "{opening} was acknowledged");
+        assert_eq!(doors.query("", "").await.status, 200, "the acknowledged opening {opening} was lost");
     }
 }
 

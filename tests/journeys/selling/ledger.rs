@@ -82,7 +82,7 @@ async fn read_sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>
     let is_there = async || {
         sqlx::query_scalar::<_, bool>(sqlx::AssertSqlSafe(caught_up.clone())).fetch_one(&pool).await.unwrap()
     };
-    until("the SQL views", is_there).await;
+    until("the SQL views to catch up", is_there).await;
     let mut tables = Vec::new();
     for table in ANALYTICS_TABLES {
         let query = format!("SELECT to_jsonb(rows) FROM analytics.{table} AS rows WHERE opening = $1");
@@ -143,7 +143,7 @@ async fn assert_sources_agree(
                 Some((_, url)) => Some(read_sql_views(url, &api.opening, &history.final_log_position).await),
                 None => None,
             },
-            webhooks: until("webhooks", async || {
+            webhooks: until("the last webhook", async || {
                 Some(shop.received_payloads(&api.opening)).filter(|all| all.iter().any(is_last))
             })
             .await,
@@ -160,7 +160,10 @@ async fn assert_sources_agree(
     assert!(disagreements.is_empty(), "{}", disagreements.join("\n"));
     let missing: Vec<_> =
         history::WEIGHTED_COMMANDS.iter().filter(|(name, _)| !accepted.contains(name)).collect();
-    assert!(missing.is_empty(), "never accepted: {missing:?}");
+    assert!(
+        missing.is_empty(),
+        "the histories must include each command, but these were never accepted: {missing:?}"
+    );
 }
 
 /// Asserts that the seats and amounts in each booking's last public event add up to the API's `total`.
@@ -216,7 +219,7 @@ async fn all_reports_agree_on_seats_and_money_with_postgres() {
 }
 
 #[tokio::test]
-#[ignore = "a trial: more histories"]
+#[ignore = "trial: checks more random histories"]
 async fn all_reports_agree_after_many_random_histories() {
     let _permit = machine::exclusive_permit().await;
     assert_sources_agree_on_postgres(&Vec::from_iter(100..124)).await;

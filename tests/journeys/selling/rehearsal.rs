@@ -22,7 +22,8 @@ const OPENING_ID: &str = "rehearsal-of-a-journey";
 const REHEARSAL_TIMEOUT: Duration = Duration::from_secs(900);
 
 fn read_report(dir: &tempfile::TempDir) -> Value {
-    let text = std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("the report is written");
+    let text =
+        std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("cannot read rehearsal.json");
     serde_json::from_str(&text).unwrap()
 }
 
@@ -43,7 +44,7 @@ fn assert_all_rules_held(report: &Value, visitors: u64) {
     assert_eq!(total("joined"), visitors, "{verdict:#}");
     assert!(total("entered") > visitors / 2 && total("booked") > visitors / 4, "{verdict:#}");
     assert!(verdict["acknowledged"].as_u64().unwrap() > 2 * visitors, "{verdict:#}");
-    assert_eq!(report["unfinished"], 0, "everybody is through: {:#}", report["ends"]);
+    assert_eq!(report["unfinished"], 0, "every visitor must finish: {:#}", report["ends"]);
     assert!(report["ends"]["astray"].is_null(), "{:#}", report["ends"]);
 }
 
@@ -62,11 +63,11 @@ async fn the_documented_rehearsal_starts_its_own_usher_and_passes() {
     assert!(output.contains("Verdict: every rule held"), "{output}");
     let report = read_report(&dir);
     assert_all_rules_held(&report, 400);
-    assert_eq!(report["verdict"]["totals"]["most_in_window"], 120, "the window was full");
+    assert_eq!(report["verdict"]["totals"]["most_in_window"], 120, "the seat window must fill up");
     let page = std::fs::read_to_string(dir.path().join("rehearsal.html")).unwrap();
     assert!(page.contains("Every rule held") && page.matches("<svg").count() >= 5);
     for outside in ["<script", "<link", "src=", "href=", "url("] {
-        assert!(!page.contains(outside), "the page needs nothing else: {outside}");
+        assert!(!page.contains(outside), "the report must be self-contained, but contains {outside}");
     }
 }
 
@@ -104,7 +105,7 @@ async fn deployment_with_merchant() -> Deployment {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: its visitors miss their turns on a busy machine"]
+#[ignore = "trial: its visitors miss their turns on a busy machine"]
 async fn a_rehearsal_loses_no_visitor_when_the_partition_owner_is_killed() {
     let _permit = machine::exclusive_permit().await;
     let deployment = deployment_with_merchant().await;
@@ -114,7 +115,10 @@ async fn a_rehearsal_loses_no_visitor_when_the_partition_owner_is_killed() {
     assert_all_rules_held(&report, 600);
     assert!(report["verdict"]["source"].as_str().unwrap().contains(&deployment.topic));
     let after = report["verdict"]["totals"]["entered"].as_u64().unwrap();
-    assert!(after > killed, "others entered after the owner was killed: {after} and {killed}");
+    assert!(
+        after > killed,
+        "entries must continue after the owner is killed: {killed} before, {after} in total"
+    );
 }
 
 /// Each seat's final state, according to the log.
@@ -140,7 +144,9 @@ fn seat_states_from_log(events: &[Event]) -> BTreeMap<String, &'static str> {
             }
             Event::VisitorLeft(event) => event.released.iter().for_each(|hold| set(&hold.seats, "free")),
             Event::BookingConfirmed(event) => set(&event.seats, "booked"),
-            Event::HoldSwapped(_) | Event::BookingCancelled(_) => panic!("nobody does it here: {event:?}"),
+            Event::HoldSwapped(_) | Event::BookingCancelled(_) => {
+                panic!("unexpected event in a rehearsal: {event:?}")
+            }
             _ => {}
         }
     }
@@ -157,7 +163,7 @@ async fn wait_until_idle(doors: &ApiClient) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: needs the whole machine"]
+#[ignore = "trial: needs the whole machine"]
 async fn three_thousand_visitors_share_three_hundred_seats_and_none_is_sold_twice_or_lost() {
     run_contended_sale(3_000, 300).await;
 }
@@ -182,7 +188,7 @@ async fn run_contended_sale(visitors: u64, seats: u64) {
     let outcome = failure_summary(&report);
     assert_eq!(verdict["held"], true, "a rule was broken\n{outcome}");
     assert_eq!(verdict["totals"]["joined"], visitors, "not every visitor joined\n{outcome}");
-    assert_eq!(report["unfinished"], 0, "the rehearsal ended before its visitors\n{outcome}");
+    assert_eq!(report["unfinished"], 0, "not every visitor finished\n{outcome}");
     let entered = verdict["totals"]["entered"].as_u64().unwrap();
     assert!(entered > killed + visitors / 5, "too few entered after the kill at {killed}\n{outcome}");
 
@@ -204,7 +210,7 @@ async fn run_contended_sale(visitors: u64, seats: u64) {
         .map(|seat| (seat["seat"].as_str().unwrap().to_owned(), seat["state"].as_str().unwrap()))
         .collect();
     assert_eq!(seen.len() as u64, seats);
-    assert_eq!(seen, by_the_log, "every seat is what the log says");
+    assert_eq!(seen, by_the_log, "the seat map must match the log");
     let many = |state| by_the_log.values().filter(|known| **known == state).count();
     assert_eq!(
         status["seats"],
@@ -257,7 +263,12 @@ async fn a_rehearsal_runs_over_https_only_if_the_certificate_is_trusted() {
 
     let trust = ("SSL_CERT_FILE".to_owned(), authority.file_path("authority.pem"));
     let mut played = Process::start(&arguments, &[key, trust]);
-    assert_eq!(played.exited().await, Some(3), "it has no access to the log: {}", played.output());
+    assert_eq!(
+        played.exited().await,
+        Some(3),
+        "a rehearsal without access to the log must exit with 3: {}",
+        played.output()
+    );
     let report = read_report(&dir);
     assert_eq!(report["unfinished"], 0, "{report:#}");
     assert!(report["verdict"]["acknowledged"].as_u64().unwrap() > 40, "{report:#}");
@@ -286,7 +297,7 @@ async fn wait_for_entries(doors: &ApiClient, rehearsal: &mut Process, min_entere
         let entered = count("inside") + count("done") + count("left");
         assert!(
             entered >= min_entered || rehearsal.is_running(),
-            "it ended too early: {}",
+            "the rehearsal ended before enough visitors entered: {}",
             rehearsal.output()
         );
         if entered >= min_entered { Ok(entered) } else { Err(status) }

@@ -14,7 +14,7 @@ use crate::support::servers::Deployment;
 async fn assert_analytics_funnel(deployment: &Deployment) {
     let pool = sqlx::PgPool::connect(deployment.setting("USHER_POSTGRES__URL")).await.unwrap();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
-    until("the funnel", async || {
+    until("the expected rows in the funnel view", async || {
         let rows: Vec<(i64, i64, i64, i64, i64)> = sqlx::query_as(funnel).fetch_all(&pool).await.unwrap();
         if rows == [(2, 2, 2, 1, 1); 4] { Ok(()) } else { Err(rows) }
     })
@@ -73,7 +73,7 @@ async fn visitor_gets_from_lobby_to_booking_on_separate_roles() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: ten failovers under load"]
+#[ignore = "trial: runs ten failovers under load"]
 async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;
@@ -112,7 +112,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: a long pause under load"]
+#[ignore = "trial: pauses a process for a long time under load"]
 async fn paused_former_owner_acknowledges_nothing_that_is_not_in_the_log() {
     let _permit = machine::exclusive_permit().await;
     let deployment = Deployment::new().await;

@@ -106,7 +106,11 @@ async fn each_key_role_gets_403_for_commands_outside_its_permissions() {
                         && !except.contains(
                             &format!("{} {}", method.to_uppercase(), &path["/v1/".len()..]).as_str(),
                         );
-                    assert_eq!(status != 403, is_allowed, "{role}: {method} {path} is {status}");
+                    assert_eq!(
+                        status != 403,
+                        is_allowed,
+                        "{role}: unexpected status {status} for {method} {path}"
+                    );
                 }
             }
         }
@@ -270,7 +274,9 @@ async fn rehearsals_run_one_at_a_time_and_leave_no_openings_or_files() {
     let mut output = String::new();
     let has_sold = |line: Value| line["progress"]["booked"].as_u64() > Some(0);
     while !output.lines().flat_map(serde_json::from_str).any(has_sold) {
-        output += &String::from_utf8_lossy(&long.chunk().await.unwrap().expect("played visitors book"));
+        output += &String::from_utf8_lossy(
+            &long.chunk().await.unwrap().expect("the rehearsal ended without a booking"),
+        );
     }
     drop(long);
     let start = async || send(&usher, OPERATOR_KEY, "POST rehearsals", &json!({"opening": {}})).await;

@@ -69,7 +69,7 @@ async fn an_abandoned_ticket_is_replaced_by_the_next_join_from_its_address() {
     until("the ticket to count as abandoned", async || newcomer.join(&home).await.status == 201).await;
     let as_of = newcomer.join(&home).await.as_of();
     assert_eq!(viewed_ticket(&client, &gone, &as_of).await["state"], "spent");
-    assert_eq!(Visitor::new().join(&home).await.status, 409, "the address gained no ticket");
+    assert_eq!(Visitor::new().join(&home).await.status, 409, "the per-source limit must still apply");
     assert_audit_passes(&data).await;
 }
 

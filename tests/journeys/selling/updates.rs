@@ -31,7 +31,7 @@ impl SseClient {
         if let Some(last_event_id) = last_event_id {
             request = request.header("last-event-id", last_event_id);
         }
-        let response = request.send().await.expect("the query answers");
+        let response = request.send().await.expect("cannot open the update stream");
         assert_eq!(response.status(), 200);
         Self { response, buffer: String::new(), last_event_id: String::new() }
     }
@@ -49,7 +49,7 @@ impl SseClient {
                 }
             }
             let chunk = self.response.chunk().await.unwrap();
-            self.buffer += std::str::from_utf8(&chunk.expect("the connection is open")).unwrap();
+            self.buffer += std::str::from_utf8(&chunk.expect("the update stream ended early")).unwrap();
         }
     }
 
@@ -62,12 +62,12 @@ impl SseClient {
                 if name == event_name && condition(&data) {
                     return data;
                 }
-                assert_ne!(name, "reset", "before {event_name}");
+                assert_ne!(name, "reset", "the stream was reset before the `{event_name}` event");
             }
         };
         tokio::time::timeout(EVENT_TIMEOUT, waiting)
             .await
-            .unwrap_or_else(|_| panic!("no such {event_name} is told"))
+            .unwrap_or_else(|_| panic!("timed out waiting for a matching `{event_name}` event"))
     }
 }
 

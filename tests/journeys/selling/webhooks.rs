@@ -62,7 +62,7 @@ async fn all_webhooks_arrive_in_order_when_serve_is_killed_repeatedly() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: waits for many rebalances"]
+#[ignore = "trial: waits for many rebalances"]
 async fn all_webhooks_arrive_in_order_when_projectors_are_killed_repeatedly() {
     let _permit = machine::heavy_permit().await;
     let (mut deployment, shop) = (Deployment::new().await, WebhookReceiver::start().await);

@@ -36,7 +36,10 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
         deployment.environment.iter().filter(|(name, _)| is_server_setting(name)).cloned().collect();
     for (name, value) in stated {
         if is_server_setting(name) {
-            assert!(environment.iter().any(|(existing, _)| existing == name), "{name} is of the servers");
+            assert!(
+                environment.iter().any(|(existing, _)| existing == name),
+                "compose.yaml sets {name}, but the test deployment does not"
+            );
         } else {
             environment.push((name.to_owned(), value.to_owned()));
         }

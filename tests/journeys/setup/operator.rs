@@ -33,7 +33,11 @@ fn assert_every_metric_has_help(metrics: &str) {
         lines.map(ToOwned::to_owned).collect()
     };
     assert!(!names("# TYPE ").is_empty(), "{metrics}");
-    assert_eq!(names("# HELP "), names("# TYPE "), "each has a text in wiring/runtime/src/metrics.rs");
+    assert_eq!(
+        names("# HELP "),
+        names("# TYPE "),
+        "every metric must have a help text in wiring/runtime/src/metrics.rs"
+    );
 }
 
 fn start_serve(dir: &tempfile::TempDir) -> Process {
@@ -76,7 +80,7 @@ async fn shutdown_finishes_in_flight_requests_and_refuses_new_connections() {
     assert_eq!(usher.exited().await, Some(0));
     let log = usher.output();
     for line in log.lines() {
-        serde_json::from_str::<serde_json::Value>(line).expect("every line of the log is JSON");
+        serde_json::from_str::<serde_json::Value>(line).expect("every log line must be JSON");
     }
     assert!(log.lines().last().unwrap().contains("every acknowledged command is in the log"), "{log}");
 }

@@ -9,12 +9,13 @@ use crate::support::machine;
 /// Returns the fenced shell blocks in a section of `page`.
 pub(crate) fn shell_blocks(page: &str, section: &str) -> Vec<String> {
     let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(page);
-    let page = std::fs::read_to_string(file).expect("the page is there");
-    let begin = page.find(&format!("\n## {section}\n")).expect("the section is there") + 1;
+    let page = std::fs::read_to_string(file).expect("cannot read the Markdown page");
+    let begin =
+        page.find(&format!("\n## {section}\n")).expect("the page must have the requested section") + 1;
     let text = &page[begin..];
     let text = &text[..text[1..].find("\n## ").map_or(text.len(), |end| end + 1)];
     let fenced = |part: &str| part.split_once("\n```").map(|(lines, _)| lines.to_owned());
-    text.split("```sh\n").skip(1).map(|part| fenced(part).expect("every fence is closed")).collect()
+    text.split("```sh\n").skip(1).map(|part| fenced(part).expect("every code fence must be closed")).collect()
 }
 
 /// Runs a shell script, and returns its stdout.
@@ -24,9 +25,9 @@ pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
         .envs(environment.iter().copied())
         .stdin(Stdio::null())
         .output()
-        .expect("there is a bash");
+        .expect("cannot run bash");
     let (stdout, stderr) = (String::from_utf8_lossy(&child.stdout), String::from_utf8_lossy(&child.stderr));
-    assert!(child.status.success(), "{lines}\n--- said: {stdout}\n--- and: {stderr}");
+    assert!(child.status.success(), "script failed:\n{lines}\n--- stdout: {stdout}\n--- stderr: {stderr}");
     stdout.into_owned()
 }
 

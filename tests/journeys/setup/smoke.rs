@@ -59,7 +59,7 @@ impl SmokeTest {
             .envs(std::env::vars().filter(|(name, _)| !name.starts_with("USHER_")))
             .envs(target.environment.iter().cloned())
             .env("SMOKE_WEBHOOK_SECRET", WEBHOOK_SECRET);
-        tokio::task::spawn_blocking(move || command.output().expect("Python is installed")).await.unwrap()
+        tokio::task::spawn_blocking(move || command.output().expect("cannot run Python")).await.unwrap()
     }
 }
 

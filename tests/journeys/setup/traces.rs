@@ -31,12 +31,12 @@ async fn receive_spans(
     State(collector): State<Arc<MockTraceCollector>>,
     body: Bytes,
 ) -> impl axum::response::IntoResponse {
-    let request = ExportTraceServiceRequest::decode(body).expect("it is OTLP");
+    let request = ExportTraceServiceRequest::decode(body).expect("the export must be valid OTLP");
     for resource_spans in request.resource_spans {
         let attributes = resource_spans.resource.unwrap_or_default().attributes;
         let name = attributes.into_iter().find(|attribute| attribute.key == "service.name");
         let Some(Value::StringValue(name)) = name.and_then(|name| name.value?.value) else {
-            panic!("a process says what it is");
+            panic!("every exported resource must have a `service.name`");
         };
         let spans = resource_spans.scope_spans.into_iter().flat_map(|scope| scope.spans);
         collector.spans.lock().unwrap().extend(spans.map(|span| (name.clone(), span)));
@@ -83,14 +83,19 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
 
     let records = log::read_all(&roles.log, PARTITIONS).await;
     let joined = records.iter().flatten().find(|stored| stored.record.headers.actor.starts_with("visitor:"));
-    let command = joined.expect("the join is in the log").record.headers.command_id.0;
+    let command = joined.expect("the join must be in the log").record.headers.command_id.0;
     let views = ["queues", "bookings", "history", "analytics", "seat-events", "outcomes"];
     let steps = collector.wait_for_spans(command.as_bytes(), 2 + views.len()).await;
 
-    let (_, request) = steps.iter().find(|(_, span)| span.name == "join").expect("the request is among them");
+    let (_, request) =
+        steps.iter().find(|(_, span)| span.name == "join").expect("the trace must have a `join` span");
     assert!(request.parent_span_id.is_empty());
     for (_, span) in steps.iter().filter(|(_, span)| span.name != "join") {
-        assert_eq!(span.parent_span_id, request.span_id, "{} is a part of the request", span.name);
+        assert_eq!(
+            span.parent_span_id, request.span_id,
+            "span {} must be a child of the request's span",
+            span.name
+        );
         assert!(span.end_time_unix_nano >= span.start_time_unix_nano);
     }
     let service_spans: BTreeSet<_> =
@@ -105,7 +110,7 @@ async fn a_join_is_traced_from_the_request_through_the_writer_to_each_view() {
     );
 
     let line = format!("trace_id={}", command.simple());
-    assert!(roles.commands[0].output().contains(&line), "log lines name the trace");
+    assert!(roles.commands[0].output().contains(&line), "log lines must include the trace id");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -74,7 +74,10 @@ async fn restore(deployment: &mut Deployment, backup: &str, suffix: &str) -> (Pr
     succeeds(&["log", "copy", "--from", backup, "--to", "kafka"], &deployment.environment).await;
     let projector = Process::start(&["projector"], &deployment.environment);
     let problem = wait_for_component_error(&projector, "events").await;
-    assert!(problem.contains("lacks published events"), "the restore might still be running: {problem}");
+    assert!(
+        problem.contains("lacks published events"),
+        "the projector must report the missing events: {problem}"
+    );
     let command = Process::start(&["command"], &deployment.environment);
     command.ready().await;
     (projector, command)
@@ -142,7 +145,7 @@ async fn sales_in_api(api: &ApiClient, after: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a trial: pauses owners and kills projectors for minutes"]
+#[ignore = "trial: pauses owners and kills projectors for minutes"]
 async fn a_stock_consumer_agrees_with_the_api_after_paused_owners_and_killed_projectors() {
     const SEATS: usize = 8_000;
     const TIMEOUT: Duration = Duration::from_mins(2);

@@ -30,14 +30,16 @@ impl VisitorLoad {
     /// Starts `workers` tasks. Each runs one visitor after another, choosing randomly among `seats` seats.
     pub(crate) fn start(api: &ApiClient, workers: usize, seats: usize) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
-        let (acknowledged, count) = (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicU64::new(0)));
+        let (acknowledged_commands, acknowledged_count) =
+            (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicU64::new(0)));
         let worker = |_| {
-            let (api, stop, acknowledged) = (api.clone(), Arc::clone(&stop), Arc::clone(&acknowledged));
-            let count = Arc::clone(&count);
+            let (api, stop, acknowledged_commands) =
+                (api.clone(), Arc::clone(&stop), Arc::clone(&acknowledged_commands));
+            let acknowledged_count = Arc::clone(&acknowledged_count);
             tokio::spawn(async move {
                 let record = |command| {
-                    acknowledged.lock().unwrap().push(command);
-                    count.fetch_add(1, Ordering::Relaxed);
+                    acknowledged_commands.lock().unwrap().push(command);
+                    acknowledged_count.fetch_add(1, Ordering::Relaxed);
                 };
                 while !stop.load(Ordering::Relaxed) {
                     run_visitor(&api, seats, &record).await;
@@ -45,14 +47,14 @@ impl VisitorLoad {
             })
         };
         let workers = (0..workers).map(worker).collect();
-        Self { stop, acknowledged_commands: acknowledged, acknowledged_count: count, workers }
+        Self { stop, acknowledged_commands, acknowledged_count, workers }
     }
 
     /// Waits until `more` further commands are acknowledged, and returns the time that took.
     pub(crate) async fn wait_for_progress(&self, more: u64, timeout: Duration) -> Duration {
         let (started, from) = (Instant::now(), self.acknowledged_count.load(Ordering::Relaxed));
         let done = async || self.acknowledged_count.load(Ordering::Relaxed) >= from + more;
-        Wait::up_to(timeout).every_ms(20).until("acknowledgements", done).await;
+        Wait::up_to(timeout).every_ms(20).until("more commands to be acknowledged", done).await;
         started.elapsed()
     }
 
@@ -69,7 +71,7 @@ impl VisitorLoad {
     pub(crate) async fn stop(self) -> Vec<AcknowledgedCommand> {
         self.stop.store(true, Ordering::Relaxed);
         for worker in self.workers {
-            worker.await.expect("a visitor got definite answers");
+            worker.await.expect("a simulated visitor failed");
         }
         Arc::try_unwrap(self.acknowledged_commands).unwrap().into_inner().unwrap()
     }

@@ -19,7 +19,7 @@ pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRe
         let (mut reader, mut records) = (log.read(partition, 0), Vec::new());
         while (records.len() as u64) < end {
             let next = tokio::time::timeout(Duration::from_secs(30), reader.next()).await;
-            records.extend(next.expect("what is in the log can be read").unwrap());
+            records.extend(next.expect("timed out reading the log").unwrap());
         }
         all.push(records);
     }
@@ -43,7 +43,7 @@ pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
 /// Asserts that every acknowledged command is in the log and that no seat is sold twice.
 pub(crate) fn assert_nothing_lost(events: &[Event], acknowledged: &[AcknowledgedCommand]) {
     let lost = lost_commands(events, acknowledged);
-    assert!(lost.is_empty(), "{lost:?} are lost");
+    assert!(lost.is_empty(), "acknowledged commands are missing from the log: {lost:?}");
 }
 
 /// Returns the acknowledged commands that are missing from the log. Panics if a seat is sold twice.
@@ -55,7 +55,7 @@ pub(crate) fn lost_commands<'a>(
     let mut sold = HashSet::new();
     for event in events {
         match event {
-            Event::VisitorJoined(event) => assert!(joined.insert(event.ticket), "joined twice"),
+            Event::VisitorJoined(event) => assert!(joined.insert(event.ticket), "a ticket joined twice"),
             Event::SeatsHeld(event) => drop(held.insert(event.hold.0, event.seats.clone())),
             Event::BookingConfirmed(event) => {
                 for seat in &event.seats {

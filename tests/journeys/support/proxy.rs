@@ -25,18 +25,18 @@ impl Proxy {
     }
 
     async fn start_with_scheme(scheme: &str, caddyfile: &str) -> Self {
-        let (home, port) = (tempfile::tempdir().unwrap(), free_port());
-        let config = home.path().join("Caddyfile");
+        let (home_dir, port) = (tempfile::tempdir().unwrap(), free_port());
+        let config = home_dir.path().join("Caddyfile");
         assert!(caddyfile.contains("\n:8080 {"), "{caddyfile}");
         let caddyfile =
             caddyfile.replace("\n:8080 {", &format!("\n{scheme}://127.0.0.1:{port} {{\n\tbind 127.0.0.1"));
         std::fs::write(&config, &caddyfile).unwrap();
         let mut command = Command::new("caddy");
         command.args(["run", "--adapter", "caddyfile", "--config"]).arg(&config);
-        command.envs(["HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"].map(|name| (name, home.path())));
+        command.envs(["HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"].map(|name| (name, home_dir.path())));
         let process = Process::spawn(command, port);
         Wait::DEFAULT.every_ms(20).until("Caddy to start", async || process.is_listening()).await;
-        Self { url: format!("{scheme}://{}", process.address()), _process: process, _home_dir: home }
+        Self { url: format!("{scheme}://{}", process.address()), _process: process, _home_dir: home_dir }
     }
 
     pub(crate) fn url(&self) -> String {

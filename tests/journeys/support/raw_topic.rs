@@ -67,9 +67,9 @@ fn next_message(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
     let begun = Instant::now();
     loop {
         if let Some(message) = consumer.poll(KAFKA_TIMEOUT) {
-            return message.expect("the topic can be read");
+            return message.expect("cannot read the topic");
         }
-        assert!(begun.elapsed() < KAFKA_TIMEOUT, "the records are there");
+        assert!(begun.elapsed() < KAFKA_TIMEOUT, "timed out waiting for a record");
     }
 }
 

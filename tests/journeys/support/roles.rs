@@ -74,7 +74,7 @@ impl RoleProcesses {
                 }
             }
         }
-        owner.expect("somebody owns the partition")
+        owner.expect("the partition must have an owner")
     }
 
     /// Asserts that every acknowledged command is in the log and in the queue or booking view.
@@ -116,7 +116,7 @@ pub(crate) async fn assert_full_purchase_flow(api: &ApiClient) {
     let response = api.query(&format!("{path}?after={}", joined.as_of()), "").await;
     assert_eq!((response.status, &response.body["state"]), (200, &"lobby".into()));
     let again = visitor.join(api).await;
-    assert_eq!(again.status, 200, "the same ticket again has no second effect");
+    assert_eq!(again.status, 200, "a repeated join must be idempotent");
     api.open_now().await;
     let entered = visitor.enter(api).await;
     assert_eq!((entered.status, &entered.body["state"]), (201, &"inside".into()));
@@ -135,7 +135,7 @@ pub(crate) async fn assert_full_purchase_flow(api: &ApiClient) {
     let response = api.query(&format!("/bookings/{booking}?after={after}"), &visitor.secret).await;
     assert_eq!((response.status, &response.body["seats"]), (200, &serde_json::json!(["S7", "S8"])));
     let hidden = api.query(&format!("/bookings/{booking}"), &other.secret).await;
-    assert_eq!(hidden.status, 404, "a booking is its visitor's to read");
+    assert_eq!(hidden.status, 404, "a booking must be hidden from other visitors");
     let status = api.query(&format!("?after={after}"), "").await;
     assert_eq!(status.body["seats"], serde_json::json!({"free": 38, "held": 0, "booked": 2}));
     let seats = api.query(&format!("/showings/evening/seats?since=0&after={after}"), "").await;

@@ -141,7 +141,7 @@ impl Sale {
     pub(crate) async fn end(self, roles: &RoleProcesses, deployment: &Deployment) -> SaleOutcome {
         self.state.is_ending.store(true, Ordering::Relaxed);
         for (task, _) in self.buyers {
-            task.await.expect("every visitor books");
+            task.await.expect("a simulated buyer failed");
         }
         let outcome = std::mem::take(&mut *self.state.outcome.lock().unwrap());
         for (partition, records) in
@@ -150,7 +150,7 @@ impl Sale {
             let events = log::valid_events(&[records]);
             log::assert_nothing_lost(&events, &outcome.acknowledged_by_partition[&partition]);
             let missed = events.iter().find(|event| matches!(event, Event::AdmissionsExpired(_)));
-            assert!(missed.is_none(), "somebody missed a turn: {missed:?}");
+            assert!(missed.is_none(), "no admission may expire: {missed:?}");
         }
         let receipts = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&receipts, outcome.receipts.join("\n")).unwrap();

@@ -74,15 +74,16 @@ impl Deployment {
     /// Returns the value of the processes' environment variable `name`.
     pub(crate) fn setting(&self, name: &str) -> &str {
         let entry = self.environment.iter().find(|(key, _)| key == name);
-        &entry.unwrap_or_else(|| panic!("{name} is not told")).1
+        &entry.unwrap_or_else(|| panic!("{name} is not set in the deployment")).1
     }
 
     /// Routes connections to the server whose URL is in the environment variable `name` through a TCP proxy
     /// that the test can stall.
     pub(crate) fn route_through_proxy(&mut self, name: &str) -> TcpProxy {
         let entry = self.environment.iter_mut().find(|(key, _)| key == name);
-        let (_, url) = entry.unwrap_or_else(|| panic!("{name} is not told"));
-        let begin = url.find(['@']).or_else(|| Some(url.find("//")? + 1)).expect("it is an address") + 1;
+        let (_, url) = entry.unwrap_or_else(|| panic!("{name} is not set in the deployment"));
+        let begin =
+            url.find(['@']).or_else(|| Some(url.find("//")? + 1)).expect("the setting must be a URL") + 1;
         let end = url[begin..].find('/').map_or(url.len(), |length| begin + length);
         let proxy = TcpProxy::to(&url[begin..end]);
         url.replace_range(begin..end, &proxy.address);

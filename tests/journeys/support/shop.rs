@@ -29,7 +29,10 @@ async fn receive_webhook(
     headers: HeaderMap,
     body: Bytes,
 ) -> StatusCode {
-    Webhook::new(SIGNING_SECRET).unwrap().verify(&body, &headers).expect("the signature is valid");
+    Webhook::new(SIGNING_SECRET)
+        .unwrap()
+        .verify(&body, &headers)
+        .expect("the webhook's signature must be valid");
     let status = StatusCode::from_u16(receiver.response_status.load(Ordering::Relaxed)).unwrap();
     if status.is_success() {
         receiver.received.lock().unwrap().push(serde_json::from_slice(&body).unwrap());
@@ -93,13 +96,17 @@ impl WebhookReceiver {
             self.received.lock().unwrap().iter().filter(|event| event["data"]["opening"] == opening)
         {
             let public = stream.iter().find(|event| event["id"] == webhook["id"]);
-            let public = public.unwrap_or_else(|| panic!("the stream lacks {webhook}"));
+            let public = public.unwrap_or_else(|| panic!("the public event stream lacks webhook {webhook}"));
             for (name, value) in webhook.as_object().unwrap().iter().filter(|(name, _)| *name != "data") {
-                assert_eq!(public[name], *value, "{name} of {webhook}");
+                assert_eq!(public[name], *value, "`{name}` differs between the stream and webhook {webhook}");
             }
             for (name, value) in webhook["data"].as_object().unwrap() {
                 let is_private = ["payment_reference", "reference"].contains(&name.as_str());
-                assert_eq!(public["data"].get(name), (!is_private).then_some(value), "{name} of {webhook}");
+                assert_eq!(
+                    public["data"].get(name),
+                    (!is_private).then_some(value),
+                    "`data.{name}` is wrong in the stream's copy of webhook {webhook}"
+                );
             }
         }
     }
@@ -126,7 +133,7 @@ pub(crate) fn expected_webhooks(events: &[Event]) -> Vec<(String, String)> {
         Event::SeatsHeld(event) => Some(("seats.held", format!("holds/{}", event.hold))),
         Event::BookingConfirmed(event) => Some(("booking.confirmed", format!("bookings/{}", event.booking))),
         Event::HoldReleased(_) | Event::HoldsExpired(_) | Event::RefundDue(_) => {
-            panic!("no load does it: {event:?}")
+            panic!("unexpected event in a load test: {event:?}")
         }
         _ => None,
     });

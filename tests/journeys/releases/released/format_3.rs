@@ -167,7 +167,7 @@ impl RecordedFormat3 {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
-            assert!(is_json_subset(then, &now), "{path}: {then:#}\nis now {now:#}");
+            assert!(is_json_subset(then, &now), "{path} changed\nrecorded: {then:#}\nactual: {now:#}");
         }
         for (code, seat, problem) in [
             (&self.replaced_code, "S2", json!("urn:usher:problem:code-replaced")),

@@ -89,9 +89,9 @@ async fn sell_seat(doors: &ApiClient, merchant: &str, seat: &str) -> Sale {
     send_opening_command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid)).await;
     let ask =
         async |route: String| send_opening_command(doors, &route, &visitor.secret, Some(json!({}))).await;
-    let code = json_string(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    let door_code = json_string(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
     let receipt = json_string(&ask(format!("POST /tickets/{}/receipt", visitor.ticket)).await["receipt"]);
-    Sale { booking, door_code: code, receipt }
+    Sale { booking, door_code, receipt }
 }
 
 /// Writes every event type that format 2 added. `halfway` runs after the first sale,
@@ -158,7 +158,7 @@ impl RecordedStaff {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
-            assert!(is_json_subset(then, &now), "{path}: {then:#}\nis now {now:#}");
+            assert!(is_json_subset(then, &now), "{path} changed\nrecorded: {then:#}\nactual: {now:#}");
         }
         for (key, code, status) in [
             (RETIRED_KEY, &self.unused_code, 401),
@@ -168,7 +168,7 @@ impl RecordedStaff {
         ] {
             let path = format!("/check-ins/{}", Uuid::new_v4());
             let response = doors.command(Method::PUT, &path, key, Some(json!({"code": code}))).await;
-            assert_eq!(response.status, status, "with {key}: {response:?}");
+            assert_eq!(response.status, status, "check-in with key {key}: {response:?}");
         }
         let published = call_api(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await;
         assert!(published["keys"].as_array().unwrap().contains(&self.pass_key), "{published}");

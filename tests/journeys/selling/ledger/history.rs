@@ -190,20 +190,27 @@ impl RandomSale {
         let visitor = Visitor::new();
         let path = format!("/tickets/{}", visitor.ticket);
         self.send(&visitor.secret, &format!("PUT {path}"), json!({})).await.unwrap();
-        until("entry", async || self.send(&visitor.secret, &format!("PUT {path}/entry"), json!({})).await)
-            .await;
+        until("the visitor to enter", async || {
+            self.send(&visitor.secret, &format!("PUT {path}/entry"), json!({})).await
+        })
+        .await;
         self.hold_as(visitor.secret.clone(), Some(path), body).await
     }
 
-    async fn hold_as(&mut self, key: String, ticket: Option<String>, body: Value) -> Option<Value> {
-        let state = self.send(&key, &format!("PUT /holds/{}", Uuid::new_v4()), body).await?;
+    async fn hold_as(
+        &mut self,
+        bearer_token: String,
+        ticket_path: Option<String>,
+        body: Value,
+    ) -> Option<Value> {
+        let last_response = self.send(&bearer_token, &format!("PUT /holds/{}", Uuid::new_v4()), body).await?;
         self.holds.push(TrackedHold {
-            last_response: state.clone(),
-            bearer_token: key,
-            ticket_path: ticket,
+            last_response: last_response.clone(),
+            bearer_token,
+            ticket_path,
             payments: Vec::new(),
         });
-        Some(state)
+        Some(last_response)
     }
 
     fn random_seats(&mut self, count: usize) -> Vec<String> {
@@ -237,9 +244,9 @@ impl RandomSale {
     }
 
     async fn confirm_hold(&mut self, at: usize) -> Option<Value> {
-        let TrackedHold { last_response: state, bearer_token: key, ticket_path: ticket, .. } =
-            &self.holds[at];
-        let (state, own_key, is_direct) = (state.clone(), key.clone(), ticket.is_none());
+        let TrackedHold { last_response, bearer_token, ticket_path, .. } = &self.holds[at];
+        let (state, own_key, is_direct) =
+            (last_response.clone(), bearer_token.clone(), ticket_path.is_none());
         let is_unpaid = self.is_free && !is_direct && self.rng.random_bool(0.7);
         let reference = format!("{}-{}", if is_unpaid { "unpaid" } else { "paid" }, Uuid::new_v4());
         let mut body =
