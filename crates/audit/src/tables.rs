@@ -239,7 +239,7 @@ impl History {
     }
 }
 
-#[allow(clippy::cast_precision_loss, reason = "years in milliseconds")]
+#[allow(clippy::cast_precision_loss, reason = "durations are far below 2^52 ms")]
 fn ms_to_seconds(ms: i64) -> f64 {
     ms as f64 / 1_000.0
 }

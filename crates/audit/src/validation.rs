@@ -217,10 +217,10 @@ pub struct LogValidator {
 }
 
 impl LogValidator {
-    /// Creates a validator for the opening `only`, or for all openings. The records in `pass_over`, which an
-    /// operator excluded, have no effect.
-    pub fn new(only: Option<OpeningId>, pass_over: Vec<(Partition, Offset)>) -> Self {
-        Self { only_opening: only, excluded_records: pass_over, ..Self::default() }
+    /// Creates a validator for the opening `only_opening`, or for all openings. The records in
+    /// `excluded_records`, which an operator excluded, have no effect.
+    pub fn new(only_opening: Option<OpeningId>, excluded_records: Vec<(Partition, Offset)>) -> Self {
+        Self { only_opening, excluded_records, ..Self::default() }
     }
 
     /// Adds a hash chain head from a receipt or checkpoint. The log must match it at the head's position.

@@ -89,7 +89,11 @@ mod tests {
                 plain == seats && !response_headers.contains_key(header::CONTENT_ENCODING),
                 "{accepts:?}"
             );
-            assert_eq!(response_headers[header::VARY], "accept-encoding", "caches keep both");
+            assert_eq!(
+                response_headers[header::VARY],
+                "accept-encoding",
+                "an uncompressed response must set `Vary` too"
+            );
         }
         let (small, response_headers) = negotiate_body(&Bytes::from_static(b"{}"), Some("gzip"));
         assert!(small == b"{}"[..] && response_headers.is_empty());

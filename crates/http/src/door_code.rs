@@ -90,7 +90,7 @@ mod tests {
         assert_eq!(
             Receipt::verify(&code, &published),
             Err(ReceiptError::Malformed),
-            "a receipt is something else"
+            "a door code must not verify as a receipt"
         );
     }
 }

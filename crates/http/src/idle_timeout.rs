@@ -197,7 +197,7 @@ mod tests {
         let started = Instant::now();
         loop {
             match connection.read(&mut [0; 100]).await {
-                Ok(length) => assert_ne!(length, 0, "they are still there"),
+                Ok(length) => assert_ne!(length, 0, "the peer must not close the connection"),
                 Err(fault) => {
                     assert_eq!(fault.kind(), io::ErrorKind::TimedOut);
                     return (started.elapsed().as_secs(), fault.to_string());
@@ -245,7 +245,10 @@ mod tests {
         let (mut connection, _theirs) = connection(false);
         connection.pending_request().set(true);
         let longest = Duration::from_secs(600);
-        assert!(tokio::time::timeout(longest, connection.read(&mut [0; 100])).await.is_err(), "it lasts");
+        assert!(
+            tokio::time::timeout(longest, connection.read(&mut [0; 100])).await.is_err(),
+            "the read must stay pending"
+        );
         connection.write_all(b"an answer").await.unwrap();
         assert_eq!(read_until_timeout(&mut connection).await.1, "timed out waiting for the next request");
     }

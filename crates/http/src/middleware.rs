@@ -118,12 +118,12 @@ struct RequestContext {
 impl RequestContext {
     /// Records metrics, logs the request and adds its id to the response.
     fn finish(self, mut response: Response) -> Response {
-        let Self { started_at: start, request_id: id, route, method, middleware_state: shared } = self;
-        let took = start.elapsed();
+        let Self { started_at, request_id, route, method, middleware_state } = self;
+        let took = started_at.elapsed();
         let route = route.as_ref().map_or("none", MatchedPath::as_str);
         let status = response.status();
-        shared.request_metrics.record(method, route, status, took);
-        let id_text = id.to_str().unwrap_or_default();
+        middleware_state.request_metrics.record(method, route, status, took);
+        let id_text = request_id.to_str().unwrap_or_default();
         if let Some(InternalErrorDetail(detail)) = response.extensions_mut().remove() {
             error!(
                 target: LOG_TARGET, request = id_text, method, route, detail,
@@ -132,7 +132,7 @@ impl RequestContext {
         }
         let (status, took_us) = (status.as_u16(), took.as_micros());
         debug!(target: LOG_TARGET, request = id_text, method, route, status, took_us, "answered");
-        response.headers_mut().insert(REQUEST_ID_HEADER, id);
+        response.headers_mut().insert(REQUEST_ID_HEADER, request_id);
         response
     }
 }

@@ -76,7 +76,7 @@ mod tests {
 
     fn router() -> Router {
         let never = || async { std::future::pending::<()>().await };
-        #[allow(clippy::unused_async, reason = "a handler")]
+        #[allow(clippy::unused_async, reason = "axum handlers must be async")]
         async fn panicking() -> &'static str {
             panic!("the password is 1234")
         }

@@ -189,11 +189,11 @@ impl KafkaLog {
         config.validate_settings(&producer::config(&config))?;
         config.validate_settings(&reader::config(&config))?;
         let producers = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
-        let contact = BrokerHealth::new(&config.security);
+        let broker_health = BrokerHealth::new(&config.security);
         let (config, metadata) = (Arc::new(config), Arc::default());
-        let readers = Readers::new(Arc::clone(&config), contact.clone());
-        let watermarks = Watermarks::new(Arc::clone(&config), contact.clone(), Arc::clone(&metadata));
-        Ok(Self { config, broker_health: contact, producers, readers, metadata_client: metadata, watermarks })
+        let readers = Readers::new(Arc::clone(&config), broker_health.clone());
+        let watermarks = Watermarks::new(Arc::clone(&config), broker_health.clone(), Arc::clone(&metadata));
+        Ok(Self { config, broker_health, producers, readers, metadata_client: metadata, watermarks })
     }
 
     /// A client for checking the topic that shares this log's metadata connections.

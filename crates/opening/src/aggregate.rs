@@ -64,7 +64,7 @@ impl Aggregate for Opening {
     /// # Panics
     /// If the event does not apply. The trait cannot return an error, and deciding on without the
     /// event could sell a seat twice. [`Opening::fold`] returns the error instead.
-    #[allow(clippy::panic, reason = "the trait has no other way to fail")]
+    #[allow(clippy::panic, reason = "the trait method cannot return an error")]
     fn apply(&mut self, fact: EventEnvelope) {
         if let Err(error) = self.fold(&fact) {
             panic!("cannot apply {}: {error}", fact.event.kind());

@@ -4,7 +4,7 @@ use usher_events::ids::{BookingId, HoldId, PlanName, SeatId, ShowingId, Ticket};
 
 /// An event refers to something that the opening does not have. Ignoring this error could sell a seat twice.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[allow(missing_docs, reason = "the message says what each is")]
+#[allow(missing_docs, reason = "the error messages document the variants")]
 pub enum ApplyError {
     #[error("the opening has no plan `{0}`")]
     Plan(PlanName),

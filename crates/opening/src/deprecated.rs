@@ -1,6 +1,6 @@
 //! Renamed and retired public items, kept so that dependent code still compiles.
 
-#![allow(missing_docs, reason = "each note names the documented item")]
+#![allow(missing_docs, reason = "each deprecation note names the documented replacement")]
 #![allow(deprecated)]
 
 use usher_events::event::TicketState;

@@ -102,7 +102,7 @@ impl PartialEq for EventEnvelope {
 
 /// The outcome of a command that is not refused.
 #[derive(Debug, Clone, PartialEq)]
-#[allow(clippy::large_enum_variant, reason = "taken apart at once; a box would be an allocation per command")]
+#[allow(clippy::large_enum_variant, reason = "short-lived; boxing would allocate for every command")]
 pub enum Decision {
     /// The command is accepted and produces this event.
     Accepted(Event),

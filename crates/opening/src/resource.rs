@@ -18,7 +18,7 @@ use super::{CheckIn, Command, Opening, presence};
 
 /// A showing's descriptive fields in a command's result.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
+#[allow(missing_docs, reason = "fields are named as in the HTTP responses and the events")]
 pub struct ShowingDetails {
     pub showing: ShowingId,
     pub title: String,
@@ -76,7 +76,7 @@ impl From<&Showing> for ShowingDetails {
 /// The current state of the resource that a command affects.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(untagged)]
-#[allow(missing_docs, reason = "fields are named as in the HTTP answers and the events")]
+#[allow(missing_docs, reason = "fields are named as in the HTTP responses and the events")]
 pub enum CommandResult {
     Opening {
         #[serde(skip_serializing_if = "Option::is_none")]

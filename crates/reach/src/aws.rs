@@ -40,7 +40,7 @@ mod absent {
     #[derive(Debug)]
     pub struct Aws;
 
-    #[allow(clippy::unused_async, reason = "it stands for one that waits")]
+    #[allow(clippy::unused_async, reason = "matches the signatures of the real client")]
     impl Aws {
         /// Creates the stub.
         pub async fn new() -> Self {

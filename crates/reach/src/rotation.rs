@@ -132,7 +132,10 @@ mod tests {
         });
         assert!(password.wait_for_replacement(&refused).await);
         assert_eq!(*password.get(), "new");
-        assert!(password.wait_for_replacement(&refused).await, "it is there already");
+        assert!(
+            password.wait_for_replacement(&refused).await,
+            "an already replaced secret must be reported as replaced"
+        );
     }
 
     #[tokio::test(start_paused = true)]
@@ -146,7 +149,7 @@ mod tests {
         assert_eq!(started.elapsed(), ROTATION_WAIT);
         listener.report_result(false);
         assert!(!password.wait_for_replacement(&password.get()).await);
-        assert_eq!(started.elapsed(), ROTATION_WAIT, "the second one does not wait");
+        assert_eq!(started.elapsed(), ROTATION_WAIT, "the second call must not wait");
         listener.report_result(true);
         assert!(!password.wait_for_replacement(&password.get()).await);
         assert_eq!(started.elapsed(), 2 * ROTATION_WAIT);

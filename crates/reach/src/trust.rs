@@ -83,7 +83,7 @@ mod tests {
         assert!(text.lines().all(|line| line.len() <= PEM_LINE_CHARS));
         let read: Vec<_> = CertificateDer::pem_slice_iter(text.as_bytes()).collect::<Result<_, _>>().unwrap();
         assert_eq!(read, trusted_authorities());
-        assert!(read.len() > 100, "the public authorities are there on every machine");
+        assert!(read.len() > 100, "the public root certificates must be trusted on every machine");
     }
 
     #[test]
@@ -94,6 +94,6 @@ mod tests {
         std::fs::write(file.path(), &certificate).unwrap();
         assert_eq!(read_pem(file.path().to_str().unwrap()).unwrap(), certificate);
         std::fs::write(file.path(), trusted_authorities()[0].as_ref()).unwrap();
-        assert!(read_pem(file.path().to_str().unwrap()).is_err(), "the binary form");
+        assert!(read_pem(file.path().to_str().unwrap()).is_err(), "a DER file must be rejected");
     }
 }

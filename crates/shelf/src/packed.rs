@@ -85,6 +85,10 @@ mod tests {
         assert!(matches!(truncated, Err(SpillError::Damaged)));
         let shelved = Packed::spill_verified(sent.bytes(), &sent.digest(), &shelf()).unwrap();
         assert_eq!(shelf().copy(&shelved).unwrap().get::<Vec<String>>().unwrap(), value);
-        assert_eq!(shelved.pack().unwrap().bytes(), sent.bytes(), "it is not compressed twice");
+        assert_eq!(
+            shelved.pack().unwrap().bytes(),
+            sent.bytes(),
+            "a packed value must not be compressed again"
+        );
     }
 }

@@ -105,7 +105,7 @@ mod tests {
         write_test_snapshot(&path);
         assert_eq!(shelf.at(places[1]).get::<Vec<String>>().unwrap(), ["B1", "B2"]);
         assert_eq!(shelf.at(places[0]).get::<String>().unwrap(), "A1");
-        assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1, "nothing else is left");
+        assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1, "no temporary file may remain");
     }
 
     #[test]
@@ -117,7 +117,10 @@ mod tests {
         let whole = fs::read(&path).unwrap();
         for len in (0..whole.len()).rev().step_by(7) {
             fs::write(&path, &whole[..len]).unwrap();
-            assert!(read::<Vec<Extent>>(&path, "seats 1").is_err(), "{len} bytes");
+            assert!(
+                read::<Vec<Extent>>(&path, "seats 1").is_err(),
+                "a snapshot truncated to {len} bytes must be refused"
+            );
         }
     }
 

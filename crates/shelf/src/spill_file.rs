@@ -125,9 +125,13 @@ impl SpillFile {
         );
         write(&mut file)?;
         file.flush()?;
-        let ValueAppender { start_position: at, hasher, .. } = file.get_ref();
+        let ValueAppender { start_position, hasher, .. } = file.get_ref();
         *end += hasher.count().next_multiple_of(BLOCK_BYTES);
-        Ok(self.at(Extent { at: *at, len: hasher.count(), hash: truncate_hash(&hasher.finalize()) }))
+        Ok(self.at(Extent {
+            at: *start_position,
+            len: hasher.count(),
+            hash: truncate_hash(&hasher.finalize()),
+        }))
     }
 
     fn lock_end(&self) -> MutexGuard<'_, u64> {
@@ -221,7 +225,7 @@ mod tests {
             assert_eq!(large.get::<Vec<u32>>().unwrap().len(), 50_000);
         }
         let bytes = shelf.file().metadata().unwrap().blocks() * 512;
-        assert!(bytes < 100_000, "{bytes} bytes are taken");
+        assert!(bytes < 100_000, "the file still occupies {bytes} bytes");
         assert_eq!(retained.get::<String>().unwrap(), "kept");
     }
 

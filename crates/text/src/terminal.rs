@@ -15,7 +15,7 @@ pub fn print(text: &str) -> ExitCode {
 }
 
 /// Prints an error to standard error and returns the failure exit code. For use before logging is set up.
-#[allow(clippy::print_stderr, reason = "there is no log yet")]
+#[allow(clippy::print_stderr, reason = "logging is not set up yet")]
 pub fn fail(text: &str) -> ExitCode {
     eprintln!("usher: {text}");
     ExitCode::FAILURE

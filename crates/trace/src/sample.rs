@@ -19,10 +19,10 @@ impl Sample {
         #[allow(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
-            reason = "it is between 0 and 2^56"
+            reason = "the value is between 0 and 2^56"
         )]
-        let left_out = ((1.0 - ratio.clamp(0.0, 1.0)) * all as f64) as u64;
-        Self { threshold: left_out }
+        let threshold = ((1.0 - ratio.clamp(0.0, 1.0)) * all as f64) as u64;
+        Self { threshold }
     }
 
     /// Whether `command` is sampled. The nil id never is, because a trace id cannot be 0.
@@ -46,7 +46,7 @@ mod tests {
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {
             let sample = Sample::with_ratio(ratio);
             let traced = ids.clone().filter(|id| sample.contains(*id)).count();
-            assert!(traced.abs_diff(expected) <= 1, "{ratio}: {traced}");
+            assert!(traced.abs_diff(expected) <= 1, "{traced} traces sampled at ratio {ratio}");
         }
         assert!(!Sample::with_ratio(1.0).contains(CommandId(Uuid::nil())));
     }

@@ -201,5 +201,9 @@ fn a_saved_copy_detects_a_draw_that_was_replaced_entirely() {
     let mut unnamed = honest.clone();
     unnamed["beacon"] = Value::Null;
     assert!(kept(&lobby, &unnamed).unwrap().starts_with("`beacon` was round 1000"));
-    assert_eq!(kept(&honest, &lobby).unwrap().split(" was").next(), Some("`cohort_root`"), "it was there");
+    assert_eq!(
+        kept(&honest, &lobby).unwrap().split(" was").next(),
+        Some("`cohort_root`"),
+        "a value that disappears from the draw must be detected"
+    );
 }

@@ -54,21 +54,21 @@ fn unannounced_policy_periods(history: &History) -> BTreeMap<&'static str, Unann
     let (opening, mut all) =
         (policy::opening_time_offset(history), BTreeMap::<_, UnannouncedPeriods<'_>>::new());
     let (at_opening, mut announced) = (policy::policy_at_opening(history), BTreeMap::new());
-    for policy::SettingChange { event: act, difference } in policy::setting_changes(history) {
+    for policy::SettingChange { event, difference } in policy::setting_changes(history) {
         let Difference { setting, to, .. } = difference;
         if setting.step.is_none() {
             continue;
         }
         let promised =
             announced.entry(setting.name).or_insert_with(|| null_if_off(at_opening.value_of(setting.name)));
-        let author = history.policy_change_origin(act);
-        if !act.is_by_staff() && author.when.offset < opening {
+        let author = history.policy_change_origin(event);
+        if !event.is_by_staff() && author.when.offset < opening {
             promised.clone_from(&to);
         }
         let is_announced = *promised == to;
         all.entry(setting.name).or_default().record_change(
             history,
-            act.when,
+            event.when,
             (!is_announced).then_some((&author.actor, to)),
         );
     }

@@ -29,14 +29,18 @@ struct Admission {
     was_requeued: bool,
 }
 
-#[allow(clippy::cast_precision_loss, reason = "millions")]
+#[allow(clippy::cast_precision_loss, reason = "visitor counts are far below 2^52")]
 fn average(numbers: &[u32]) -> f64 {
     numbers.iter().map(|number| f64::from(*number)).sum::<f64>() / numbers.len().max(1) as f64
 }
 
 impl ReportPage<'_> {
     /// Plots queue numbers up to `max_number` against time, with grid lines.
-    #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "pixels and queue numbers")]
+    #[allow(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "pixel coordinates and queue numbers are small and not negative"
+    )]
     fn scatter_plot(
         &self,
         about: &str,
@@ -85,12 +89,12 @@ impl ReportPage<'_> {
             if reached.last().is_none_or(|(last, _)| *last < number) {
                 reached.push((number, at));
             }
-            let turn = reached.partition_point(|(last, _)| *last < number);
-            let turn = reached.get(turn).map_or(at, |(_, turn)| *turn);
+            let reached_index = reached.partition_point(|(last, _)| *last < number);
+            let due_at = reached.get(reached_index).map_or(at, |(_, due_at)| *due_at);
             admissions.push(Admission {
                 number,
                 admitted_at: at,
-                due_at: turn,
+                due_at,
                 had_missed_turn: missed[visitor] && !requeued[visitor],
                 was_requeued: std::mem::take(&mut requeued[visitor]),
             });
@@ -191,7 +195,7 @@ impl ReportPage<'_> {
         let numbers: Vec<u32> = lobby.iter().map(|visitor| visitor.number).collect();
         let part = Some(numbers.len() / 6).filter(|part| *part >= 10)?;
         let (early, late) = (average(&numbers[..part]), average(&numbers[numbers.len() - part..]));
-        #[allow(clippy::cast_precision_loss, reason = "millions")]
+        #[allow(clippy::cast_precision_loss, reason = "visitor counts are far below 2^52")]
         let (all, some) = (numbers.len() as f64, part as f64);
         // Two standard deviations of the mean of a sample without replacement.
         let spread = ((all + 1.0) * (all - some) / (12.0 * some)).sqrt() * 2.0;

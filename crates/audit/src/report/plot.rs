@@ -109,12 +109,12 @@ impl TimeAxis {
     }
 }
 
-#[allow(clippy::cast_precision_loss, reason = "years in milliseconds")]
+#[allow(clippy::cast_precision_loss, reason = "durations are far below 2^52 ms")]
 fn ms_to_centiseconds(ms: i64) -> f64 {
     (ms / 10) as f64
 }
 
-#[allow(clippy::cast_possible_truncation, reason = "years in milliseconds")]
+#[allow(clippy::cast_possible_truncation, reason = "durations fit in an i64 of milliseconds")]
 fn centiseconds_to_ms(hundredths: f64) -> i64 {
     hundredths as i64 * 10
 }

@@ -30,16 +30,15 @@ pub(super) fn policy_at_opening(history: &History) -> Policy {
 /// Returns every change of a policy setting since the opening was scheduled, in order.
 pub(super) fn setting_changes(history: &History) -> Vec<SettingChange<'_>> {
     let (mut changes, mut current) = (Vec::new(), None);
-    for act in &history.acts {
+    for event in &history.acts {
         let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
-        | Event::PolicyChanged(PolicyChanged { policy, .. })) = &*act.event
+        | Event::PolicyChanged(PolicyChanged { policy, .. })) = &*event.event
         else {
             continue;
         };
         let differences = current.replace(policy).map(|before| before.differences(policy));
-        changes.extend(
-            differences.into_iter().flatten().map(|difference| SettingChange { event: act, difference }),
-        );
+        changes
+            .extend(differences.into_iter().flatten().map(|difference| SettingChange { event, difference }));
     }
     changes
 }

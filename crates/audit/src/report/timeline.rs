@@ -36,7 +36,7 @@ struct VisitorCounts {
     in_seat_window: u32,
 }
 
-#[allow(clippy::cast_precision_loss, reason = "millions")]
+#[allow(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
 fn to_f64(count: i64) -> f64 {
     count as f64
 }

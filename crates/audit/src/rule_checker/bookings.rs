@@ -332,10 +332,12 @@ impl SaleState {
         self.assign_seats(check, hold, &taken);
         let booking = &mut self.bookings.list[index];
         booking.seats = seats.into();
-        let BookingDetails { fares, moved_seats: moved, check_ins, .. } = booking.details_mut();
+        let BookingDetails { fares, moved_seats, check_ins, .. } = booking.details_mut();
         *fares = event.fares.restricted_to(&event.seats);
-        moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
-        for seat in check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats).chain(moved.values_mut()) {
+        moved_seats.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
+        for seat in
+            check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats).chain(moved_seats.values_mut())
+        {
             if let Some((_, new)) = event.left.iter().zip(&event.taken).find(|(old, _)| *old == seat) {
                 *seat = new.clone();
             }
@@ -364,9 +366,11 @@ impl SaleState {
             event.seats.is_empty() || !are_same_seats(&event.seats, &booked),
             "no `seats` for a whole booking",
         );
-        let BookingDetails { moved_seats: moved, check_ins, .. } = booking.details_mut();
+        let BookingDetails { moved_seats, check_ins, .. } = booking.details_mut();
         let is_current = |seat| {
-            booked.contains(seat) || !moved.contains_key(seat) || moved.values().any(|now| now == seat)
+            booked.contains(seat)
+                || !moved_seats.contains_key(seat)
+                || moved_seats.values().any(|now| now == seat)
         };
         check.require(event.seats.iter().all(is_current), "the seats that the guests were moved to");
         let (door, seats) = (event.door.clone(), event.seats.clone());

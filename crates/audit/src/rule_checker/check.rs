@@ -89,13 +89,13 @@ pub(super) struct EventCheck<'a> {
 
 impl<'a> EventCheck<'a> {
     pub(super) fn new(fact: RecordedEvent<'a>, writer: WriterInfo, totals: &'a mut AuditTotals) -> Self {
-        let (at, by) = (fact.event.at(), ActorKind::parse(fact.actor));
-        let WriterInfo { is_legacy_release: is_legacy, is_before_0_4, .. } = writer;
+        let (at, actor_kind) = (fact.event.at(), ActorKind::parse(fact.actor));
+        let WriterInfo { is_legacy_release, is_before_0_4, .. } = writer;
         Self {
             recorded: fact,
             at,
-            actor_kind: by,
-            is_legacy_release: is_legacy,
+            actor_kind,
+            is_legacy_release,
             is_before_0_4,
             is_excused_by_heartbeat_pause: false,
             totals,

@@ -114,15 +114,15 @@ impl Performances {
         freed: &[SeatId],
         taken: &[SeatId],
     ) {
-        let Some(Performance { booked_periods: booked, .. }) = self.showings.get_mut(showing) else { return };
+        let Some(Performance { booked_periods, .. }) = self.showings.get_mut(showing) else { return };
         for seat in freed {
-            if let Some((_, until)) = booked.get_mut(seat).and_then(|times| times.last_mut()) {
+            if let Some((_, until)) = booked_periods.get_mut(seat).and_then(|times| times.last_mut()) {
                 *until = at;
             }
         }
-        taken
-            .iter()
-            .for_each(|seat| booked.entry(seat.clone()).or_default().push((at, OPEN_ENDED_BOOKING_TIME)));
+        taken.iter().for_each(|seat| {
+            booked_periods.entry(seat.clone()).or_default().push((at, OPEN_ENDED_BOOKING_TIME))
+        });
     }
 }
 

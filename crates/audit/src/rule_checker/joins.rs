@@ -183,14 +183,18 @@ impl SaleState {
     fn check_source(&mut self, check: &mut EventCheck<'_>, event: &VisitorJoined, index: u32, from: Source) {
         let (ticket, has_claim, policy) = (event.ticket, event.subject.is_some(), &self.policy);
         check.require(policy.max_per_source.is_some(), "a limit per source, if it has a source");
-        let SourceEntry { anonymous_ticket_count: tickets, rule, .. } =
+        let SourceEntry { anonymous_ticket_count, rule, .. } =
             *self.sources.add_ticket(index, JoinOrigin { source: from, has_claim });
         let after_draw = policy.max_per_source_after_draw.filter(|_| event.number.is_some());
         let Some(max_tickets) = after_draw.or(policy.max_per_source).filter(|_| !has_claim) else { return };
         match rule {
             SourceRule::Blocked => check.report(ViolationKind::SourceBlocked { ticket, from }),
-            SourceRule::Limited if tickets > max_tickets => {
-                check.report(ViolationKind::SourceLimit { from, tickets, max_tickets });
+            SourceRule::Limited if anonymous_ticket_count > max_tickets => {
+                check.report(ViolationKind::SourceLimit {
+                    from,
+                    tickets: anonymous_ticket_count,
+                    max_tickets,
+                });
             }
             SourceRule::Limited | SourceRule::Exempt => {}
         }

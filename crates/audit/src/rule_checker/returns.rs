@@ -61,10 +61,10 @@ impl SeatReturns {
 impl SaleState {
     /// Returns the next seats that a timer must put on sale.
     pub(super) fn next_unblock(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
-        let SeatReturns { scheduled_unblocks: scheduled, withheld_keys: withheld, .. } = &self.returns;
+        let SeatReturns { scheduled_unblocks, withheld_keys, .. } = &self.returns;
         match self.is_closed() {
-            true => withheld.iter().find_map(|key| scheduled.get_key_value(key)),
-            false => scheduled.first_key_value(),
+            true => withheld_keys.iter().find_map(|key| scheduled_unblocks.get_key_value(key)),
+            false => scheduled_unblocks.first_key_value(),
         }
     }
 
@@ -196,14 +196,14 @@ impl SaleState {
     /// After each event, decides which seats are still to be withheld.
     pub(super) fn update_pending_returns(&mut self, at: Timestamp) {
         let applies = self.policy.return_within_s.is_some() && !self.is_closed();
-        let SeatReturns { freed_by_showing: freed, seats_to_withhold: pending, .. } = &mut self.returns;
-        while let Some((showing, (seats, count))) = freed.pop_first() {
+        let SeatReturns { freed_by_showing, seats_to_withhold, .. } = &mut self.returns;
+        while let Some((showing, (seats, count))) = freed_by_showing.pop_first() {
             let was_sold_out = self.seats.showing(showing).available_count(&self.policy, at) <= count;
             if was_sold_out {
-                pending.entry(showing).or_default().extend(seats);
+                seats_to_withhold.entry(showing).or_default().extend(seats);
             }
         }
-        pending.retain(|showing, seats| {
+        seats_to_withhold.retain(|showing, seats| {
             let shown = self.seats.showing(*showing);
             seats.retain(|seat| shown.holders.get(*seat as usize) == Some(&FREE));
             applies && shown.is_on_sale(&self.policy, at) && !seats.is_empty()

@@ -133,7 +133,7 @@ pub(super) fn bookings_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes, .. } = source;
+    let TableSource { history, ledger_details, .. } = source;
     let cancelled = history.sales.bookings.iter().filter(|booking| !booking.cancelled.is_empty());
     let holds: HashMap<BookingId, u32> = cancelled.map(|booking| (booking.id, booking.hold)).collect();
     let row = move |(refund, due_at, reason): &(RefundId, Timestamp, RefundCause)| {
@@ -152,7 +152,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         let mut row = hold_cells(history, hold);
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);
         row.extend(money_cells(history.sales.owed.get(refund).and_then(|owed| owed.amount.clone())));
-        row.extend([(*due_at).into(), notes.refund_paid_at.get(refund).copied().into()]);
+        row.extend([(*due_at).into(), ledger_details.refund_paid_at.get(refund).copied().into()]);
         Some(row)
     };
     let columns = &[
@@ -167,7 +167,7 @@ pub(super) fn refunds_table(source: &TableSource) -> Table<'_> {
         ("due_at", Time),
         ("paid_at", Time),
     ];
-    Table::new(history, "refunds_v1", columns, notes.refunds.iter().filter_map(row))
+    Table::new(history, "refunds_v1", columns, ledger_details.refunds.iter().filter_map(row))
 }
 
 fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row {
@@ -187,9 +187,12 @@ fn check_in_row(history: &History, booking: &Booking, check_in: &CheckIn) -> Row
 }
 
 pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes, .. } = source;
+    let TableSource { history, ledger_details, .. } = source;
     let rows = history.sales.bookings.iter().flat_map(move |booking| {
-        notes.check_ins_of(&booking.id).iter().map(move |known| check_in_row(history, booking, known))
+        ledger_details
+            .check_ins_of(&booking.id)
+            .iter()
+            .map(move |known| check_in_row(history, booking, known))
     });
     let columns = &[
         ("showing", Text),
@@ -207,11 +210,11 @@ pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
 }
 
 pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details: notes, .. } = source;
+    let TableSource { history, ledger_details, .. } = source;
     let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
         let states = history.seats_at(at, history.last.0.offset + 1);
         let count = |wanted| states.iter().filter(|state| **state == wanted).count();
-        let withheld = notes.withheld_seats.get(&showing.showing).map_or(0, |seats| seats.len());
+        let withheld = ledger_details.withheld_seats.get(&showing.showing).map_or(0, |seats| seats.len());
         let no_shows = guests.sold + guests.house_booked - guests.checked_in;
         let row: Row = vec![
             showing.showing.as_str().into(),

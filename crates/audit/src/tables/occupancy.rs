@@ -70,7 +70,7 @@ impl ShowingOccupancy {
 }
 
 /// Divides and rounds half up to four decimals, as Postgres does.
-#[allow(clippy::cast_precision_loss, reason = "at most 10,000 times a hall's seats")]
+#[allow(clippy::cast_precision_loss, reason = "the value is at most 10,000 times a hall's seat count")]
 fn rounded_share(part: i64, whole: i64) -> Option<f64> {
     (part * 20_000 + whole).checked_div(2 * whole).map(|share| share as f64 / 10_000.0)
 }

@@ -220,7 +220,7 @@ pub(super) fn estimates_table(history: &History) -> Table<'_> {
             (1..=3).map(|part| (waiting.len() * part).div_ceil(4)).collect();
         sampled_positions.dedup();
         for nth in sampled_positions.into_iter().filter(|nth| *nth > 0) {
-            #[allow(clippy::cast_precision_loss, reason = "millions")]
+            #[allow(clippy::cast_precision_loss, reason = "queue positions are far below 2^52")]
             let expected = (nth as i64 * ms) as f64 / 1_000.0 / called as f64;
             let waited = ms_to_seconds(waiting[nth - 1] - minute);
             rows.push(vec![Timestamp(minute).into(), (nth - 1).into(), expected.into(), waited.into()]);

@@ -73,9 +73,13 @@ pub(super) fn changes_table(history: &History) -> Table<'_> {
 
 /// Returns a percentile of `sorted` with linear interpolation, like SQL's `percentile_cont`.
 pub(super) fn percentile(sorted: &[f64], fraction: f64) -> Option<f64> {
-    #[allow(clippy::cast_precision_loss, reason = "millions")]
+    #[allow(clippy::cast_precision_loss, reason = "the length is far below 2^52")]
     let rank = fraction * sorted.len().checked_sub(1)? as f64;
-    #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a place of the list")]
+    #[allow(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "the rank is an index into the list"
+    )]
     let (low, high) = (rank.floor() as usize, rank.ceil() as usize);
     Some(sorted[low] + (sorted[high] - sorted[low]) * rank.fract())
 }

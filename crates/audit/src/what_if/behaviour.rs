@@ -172,11 +172,8 @@ fn observed_visit(steps: &[TicketTransition], holds: &[HoldOutcome<'_>]) -> Opti
         (Some(back), Some([again, entered]))
             if back.how == TransitionCause::CameBack && entered.how == TransitionCause::Entered =>
         {
-            let was_back_after = Some(back.when.at.ms_since(next.when.at));
-            Some(ObservedVisit {
-                returned_after_ms: was_back_after,
-                ..visit_from_entry(steps, holds, *again, *entered)?
-            })
+            let returned_after_ms = Some(back.when.at.ms_since(next.when.at));
+            Some(ObservedVisit { returned_after_ms, ..visit_from_entry(steps, holds, *again, *entered)? })
         }
         _ => Some(ObservedVisit::default()),
     }
@@ -210,9 +207,9 @@ fn visit_from_entry(
         });
         last = ended.at;
     }
-    let came_after = Some(next.when.at.ms_since(admission.when.at));
+    let entered_after_ms = Some(next.when.at.ms_since(admission.when.at));
     Some(ObservedVisit {
-        entered_after_ms: came_after,
+        entered_after_ms,
         holds: held,
         left_after_ms: over.ms_since(last).max(0),
         returned_after_ms: None,

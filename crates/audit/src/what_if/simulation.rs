@@ -62,12 +62,12 @@ struct Simulation<'a> {
 }
 
 pub(super) fn run_simulation(history: &History, rules: &RuleOverrides) -> SaleOutcome {
-    let people = VisitorBehaviour::from_history(history);
+    let behaviour = VisitorBehaviour::from_history(history);
     let mut simulation = Simulation {
         history,
         rules,
-        pending_events: BinaryHeap::with_capacity(people.presence_changes.len()),
-        behaviour: people,
+        pending_events: BinaryHeap::with_capacity(behaviour.presence_changes.len()),
+        behaviour,
         present_by_number: BTreeMap::new(),
         admission_periods: admission_periods(history),
         seat_counts: history.seat_counts(None),
@@ -268,24 +268,24 @@ impl Simulation<'_> {
 
     fn choose_seats(&mut self, now: Timestamp, visitor: u32, nth: u32, if_too_few: SimulatedEvent) {
         let Some(visit) = self.visits[visitor as usize].take() else { return };
-        if let Some(held @ ObservedHold { delay_ms: after, seat_count: seats, .. }) =
-            visit.holds.get(nth as usize).copied()
+        if let Some(held @ ObservedHold { delay_ms, seat_count, .. }) = visit.holds.get(nth as usize).copied()
         {
-            let seats = self.rules.max_seats.map_or(seats, |max_seats| seats.min(i64::from(max_seats)));
-            if self.seats_for_sale(now) - self.held_seat_count - self.sold_seat_count < seats {
+            let seat_count =
+                self.rules.max_seats.map_or(seat_count, |max_seats| seat_count.min(i64::from(max_seats)));
+            if self.seats_for_sale(now) - self.held_seat_count - self.sold_seat_count < seat_count {
                 // Halve the duration of a visit that found too few seats, because it covers both the first
                 // search and the retry.
-                let stays = (self.behaviour.sold_out_visit_ms - after).max(0) / 2;
+                let stays = (self.behaviour.sold_out_visit_ms - delay_ms).max(0) / 2;
                 self.schedule(now, stays, if_too_few);
             } else {
                 let (lasts, buys, late) = self.hold_outcome(now, &held);
                 if let Some(paid_after) = late {
-                    self.schedule(now, paid_after, SimulatedEvent::PaysLate(visitor, seats));
+                    self.schedule(now, paid_after, SimulatedEvent::PaysLate(visitor, seat_count));
                 }
-                self.held_seat_count += seats;
+                self.held_seat_count += seat_count;
                 self.visitors_with_holds += 1;
                 self.has_bought[visitor as usize] |= buys;
-                let (freed, sold) = if buys { (0, seats) } else { (seats, 0) };
+                let (freed, sold) = if buys { (0, seat_count) } else { (seat_count, 0) };
                 self.schedule(now, lasts, SimulatedEvent::HoldEnded { freed, sold });
                 self.schedule_next_step(now, lasts, visitor, &visit, nth + 1);
             }

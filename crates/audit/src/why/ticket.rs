@@ -160,10 +160,11 @@ impl LocalizedExplainer<'_> {
     /// Explains a turn that the visitor ended. Declining, leaving a sold-out sale and joining its waitlist all write
     /// the same event, so the explanation states how many seats were free and gives no motive.
     fn explain_ended_turn(&self, when: EventTime) -> String {
-        let FreeSeats { all, wheelchair_spaces: spaces } = self.history.free_seats_at(when);
+        let FreeSeats { all, wheelchair_spaces } = self.history.free_seats_at(when);
         join_sentences([
             Some(say!(self.language, "why-turn-ended", free = all)),
-            (spaces > 0).then(|| say!(self.language, "why-turn-ended-wheelchair", spaces = spaces)),
+            (wheelchair_spaces > 0)
+                .then(|| say!(self.language, "why-turn-ended-wheelchair", spaces = wheelchair_spaces)),
             Some(say!(self.language, "why-turn-ended-kept")),
         ])
     }

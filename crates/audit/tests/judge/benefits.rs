@@ -81,17 +81,17 @@ fn a_seat_that_staff_or_a_shop_take_from_its_holder_is_a_reassignment() {
             start_payment(sale, hold, Some(80_000));
             sale.submit(actor.clone(), Command::Release { hold, ticket: Ticket::HOUSE });
         });
-        assert_eq!(released, expected, "a released slow payment");
+        assert_eq!(released, expected, "releasing a hold with a slow payment must count");
         let ended = seat_freed_by(|sale, ticket, hold| {
             start_payment(sale, hold, None);
             sale.submit(actor.clone(), Command::LeaveWindow { ticket });
         });
-        assert_eq!(ended, expected, "an ended visit");
+        assert_eq!(ended, expected, "ending a visit must count");
         let cancelled = seat_freed_by(|sale, _, hold| {
             let booking = sale.pay(hold, "fan");
             sale.submit(actor.clone(), Command::Cancel { booking, seat: None });
         });
-        assert_eq!(cancelled, expected, "a cancelled booking");
+        assert_eq!(cancelled, expected, "cancelling a booking must count");
     }
 }
 

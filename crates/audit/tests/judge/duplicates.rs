@@ -60,7 +60,11 @@ fn a_shared_external_id_is_reported_with_only_the_overlapping_bookings() {
     assert_eq!(serde_json::json!(find_duplicates([("two", &second), ("one", &first)])), expected);
     assert_eq!(find_duplicates([("one", &first), ("rehearsal-1", &second)]), []);
     set_external_id(&mut second, "y");
-    assert_eq!(find_duplicates([("one", &first), ("two", &second)]), [], "the id was corrected");
+    assert_eq!(
+        find_duplicates([("one", &first), ("two", &second)]),
+        [],
+        "a corrected external id must not be reported"
+    );
 }
 
 #[test]

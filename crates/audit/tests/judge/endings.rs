@@ -457,11 +457,15 @@ fn a_takeover_counts_as_an_outage_only_if_visitors_could_be_affected() {
             valid_history(&sim.log).outages.iter().map(|(from, to)| (seconds(*from), seconds(*to))),
         )
     };
-    assert_eq!(outages(&mut Scenario::new().sale, 20), [(10, 25)], "while choosing");
+    assert_eq!(
+        outages(&mut Scenario::new().sale, 20),
+        [(10, 25)],
+        "a takeover while a visitor chooses seats is an outage"
+    );
     assert_eq!(
         outages(&mut Scenario::new().execute(staff(), Command::Close).sale, 20),
         [(10, 25)],
-        "while paying"
+        "a takeover while a visitor pays is an outage"
     );
     for stop in [Command::Close, Command::Pause] {
         let mut scenario = Scenario::new();
@@ -469,12 +473,12 @@ fn a_takeover_counts_as_an_outage_only_if_visitors_could_be_affected() {
         assert_eq!(
             outages(&mut scenario.execute(staff(), stop).advance_to(200).sale, 3_000),
             [],
-            "only a slow payment is open"
+            "a pending slow payment alone must not make an outage"
         );
     }
     for (second, expected) in [(-2, vec![]), (40, vec![(0, 40)])] {
         let mut sim = ScriptedSale::new(json!({}));
         sim.join(1);
-        assert_eq!(outages(&mut sim, second), expected, "with a lobby");
+        assert_eq!(outages(&mut sim, second), expected, "with a visitor in the lobby");
     }
 }

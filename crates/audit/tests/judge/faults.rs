@@ -20,7 +20,7 @@ pub(crate) fn tamper_event(
 ) {
     let head = format!(r#"{{"type":"{kind}","#);
     let mut found = log.iter_mut().filter(|stored| stored.record.value.starts_with(head.as_bytes()));
-    let stored = found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"));
+    let stored = found.nth(nth).unwrap_or_else(|| panic!("the log has no {kind} event at index {nth}"));
     // Serialise by hand, so that `type` and `v` remain the first fields.
     let text = std::str::from_utf8(&stored.record.value).unwrap();
     let mut event: Value = serde_json::from_str(text).unwrap();
@@ -65,7 +65,7 @@ fn a_removed_record_is_detected_even_if_later_offsets_are_renumbered() {
         stored.record.headers.n -= 1;
     }
     let (rules, message) = violated_rules(&log);
-    assert!(rules.contains(&Rule::Unchanged), "{rules:?} without {removed:?}");
+    assert!(rules.contains(&Rule::Unchanged), "removing {removed:?} violated only {rules:?}");
     assert!(message.contains("records were removed or inserted"), "{message}");
 }
 
@@ -84,7 +84,11 @@ fn published_chain_heads_expose_a_rewritten_or_truncated_log() {
     let mut other = log.clone();
     tamper_event(&mut other, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
     rechain(&mut other);
-    assert_eq!(violated_rules(&other), (vec![], String::new()), "the log alone does not show it");
+    assert_eq!(
+        violated_rules(&other),
+        (vec![], String::new()),
+        "a rechained log must pass without published heads"
+    );
     assert!(validate_with_heads(&other).unwrap().ends_with("the log was rewritten"));
     let cut_off = validate_with_heads(&log[..log.len() - 9]).unwrap();
     assert!(cut_off.ends_with("the log ends earlier"), "{cut_off}");

@@ -102,7 +102,7 @@ fn protected_sale_log() -> Vec<StoredRecord> {
 
 fn event_offset(log: &[StoredRecord], kind: &str, nth: usize) -> usize {
     let mut found = (0..log.len()).filter(|at| log[*at].record.event().unwrap().kind() == kind);
-    found.nth(nth).unwrap_or_else(|| panic!("no {kind} {nth}"))
+    found.nth(nth).unwrap_or_else(|| panic!("the log has no {kind} event at index {nth}"))
 }
 
 /// Recomputes the hash chain of a falsified log, and returns the kinds of its violations.
@@ -179,7 +179,7 @@ fn an_event_from_an_unauthorised_actor_is_detected() {
     assert_eq!(
         violation_kinds(log[..=at].to_vec()),
         ["unblocked-early"],
-        "staff kept A2 while it was withheld"
+        "a timer must not unblock A2, which staff blocked while it was withheld"
     );
 }
 
@@ -209,9 +209,13 @@ fn audit_detects_skipped_waitlisted_visitors_unwithheld_seats_and_holds_after_cl
     assert_eq!(
         violation_kinds(replaced("SeatsBlocked", 0, &grab)),
         ["not-withheld"],
-        "a hold in a sold-out showing"
+        "seats released in a sold-out showing must be withheld"
     );
-    assert_eq!(violation_kinds(replaced("SeatsBlocked", 1, &grab)), ["not-withheld"], "a cancelled seat");
+    assert_eq!(
+        violation_kinds(replaced("SeatsBlocked", 1, &grab)),
+        ["not-withheld"],
+        "a cancelled seat must be withheld"
+    );
 
     let mut early = log.clone();
     let at = event_offset(&log, "VisitorEntered", 2);
@@ -257,10 +261,14 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
     let rules: Vec<_> = figures.source_rules.iter().map(|ruling| (ruling.source, ruling.rule)).collect();
     assert_eq!(rules, [(BOT_SOURCE, SourceRule::Blocked), (SCHOOL_SOURCE, SourceRule::Exempt)]);
     assert_eq!(figures.joins_without_source, 1);
-    assert_eq!(figures.sold_out_at, Some(OPENS_AT.plus_s(300)), "not while A3 was withheld");
+    assert_eq!(
+        figures.sold_out_at,
+        Some(OPENS_AT.plus_s(300)),
+        "the sale must not count as sold out while A3 is withheld"
+    );
     let mut for_sale: Vec<_> = history.seat_counts(None).iter().map(|stock| stock.for_sale).collect();
     for_sale.dedup();
-    assert_eq!(for_sale, [5, 4, 3, 4, 3], "only staff change it");
+    assert_eq!(for_sale, [5, 4, 3, 4, 3], "only staff actions may change the number of seats for sale");
 
     let [english, korean] = [Language::English, Language::Korean].map(|language| report(language).html());
     for expected_text in [
@@ -274,7 +282,7 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
     assert!(korean.contains("대기표 4장을 제거했으며") && !korean.contains("<b>a bot"));
     assert!(
         !english.contains("Changed the policy") && !english.contains("random delay"),
-        "timers are not staff"
+        "timer events must not be listed as staff actions"
     );
 }
 

@@ -30,11 +30,15 @@ fn report_figures_match_the_known_sale() {
     };
     let figures = report.figures();
     assert_eq!((figures.came, figures.called, figures.entered), (6, 6, 5));
-    assert_eq!((figures.seats, figures.sold), (5, 4), "A5 was cancelled");
+    assert_eq!((figures.seats, figures.sold), (5, 4), "the cancelled seat A5 must not count as sold");
     assert_eq!(figures.sold_out_at, Some(OPENS_AT.plus_s(120)));
     assert_eq!((figures.payments.count, figures.payments.amounts["KRW"]), (4, 66_000));
     assert_eq!((figures.kept.count, figures.kept.amounts["KRW"]), (3, 44_000));
-    assert_eq!((figures.back.count, figures.back.amounts["KRW"]), (2, 22_000), "A5 had no price");
+    assert_eq!(
+        (figures.back.count, figures.back.amounts["KRW"]),
+        (2, 22_000),
+        "A5 has no price, so its refund must add no amount"
+    );
     insta::assert_json_snapshot!(figures);
 }
 
@@ -49,7 +53,7 @@ fn the_report_page_is_deterministic_and_self_contained() {
     for page in [english, korean] {
         assert!(!page.contains("class=\"alarm\"") && !page.contains("id=\"broken\""));
         for outside in ["<script", "<link", "src=", "url(", "style=\""] {
-            assert!(!page.contains(outside), "the page needs nothing else: {outside}");
+            assert!(!page.contains(outside), "the page must be self-contained, but contains {outside}");
         }
         assert!(!page.contains("{") || page.split("</style>").nth(1).is_some_and(|body| !body.contains('{')));
     }
@@ -68,7 +72,7 @@ fn the_report_lists_violations_first_and_marks_the_affected_seat() {
     assert!(verdict.contains(" of 15 rules w"), "{verdict}");
     assert!(rest.find("id=\"broken\"") < rest.find("id=\"checks\""));
     assert!(rest.contains("seat A3 of evening was given to hold"));
-    assert!(rest.contains("<circle class=\"twice\""), "the hall shows which seat it was");
+    assert!(rest.contains("<circle class=\"twice\""), "the hall map must mark the affected seat");
 }
 
 #[test]

@@ -389,7 +389,7 @@ fn the_hall_map_on_the_first_page_shows_every_unsold_seat() {
     sim.hold(Ticket::HOUSE, "A3");
     let page = english_report(&sim.log);
     let unsold = page.split_once(r#"<path class="free" d=""#).unwrap().1.split_once('"').unwrap().0;
-    assert_eq!(unsold.matches('M').count(), 3, "A2, A4 and A5");
+    assert_eq!(unsold.matches('M').count(), 3, "the map must show A2, A4 and A5 as unsold");
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn simulating_a_lower_max_seats_gives_more_buyers() {
     let rules = RuleOverrides { max_seats: Some(1), ..RuleOverrides::default() };
     let (actual, simulated) =
         (SaleOutcome::simulate(&opening, &RuleOverrides::default()), SaleOutcome::simulate(&opening, &rules));
-    assert!(simulated.buyers > actual.buyers, "{simulated:?} after {actual:?}");
+    assert!(simulated.buyers > actual.buyers, "expected more buyers in {simulated:?} than in {actual:?}");
 }
 
 /// Four visitors hold a seat each, and pay after 20, 50, 80 and 110 seconds. The shop reports the start of

@@ -114,7 +114,10 @@ impl HistoryGenerator {
                 DueTimer::Random(command) => command(self.rng.random()),
                 DueTimer::Hash(job) => job.run(Some(DRAW_SEED)),
             };
-            assert!(self.submit(&Actor::Timer(command.name()), &command), "{command:?} is due");
+            assert!(
+                self.submit(&Actor::Timer(command.name()), &command),
+                "the due timer {command:?} must be accepted"
+            );
         }
     }
 

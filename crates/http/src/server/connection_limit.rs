@@ -173,6 +173,9 @@ mod tests {
         crowd.check_recovery(ConnectionLimit::default(), &open);
         assert_eq!(readiness_body(&readiness).await, r#"{"ready":true,"parts":{"connections":null}}"#);
         let long = Duration::from_secs(3_600);
-        assert!(tokio::time::timeout(long, crowd.wait_for_recheck()).await.is_err(), "there is none");
+        assert!(
+            tokio::time::timeout(long, crowd.wait_for_recheck()).await.is_err(),
+            "no recheck may be scheduled after recovery"
+        );
     }
 }

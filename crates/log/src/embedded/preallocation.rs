@@ -158,7 +158,7 @@ mod tests {
         let mut read = vec![0; BLOCK_BYTES];
         for block in 0..BLOCK_COUNT {
             file.read_exact_at(&mut read, block * size).unwrap();
-            assert!(read == of(block), "block {block} of {BLOCK_COUNT}");
+            assert!(read == of(block), "block {block} of {BLOCK_COUNT} was overwritten");
         }
     }
 

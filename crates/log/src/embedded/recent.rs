@@ -86,15 +86,15 @@ mod tests {
             let found = recent.records_from(next)?;
             Some(found.iter().map(|stored| stored.offset).collect::<Vec<_>>())
         };
-        assert_eq!(since(0), None, "nothing was appended since the start");
+        assert_eq!(since(0), None, "an empty cache must miss");
         recent.add(records(7..8));
         recent.add(records(8..10));
         assert_eq!(since(6), None);
         assert_eq!((since(7), since(9)), (Some(vec![7, 8, 9]), Some(vec![9])));
         recent.add(records(10..11));
-        assert_eq!(since(7), None, "no more is kept than there is room for");
+        assert_eq!(since(7), None, "the oldest record must be evicted from a full cache");
         assert_eq!(since(8), Some(vec![8, 9, 10]));
         recent.add(records(11..16));
-        assert_eq!(since(11), None, "an append that is larger than that");
+        assert_eq!(since(11), None, "an append larger than the cache must not be kept whole");
     }
 }

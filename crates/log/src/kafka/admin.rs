@@ -158,10 +158,10 @@ impl TopicClient {
 
     pub(super) fn with_shared_consumer(
         config: &KafkaConfig,
-        contact: BrokerHealth,
+        broker_health: BrokerHealth,
         consumer: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Self {
-        Self { admin: CachedClient::default(), consumer, broker_health: contact, config: config.clone() }
+        Self { admin: CachedClient::default(), consumer, broker_health, config: config.clone() }
     }
 
     /// Like [`check`](Self::check), but also logs the warnings.

@@ -66,8 +66,8 @@ impl DeadLetters {
     /// Creates a client that connects on first use.
     pub fn new(config: KafkaConfig) -> Result<Self, KafkaConfigError> {
         config.validate_settings(&producer::config(&config))?;
-        let contact = BrokerHealth::new(&config.security);
-        Ok(Self { config: Arc::new(config), broker_health: contact, producer: CachedClient::default() })
+        let broker_health = BrokerHealth::new(&config.security);
+        Ok(Self { config: Arc::new(config), broker_health, producer: CachedClient::default() })
     }
 
     /// Durably stores a dead letter and returns its offset in the topic. A value that is too large is

@@ -252,7 +252,7 @@ mod tests {
         assert_eq!(
             contact.throttle_log_at("REQTMOUT", start + LOG_THROTTLE_INTERVAL / 2),
             Some(0),
-            "another kind"
+            "each kind of log line must be throttled separately"
         );
         assert_eq!(contact.throttle_log_at("FAIL", start + LOG_THROTTLE_INTERVAL), Some(2));
     }
@@ -268,9 +268,12 @@ mod tests {
         }
         let ((go_on, waits), (says, ended)) = (mpsc::channel(), mpsc::channel());
         drop_in_background(SlowDrop(waits, says));
-        assert!(!wait_for_closed_clients(Duration::from_millis(1)), "whoever exits waits for it");
+        assert!(
+            !wait_for_closed_clients(Duration::from_millis(1)),
+            "the client must count as open until its drop ends"
+        );
         let _ = go_on.send(());
-        assert_eq!(ended.recv(), Ok(true), "it ended on the spot");
+        assert_eq!(ended.recv(), Ok(true), "the drop must not block the caller");
         assert!(wait_for_closed_clients(Duration::from_secs(10)));
     }
 

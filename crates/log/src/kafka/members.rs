@@ -74,6 +74,6 @@ mod tests {
         assert_eq!(mixed.oldest, ["10.0.0.2", "10.0.0.3"]);
         assert_eq!(members(&[(&own, "/10.0.0.1")]).format, formats::NEWEST);
         assert_eq!(members(&[(&own, "/10.0.0.1"), ("usher-99", "/10.0.0.2")]).format, formats::NEWEST);
-        assert_eq!(members(&[]).format, 1, "this one is not in the group yet");
+        assert_eq!(members(&[]).format, 1, "an empty group must use the oldest format");
     }
 }

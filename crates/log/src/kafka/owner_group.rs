@@ -90,14 +90,14 @@ impl OwnerGroup {
     /// contact is lost.
     pub fn join(config: &KafkaConfig) -> Result<Self, JoinGroupError> {
         let broken = |fault: KafkaConfigError| JoinGroupError(fault.to_string());
-        let (suggest, suggested) = watch::channel(BTreeSet::new());
+        let (suggest, assigned_partitions) = watch::channel(BTreeSet::new());
         let (members_sender, members) = watch::channel(None);
         let (set_membership, membership) = watch::channel(Membership::Joining);
         let leaving = Arc::new(AtomicBool::new(false));
         let moved = Arc::new(AtomicBool::new(false));
-        let contact = BrokerHealth::new(&config.security);
+        let broker_health = BrokerHealth::new(&config.security);
         let context = GroupListener {
-            broker_health: contact.clone(),
+            broker_health: broker_health.clone(),
             partition_count: config.partitions,
             suggest,
             membership: set_membership,
@@ -111,8 +111,8 @@ impl OwnerGroup {
             Ok::<_, KafkaConfigError>(consumer)
         };
         let mut consumer = join(config, &context).map_err(broken)?;
-        let ended = Arc::new(AtomicBool::new(false));
-        let (is_leaving, has_ended) = (Arc::clone(&leaving), Arc::clone(&ended));
+        let should_stop = Arc::new(AtomicBool::new(false));
+        let (is_leaving, has_ended) = (Arc::clone(&leaving), Arc::clone(&should_stop));
         let (config, mut certificates) = (config.clone(), config.security.certificate_generation());
         let builder = std::thread::Builder::new().name("usher-owners".to_owned());
         let thread = builder.spawn(move || {
@@ -122,7 +122,7 @@ impl OwnerGroup {
                 drop(consumer.poll(POLL_INTERVAL));
                 // Rejoining causes a rebalance, so do it only if the brokers reject the old certificates.
                 let renewed = config.security.certificate_generation();
-                if !left && renewed != certificates && contact.has_recent_failure_cause() {
+                if !left && renewed != certificates && broker_health.has_recent_failure_cause() {
                     match join(&config, &context) {
                         Ok(new) => health::drop_in_background(std::mem::replace(&mut consumer, new)),
                         Err(fault) => {
@@ -144,11 +144,11 @@ impl OwnerGroup {
         });
         let thread = thread.map_err(|fault| JoinGroupError(fault.to_string()))?;
         Ok(Self {
-            assigned_partitions: suggested,
+            assigned_partitions,
             members,
             membership,
             is_leaving: leaving,
-            should_stop: ended,
+            should_stop,
             thread: Some(thread),
         })
     }

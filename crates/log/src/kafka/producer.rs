@@ -67,10 +67,10 @@ pub(super) struct PartitionProducer {
 
 impl PartitionProducer {
     /// Creates the producer and starts its poller thread. It connects automatically.
-    pub(super) fn start(config: &KafkaConfig, contact: BrokerHealth) -> Result<Self, KafkaConfigError> {
+    pub(super) fn start(config: &KafkaConfig, broker_health: BrokerHealth) -> Result<Self, KafkaConfigError> {
         let shared =
             Arc::new(SharedProducerState { topic: config.topic.clone(), ..SharedProducerState::default() });
-        let context = DeliveryListener { broker_health: contact, shared: Arc::clone(&shared) };
+        let context = DeliveryListener { broker_health, shared: Arc::clone(&shared) };
         let certificates = config.security.certificate_generation();
         let producer: Arc<BaseProducer<DeliveryListener>> =
             config.create_client(&self::config(config), context)?;

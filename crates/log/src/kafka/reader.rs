@@ -63,8 +63,8 @@ pub(super) struct Readers {
 }
 
 impl Readers {
-    pub(super) fn new(config: Arc<KafkaConfig>, contact: BrokerHealth) -> Arc<Self> {
-        Arc::new(Self { config, broker_health: contact, dispatcher: OnceLock::new() })
+    pub(super) fn new(config: Arc<KafkaConfig>, broker_health: BrokerHealth) -> Arc<Self> {
+        Arc::new(Self { config, broker_health, dispatcher: OnceLock::new() })
     }
 
     pub(super) fn read(self: &Arc<Self>, partition: Partition, from: Offset) -> Box<dyn LogReader> {

@@ -115,7 +115,7 @@ mod tests {
             ))
         };
         assert!(cut_off(3).unwrap().contains("set `kafka.mechanism`"));
-        assert_eq!(cut_off(60_000), None, "nobody had anything to say for a while");
+        assert_eq!(cut_off(60_000), None, "an idle disconnect must not be blamed on a setting");
         assert_eq!(
             diagnose_connection_error(
                 "broker:9092/1: Connect to ipv4#10.0.0.1:9092 failed: Connection refused"

@@ -439,7 +439,7 @@ mod tests {
         let client = config(&security).with_security(&ClientConfig::new()).unwrap();
         assert_eq!(client.get("sasl.password"), Some("new"));
         assert_eq!(client.get("security.protocol"), Some("sasl_plaintext"));
-        assert_eq!(security.certificate_generation(), 0, "no client has to be made anew for it");
+        assert_eq!(security.certificate_generation(), 0, "a password change must not recreate clients");
     }
 
     #[test]
@@ -472,7 +472,7 @@ mod tests {
         security.set_token(Ok(token(SystemTime::now() + Duration::from_secs(60))));
         assert!(made().is_ok());
         security.set_token(Err("the provider is away".to_owned()));
-        assert!(made().is_ok(), "the old one is still good");
+        assert!(made().is_ok(), "a failed refresh must keep the unexpired token");
         security.set_token(Ok(token(SystemTime::now())));
         assert!(made().is_err());
     }

@@ -50,13 +50,13 @@ pub(super) struct Watermarks {
 impl Watermarks {
     pub(super) fn new(
         config: Arc<KafkaConfig>,
-        contact: BrokerHealth,
+        broker_health: BrokerHealth,
         client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     ) -> Arc<Self> {
         let (pending, in_flight, failing) = Default::default();
         Arc::new(Self {
             config,
-            broker_health: contact,
+            broker_health,
             client,
             pending_lookups: pending,
             batch_lock: in_flight,

@@ -272,7 +272,7 @@ mod tests {
             assert_eq!(
                 state.on_report(TENURE_ID, 2, Ok(12)),
                 Progress::Ignored,
-                "nothing counts after the end"
+                "reports after the end of the tenure must be ignored"
             );
             assert_eq!((state.next_token(), state.confirmed()), (None, 0));
         }
@@ -299,7 +299,11 @@ mod tests {
     #[test]
     fn append_reports_from_another_tenure_are_ignored() {
         let mut state = serving_state(1);
-        assert_eq!(state.on_report(7, 1, Err(())), Progress::Ignored, "its takeover had landed elsewhere");
+        assert_eq!(
+            state.on_report(7, 1, Err(())),
+            Progress::Ignored,
+            "another tenure's report must be ignored"
+        );
         assert_eq!(state.on_report(6, 0, Err(())), Progress::Ignored);
         assert_eq!(state.on_report(TENURE_ID, 1, Ok(11)), Progress::Confirmed { through: 1 });
     }
@@ -310,7 +314,11 @@ mod tests {
         state.take_over(7);
         assert_eq!(state.on_report(7, 0, Err(())), Progress::Over);
         assert_eq!(state.take_over(8), FencingToken { tenure: 8, n: 0 });
-        assert_eq!(state.on_report(7, 0, Ok(3)), Progress::Ignored, "the first takeover's late report");
+        assert_eq!(
+            state.on_report(7, 0, Ok(3)),
+            Progress::Ignored,
+            "a late report of the abandoned takeover must be ignored"
+        );
     }
 
     #[test]
@@ -318,7 +326,7 @@ mod tests {
         let mut state = state_after_takeover();
         assert!(!state.on_folded(TAKEOVER_OFFSET, &Cursor::default()));
         assert_eq!(state.next_token(), None);
-        assert!(state.is_active(), "it goes on folding");
+        assert!(state.is_active(), "the tenure must stay active while the writer replays the log");
     }
 
     #[test]

@@ -61,7 +61,7 @@ async fn a_log_copy_preserves_offsets_and_resumes_where_it_stopped() {
     let again = open_log(&second);
     let mut copy = new_copier(Target::File(Arc::clone(&again))).await;
     copy.copy(&mut FileSource::new(Frames::open(&first).unwrap())).await.unwrap();
-    assert_eq!(copy.summary().records, 8, "only the rest");
+    assert_eq!(copy.summary().records, 8, "a resumed copy must copy only the new records");
     for partition in 0..PARTITION_COUNT {
         assert_eq!(read_partition(&*again, partition).await, read_partition(&*log, partition).await);
     }

@@ -72,7 +72,9 @@ async fn a_damaged_copy_is_readable_up_to_the_damage_and_lists_later_frames() {
     torn[before + 50..before + 90].fill(0);
     let mut frames = Frames::from_storage(Arc::new(FaultyDisk::from_bytes(torn))).unwrap();
     assert_eq!(offsets(&frames.next_append().unwrap().unwrap().records), [0, 1]);
-    let Err(FramesError::Torn { at, later }) = frames.next_append() else { panic!("it is torn") };
+    let Err(FramesError::Torn { at, later }) = frames.next_append() else {
+        panic!("expected `FramesError::Torn`")
+    };
     assert_eq!(at, before as u64);
     let lost = |first| RecordRange { partition: 1, first, count: 5 };
     assert_eq!(frames.scan_after_tear(later).unwrap(), [lost(5), lost(10)]);

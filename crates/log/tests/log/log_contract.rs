@@ -65,26 +65,34 @@ async fn a_disk_failure_reports_an_unknown_outcome_and_refuses_later_appends() {
         let acknowledged = outcomes.iter().take_while(|outcome| outcome.is_ok()).count();
         let Some((unknown, behind)) = outcomes[acknowledged..].split_at_checked(RECORDS_PER_APPEND as usize)
         else {
-            assert!(succeeding > APPEND_COUNT as usize, "no append changed the disk");
+            assert!(succeeding > APPEND_COUNT as usize, "the injected disk failure must fail an append");
             return;
         };
         assert!(unknown.iter().all(|outcome| matches!(outcome, Err(AppendError::Unknown(_)))));
         assert!(behind.iter().all(|outcome| matches!(outcome, Err(AppendError::Terminal(_)))));
-        assert!(log.failed().now_or_never().is_some(), "whoever runs it is told");
+        assert!(log.failed().now_or_never().is_some(), "the log must signal its failure");
         let acknowledged = acknowledged as u64 + 1;
-        assert_eq!(log.end(0).await.unwrap(), acknowledged, "nobody reads what may not be there");
+        assert_eq!(
+            log.end(0).await.unwrap(),
+            acknowledged,
+            "the end offset must exclude unacknowledged records"
+        );
         for left in disk.crash_states() {
             let log = EmbeddedLog::open_on(left, 1).unwrap();
             let end = log.end(0).await.unwrap();
             let whole = [acknowledged, acknowledged + RECORDS_PER_APPEND];
             assert!(
                 whole.contains(&end),
-                "{end} records after change {succeeding}, {acknowledged} were told"
+                "failure after {succeeding} operations: {end} records stored, {acknowledged} acknowledged"
             );
             let records = contract::read_at_least(&mut *log.read(0, 0), end as usize).await;
             assert!(records.iter().map(|stored| stored.record.stamp().n).eq(0..end));
             log.append(0, vec![takeover_record(2)], &sink.sink);
-            assert_eq!(sink.wait_for_reports(1).await[0].outcome, Ok(end), "it goes on");
+            assert_eq!(
+                sink.wait_for_reports(1).await[0].outcome,
+                Ok(end),
+                "the reopened log must accept appends"
+            );
         }
     }
 }
@@ -114,7 +122,10 @@ async fn a_log_that_is_damaged_is_not_opened_and_not_changed() {
         damaged[position] ^= 0x20;
         let disk = FaultyDisk::from_bytes(damaged.clone());
         let opened = EmbeddedLog::open_on(disk.clone(), 1);
-        assert!(matches!(opened, Err(OpenError::Storage { .. })), "damaged at {position}");
+        assert!(
+            matches!(opened, Err(OpenError::Storage { .. })),
+            "damage at byte {position} must be detected"
+        );
         assert_eq!(disk.bytes(), damaged);
     }
 }
@@ -139,8 +150,8 @@ fn an_append_with_an_unknown_outcome_may_still_be_stored() {
         for _ in 0..50 {
             log.step(&lossy, &mut random);
         }
-        assert_eq!(log.end_of(0), 1, "seed {seed}: it lands sooner or later");
+        assert_eq!(log.end_of(0), 1, "seed {seed}: the record must be stored eventually");
         landed_anyway += u32::from(report.outcome.is_err());
     }
-    assert!(landed_anyway > 10, "some of them were reported as unknown");
+    assert!(landed_anyway > 10, "too few stored records were reported with an unknown outcome");
 }

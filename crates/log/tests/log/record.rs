@@ -117,5 +117,5 @@ fn the_chain_hash_covers_every_record_field_except_the_fencing_token() {
         assert_ne!(changed, unchanged);
     }
     let elsewhere = of(&key, &previous, &|record| (record.headers.tenure, record.headers.n) = (9, 9));
-    assert_eq!(elsewhere, unchanged, "who wrote it where is the log's business, not the opening's");
+    assert_eq!(elsewhere, unchanged, "the fencing token must not affect the chain hash");
 }

@@ -50,14 +50,14 @@ impl SeatRequest<'_> {
 
     /// The rows that may satisfy the request. For a party split across two rows, these are the front rows.
     fn candidate_rows(&self, level: Relaxation) -> impl Iterator<Item = usize> {
-        let FreeSeats { geometry: floor, vacancy, .. } = *self.free_seats;
-        let rows = if level == Relaxation::Split && self.seat_count < 2 { 0 } else { floor.rows() };
+        let FreeSeats { geometry, vacancy, .. } = *self.free_seats;
+        let rows = if level == Relaxation::Split && self.seat_count < 2 { 0 } else { geometry.rows() };
         // The row's summary counts special seats that may be unavailable, so the real runs of free seats may
         // be shorter.
         let level = if self.allow_special { level.max(Relaxation::Single) } else { level };
         (0..rows)
             .filter(move |row| vacancy.row_capacity(*row, self.allow_special).may_fit(self.seat_count, level))
-            .filter(move |row| floor.row_may_have_any(*row, self.categories))
+            .filter(move |row| geometry.row_may_have_any(*row, self.categories))
     }
 
     /// The best seats in `row` or, for a party split across two rows, in `row` and the next.
@@ -80,7 +80,7 @@ impl SeatRequest<'_> {
     /// A lower bound on the score of any choice in `row`.
     fn score_lower_bound(&self, row: usize, level: Relaxation, far: Distances<'_>) -> Score {
         let count = self.seat_count as u32;
-        let (alone, singles) = match level {
+        let (lone_guest_count, isolated_seats) = match level {
             Relaxation::Nothing => (0, 0),
             Relaxation::Single => (0, 1),
             // Splitting a party of two across rows leaves both guests alone; a party of three leaves one.
@@ -88,8 +88,8 @@ impl SeatRequest<'_> {
         };
         Score {
             relaxation: level,
-            lone_guest_count: alone,
-            isolated_seats: singles,
+            lone_guest_count,
+            isolated_seats,
             distance: count * u32::from(nearest_seat_distance(row, level, far)),
         }
     }

@@ -280,8 +280,8 @@ proptest! {
         let mut best = exhaustive.best_score(count, prime, relax);
         if best.is_none() {
             for seat in 0..exhaustive.seats.len() {
-                let SeatSpec { is_taken: taken, .. } = exhaustive.seats[seat].seat_spec;
-                if !taken && !exhaustive.selectable[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
+                let SeatSpec { is_taken, .. } = exhaustive.seats[seat].seat_spec;
+                if !is_taken && !exhaustive.selectable[seat] && expected_violations(&exhaustive, rules, &[seat], false).is_empty() {
                     exhaustive.selectable[seat] = true;
                     exhaustive.focal_distances[seat] = 10_000;
                 }
@@ -477,7 +477,7 @@ proptest! {
             }
             let taken: Vec<u32> = taken.iter().copied().collect();
             prop_assert_eq!(&*vacancy, &Vacancy::new(&floor, &taken));
-            prop_assert_eq!(&*before.0, &before.1, "who looks at it still sees what was free");
+            prop_assert_eq!(&*before.0, &before.1, "an update must not change an earlier shared copy");
         }
     }
 }

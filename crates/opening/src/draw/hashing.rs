@@ -82,10 +82,10 @@ impl HashJob {
 
 impl DrawJob {
     fn run(self, seed: Hash, cohort: &DrawTickets) -> Command {
-        let Self { lobby_root: cohort_root, beacon, .. } = self;
+        let Self { lobby_root, beacon, .. } = self;
         let (indexes, tickets) = cohort.indexes_and_tickets();
         let randomness = beacon.as_ref().map(|value| &value.randomness);
-        let shuffled = drawn_indices(&seed, &cohort_root, randomness, &tickets);
+        let shuffled = drawn_indices(&seed, &lobby_root, randomness, &tickets);
         let order: Vec<Ticket> = yield_periodically(&shuffled).map(|at| tickets[*at as usize]).collect();
         let order_root = merkle_root(&order);
         let indexes = yield_periodically(shuffled).map(|at| indexes[at as usize]).collect();

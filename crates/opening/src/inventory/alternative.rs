@@ -94,14 +94,14 @@ impl Serialize for Alternative {
 
 impl Search {
     fn run(&self) -> Option<Vec<SeatId>> {
-        let Self { hall, rules, needs_wheelchair_space: wheelchair, .. } = self;
+        let Self { hall, rules, needs_wheelchair_space, .. } = self;
         let mut vacancy = Arc::clone(&self.vacancy);
         Vacancy::set_free(&mut vacancy, &hall.floor, &self.own_seats, true);
         let free = FreeSeats {
             geometry: &hall.floor,
             rules: *rules,
             vacancy: &vacancy,
-            needs_wheelchair_space: *wheelchair,
+            needs_wheelchair_space: *needs_wheelchair_space,
         };
         free.nearest_alternative(&self.refused_seats).map(|seats| hall.seat_ids(&seats))
     }

@@ -140,12 +140,12 @@ impl Queue {
         self.sources.apply_moved(from, to);
         let saw_seats_run_out = self.saw_seats_run_out(from);
         self.set_state(from, TicketState::Left);
-        let Entry { number, missed_admissions: misses, deadline, .. } = self.entry(from);
+        let Entry { number, missed_admissions, deadline, .. } = self.entry(from);
         if number == 0 {
             self.moved.remove(&to);
             self.moved.insert(from, to);
         }
-        self.entries.misses[to.position()] = misses;
+        self.entries.misses[to.position()] = missed_admissions;
         self.set_state(to, event.state);
         self.set_deadline(to, deadline);
         self.saw_seats_run_out.extend(saw_seats_run_out.then_some(to));

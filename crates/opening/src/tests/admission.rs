@@ -36,7 +36,7 @@ fn an_away_visitor_is_skipped_and_keeps_their_place() {
 fn expect_visitors_admitted(event: Event) -> VisitorsAdmitted {
     match event {
         Event::VisitorsAdmitted(event) => event,
-        other => panic!("no admission: {other:?}"),
+        other => panic!("expected `VisitorsAdmitted`, got {other:?}"),
     }
 }
 

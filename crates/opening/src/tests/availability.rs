@@ -32,7 +32,7 @@ const ALL_SEATS: [&str; 7] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"];
 fn nobody_is_admitted_automatically_when_sold_out() {
     let sold_out = scenario_where_ann_holds(seven_seat_schedule(), &ALL_SEATS).at(at(3));
     sold_out.when(Command::AdmitNext).then_refused(Refusal::NotDue);
-    assert_eq!(sold_out.opening.next_due(at(3)), Some(at(302)), "what is held may come back");
+    assert_eq!(sold_out.opening.next_due(at(3)), Some(at(302)), "the next timer must be the hold's expiry");
     let booked = BookingConfirmed { visit_ended: false, ..booked_event(at(4), 1, ANN, &ALL_SEATS) };
     let gone = sold_out.and(booked.into()).at(at(5));
     gone.when(Command::AdmitNext).then_refused(Refusal::NotDue);

@@ -112,7 +112,9 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
     assert_eq!(waiting.opening.awaited_beacon(), Some(&beacon_at(60)));
     // The draw is refused both without the beacon round and without the precomputed order.
     let without = given([scheduled_event(), lobby_closed_event(&[])]);
-    let Some(crate::DueTimer::Hash(job)) = without.opening.due(at(0)) else { panic!("a draw is due") };
+    let Some(crate::DueTimer::Hash(job)) = without.opening.due(at(0)) else {
+        panic!("a draw without a beacon must be due")
+    };
     waiting.when(job.run(Some(DRAW_SEED))).then_refused(Refusal::NotDue);
     waiting
         .when(Command::BringBeacon { beacon: announced_round(), drawn: None })
@@ -123,7 +125,7 @@ fn an_opening_with_a_beacon_is_never_drawn_without_it() {
 fn a_seed_that_does_not_match_the_commitment_is_refused() {
     let waiting = awaiting_beacon().at(at(60));
     let command = Command::BringBeacon { beacon: announced_round(), drawn: None };
-    let job = waiting.opening.hashes_for(&command).expect("the round is taken");
+    let job = waiting.opening.hashes_for(&command).expect("the announced round must start a hash job");
     waiting.when(job.run(Some(Hash([8; 32])))).then_refused(Refusal::WrongSeed);
 }
 

@@ -69,7 +69,7 @@ fn best_seats_depend_on_which_side_the_stage_is() {
         plan.details.front = Some(front);
         let hall = scenario_with_plan(policy(), plan, &[]);
         let Event::SeatsHeld(held) = hall.when(hold_best(1)).then_accepted() else {
-            panic!("seats are held")
+            panic!("expected `SeatsHeld`")
         };
         assert!(middle.contains(&held.seats[0].as_str()), "{front:?}: {}", held.seats[0]);
     }
@@ -300,5 +300,5 @@ fn an_impossible_best_seats_request_is_refused_without_scanning_seats() {
 fn best_seats_search_skips_rows_that_cannot_be_better() {
     let (found, seats) = decide_counting_scans(&nearly_full_arena(), hold_best(2));
     found.then(held_by_ann(&["66-19", "66-20"]));
-    assert_eq!(seats, 40, "one row");
+    assert_eq!(seats, 40, "the search must scan only one row");
 }

@@ -25,7 +25,7 @@ fn events_until_lobby_closed() -> Vec<Event> {
 fn due_hash_job(given: &Scenario) -> HashJob {
     match given.opening.due(given.now) {
         Some(DueTimer::Hash(job)) => job,
-        other => panic!("expected hashes to make, not {other:?}"),
+        other => panic!("expected a due hash job, got {other:?}"),
     }
 }
 
@@ -65,7 +65,7 @@ fn closing_the_lobby_a_second_time_is_refused() {
 fn the_draw_numbers_the_lobby_in_the_order_of_seeded_hashes() {
     let mut drawing = given(events_until_lobby_closed());
     let job = due_hash_job(&drawing);
-    let needed = job.needs_seed().expect("a draw needs its seed");
+    let needed = job.needs_seed().expect("the draw's hash job must need a seed");
     assert_eq!(needed.draw_key_id, "key-1");
     assert_eq!(needed.scheduled_by, schedule_id(&super::opening_id()));
     drawing.execute(job.run(Some(DRAW_SEED)));
@@ -187,7 +187,10 @@ fn an_empty_lobby_is_drawn_too_and_the_opening_opens() {
 
 #[test]
 fn a_draw_is_pending_until_it_is_held_or_the_opening_closes() {
-    let undrawn = given(events_until_lobby_closed()).opening.pending_draw().expect("not drawn yet");
+    let undrawn = given(events_until_lobby_closed())
+        .opening
+        .pending_draw()
+        .expect("the draw must be pending once the lobby closes");
     assert_eq!(undrawn.seed_commitment, commitment(&DRAW_SEED));
     assert_eq!(
         given(events_until_lobby_closed()).and(draw_event(&LOBBY_TICKETS)).opening.pending_draw(),

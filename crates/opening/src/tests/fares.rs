@@ -87,7 +87,7 @@ impl Scenario {
     fn execute_and_get_refund(&mut self, command: Command) -> Option<u64> {
         self.execute(command.clone());
         let CommandResult::Refund { amount, .. } = self.command_result(&command) else {
-            panic!("it was booked")
+            panic!("expected `CommandResult::Refund`")
         };
         amount.map(|amount| amount.amount)
     }

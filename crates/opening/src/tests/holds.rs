@@ -36,7 +36,7 @@ fn holding_taken_seats_is_refused_with_a_reason_for_each() {
         Some(&["A3", "A4", "B2", "B3"]),
     );
     let seats_named = refusal.seats().count();
-    assert_eq!(seats_named, 3, "each is counted for analysts");
+    assert_eq!(seats_named, 3, "the refusal must name every unavailable seat");
     held_and_booked.when(hold(3, ANN, &["A1", "A3", "B1", "B4"])).then_refused(refusal);
 }
 
@@ -196,7 +196,7 @@ fn retrying_an_extension_does_not_extend_the_hold_again() {
     inside.execute(extend(1, ANN, 1));
     inside.when(extend(1, ANN, 1)).then_repeated();
     let CommandResult::Hold { expires_at, extension, .. } = inside.command_result(&extend(1, ANN, 1)) else {
-        panic!("an extension's resource is its hold");
+        panic!("expected `CommandResult::Hold`");
     };
     assert_eq!((expires_at, extension), (at(602), Some(extension_id(1))));
 }
@@ -232,7 +232,7 @@ fn a_hold_being_paid_is_extended_automatically_while_extensions_remain() {
     paying.now = at(602);
     assert!(
         matches!(&paying.run_due_timers()[0], Event::HoldsExpired(_)),
-        "no longer than the policy lets anybody"
+        "the hold must expire once its extensions are used up"
     );
 }
 
@@ -320,7 +320,7 @@ fn holds_expire_on_time_and_their_seats_are_free_again() {
         .when(hold(3, BEN, &["A2"]))
         .then_refused(seats_taken_refusal(&[("A2", SeatProblem::Held)], Some(&["A1"])));
     let CommandResult::Hold { state, .. } = inside.command_result(&release(1, ANN)) else {
-        panic!("a hold is still known after its end");
+        panic!("an expired hold must still have a result");
     };
     assert_eq!(state, HoldState::Expired);
 }
@@ -390,6 +390,6 @@ fn an_event_of_expired_holds_lists_at_most_4096_seats_and_holds() {
 fn expired_hold_count(event: &Event) -> usize {
     match event {
         Event::HoldsExpired(event) => event.holds.len(),
-        other => panic!("no hold expired: {other:?}"),
+        other => panic!("expected `HoldsExpired`, got {other:?}"),
     }
 }

@@ -107,7 +107,7 @@ fn box_office_holds_have_unlimited_extensions() {
     let CommandResult::Hold { expires_at, extensions_left, .. } =
         held.command_result(&release(1, HOUSE_TICKET))
     else {
-        panic!("it is held");
+        panic!("expected `CommandResult::Hold`");
     };
     assert_eq!((expires_at, extensions_left), (at(1_202), None));
 }
@@ -127,7 +127,11 @@ fn a_hold_is_limited_to_2048_seats_and_expires_in_one_event() {
     arena.apply_event(arena.when_by(operator_actor(), swap(1, HOUSE_TICKET, &others)).then_accepted());
     arena.now = at(10_000);
     let timers = arena.run_due_timers();
-    assert!(matches!(&timers[..], [Event::HoldsExpired(_)]), "{} timers", timers.len());
+    assert!(
+        matches!(&timers[..], [Event::HoldsExpired(_)]),
+        "expected one `HoldsExpired`, got {} events",
+        timers.len()
+    );
 }
 
 #[test]

@@ -172,5 +172,8 @@ fn a_transferred_ticket_keeps_its_number_state_and_deadline() {
     let admitted = given(four_queued()).and(admitted_event(at(1), &[(ANN, 1)]));
     let mut admitted = admitted.and(moved(Some(1), TicketState::Admitted).into()).at(at(121));
     let missed = AdmissionsExpired { at: at(121), away: vec![visitor_ticket(9)], spent: vec![] };
-    assert!(admitted.run_due_timers().contains(&missed.into()), "the deadline to enter goes along");
+    assert!(
+        admitted.run_due_timers().contains(&missed.into()),
+        "a transferred ticket must keep its entry deadline"
+    );
 }

@@ -134,8 +134,8 @@ impl Scenario {
     }
 
     fn decide(&self, request: Request) -> Outcome {
-        let decided = self.opening.decide(&request);
-        Outcome { request, decision: decided }
+        let decision = self.opening.decide(&request);
+        Outcome { request, decision }
     }
 
     fn request(&self, actor: Actor, command: Command) -> Request {
@@ -154,8 +154,8 @@ impl Scenario {
 
     #[track_caller]
     fn execute_as(&mut self, actor: Actor, command: Command) -> Event {
-        let Outcome { request, decision: decided } = self.when_by(actor, command);
-        match decided {
+        let Outcome { request, decision } = self.when_by(actor, command);
+        match decision {
             Ok(Decision::Accepted(event)) => {
                 let by_visitor = matches!(request.actor, Actor::Visitor(_));
                 let Request { id: command_id, digest, .. } = request;
@@ -169,7 +169,7 @@ impl Scenario {
                 self.opening.fold(&fact).unwrap();
                 event
             }
-            other => panic!("{:?} led to {other:?}", request.command),
+            other => panic!("{:?} must be accepted, got {other:?}", request.command),
         }
     }
 
@@ -186,7 +186,7 @@ impl Scenario {
                 }
             };
             happened.push(self.execute(command));
-            assert!(happened.len() < 1_000, "timers that never end: {happened:?}");
+            assert!(happened.len() < 1_000, "timers keep firing: {happened:?}");
         }
         happened
     }
@@ -226,7 +226,7 @@ impl Outcome {
     fn then_invalid(self, expected: &str) {
         match self.decision {
             Err(Refusal::Invalid { field, .. }) => assert_eq!(field, expected),
-            other => panic!("{:?} led to {other:?}", self.request.command),
+            other => panic!("{:?} must be refused as invalid, got {other:?}", self.request.command),
         }
     }
 
@@ -245,7 +245,7 @@ impl Outcome {
     fn then_accepted(self) -> Event {
         match self.decision {
             Ok(Decision::Accepted(event)) => event,
-            other => panic!("{:?} led to {other:?}", self.request.command),
+            other => panic!("{:?} must be accepted, got {other:?}", self.request.command),
         }
     }
 }

@@ -75,7 +75,11 @@ fn lobby_visitors_can_be_away_and_still_take_part_in_the_draw() {
     let (state, number) = opened.state_and_number(ANN);
     assert_eq!(state, TicketState::Away);
     assert!(number.is_some());
-    assert_eq!(opened.state_and_number(BEN).0, TicketState::Admitted, "whoever has which number");
+    assert_eq!(
+        opened.state_and_number(BEN).0,
+        TicketState::Admitted,
+        "the present visitor must be admitted, whatever the drawn order"
+    );
 }
 
 #[test]
@@ -86,15 +90,15 @@ fn a_presence_event_lists_at_most_4096_tickets() {
     }
     let all: Vec<u32> = (0..5_000).collect();
     let Event::VisitorsWentAway(event) = crowd.execute(mark_away_command(&all)) else {
-        panic!("nobody went away")
+        panic!("expected `VisitorsWentAway`")
     };
     assert_eq!(event.tickets.len(), MAX_MEMBERS);
     let Event::VisitorsWentAway(event) = crowd.execute(mark_away_command(&all)) else {
-        panic!("nobody went away")
+        panic!("expected `VisitorsWentAway`")
     };
     assert_eq!(event.tickets.len(), 5_000 - MAX_MEMBERS);
     let Event::VisitorsReturned(event) = crowd.execute(mark_returned_command(&all)) else {
-        panic!("nobody is back")
+        panic!("expected `VisitorsReturned`")
     };
     assert_eq!(event.tickets.len(), MAX_MEMBERS);
 }

@@ -56,7 +56,10 @@ fn admissions_over_a_minute_match_the_rate() {
             run_admissions_until(&mut long_queue(Some(per_minute)), at(60)).iter().map(|(_, n)| n).sum();
         // The first visitor is admitted immediately, and intervals are rounded up to a millisecond.
         let max = per_minute as usize + 1;
-        assert!((max - max / 50 - 1..=max).contains(&admitted), "{per_minute}: {admitted}");
+        assert!(
+            (max - max / 50 - 1..=max).contains(&admitted),
+            "{admitted} admissions at {per_minute} a minute"
+        );
     }
 }
 
@@ -66,7 +69,7 @@ fn a_late_admission_timer_catches_up_on_at_most_one_second_of_admissions() {
     run_admissions_until(&mut queue, at(1));
     queue.now = at_ms(1_450);
     let late = run_admissions_until(&mut queue, at_ms(1_450));
-    assert_eq!(late, [(1_450, 4)], "those of 1.1, 1.2, 1.3 and 1.4 s");
+    assert_eq!(late, [(1_450, 4)], "the admissions due at 1.1, 1.2, 1.3 and 1.4 s must happen together");
     queue.now = at(60);
     assert_eq!(run_admissions_until(&mut queue, at(60)), [(60_000, 10)]);
 }
@@ -131,7 +134,7 @@ proptest! {
                 // At slow rates, allow one extra admission, because the measured period can be shorter than
                 // the interval between admissions.
                 let slack = if per_minute <= 66 { 1 } else { 0 };
-                prop_assert!(admitted as i64 <= allowed + slack, "{admitted} in {window_ms} ms");
+                prop_assert!(admitted as i64 <= allowed + slack, "{admitted} admissions in {window_ms} ms");
             }
         }
     }

@@ -87,7 +87,11 @@ fn a_visitor_is_admitted_again_if_a_seat_is_freed_just_before_their_turn_expires
         [requeued(at(122), CAT, false).into(), admitted_event(at(122), &[(CAT, 3)])]
     );
     let missed = AdmissionsExpired { at: at(242), away: vec![], spent: vec![CAT] };
-    assert_eq!(sale.at(at(242)).run_due_timers()[0], missed.into(), "this time the seat was free throughout");
+    assert_eq!(
+        sale.at(at(242)).run_due_timers()[0],
+        missed.into(),
+        "a turn missed while a seat was free must spend the ticket"
+    );
 }
 
 #[test]
@@ -99,12 +103,12 @@ fn a_visitor_who_declines_is_skipped_only_while_no_other_seat_is_free() {
     sale.execute(Command::Decline { ticket: DAN });
     sale.execute(Command::GoAway { indexes: vec![1] });
     sale.execute(Command::Return { indexes: vec![1] });
-    assert_eq!(admitted_at(&mut sale, 5), [], "going away and returning brings no new offer");
+    assert_eq!(admitted_at(&mut sale, 5), [], "going away and returning must not earn another turn");
     sale.execute(cancel_seat(1, "A1"));
     assert_eq!(admitted_at(&mut sale.clone(), 6), [BEN, DAN]);
     sale.execute(Command::Enter { ticket: CAT });
     sale.execute(hold(3, CAT, &["A1"]));
-    assert_eq!(admitted_at(&mut sale, 6), [], "the new seat is gone again");
+    assert_eq!(admitted_at(&mut sale, 6), [], "nobody may be admitted once the freed seat is held");
 }
 
 #[test]

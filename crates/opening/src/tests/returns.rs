@@ -54,7 +54,11 @@ fn a_cancelled_seat_is_withheld_until_current_visits_end_and_then_offered_in_que
             Event::SeatsBlocked(event) => event.until.unwrap(),
             other => panic!("{other:?}"),
         });
-    assert_eq!((soonest, latest), (at_ms(601_001), at(701)), "after Ben's visit");
+    assert_eq!(
+        (soonest, latest),
+        (at_ms(601_001), at(701)),
+        "the seat must be withheld until Ben's visit ends"
+    );
     assert_eq!(run_withholding_timers(&mut sale), Some((1, 651_000)));
     assert!(matches!(sale.when(hold(2, BEN, &["A1"])).decision, Err(Refusal::SeatsTaken { .. })));
     let mut sale = sale.at(at(650));
@@ -76,7 +80,7 @@ fn the_seats_of_a_hold_are_withheld_only_in_a_sold_out_showing() {
     assert_eq!(
         run_withholding_timers(&mut scenario_where_ann_holds(&ALL_SEATS).at(at(302))),
         Some((7, 651_000)),
-        "expired"
+        "an expired hold's seats must be withheld"
     );
     let mut one_left = scenario_where_ann_holds(&ALL_SEATS[..6]);
     one_left.execute(release(1, ANN));
@@ -126,7 +130,9 @@ fn a_visitor_on_the_waitlist_never_goes_away_and_has_longer_to_enter() {
     sale.execute(cancel(1));
     sale.run_due_timers();
     let mut sale = sale.at(at(100));
-    let Some(Event::VisitorsAdmitted(first)) = sale.run_due_timers().pop() else { panic!("Cat is next") };
+    let Some(Event::VisitorsAdmitted(first)) = sale.run_due_timers().pop() else {
+        panic!("expected `VisitorsAdmitted`")
+    };
     assert_eq!((first.admitted.len(), first.waitlist, first.enter_by), (1, true, at(1_900)));
     assert_eq!(sale.at(at(101)).run_due_timers(), [admitted_event(at(101), &[(DAN, 4)])]);
 }

@@ -153,7 +153,7 @@ fn rescheduling_keeps_omitted_fields() {
         poster: None,
     };
     let Event::OpeningRescheduled(without) = drains.when(command).then_accepted() else {
-        panic!("taking the drain away reschedules");
+        panic!("expected `OpeningRescheduled`");
     };
     assert_eq!(without.drains_at, None);
 }
@@ -224,7 +224,7 @@ fn reusing_a_plan_name_or_showing_id_for_other_content_is_refused() {
     let add = || Command::AddPlan { name: plan_name("roof"), plan: Box::new(hall_plan()) };
     open.execute(add());
     open.when(add()).then_repeated();
-    let Command::AddPlan { name, mut plan } = add() else { panic!("a plan is added") };
+    let Command::AddPlan { name, mut plan } = add() else { panic!("expected `Command::AddPlan`") };
     plan.seating.name = "Another".to_owned();
     open.when(Command::AddPlan { name, plan }).then_refused(Refusal::IdReused);
     let other = Showing { title: "Another".to_owned(), ..showing(EVENING_SHOWING) };
@@ -331,7 +331,9 @@ fn an_existing_opening_over_the_size_limits_still_works() {
     open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).then_accepted();
     let last =
         Command::AddShowing { showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") } };
-    let CommandResult::Showing { seats, .. } = open.command_result(&last) else { panic!("it is there") };
+    let CommandResult::Showing { seats, .. } = open.command_result(&last) else {
+        panic!("expected `CommandResult::Showing`")
+    };
     assert_eq!(seats, hall_plan().seating.seats().count());
 }
 
@@ -409,7 +411,7 @@ fn the_announcement_can_be_set_and_cleared() {
     let speaking = open.and(event.into());
     speaking.when(set_message(None)).then(MessageChanged { at: at(0), message: None });
     let CommandResult::Opening { message: shown, .. } = speaking.command_result(&set_message(None)) else {
-        panic!("the message is the opening's");
+        panic!("expected `CommandResult::Opening`");
     };
     assert_eq!(shown, message);
 }

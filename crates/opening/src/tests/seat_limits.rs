@@ -167,7 +167,7 @@ fn a_payment_in_progress_ends_when_its_hold_expires() {
 fn a_booking_is_flagged_as_swapped_if_no_payment_started_after_the_swap() {
     let was_swapped = |ann: &Scenario| {
         let CommandResult::Booking { swapped, .. } = ann.command_result(&confirm(1, 1, "p-1")) else {
-            panic!("booked")
+            panic!("expected `CommandResult::Booking`")
         };
         swapped
     };

@@ -150,7 +150,7 @@ fn an_alternative_for_a_wheelchair_user_always_has_a_wheelchair_space() {
         let inside = scenario_with_plan(wheelchair_reserved_policy(), hall, taken);
         match inside.when(wheelchair_hold_command(requested)).decision {
             Err(Refusal::SeatsTaken { alternative, .. }) => alternative.seek(),
-            other => panic!("a seat is Ben's: {other:?}"),
+            other => panic!("expected `Refusal::SeatsTaken`, got {other:?}"),
         }
     };
     assert_eq!(offered("A1", &["E10"], &["E10"]), Some(seats(&["A1"])));

@@ -32,7 +32,7 @@ fn a_paid_hold_becomes_a_booking_and_the_ticket_is_done() {
     let CommandResult::Booking { state, seats: booked, late, .. } =
         inside.command_result(&confirm(1, 1, "p-1"))
     else {
-        panic!("a booking's resource is the booking");
+        panic!("expected `CommandResult::Booking`");
     };
     assert_eq!((state, booked, late), (BookingState::Booked, seats(&["A1", "A2"]), false));
 }
@@ -258,7 +258,7 @@ fn a_cancelled_bookings_seats_are_free_again() {
     done.apply_event(event.into());
     done.when(cancel(1)).then_repeated();
     let CommandResult::Booking { state, seats: booked, .. } = done.command_result(&cancel(1)) else {
-        panic!("a cancelled booking is still known");
+        panic!("a cancelled booking must still have a result");
     };
     assert_eq!((state, booked), (BookingState::Cancelled, vec![]));
     let inside = done.and(admitted_event(at(4), &[(BEN, 2)])).and(entered_event(BEN, at(4)));
@@ -274,7 +274,7 @@ fn one_seat_of_a_booking_may_be_cancelled_and_the_others_stay_booked() {
     done.when(cancel_seat(1, "A1")).then_repeated();
     let CommandResult::Booking { state, seats: booked, .. } = done.command_result(&cancel_seat(1, "A1"))
     else {
-        panic!("the booking is still known");
+        panic!("a partly cancelled booking must still have a result");
     };
     assert_eq!((state, booked), (BookingState::Booked, seats(&["A2"])));
     let last = cancelled_event(at(3), 1, ANN, &["A2"]);
@@ -304,7 +304,7 @@ fn a_cancelled_bookings_reference_is_not_reused() {
     let inside = done.and(admitted_event(at(4), &[(BEN, 2)])).and(entered_event(BEN, at(4)));
     let holds = inside.and(held_event(at(4), 2, BEN, &["A1"]));
     let Event::BookingConfirmed(second) = holds.when(confirm(2, 2, "p-2")).then_accepted() else {
-        panic!("it is booked");
+        panic!("expected `BookingConfirmed`");
     };
     assert_ne!(second.reference, Some(nth_reference(0)));
     second.reference.unwrap().parse::<BookingReference>().unwrap();

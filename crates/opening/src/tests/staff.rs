@@ -111,7 +111,7 @@ fn enlarging_a_hall_during_the_sale_preserves_holds_and_bookings() {
     assert_eq!(sold.holdable_by_ben("Z1 Z2 A1 A2 A3 A4 B4"), "Z1 A4");
     let mut sold = sold.at(at(60));
     sold.run_due_timers();
-    assert_eq!(sold.holdable_by_ben("Z2 A1"), "Z2", "what is booked does not go on sale");
+    assert_eq!(sold.holdable_by_ben("Z2 A1"), "Z2", "a booked seat must not go on sale");
     sold.execute(cancel(1));
     sold.execute(release(2, BEN));
     assert_eq!(sold.holdable_by_ben("A1 A2 A3 B4"), "A1 A2 A3");

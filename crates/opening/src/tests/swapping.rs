@@ -39,7 +39,7 @@ fn a_refused_swap_keeps_the_old_seats() {
     let refusal =
         Refusal::SeatsTaken { showing: showing_id(EVENING_SHOWING), conflicts: vec![taken], alternative };
     both_hold.when(swap(1, ANN, &["A2", "A3"])).then_refused(refusal);
-    assert!(both_hold.when(hold(3, BEN, &["A1"])).decision.is_err(), "A1 is still Ann's");
+    assert!(both_hold.when(hold(3, BEN, &["A1"])).decision.is_err(), "Ann must still hold A1");
 }
 
 #[test]

@@ -106,7 +106,7 @@ fn live_holds_still_expire_after_the_opening_closes() {
     assert_eq!(over.opening.next_due(over.now), Some(at(302)));
     over.now = at(601);
     assert_eq!(event_kinds(&over.run_due_timers()), ["HoldsExpired", "VisitsEnded"]);
-    assert_eq!(over.opening.next_due(over.now), None, "nothing is left to happen");
+    assert_eq!(over.opening.next_due(over.now), None, "no timer may remain");
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn the_refusal_count_event_carries_the_commands_counts_unchanged() {
         vec![SeatRefusals { showing: showing_id(EVENING_SHOWING), seat: seats(&["A1"]).remove(0), count: 3 }];
     let command = Command::CountRefusals { since: at(1), by_reason, by_seat };
     let Command::CountRefusals { since, by_reason, by_seat } = command.clone() else {
-        panic!("refusals are counted");
+        panic!("expected `Command::CountRefusals`");
     };
     given(open_events()).at(at(61)).when(command).then(RefusalsCounted {
         at: at(61),

@@ -177,7 +177,7 @@ fn a_late_hold_prolongs_the_visit_until_it_expires() {
     assert_eq!(
         order,
         [&hold_expired_event(at(900), 1, ANN, &["A1"]), &ended],
-        "the hold expires before the visit"
+        "the hold must expire before the visit ends"
     );
 }
 
@@ -255,6 +255,6 @@ fn ending_more_than_4096_visits_takes_several_events() {
 fn ended_visit_count(event: &Event) -> usize {
     match event {
         Event::VisitsEnded(event) => event.visits.len(),
-        other => panic!("no visit ended: {other:?}"),
+        other => panic!("expected `VisitsEnded`, got {other:?}"),
     }
 }

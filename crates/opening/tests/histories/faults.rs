@@ -103,5 +103,5 @@ fn the_rule_checker_catches_every_seeded_fault() {
         })
     };
     let missed: Vec<_> = faults.lines().filter(|line| !line.starts_with('#') && !is_caught(line)).collect();
-    assert!(missed.is_empty(), "not caught: {missed:#?}");
+    assert!(missed.is_empty(), "the rule checker missed these faults: {missed:#?}");
 }

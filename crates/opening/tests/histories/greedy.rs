@@ -180,15 +180,15 @@ impl Person {
         use Action::*;
         let acts =
             [Join, Enter, LeaveWindow, Leave, Hold, Swap, StartPayment, Extend, Release, Pay, Cancel, Wait];
-        let tastes = acts.map(|act| {
+        let action_weights = acts.map(|act| {
             // These actions need a nonzero weight, or nothing would ever be booked.
             let min_weight_index = usize::from(matches!(act, Enter | Hold | Pay | Wait));
             (act, [0, 1, 4, 16][random.random_range(min_weight_index..4)])
         });
         let (devices, holds, bookings) = (Vec::new(), Vec::new(), Vec::new());
-        let mut tastes = tastes.to_vec();
+        let mut action_weights = action_weights.to_vec();
         if sale == SaleKind::WithAntiAbuseRules {
-            tastes.extend([
+            action_weights.extend([
                 (Join, 4),
                 (Enter, 8),
                 (Hold, 8),
@@ -202,7 +202,7 @@ impl Person {
             sale_kind: sale,
             uses_claims: claims,
             hold_for_ms,
-            action_weights: tastes,
+            action_weights,
             device_tickets: devices,
             holds,
             bookings,

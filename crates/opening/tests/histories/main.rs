@@ -160,7 +160,7 @@ fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
         "SeatsHeld after the close",
         "PolicyChanged by a phase",
     ] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 3), "{kind} in {counts:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 3), "too few `{kind}` in {counts:?}");
     }
 }
 
@@ -181,7 +181,7 @@ fn nobody_loses_a_turn_and_no_free_seat_goes_unoffered() {
         "TicketsAbandoned",
         "PolicyChanged by a phase",
     ] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 100), "{kind} in {counts:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 100), "too few `{kind}` in {counts:?}");
     }
 }
 
@@ -273,6 +273,6 @@ fn random_histories_cover_the_main_event_types() {
         "SourceRuled",
         "PolicyChanged by a phase",
     ] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 8), "{kind} in {counts:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 8), "too few `{kind}` in {counts:?}");
     }
 }

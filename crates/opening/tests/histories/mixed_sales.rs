@@ -296,6 +296,6 @@ fn ticket_types_slow_payments_and_channels_break_no_rule_under_any_policy() {
         "visitors-waiting",
         "visitors-choosing",
     ] {
-        assert!(cases.get(case).is_some_and(|count| *count >= 10), "{case} in {cases:?}");
+        assert!(cases.get(case).is_some_and(|count| *count >= 10), "too few `{case}` in {cases:?}");
     }
 }

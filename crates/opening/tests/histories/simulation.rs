@@ -23,7 +23,7 @@ const MAX_DUE_TIMERS: usize = 200;
 
 /// An input to an opening's state: an event or a writer takeover.
 #[derive(Debug, Clone, PartialEq)]
-#[allow(clippy::large_enum_variant, reason = "nearly all are facts")]
+#[allow(clippy::large_enum_variant, reason = "nearly all entries are the large variant")]
 pub(crate) enum HistoryEntry {
     Event(EventEnvelope),
     Takeover(Timestamp),
@@ -270,10 +270,10 @@ impl Simulation {
         match self.opening.decide(&request) {
             Ok(Decision::Accepted(event)) => self.apply_event(&request, event)?,
             Err(Refusal::NotDue | Refusal::UnknownOpening) => return Ok(()),
-            other => return Err(format!("{} led to {other:?}", command.name())),
+            other => return Err(format!("the presence notice {} was decided as {other:?}", command.name())),
         }
         let again = self.opening.decide(&request);
-        rule!(again == Err(Refusal::NotDue), "the same notice at once led to {again:?}");
+        rule!(again == Err(Refusal::NotDue), "a repeated presence notice must not be due, got {again:?}");
         Ok(())
     }
 
@@ -294,16 +294,21 @@ impl Simulation {
             let at_once =
                 matches!(command, Command::WithholdSeats { .. } | Command::Requeue).then_some(self.now);
             let due =
-                self.opening.due_at(&command, self.now).or(at_once).ok_or("a timer is due at no time")?;
+                self.opening.due_at(&command, self.now).or(at_once).ok_or("a due timer has no deadline")?;
             let id = command.timer_id(&opening_id(), due);
             let actor = Actor::Timer(command.name());
             let request = Request { id, digest, actor, now: self.now, command };
             match self.opening.decide(&request) {
                 Ok(Decision::Accepted(event)) => self.apply_event(&request, event)?,
-                other => return Err(format!("{} was due, and led to {other:?}", request.command.name())),
+                other => {
+                    return Err(format!(
+                        "the due timer {} must be accepted, got {other:?}",
+                        request.command.name()
+                    ));
+                }
             }
         }
-        Err("timers that never end".to_owned())
+        Err("timers keep firing".to_owned())
     }
 
     fn apply_event(&mut self, request: &Request, event: Event) -> Result<(), String> {
@@ -347,21 +352,24 @@ impl Simulation {
 
     fn execute(&mut self, request: Request, again: bool) -> Result<StepOutcome, String> {
         let decided = self.opening.decide(&request);
-        rule!(decided == self.opening.decide(&request), "decided otherwise the second time");
+        rule!(
+            decided == self.opening.decide(&request),
+            "deciding the same request twice gave different results"
+        );
         self.check_id_rules(&request, &decided)?;
         match &decided {
             Ok(Decision::Accepted(event)) => {
-                rule!(!again, "a second effect: {event:?}");
+                rule!(!again, "a retry had a second effect: {event:?}");
                 self.record_accepted(&request, event.clone())?;
             }
             Ok(Decision::Repeated | Decision::Already) => {}
             Err(refusal) => {
                 let over = matches!(refusal, Refusal::Gone { .. } | Refusal::WrongState { .. });
-                rule!(!again || over, "was accepted, and is refused with {refusal:?} when it comes again");
+                rule!(!again || over, "the retry of an accepted command was refused with {refusal:?}");
             }
         }
         let resource = decided.is_ok().then(|| self.opening.resource(&request.command));
-        rule!(resource != Some(CommandResult::Nothing {}), "there is nothing to show of what was done");
+        rule!(resource != Some(CommandResult::Nothing {}), "a successful command has an empty result");
         self.check_settlement(&request, resource.as_ref())?;
         Ok(StepOutcome { decision: Some(decided), command_result: resource })
     }
@@ -372,16 +380,16 @@ impl Simulation {
         let settled = self.rule_checker.settlement(*hold, payment_reference);
         match result {
             Some(CommandResult::Booking { .. }) => {
-                rule!(settled == Some(true), "told of a booking: {settled:?}")
+                rule!(settled == Some(true), "the result is a booking, but the settlement is {settled:?}")
             }
             Some(CommandResult::Refund { .. }) => {
-                rule!(settled == Some(false), "told of a refund: {settled:?}")
+                rule!(settled == Some(false), "the result is a refund, but the settlement is {settled:?}")
             }
-            Some(other) => return Err(format!("a payment became {other:?}")),
+            Some(other) => return Err(format!("a payment must end in a booking or a refund, got {other:?}")),
             None if matches!(request.actor, Actor::Merchant(_)) => {
                 let known =
                     self.rule_checker.knows_hold(*hold) && !self.reserved_ids.contains_key(&request.id);
-                rule!(!known, "a payment of a hold was refused");
+                rule!(!known, "a payment for a known hold was refused");
             }
             None => {}
         }
@@ -397,7 +405,7 @@ impl Simulation {
             let owner = id_owner(&event);
             rule!(
                 by.is_none() || owner.is_none() || by == owner,
-                "{by:?} did {}, which is {owner:?}'s",
+                "{by:?} caused {}, which belongs to {owner:?}",
                 event.kind()
             );
             self.reserved_ids.entry(request.id).or_insert((request.digest, owner));
@@ -407,9 +415,9 @@ impl Simulation {
         let again = self.opening.decide(request);
         rule!(
             matches!(again, Ok(Decision::Repeated | Decision::Already)),
-            "the same command at once led to {again:?}"
+            "an immediate retry must have no effect, got {again:?}"
         );
-        rule!(resource == self.opening.resource(&request.command), "and to another resource");
+        rule!(resource == self.opening.resource(&request.command), "an immediate retry changed the result");
         let is_requeued = matches!(resource, CommandResult::Entry { state: TicketState::Waiting, .. });
         if !is_state_setting(&request.command) && !is_requeued {
             self.accepted_requests.push(request.clone());
@@ -420,7 +428,7 @@ impl Simulation {
     /// Checks that a reused command id with other content is refused.
     fn check_id_rules(&self, request: &Request, decided: &Result<Decision, Refusal>) -> Result<(), String> {
         let Some((digest, owner)) = self.reserved_ids.get(&request.id) else {
-            rule!(decided != &Err(Refusal::IdInUse), "the id is nobody's, and was said to be in use");
+            rule!(decided != &Err(Refusal::IdInUse), "an unused id was refused as in use");
             return Ok(());
         };
         // Two cases are not refused as a reused id: another visitor's hold is reported as unknown, and a
@@ -431,7 +439,7 @@ impl Simulation {
         if *digest == request.digest {
             rule!(
                 hidden || decided == &Ok(Decision::Repeated),
-                "what was done came again, and led to {decided:?}"
+                "a retry must be recognised as repeated, got {decided:?}"
             );
             return Ok(());
         }
@@ -439,7 +447,10 @@ impl Simulation {
         if request.command.own_id(&request.digest) == Some(request.id)
             && !has_client_chosen_id(&request.command)
         {
-            rule!(decided != &Err(Refusal::IdInUse), "kept out by whoever took the id");
+            rule!(
+                decided != &Err(Refusal::IdInUse),
+                "a derived id was refused because another caller used it first"
+            );
             return Ok(());
         }
         let expected = match &request.actor {
@@ -449,7 +460,7 @@ impl Simulation {
         let scheduled = matches!((&request.command, decided), (Command::Schedule(_), Err(Refusal::IdReused)));
         rule!(
             hidden || settled || scheduled || decided == &Err(expected.clone()),
-            "the id came with other content: {decided:?} where {expected:?} was due"
+            "an id reused with other content must be refused with {expected:?}, got {decided:?}"
         );
         Ok(())
     }

@@ -65,12 +65,16 @@ fn stored_snapshots_of_this_version_match_a_replay_of_their_events() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
     if !file.exists() {
         snapshot::write(&file, "of evenings", |_| Ok(sample_openings())).unwrap();
-        panic!("{} is new: commit it, and remove the last one", file.display());
+        panic!("{} was created: commit it, and remove the previous version's file", file.display());
     }
     let (openings, _) = snapshot::read::<Vec<StoredOpening>>(&file, "of evenings").unwrap();
     assert!(!openings.is_empty());
     for StoredOpening { happened, came_to: stored } in openings {
         let (now, stored) = (serde_json::to_value(replay(&happened)), serde_json::to_value(&stored));
-        assert_eq!(now.unwrap(), stored.unwrap(), "raise `VERSION` in crates/opening/src/lib.rs");
+        assert_eq!(
+            now.unwrap(),
+            stored.unwrap(),
+            "the stored state differs from a replay: raise `VERSION` in crates/opening/src/lib.rs"
+        );
     }
 }

@@ -225,7 +225,7 @@ fn delayed_by(mut event: Event, seconds: u32) -> Event {
         Event::HoldsExpired(event) => event.at = at,
         Event::AdmissionsExpired(event) => event.at = at,
         Event::VisitsEnded(event) => event.at = at,
-        _ => unreachable!("these end somebody's time"),
+        _ => unreachable!("only expiry events can be delayed"),
     }
     event
 }

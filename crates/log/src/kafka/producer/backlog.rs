@@ -351,7 +351,10 @@ mod tests {
         log.append(5, 3..4);
         log.expire(6);
         assert_eq!(log.take_reports(), [(1, "unknown"), (2, "not sent")]);
-        assert!(log.dispatch().is_empty(), "librdkafka still holds the first record");
+        assert!(
+            log.dispatch().is_empty(),
+            "nothing may be sent while librdkafka still holds the first record"
+        );
         log.acknowledge(0..1);
         assert_eq!(log.dispatch(), [3]);
         assert_eq!((log.backlog.record_count(), log.backlog.queued_bytes()), (1, 0));

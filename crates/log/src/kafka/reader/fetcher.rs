@@ -85,11 +85,11 @@ pub(super) struct Fetcher {
 }
 
 impl Fetcher {
-    pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, contact: BrokerHealth) -> Self {
+    pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, broker_health: BrokerHealth) -> Self {
         Self {
             config,
             settings,
-            broker_health: contact,
+            broker_health,
             streams: BTreeMap::new(),
             consumer: None,
             certificate_generation: 0,
@@ -164,8 +164,7 @@ impl Fetcher {
 
     /// Moves received records into the partition's cache, without waiting.
     pub(super) fn pull_records(&mut self, partition: Partition) -> Result<(), StreamError> {
-        let Some(PartitionStream { queue, window, is_at_end: at_end, .. }) = self.streams.get_mut(&partition)
-        else {
+        let Some(PartitionStream { queue, window, is_at_end, .. }) = self.streams.get_mut(&partition) else {
             return Ok(());
         };
         let (mut bytes, now) = (0, Instant::now());
@@ -179,9 +178,9 @@ impl Fetcher {
                     };
                     bytes += window::estimated_record_bytes(&stored);
                     window.push(stored, now);
-                    *at_end = false;
+                    *is_at_end = false;
                 }
-                Some(Err(KafkaError::PartitionEOF(_))) => *at_end = true,
+                Some(Err(KafkaError::PartitionEOF(_))) => *is_at_end = true,
                 Some(Err(error)) => return Err(StreamError::Kafka(error)),
             }
         }

@@ -40,7 +40,11 @@ impl ReportCollector {
         let mut taken = Vec::new();
         while taken.len() < count {
             let report = tokio::time::timeout(WAIT_TIMEOUT, self.reports.recv()).await;
-            taken.push(report.expect("every record is reported").expect("the log is there"));
+            taken.push(
+                report
+                    .expect("timed out waiting for append reports")
+                    .expect("the report channel must stay open"),
+            );
         }
         taken
     }
@@ -80,8 +84,12 @@ pub(crate) fn record_batch(tenure: u64, n: std::ops::Range<u64>) -> Vec<Record> 
 pub(crate) async fn read_at_least(reader: &mut dyn LogReader, count: usize) -> Vec<StoredRecord> {
     let mut records = Vec::new();
     while records.len() < count {
-        records
-            .extend(tokio::time::timeout(WAIT_TIMEOUT, reader.next()).await.expect("records come").unwrap());
+        records.extend(
+            tokio::time::timeout(WAIT_TIMEOUT, reader.next())
+                .await
+                .expect("timed out waiting for records")
+                .unwrap(),
+        );
     }
     records
 }
@@ -124,7 +132,7 @@ pub(crate) async fn records_are_stored_in_order_and_reported_once(open: OpenLog<
         (0..1_000).collect::<Vec<_>>()
     );
     for report in reports {
-        let offset = report.outcome.expect("nothing fails here");
+        let offset = report.outcome.expect("every append must succeed");
         let stored = &records[usize::try_from(offset).unwrap()];
         assert_eq!(
             (stored.offset, stored.record.stamp()),
@@ -135,7 +143,7 @@ pub(crate) async fn records_are_stored_in_order_and_reported_once(open: OpenLog<
         records[1].record.headers == record(1, 1).headers && records[1].record.value == record(1, 1).value
     );
     assert_eq!(log.end(0).await.unwrap(), 1_000);
-    assert!(sink.reports.try_recv().is_err(), "each record is reported once");
+    assert!(sink.reports.try_recv().is_err(), "each record must be reported only once");
 }
 
 /// Acknowledged records survive a restart, and offsets continue after them.
@@ -177,7 +185,7 @@ pub(crate) async fn a_reader_starts_at_any_offset_and_waits_at_the_end(open: Ope
     assert_eq!(middle.iter().map(|stored| stored.offset).collect::<Vec<_>>(), (7..20).collect::<Vec<_>>());
     let mut reader = log.read(0, 20);
     let early = tokio::time::timeout(Duration::from_millis(50), reader.next()).await;
-    assert!(early.is_err(), "there is nothing to read yet");
+    assert!(early.is_err(), "a reader at the end of the log must wait");
     log.append(0, record_batch(1, 20..22), &sink.sink);
     let next = read_at_least(&mut *reader, 2).await;
     assert_eq!(next.iter().map(|stored| stored.offset).collect::<Vec<_>>(), [20, 21]);
@@ -195,7 +203,7 @@ pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
         let Progress::TakenOver { offset } =
             apply_reports(state, sink.wait_for_reports(1).await).pop().unwrap()
         else {
-            panic!("claimed")
+            panic!("the takeover must succeed")
         };
         let mut cursor = Cursor::default();
         let before = usize::try_from(offset + 1).unwrap();
@@ -219,13 +227,13 @@ pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     assert_eq!(
         apply_reports(&mut old, old_sink.wait_for_reports(1).await),
         [Progress::Over],
-        "the zombie is told"
+        "the zombie writer's tenure must end"
     );
     log.append(0, vec![next(&mut new)], &new_sink.sink);
     assert_eq!(
         apply_reports(&mut new, new_sink.wait_for_reports(1).await),
         [Progress::Over],
-        "the zombie's record took the place"
+        "the zombie's record must end the new tenure by taking its offset"
     );
     begin(&mut new, 3, &mut new_sink).await;
     log.append(0, vec![next(&mut new)], &new_sink.sink);
@@ -237,7 +245,7 @@ pub(crate) async fn a_zombie_writer_is_fenced(open: OpenLog<'_>) {
     assert_eq!(
         valid_fencing_tokens(&all),
         [(1, 0), (1, 1), (2, 0), (3, 0), (tenure_id(3, 5), 1)],
-        "what was not acknowledged is void"
+        "only acknowledged records may be valid"
     );
 }
 
@@ -256,7 +264,7 @@ pub(crate) async fn an_unknown_partition_is_refused(open: OpenLog<'_>) {
     assert!(log.end(99).await.is_err());
 }
 
-#[allow(dead_code, reason = "not every adapter's tests need it")]
+#[allow(dead_code, reason = "not every adapter's tests use it")]
 pub(crate) fn any_record() -> Record {
     record(1, 1)
 }

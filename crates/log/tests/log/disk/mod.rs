@@ -96,7 +96,7 @@ impl Storage for FaultyDisk {
         let from = usize::try_from(position).unwrap();
         assert!(
             from.is_multiple_of(BLOCK_BYTES) && blocks.len().is_multiple_of(BLOCK_BYTES),
-            "disks take whole blocks"
+            "writes must be aligned to whole blocks"
         );
         self.0.lock().unwrap().apply_and_sync(|written| {
             let end = written.len().max(from + blocks.len());

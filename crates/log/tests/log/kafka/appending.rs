@@ -38,7 +38,7 @@ async fn each_record_is_reported_once_with_its_token_and_offset() {
     for (i, report) in (0..).zip(&all) {
         let (partition, n) = (i / 1_000, i % 1_000);
         assert_eq!((u64::from(report.partition), report.tenure, report.n), (partition, partition, n));
-        assert_eq!(report.outcome, Ok(n), "nobody else writes, so the offset is the rank");
+        assert_eq!(report.outcome, Ok(n), "with one writer, the offset must equal the sequence number");
     }
 }
 
@@ -76,7 +76,11 @@ async fn a_maximum_size_record_is_stored_and_a_larger_one_fails_permanently() {
     larger.value = vec![b'x'; 2 * MAX_RECORD_BYTES].into();
     log.append(0, vec![larger, record(1, 3)], &reports.sink);
     let refused = reports.wait_for_reports(2).await;
-    assert_eq!((refused[0].n, refused[1].n), (2, 3), "what follows a refused record is not sent");
+    assert_eq!(
+        (refused[0].n, refused[1].n),
+        (2, 3),
+        "the oversized record and the one after it must both be reported"
+    );
     assert!(matches!(refused[0].outcome, Err(AppendError::Terminal(_))), "{refused:?}");
     assert_eq!(log.end(0).await, Ok(1));
 }
@@ -117,7 +121,7 @@ async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
     let (log, mut reports) = (unreachable_log(5 * TIMEOUT), ReportCollector::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
     let refused = reports.wait_for_reports(50_000).await;
-    assert_eq!(refused[0].n, 100_000, "what was taken is the beginning");
+    assert_eq!(refused[0].n, 100_000, "refusals must start at the first record that exceeds the queue");
     assert!(refused.iter().all(|report| matches!(report.outcome, Err(AppendError::Retryable(_)))));
 }
 

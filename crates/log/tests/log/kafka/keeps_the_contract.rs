@@ -18,8 +18,7 @@ async fn the_kafka_log_passes_the_contract_suite() {
     }
     let unused_topics = Mutex::new(unused_topics);
     contract::run_suite(&|| {
-        let topics =
-            unused_topics.lock().unwrap().pop().expect("the suite asks for no more logs than it did");
+        let topics = unused_topics.lock().unwrap().pop().expect("the suite needs more logs: raise LOG_COUNT");
         Box::new(move || topics.log() as Arc<dyn Log>)
     })
     .await;

@@ -20,7 +20,7 @@ const RECORDS_PER_BURST: usize = 10;
 const BURST_INTERVAL: Duration = Duration::from_millis(2);
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: needs three brokers"]
+#[ignore = "needs three brokers"]
 async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     let cluster = Cluster::with_three_brokers().await;
     // The message timeout must exceed the leader election time, so that records sent just before the first
@@ -40,20 +40,28 @@ async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     followers.iter().for_each(|follower| cluster.signal_broker(*follower, "CONT"));
     writer.await_all_reports().await;
 
-    let lost = writer.first_lost_sequence.expect("a record was given up while there was no leader");
+    let lost = writer.first_lost_sequence.expect("a record must time out while there is no leader");
     let behind: Vec<_> = writer.acknowledged_records.iter().filter(|(n, _)| *n > lost).collect();
-    assert!(!behind.is_empty(), "not reproduced: nothing landed behind the lost record {lost}");
-    assert_eq!(writer.tenure_state.confirmed(), confirmed, "nothing is confirmed after the end");
+    assert!(!behind.is_empty(), "not reproduced: no record was stored after the lost record {lost}");
+    assert_eq!(
+        writer.tenure_state.confirmed(),
+        confirmed,
+        "no record may be confirmed after the tenure ends"
+    );
 
     let stored = writer.read_all().await;
-    assert_eq!(offsets(&stored), (0..stored.len() as Offset).collect::<Vec<_>>(), "offsets show no gap");
+    assert_eq!(
+        offsets(&stored),
+        (0..stored.len() as Offset).collect::<Vec<_>>(),
+        "offsets must be contiguous"
+    );
     let torn = stored.windows(2).find(|pair| pair[1].record.headers.n != pair[0].record.headers.n + 1);
-    let torn = torn.expect("ranks do");
+    let torn = torn.expect("the sequence numbers must have a gap");
     assert!(torn[1].record.headers.n > lost, "{:?}", torn[1].record.headers);
 
     let valid = writer.last_valid_sequence(&stored);
-    assert!(valid >= confirmed, "what was confirmed is valid: {valid} {confirmed}");
-    assert_eq!(torn[0].record.headers.n, valid, "and nothing behind the gap is");
+    assert!(valid >= confirmed, "records are confirmed up to {confirmed}, but valid only up to {valid}");
+    assert_eq!(torn[0].record.headers.n, valid, "no record after the gap may be valid");
 
     writer.nonce = 72;
     writer.take_over_and_serve().await;
@@ -62,12 +70,12 @@ async fn records_stored_after_lost_ones_are_void_and_the_tenure_ends() {
     assert_eq!(
         writer.last_valid_sequence(&writer.read_all().await),
         writer.tenure_state.confirmed(),
-        "a new tenure goes on"
+        "the new tenure's confirmed records must be valid"
     );
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: needs three brokers"]
+#[ignore = "needs three brokers"]
 async fn a_tenure_survives_leader_failover_within_the_message_timeout() {
     let cluster = Cluster::with_three_brokers().await;
     let config = KafkaConfig { message_timeout: TIMEOUT, ..cluster.config(1) };
@@ -86,7 +94,7 @@ async fn a_tenure_survives_leader_failover_within_the_message_timeout() {
         })
         .await;
     writer.await_all_reports().await;
-    assert!(writer.tenure_state.is_serving(), "every record landed in its place");
+    assert!(writer.tenure_state.is_serving(), "the tenure must survive the failover");
     let stored = writer.read_all().await;
     assert_eq!(writer.last_valid_sequence(&stored), writer.tenure_state.confirmed());
     assert_eq!(writer.tenure_state.confirmed(), writer.tenure_state.sent());
@@ -145,7 +153,7 @@ impl Writer {
     async fn send_until(&mut self, done: impl Fn(&Self) -> bool) {
         let start = Instant::now();
         while !done(self) {
-            assert!(start.elapsed() < 2 * TIMEOUT, "this takes too long");
+            assert!(start.elapsed() < 2 * TIMEOUT, "timed out sending records");
             let stamps: Vec<_> =
                 (0..RECORDS_PER_BURST).map_while(|_| self.tenure_state.next_token()).collect();
             let burst = stamps.into_iter().map(|stamp| record(stamp.tenure, stamp.n)).collect();
@@ -161,7 +169,11 @@ impl Writer {
         let left = usize::try_from(self.tenure_state.sent() - self.reported_count).unwrap();
         let reports = self.reports.wait_for_reports(left).await;
         self.handle_reports(reports);
-        assert_eq!(self.reported_count, self.tenure_state.sent(), "each record is reported once");
+        assert_eq!(
+            self.reported_count,
+            self.tenure_state.sent(),
+            "each record must be reported exactly once"
+        );
     }
 
     fn handle_reports(&mut self, reports: Vec<AppendReport>) {

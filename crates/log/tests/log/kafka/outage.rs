@@ -37,16 +37,16 @@ async fn writer_and_reader_recover_after_an_outage_of_all_brokers() {
         if reports.wait_for_reports(1).await[0].outcome.is_ok() {
             break;
         }
-        assert!(tenure < 30, "the broker is back, but nothing lands");
+        assert!(tenure < 30, "appends still fail after the broker restarted");
         tenure += 1;
     }
     let next = read_at_least(&mut *reader, 1).await.remove(0);
     assert_eq!(next.offset, 2);
-    assert!(next.record.headers.tenure > 1, "what was given up before it was sent does not land");
+    assert!(next.record.headers.tenure > 1, "a record that timed out before it was sent must not be stored");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: a long outage"]
+#[ignore = "slow: waits through a long broker outage"]
 async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
     let cluster = Cluster::with_single_broker().await;
     let config = cluster.config(1);
@@ -66,12 +66,12 @@ async fn a_slow_reader_gets_no_backlog_of_stale_errors_after_an_outage() {
     let mut errors_seen = 0;
     while tokio::time::timeout(TIMEOUT, reader.next()).await.unwrap().is_err() {
         errors_seen += 1;
-        assert!(errors_seen < 4, "each attempt to connect is told, long after");
+        assert!(errors_seen < 4, "the reader must not get a backlog of stale connection errors");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: a long outage"]
+#[ignore = "slow: waits through a long broker outage"]
 async fn during_a_broker_outage_a_member_keeps_its_partitions_and_can_still_leave() {
     let cluster = Cluster::with_single_broker().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
@@ -89,18 +89,28 @@ async fn during_a_broker_outage_a_member_keeps_its_partitions_and_can_still_leav
     let other = OwnerGroup::join(&config).unwrap();
     let mut of_other = other.watch();
     let shared = of_other.wait_for(|now| now.len() == 2);
-    drop(tokio::time::timeout(TIMEOUT, shared).await.expect("the group lives again").unwrap());
+    drop(
+        tokio::time::timeout(TIMEOUT, shared)
+            .await
+            .expect("a new member must get partitions after the restart")
+            .unwrap(),
+    );
     let halved = suggested.wait_for(|now| now.len() == 2);
-    drop(tokio::time::timeout(TIMEOUT, halved).await.expect("contact is found again").unwrap());
+    drop(
+        tokio::time::timeout(TIMEOUT, halved)
+            .await
+            .expect("the old member must reconnect and give up partitions")
+            .unwrap(),
+    );
 
     cluster.kill_broker(1);
     // The broker stays down, so leaving the group would hang if it waited for the broker.
     let left = tokio::task::spawn_blocking(|| drop((member, other)));
-    tokio::time::timeout(TIMEOUT, left).await.expect("leaving does not wait for the broker").unwrap();
+    tokio::time::timeout(TIMEOUT, left).await.expect("leaving must not wait for the broker").unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: needs three brokers"]
+#[ignore = "needs three brokers"]
 async fn a_topic_on_three_brokers_requires_two_in_sync_replicas() {
     let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(2);
@@ -129,7 +139,7 @@ async fn a_topic_on_three_brokers_requires_two_in_sync_replicas() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a trial: needs three brokers"]
+#[ignore = "needs three brokers"]
 async fn the_end_offset_is_fetched_from_the_new_leader_after_the_old_one_dies() {
     let cluster = Cluster::with_three_brokers().await;
     let config = cluster.config(1);
@@ -142,7 +152,7 @@ async fn the_end_offset_is_fetched_from_the_new_leader_after_the_old_one_dies() 
     cluster.kill_broker(cluster.leader_id(&config.topic));
     let start = Instant::now();
     while log.end(0).await.ok() != Some(1) {
-        assert!(start.elapsed() < TIMEOUT, "the end is asked of a broker that is dead");
+        assert!(start.elapsed() < TIMEOUT, "the end offset must be fetched from the new leader");
     }
 }
 

@@ -22,7 +22,7 @@ fn config(topics: &TestTopics) -> KafkaConfig {
 
 async fn wait_for_assignment(suggested: &mut AssignmentWatch, wanted: impl Fn(&BTreeSet<Partition>) -> bool) {
     let found = tokio::time::timeout(TIMEOUT, suggested.wait_for(|now| wanted(now))).await;
-    drop(found.expect("the group settles").unwrap());
+    drop(found.expect("timed out waiting for the partition assignment").unwrap());
 }
 
 fn all_partitions(partitions: u32) -> BTreeSet<Partition> {
@@ -53,7 +53,7 @@ async fn two_members_split_the_partitions_and_one_gets_all_when_the_other_leaves
     wait_for_assignment(&mut of_first, |now| now.len() == 3).await;
     wait_for_assignment(&mut of_second, |now| now.len() == 3).await;
     let both: BTreeSet<_> = of_first.borrow().union(&of_second.borrow()).copied().collect();
-    assert_eq!(both, all_partitions(6), "each partition is suggested to somebody");
+    assert_eq!(both, all_partitions(6), "every partition must be assigned");
 
     tokio::task::spawn_blocking(|| drop(first)).await.unwrap();
     wait_for_assignment(&mut of_second, |now| *now == all_partitions(6)).await;
@@ -78,7 +78,7 @@ async fn a_member_keeps_its_share_of_partitions_when_another_joins() {
     wait_for_assignment(&mut second.watch(), |now| now.len() == 3).await;
     wait_for_assignment(&mut of_first, |now| now.len() == 3).await;
     tokio::task::spawn_blocking(|| drop(first)).await.unwrap();
-    assert_eq!(min.await.unwrap(), 3, "never fewer, so that no tenure ends for nothing");
+    assert_eq!(min.await.unwrap(), 3, "a rebalance must not revoke partitions that the member keeps");
 }
 
 #[tokio::test]
@@ -95,7 +95,7 @@ async fn a_killed_members_partitions_are_reassigned() {
         wait_for_assignment(&mut suggested, |now| *now == all_partitions(6)),
     )
     .await
-    .expect("its silence is noticed");
+    .expect("the killed member's partitions must be reassigned within the session timeout");
 }
 
 #[tokio::test]
@@ -155,7 +155,10 @@ async fn members_see_the_log_format_of_the_oldest_member() {
         drop(
             found
                 .unwrap_or_else(|_| {
-                    panic!("{count} members that read {format}: {:?}", member.members().borrow())
+                    panic!(
+                        "timed out waiting for {count} members on format {format}: {:?}",
+                        member.members().borrow()
+                    )
                 })
                 .unwrap(),
         );
@@ -196,7 +199,7 @@ impl MemberProcess {
             .unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
         let spoke = lines.any(|line| line.unwrap().contains("this member is suggested 3"));
-        assert!(spoke, "the other process ended before it was suggested anything");
+        assert!(spoke, "the child process exited before it was assigned partitions");
         Self { _child: ChildGuard(child) }
     }
 }

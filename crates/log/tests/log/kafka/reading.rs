@@ -105,7 +105,7 @@ async fn a_record_that_usher_did_not_write_is_void_and_readers_continue() {
         stored.iter().map(|stored| cursor.advance(stored.offset, stored.record.stamp())).collect();
     use Verdict::{Takeover, Valid, Void};
     assert_eq!(verdicts, [Takeover, Valid, Void, Void, Void, Takeover, Valid]);
-    assert_eq!(&*stored[2].record.value, b"junk", "it can still be looked at");
+    assert_eq!(&*stored[2].record.value, b"junk", "a foreign record's value must stay readable");
 }
 
 #[tokio::test]
@@ -145,7 +145,7 @@ async fn dropping_a_reader_does_not_block_the_runtime() {
     let before = voluntary_context_switches();
     drop(readers);
     let waited = voluntary_context_switches() - before;
-    assert!(waited < 4, "this thread waited {waited} times for 4 readers");
+    assert!(waited < 4, "dropping 4 readers blocked this thread {waited} times");
 }
 
 /// How often this thread has blocked. Preemption on a busy machine is not counted.
@@ -163,5 +163,5 @@ async fn a_partitions_end_is_the_offset_after_its_last_record() {
     log.append(1, (0..3).map(|n| record(1, n)).collect(), &reports.sink);
     reports.wait_for_offsets(3).await;
     assert_eq!(log.end(1).await, Ok(3));
-    assert_eq!(log.end(0).await, Ok(0), "partitions are told apart");
+    assert_eq!(log.end(0).await, Ok(0), "each partition must have its own end offset");
 }

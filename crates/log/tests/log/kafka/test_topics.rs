@@ -41,7 +41,7 @@ pub(crate) struct TestTopics {
 impl TestTopics {
     pub(crate) async fn new(partitions: u32) -> Self {
         let topics = Self { config: config(partitions) };
-        ensure_topics(&topics.config).await.expect("the topics can be made");
+        ensure_topics(&topics.config).await.expect("cannot create the test topics");
         topics
     }
 
@@ -74,8 +74,8 @@ pub(crate) struct ReportCollector {
 
 impl ReportCollector {
     pub(crate) fn new() -> Self {
-        let (send, came) = mpsc::unbounded_channel();
-        Self { sink: Arc::new(move |reports| drop(send.send(reports))), report_receiver: came }
+        let (send, report_receiver) = mpsc::unbounded_channel();
+        Self { sink: Arc::new(move |reports| drop(send.send(reports))), report_receiver }
     }
 
     /// Waits for at least `count` reports and returns them in arrival order.
@@ -83,7 +83,7 @@ impl ReportCollector {
         let mut reports = Vec::new();
         while reports.len() < count {
             let more = tokio::time::timeout(TIMEOUT, self.report_receiver.recv()).await;
-            reports.extend(more.expect("every record is reported").unwrap());
+            reports.extend(more.expect("timed out waiting for append reports").unwrap());
         }
         reports
     }
@@ -127,7 +127,7 @@ pub(crate) async fn read_at_least(reader: &mut dyn LogReader, count: usize) -> V
     let mut records = Vec::new();
     while records.len() < count {
         let more = tokio::time::timeout(TIMEOUT, reader.next()).await;
-        match more.expect("there is more to read") {
+        match more.expect("timed out waiting for records") {
             Ok(more) => records.extend(more),
             Err(ReadError::Retryable(_)) => {}
             Err(error) => panic!("{error}"),

@@ -15,7 +15,7 @@ async fn topics_created_by_migrate_pass_the_startup_check() {
     assert_eq!(facts.partitions, 16);
     assert!(facts.max_message_bytes >= MAX_MESSAGE_BYTES as u64);
     let again = ensure_topics(&topics.config).await.unwrap();
-    assert_eq!(facts, again, "making them again changes nothing");
+    assert_eq!(facts, again, "creating the topics again must change nothing");
 }
 
 #[tokio::test]
@@ -116,7 +116,7 @@ async fn repair_fixes_wrong_settings_and_reports_their_old_values() {
     expected.sort_unstable();
     assert_eq!(was, expected);
     check_topic(&topics.config).await.unwrap();
-    assert_eq!(repair_topic(&topics.config).await.unwrap(), [], "again there is nothing to do");
+    assert_eq!(repair_topic(&topics.config).await.unwrap(), [], "a second repair must find nothing");
 }
 
 #[tokio::test]
@@ -161,6 +161,6 @@ async fn fatal_problems(config: &KafkaConfig) -> Vec<(Setting, String, String)> 
             .filter(|fault| fault.severity == Severity::Refuse)
             .map(|fault| (fault.setting, fault.expected, fault.actual))
             .collect(),
-        other => panic!("it should be refused: {other:?}"),
+        other => panic!("expected `TopicAdminError::Unfit`, got {other:?}"),
     }
 }

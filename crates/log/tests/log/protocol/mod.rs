@@ -24,12 +24,14 @@ fn check_all_states(bounds: Bounds, min_states: usize) {
     println!("{bounds:?}: {states} states, {depth} deep, {:.1?}", start.elapsed());
     for property in checker.model().properties() {
         match (property.expectation, checker.discovery(property.name)) {
-            (Expectation::Sometimes, found) => assert!(found.is_some(), "never: {}", property.name),
-            (_, Some(path)) => panic!("not always: {}: {:#?}", property.name, path.into_actions()),
+            (Expectation::Sometimes, found) => {
+                assert!(found.is_some(), "the model never reaches this case: {}", property.name)
+            }
+            (_, Some(path)) => panic!("invariant violated: {}: {:#?}", property.name, path.into_actions()),
             (_, None) => {}
         }
     }
-    assert!(states >= min_states, "only {states} states");
+    assert!(states >= min_states, "the model has only {states} states");
 }
 
 #[test]

@@ -13,13 +13,8 @@ use super::properties::{
 use super::world::{Bounds, NonceStrategy, Protocol};
 
 /// The model's bounds, in order: takeovers, records per tenure, faults and read-only commands.
-const fn model_bounds(takeovers: u64, records: u64, faults: u8, questions: u8) -> Bounds {
-    Bounds {
-        max_takeovers: takeovers,
-        max_records: records,
-        max_faults: faults,
-        max_read_commands: questions,
-    }
+const fn model_bounds(max_takeovers: u64, max_records: u64, max_faults: u8, max_read_commands: u8) -> Bounds {
+    Bounds { max_takeovers, max_records, max_faults, max_read_commands }
 }
 
 /// Disables a rule, asserts that the invariant `broken` is then violated, and prints the shortest
@@ -34,14 +29,14 @@ fn assert_rule_is_needed(rule: &str, bounds: Bounds, broken: &'static str, disab
         if let Some(path) = checker.discovery(broken) {
             let steps = path.into_actions();
             println!(
-                "without `{rule}`, after {} steps ({:.1?}), not: {broken}\n    {steps:?}",
+                "without `{rule}`, `{broken}` is violated after {} steps ({:.1?})\n    {steps:?}",
                 steps.len(),
                 start.elapsed()
             );
             return;
         }
     }
-    panic!("without `{rule}` it is still so: {broken}");
+    panic!("disabling `{rule}` must violate `{broken}`, but no counterexample was found");
 }
 
 /// A search depth limit that exceeds the longest path in these models.
@@ -50,7 +45,7 @@ const MAX_SEARCH_DEPTH: usize = 50;
 #[test]
 fn using_the_node_name_as_tenure_id_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
-        "a node's name is no tenure",
+        "tenure ids are unique",
         model_bounds(2, 2, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
@@ -63,7 +58,7 @@ fn using_the_node_name_as_tenure_id_lets_stale_records_count_as_valid() {
 #[test]
 fn a_tenure_id_without_the_takeover_offset_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
-        "a record names its takeover's place",
+        "a tenure id includes its takeover's offset",
         model_bounds(2, 1, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
@@ -75,7 +70,7 @@ fn a_tenure_id_without_the_takeover_offset_lets_stale_records_count_as_valid() {
 #[test]
 fn disabling_reader_fencing_lets_stale_records_count_as_valid() {
     assert_rule_is_needed(
-        "some records are void",
+        "readers fence records",
         model_bounds(2, 1, 0, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
@@ -99,7 +94,7 @@ fn readers_must_ignore_records_from_a_superseded_tenure() {
 #[test]
 fn readers_must_ignore_records_after_a_gap_in_sequence_numbers() {
     assert_rule_is_needed(
-        "records out of their rank are void",
+        "records after a sequence gap are void",
         model_bounds(1, 2, 1, 0),
         NO_STALE_RECORD_IS_VALID,
         |protocol| {
@@ -111,7 +106,7 @@ fn readers_must_ignore_records_after_a_gap_in_sequence_numbers() {
 #[test]
 fn an_invalid_record_must_end_the_current_tenure() {
     assert_rule_is_needed(
-        "a void record closes the tenure",
+        "a void record ends the tenure",
         model_bounds(2, 1, 0, 0),
         VALID_RECORDS_AT_EXPECTED_OFFSETS,
         |protocol| {
@@ -127,20 +122,23 @@ fn failover_requires_that_a_takeover_can_end_another_writers_tenure() {
         |protocol: Protocol| protocol.checker().spawn_dfs().join().discovery(FAILOVER_IS_POSSIBLE).is_some();
     assert!(possible(protocol));
     protocol.cursor_rules.takeover_wins = false;
-    assert!(!possible(protocol), "a takeover does not win over a node that is gone");
+    assert!(!possible(protocol), "failover must be impossible if a takeover cannot end a tenure");
 }
 
 #[test]
 fn a_writer_must_replay_the_log_up_to_its_takeover_before_serving() {
-    assert_rule_is_needed("fold first", model_bounds(2, 1, 0, 0), SERVES_AFTER_FULL_REPLAY, |protocol| {
-        protocol.writer_rules.fold_first = false
-    });
+    assert_rule_is_needed(
+        "replay before serving",
+        model_bounds(2, 1, 0, 0),
+        SERVES_AFTER_FULL_REPLAY,
+        |protocol| protocol.writer_rules.fold_first = false,
+    );
 }
 
 #[test]
 fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
     assert_rule_is_needed(
-        "a success counts in its place",
+        "an acknowledgement must have the expected offset",
         model_bounds(2, 1, 0, 0),
         CONFIRMED_RECORDS_ARE_VALID,
         |protocol| {
@@ -152,7 +150,7 @@ fn a_writer_must_reject_an_acknowledgement_at_an_unexpected_offset() {
 #[test]
 fn a_writer_must_confirm_a_record_only_after_all_earlier_records() {
     assert_rule_is_needed(
-        "every earlier one is confirmed",
+        "records are confirmed in order",
         model_bounds(2, 2, 1, 0),
         CONFIRMED_RECORDS_ARE_VALID,
         |protocol| {
@@ -164,7 +162,7 @@ fn a_writer_must_confirm_a_record_only_after_all_earlier_records() {
 #[test]
 fn a_writer_must_end_its_tenure_at_the_first_failure() {
     assert_rule_is_needed(
-        "the first failure latches",
+        "the first failure ends the tenure",
         model_bounds(1, 1, 1, 0),
         WRITER_IS_NEVER_STUCK,
         |protocol| protocol.writer_rules.latch = false,
@@ -174,7 +172,7 @@ fn a_writer_must_end_its_tenure_at_the_first_failure() {
 #[test]
 fn unconfirmed_state_must_be_discarded_when_a_tenure_ends() {
     assert_rule_is_needed(
-        "dirty state dies",
+        "unconfirmed state is discarded",
         model_bounds(2, 1, 1, 0),
         SERVES_AFTER_FULL_REPLAY,
         |protocol| {
@@ -185,15 +183,18 @@ fn unconfirmed_state_must_be_discarded_when_a_tenure_ends() {
 
 #[test]
 fn responses_must_wait_until_the_state_they_reflect_is_confirmed() {
-    assert_rule_is_needed("answers wait", model_bounds(1, 1, 1, 1), REFUSALS_MATCH_A_LOG_STATE, |protocol| {
-        protocol.driver_rules.responses_wait_for_confirmation = false
-    });
+    assert_rule_is_needed(
+        "responses wait for confirmation",
+        model_bounds(1, 1, 1, 1),
+        REFUSALS_MATCH_A_LOG_STATE,
+        |protocol| protocol.driver_rules.responses_wait_for_confirmation = false,
+    );
 }
 
 #[test]
 fn a_success_without_an_event_must_wait_for_proof_of_ownership() {
     assert_rule_is_needed(
-        "a positive answer shows ownership",
+        "a success needs proof of ownership",
         model_bounds(2, 1, 0, 1),
         SUCCESSES_MATCH_A_CURRENT_LOG_STATE,
         |protocol| {
@@ -206,7 +207,7 @@ fn a_success_without_an_event_must_wait_for_proof_of_ownership() {
 #[test]
 fn a_forwarder_must_not_resend_a_refused_command() {
     assert_rule_is_needed(
-        "a forwarder sends once",
+        "a forwarder never resends",
         model_bounds(1, 1, 0, 1),
         REFUSED_COMMANDS_NEVER_APPLY,
         |protocol| {

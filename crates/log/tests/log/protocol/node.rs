@@ -82,8 +82,8 @@ impl Node {
 
     /// Accepts a command and sends its record, which depends on all of the node's earlier records.
     pub(crate) fn decide(&mut self) {
-        let stamp = self.tenure_state.next_token().expect("it serves");
-        let epoch = self.tenure_state.epoch().expect("it serves");
+        let stamp = self.tenure_state.next_token().expect("only a serving node may decide");
+        let epoch = self.tenure_state.epoch().expect("a serving node must have an epoch");
         let entry = ModelRecord {
             tenure: stamp.tenure,
             sequence: stamp.n,
@@ -106,16 +106,16 @@ impl Node {
     }
 
     /// Prepares the response to a read-only command. It is sent once the records it needs are confirmed.
-    pub(crate) fn start_read(&mut self, protocol: &Protocol, positive: bool, log_is_at: LastRecordId) {
+    pub(crate) fn start_read(&mut self, protocol: &Protocol, is_success: bool, log_is_at: LastRecordId) {
         let driver = protocol.driver_rules;
         let in_flight = if driver.responses_wait_for_confirmation { self.tenure_state.sent() } else { 0 };
-        let wait_for = in_flight + u64::from(positive && driver.proves_ownership);
-        let answer = ReadResponse {
-            is_success: positive,
+        let required_sequence = in_flight + u64::from(is_success && driver.proves_ownership);
+        let response = ReadResponse {
+            is_success,
             last_record_seen: self.last_decided_record,
             was_current: self.last_decided_record == log_is_at,
         };
-        self.pending_read = Some(PendingRead { required_sequence: wait_for, response: answer });
+        self.pending_read = Some(PendingRead { required_sequence, response });
     }
 
     /// Notes that `last` is now the log's last valid record.
@@ -150,7 +150,7 @@ impl Node {
 
     /// Removes and returns the oldest in-flight record.
     pub(crate) fn pop_in_flight(&mut self) -> ModelRecord {
-        self.in_flight.pop_front().expect("something is on the way")
+        self.in_flight.pop_front().expect("a record must be in flight")
     }
 
     /// Queues the report for `entry`, for later delivery.
@@ -185,7 +185,8 @@ impl Node {
             Progress::Ignored => {}
             Progress::TakenOver { .. } => self.serve_if_replayed(),
             Progress::Confirmed { through } => {
-                let (epoch, tenure) = (self.tenure_state.epoch().expect("it serves"), entry.tenure);
+                let (epoch, tenure) =
+                    (self.tenure_state.epoch().expect("a serving node must have an epoch"), entry.tenure);
                 self.apply_confirmed_records(epoch, tenure, through);
                 let promise = |n| Confirmation { node: name, tenure, sequence: n, offset: epoch + n };
                 return (before + 1..=through).map(promise).collect();
@@ -203,10 +204,10 @@ impl Node {
 
     /// Applies the node's own confirmed records without reading them from the log.
     fn apply_confirmed_records(&mut self, epoch: Offset, tenure: u64, through: u64) {
-        let Reader { cursor, last_valid_record: last, .. } = &mut self.confirmed_reader;
+        let Reader { cursor, last_valid_record, .. } = &mut self.confirmed_reader;
         while cursor.n < through {
             cursor.n += 1;
-            *last = Some((tenure, cursor.n));
+            *last_valid_record = Some((tenure, cursor.n));
         }
         self.next_offset = epoch + cursor.n + 1;
     }

@@ -9,20 +9,19 @@ use super::world::{LastRecordId, ModelRecord, Protocol, StoredModelRecord, World
 
 type NamedProperty = (&'static str, fn(&Protocol, &World) -> bool);
 
-pub(crate) const CONFIRMED_RECORDS_ARE_VALID: &str = "what was confirmed counts, in its place";
+pub(crate) const CONFIRMED_RECORDS_ARE_VALID: &str = "confirmed records are valid, at their expected offsets";
 pub(crate) const SERVES_AFTER_FULL_REPLAY: &str =
-    "who begins to serve has folded all that counts before its takeover";
-pub(crate) const NO_STALE_RECORD_IS_VALID: &str = "nothing counts that was decided from another state";
-pub(crate) const VALID_RECORDS_AT_EXPECTED_OFFSETS: &str = "what counts stands in its place";
-pub(crate) const WRITERS_AND_READERS_AGREE: &str =
-    "a writer that folds what it confirms knows what readers know";
-pub(crate) const REFUSALS_MATCH_A_LOG_STATE: &str = "a refusal was true of a state of the log";
+    "a writer serves only after replaying all valid records before its takeover";
+pub(crate) const NO_STALE_RECORD_IS_VALID: &str = "no record decided on stale state is valid";
+pub(crate) const VALID_RECORDS_AT_EXPECTED_OFFSETS: &str = "valid records are at their expected offsets";
+pub(crate) const WRITERS_AND_READERS_AGREE: &str = "writers and readers agree on the state";
+pub(crate) const REFUSALS_MATCH_A_LOG_STATE: &str = "every refusal matches some state of the log";
 pub(crate) const SUCCESSES_MATCH_A_CURRENT_LOG_STATE: &str =
-    "a positive answer was true at some time since the question";
+    "every success matches a state of the log since its request";
 pub(crate) const REFUSED_COMMANDS_NEVER_APPLY: &str =
-    "what was refused to who asked once is not done afterwards";
+    "a refused command that its caller sent once is never applied";
 pub(crate) const WRITER_IS_NEVER_STUCK: &str =
-    "a writer all of whose records are reported has confirmed them";
+    "a serving writer has confirmed all its records once they are reported";
 pub(crate) const FAILOVER_IS_POSSIBLE: &str = "two nodes confirmed records, one after the other";
 
 /// The invariants, which must hold in every state.
@@ -42,17 +41,17 @@ const INVARIANTS: [NamedProperty; 9] = [
 const REACHABLE_CASES: [NamedProperty; 8] = [
     (FAILOVER_IS_POSSIBLE, two_nodes_confirmed_records),
     ("a node confirmed records in two tenures", one_node_confirmed_in_two_tenures),
-    ("a record of a node that lost the partition landed void", a_former_owners_record_is_void),
-    ("the newest tenure was closed by a record that does not count", newest_tenure_has_a_void_record),
-    ("a later record of a burst landed, and no earlier one", a_record_lacks_its_predecessor),
-    ("a record landed twice", a_record_was_stored_twice),
-    ("a record landed after a later one of its tenure", a_record_was_overtaken),
-    ("a takeover landed after a later one", a_takeover_was_late),
+    ("a former owner's record was stored and is void", a_former_owners_record_is_void),
+    ("a void record ended the newest tenure", newest_tenure_has_a_void_record),
+    ("a record was stored without its predecessor", a_record_lacks_its_predecessor),
+    ("a record was stored twice", a_record_was_stored_twice),
+    ("a record was stored after a later one of its tenure", a_record_was_overtaken),
+    ("a takeover was stored after a later one", a_takeover_was_late),
 ];
 
 const REACHABLE_READ_CASES: [NamedProperty; 2] = [
-    ("a positive answer was given", |_, world| world.read_responses.iter().any(|answer| answer.is_success)),
-    ("a refusal was given", |_, world| world.read_responses.iter().any(|answer| !answer.is_success)),
+    ("a read succeeded", |_, world| world.read_responses.iter().any(|answer| answer.is_success)),
+    ("a read was refused", |_, world| world.read_responses.iter().any(|answer| !answer.is_success)),
 ];
 
 /// The properties that apply within the protocol's bounds.
@@ -81,7 +80,7 @@ fn serves_after_full_replay(protocol: &Protocol, world: &World) -> bool {
     let beginning =
         world.nodes.iter().filter(|node| node.tenure_state.is_serving() && node.tenure_state.sent() == 0);
     beginning.into_iter().all(|node| {
-        let epoch = node.tenure_state.epoch().expect("it serves");
+        let epoch = node.tenure_state.epoch().expect("a serving node must have an epoch");
         world
             .reader_at(protocol, epoch + 1)
             .is_some_and(|reader| reader.last_valid_record == node.last_decided_record)

@@ -67,12 +67,12 @@ impl Reader {
 
     /// Reads the record at `offset`.
     pub(crate) fn read(&mut self, protocol: &Protocol, offset: Offset, entry: ModelRecord) -> Verdict {
-        let ModelRecord { mut tenure, sequence: n, takeover_offset: epoch, .. } = entry;
-        if !protocol.driver_rules.tenure_includes_offset && n > 0 {
+        let ModelRecord { mut tenure, sequence, takeover_offset, .. } = entry;
+        if !protocol.driver_rules.tenure_includes_offset && sequence > 0 {
             // With this rule disabled, a record carries only its takeover's nonce, without the offset.
-            tenure = tenure_id(tenure - epoch, self.takeover_offset);
+            tenure = tenure_id(tenure - takeover_offset, self.takeover_offset);
         }
-        let verdict = self.cursor.advance(offset, FencingToken { tenure, n });
+        let verdict = self.cursor.advance(offset, FencingToken { tenure, n: sequence });
         match verdict {
             Verdict::Takeover => self.takeover_offset = offset,
             Verdict::Valid => self.last_valid_record = Some(entry.id()),
@@ -252,24 +252,19 @@ impl Model for Protocol {
 
 impl Protocol {
     fn add_node_steps(&self, world: &World, i: usize, node: &Node, steps: &mut Vec<Step>) {
-        let Bounds {
-            max_takeovers: takeovers,
-            max_records: records,
-            max_faults: faults,
-            max_read_commands: questions,
-        } = self.bounds;
+        let Bounds { max_takeovers, max_records, max_faults, max_read_commands } = self.bounds;
         // The nodes are symmetric, so node 0 always makes the first takeover.
         if !node.tenure_state.is_active()
-            && world.takeover_count < takeovers
+            && world.takeover_count < max_takeovers
             && (i == 0 || world.takeover_count > 0)
         {
             steps.push(Step::TakesOver(i));
         }
-        if node.tenure_state.is_serving() && node.tenure_state.sent() < records {
+        if node.tenure_state.is_serving() && node.tenure_state.sent() < max_records {
             steps.push(Step::DecidesCommand(i));
         }
         if node.tenure_state.is_serving()
-            && world.read_command_count < questions
+            && world.read_command_count < max_read_commands
             && node.pending_read.is_none()
         {
             steps.extend([Step::ReceivesRead(i, true), Step::ReceivesRead(i, false)]);
@@ -287,7 +282,7 @@ impl Protocol {
             steps.push(Step::ReplaysLog(i));
         }
         steps.extend((0..node.queued_reports.len()).map(|report| Step::ReceivesReport(i, report)));
-        if world.fault_count < faults && (node.tenure_state.is_active() || !node.in_flight.is_empty()) {
+        if world.fault_count < max_faults && (node.tenure_state.is_active() || !node.in_flight.is_empty()) {
             steps.push(Step::Restarts(i));
         }
     }
@@ -373,7 +368,7 @@ impl World {
             Step::DelaysRecord(i) => (i, false, true, Some(Err(()))),
             Step::StoresWithDuplicate(i) => (i, true, true, None),
             Step::StoresMisreported(i, offset) => (i, true, false, Some(Ok(offset))),
-            other => unreachable!("{other:?} is no fault"),
+            other => unreachable!("{other:?} is not a fault step"),
         };
         let entry = self.nodes[i].pop_in_flight();
         let offset = lands.then(|| self.store(protocol, entry));
@@ -401,7 +396,7 @@ impl World {
 
     /// A reader's state after reading the whole log.
     pub(crate) fn reader(&self, protocol: &Protocol) -> Reader {
-        self.reader_at(protocol, self.log.len() as Offset).expect("there is an end")
+        self.reader_at(protocol, self.log.len() as Offset).expect("a reader must exist at the end of the log")
     }
 
     /// A reader's state when its next offset is `position`. `None` beyond the end of the log.

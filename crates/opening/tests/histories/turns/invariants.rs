@@ -107,7 +107,7 @@ impl TurnInvariants {
         for waiting in queue.all_statuses().filter(|status| can_admit && status.state == TicketState::Waiting)
         {
             let has_seen_all = self.passed_up.get(&waiting.ticket).is_some_and(|seen| offers.is_subset(seen));
-            rule!(has_seen_all, "number {} is not admitted for {offers:?}", waiting.number);
+            rule!(has_seen_all, "number {} must be admitted for the free seats {offers:?}", waiting.number);
         }
         Ok(())
     }
