@@ -1,6 +1,6 @@
 //! Former names of public items, kept so that dependent code still compiles.
 
-#![allow(missing_docs, reason = "each note names the documented item")]
+#![allow(missing_docs, reason = "each deprecation note names the documented replacement")]
 
 #[deprecated(note = "renamed to `SeatLabel`")]
 pub type Place = crate::plan::SeatLabel;

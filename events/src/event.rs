@@ -41,7 +41,7 @@ macro_rules! events {
         /// since the epoch.
         #[derive(Debug, Clone, PartialEq)]
         pub enum Event {
-            $(#[allow(missing_docs, reason = "each is documented at its own type")]
+            $(#[allow(missing_docs, reason = "each variant is documented at its event type")]
             $name($name)),+
         }
 
@@ -188,7 +188,7 @@ mod tests {
     use super::*;
 
     /// Made-up event types with several versions, for testing upcasts.
-    #[allow(dead_code, unreachable_pub, reason = "made by the macro, as in production")]
+    #[allow(dead_code, unreachable_pub, reason = "the macro generates items that these tests do not use")]
     mod future_events {
         use super::super::*;
 
@@ -243,7 +243,7 @@ mod tests {
         let newest = serde_json::to_string(&future_events::Event::from(opened)).unwrap();
         assert_eq!(
             newest, r#"{"type":"DoorOpened","v":2,"at":5,"door":["left"]}"#,
-            "only the newest is written"
+            "only the newest version may be written"
         );
     }
 

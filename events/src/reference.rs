@@ -109,7 +109,7 @@ mod tests {
         assert_eq!(
             BookingReference::nth(&SEED_COMMITMENT, 0).to_string(),
             "4K9-MQA4",
-            "an opening's are for good"
+            "booking references must not change between releases"
         );
     }
 

@@ -142,7 +142,7 @@ fn stored_draw_vectors_match_the_generated_ones() {
         if std::env::var_os("USHER_STACK_WRITE").is_some() {
             std::fs::write(vector_file_path(name), &text).unwrap();
         }
-        let stored = std::fs::read_to_string(vector_file_path(name)).expect("the vectors are there");
-        assert!(stored == text, "{name} differs from what is made today");
+        let stored = std::fs::read_to_string(vector_file_path(name)).expect("cannot read the stored vectors");
+        assert!(stored == text, "{name} differs from the generated vectors");
     }
 }

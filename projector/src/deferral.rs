@@ -33,7 +33,7 @@ impl Deferral {
             if elapsed < MIN_SAMPLE_DURATION {
                 return;
             }
-            #[allow(clippy::cast_precision_loss, reason = "a rate")]
+            #[allow(clippy::cast_precision_loss, reason = "an approximate rate is enough")]
             if end.saturating_sub(earlier) as f64 / elapsed.as_secs_f64() >= STAMPEDE_RECORDS_PER_S {
                 self.last_write_burst_at = Some(now);
             }
@@ -97,7 +97,7 @@ mod tests {
         assert_eq!(
             log.grow_log_and_count_deferred_seconds(100, 10),
             2,
-            "a short lull does not end a stampede"
+            "a short lull must not end a stampede"
         );
     }
 
@@ -130,9 +130,9 @@ mod tests {
 
     #[test]
     fn one_batch_between_two_close_measurements_does_not_trigger_deferral() {
-        let Timeline { mut deferral, log_end: end, now } = Timeline::new();
+        let Timeline { mut deferral, log_end, now } = Timeline::new();
         let soon = now + Duration::from_millis(10);
-        deferral.record_log_end(end + 100, soon);
+        deferral.record_log_end(log_end + 100, soon);
         assert!(!deferral.should_defer(soon));
     }
 }

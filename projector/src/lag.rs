@@ -58,15 +58,15 @@ struct TrackerState {
 }
 
 impl TrackerState {
-    fn new(assigned: bool) -> Self {
-        let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
+    fn new(is_assigned: bool) -> Self {
+        let (revocation_token, last_progress_at) = (CancellationToken::new(), Instant::now());
         Self {
-            is_assigned: assigned,
-            revocation_token: revoked,
+            is_assigned,
+            revocation_token,
             position: None,
             log_end: None,
             has_caught_up: false,
-            last_progress_at: moved_at,
+            last_progress_at,
             last_error: None,
             halt_reason: None,
             deferral: Deferral::default(),
@@ -275,7 +275,7 @@ impl LagTracker {
             progress.last_progress_at = Instant::now();
         }
         let labels = self.metric_labels();
-        #[allow(clippy::cast_precision_loss, reason = "a gauge")]
+        #[allow(clippy::cast_precision_loss, reason = "gauges are floating-point")]
         metrics::gauge!("usher_projection_lag", &labels).set(lag as f64);
         metrics::gauge!("usher_projection_deferred", &labels).set(u8::from(progress.is_deferred()));
         metrics::gauge!("usher_projection_still_seconds", &labels)
@@ -395,14 +395,18 @@ mod tests {
         idle.observe_log_end(10);
         assert_eq!((idle.stall_message(), idle.lag()), (None, Some(0)));
         idle.observe_log_end(11);
-        assert_eq!((idle.stall_message(), idle.lag()), (None, Some(1)), "it has just come");
+        assert_eq!(
+            (idle.stall_message(), idle.lag()),
+            (None, Some(1)),
+            "a record that has just arrived must not count as a stall"
+        );
     }
 
     #[test]
     fn projection_that_caught_up_once_stays_caught_up_when_the_log_grows() {
         let other_is_faster = tracker_idle_for(Duration::ZERO);
         other_is_faster.observe_log_end(12);
-        assert!(!other_is_faster.has_caught_up(), "two are missing");
+        assert!(!other_is_faster.has_caught_up(), "a view that is two records behind has not caught up");
         other_is_faster.set_position(13);
         other_is_faster.observe_log_end(20);
         assert!(other_is_faster.has_caught_up());

@@ -5,7 +5,7 @@
 //! storage implements. [`queue`] and [`booking`] define the two main views.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
-#![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]
+#![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "used only with `servers`"))]
 
 pub mod admin;
 #[cfg(feature = "servers")]

@@ -42,11 +42,11 @@ impl Prefetcher {
         from: Checkpoint,
         store: &dyn Store,
     ) -> Self {
-        let (sender, steps) = mpsc::channel(MAX_PREFETCHED_BATCHES);
+        let (sender, batches) = mpsc::channel(MAX_PREFETCHED_BATCHES);
         let (interval_between_batches, ignored) = (store.step_interval(), store.ignored_events());
         let reading =
             read_batches(Arc::clone(log), partition, from, interval_between_batches, ignored, sender);
-        Self { batches: steps, _reader_task: AbortOnDropHandle::new(tokio::spawn(reading)) }
+        Self { batches, _reader_task: AbortOnDropHandle::new(tokio::spawn(reading)) }
     }
 
     /// Waits for the next batch. No batch follows an error or a batch with an undecodable record.
@@ -77,12 +77,11 @@ async fn read_batches(
         while !remaining.is_empty() {
             let after = remaining.split_off(remaining.len().min(MAX_BATCH_RECORDS));
             let records = std::mem::replace(&mut remaining, after);
-            let judged = validate_records_ignoring(partition, checkpoint, &records, ignored);
-            only_ignored = judged.batch.events.is_empty() && has_new_events(&records, checkpoint);
-            checkpoint = judged.batch.to;
-            let can_continue = judged.can_continue();
-            if steps.send(Ok(PrefetchedBatch { records, validated: judged })).await.is_err() || !can_continue
-            {
+            let validated = validate_records_ignoring(partition, checkpoint, &records, ignored);
+            only_ignored = validated.batch.events.is_empty() && has_new_events(&records, checkpoint);
+            checkpoint = validated.batch.to;
+            let can_continue = validated.can_continue();
+            if steps.send(Ok(PrefetchedBatch { records, validated })).await.is_err() || !can_continue {
                 return;
             }
         }

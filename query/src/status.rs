@@ -67,16 +67,23 @@ pub(crate) struct CachedStatus {
 impl CachedStatus {
     fn new(
         opening: &OpeningId,
-        line: Arc<OpeningStatus>,
-        pace: Option<AdmissionRate>,
+        queue_status: Arc<OpeningStatus>,
+        admission_rate: Option<AdmissionRate>,
         inventory: Inventory,
         as_of: AsOf,
     ) -> Result<Self, Problem> {
-        let seats = inventory.halls.as_ref().map(|halls| SeatCountsDocument::from_halls(halls, &line.policy));
+        let seats =
+            inventory.halls.as_ref().map(|halls| SeatCountsDocument::from_halls(halls, &queue_status.policy));
         let seats = seats.unwrap_or_default();
-        let made_at = Timestamp::now();
-        let serialised =
-            serde_json::to_vec(&status_document(opening, &line, pace.as_ref(), &inventory, seats, made_at));
+        let created_at = Timestamp::now();
+        let serialised = serde_json::to_vec(&status_document(
+            opening,
+            &queue_status,
+            admission_rate.as_ref(),
+            &inventory,
+            seats,
+            created_at,
+        ));
         let mut hasher = DefaultHasher::new();
         hasher.write(&serialised.map_err(Problem::internal)?);
         let content = hasher.finish();
@@ -84,12 +91,12 @@ impl CachedStatus {
         let opening = opening.clone();
         Ok(Self {
             opening,
-            queue_status: line,
-            admission_rate: pace,
+            queue_status,
+            admission_rate,
             inventory,
             seat_totals: seats,
             as_of,
-            created_at: made_at,
+            created_at,
             content_hash: content,
             full_response: whole,
             compact_response: compact,
@@ -180,9 +187,9 @@ impl QueryState {
         let read = |_| async {
             let read = self.queues.status(opening, partition);
             let found = self.rebuild_guard.checked_read(partition, RequiredViews::Queue, read).await?;
-            let pace =
+            let admission_rate =
                 found.value.as_ref().and_then(|status| AdmissionRate::from_status(status, Timestamp::now()));
-            Ok((QueueStatus { status: found.value.map(Arc::new), admission_rate: pace }, found.position))
+            Ok((QueueStatus { status: found.value.map(Arc::new), admission_rate }, found.position))
         };
         self.queue_statuses.get(opening, (), freshness, read).await
     }

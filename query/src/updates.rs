@@ -91,9 +91,9 @@ async fn stream_updates(
     if lacks_seats {
         subscription = state.subscribe(&opening, Topic { showing: None, compact }, LastEvent::Absent).await;
     }
-    let Subscription { initial_frames: first, events } = subscription?;
+    let Subscription { initial_frames, events } = subscription?;
     let connection =
-        SseConnection { initial_frames: first.into(), events, has_ended: false, _permit: permit };
+        SseConnection { initial_frames: initial_frames.into(), events, has_ended: false, _permit: permit };
     let frames = futures::stream::unfold(connection, async |mut connection| {
         Some((Ok::<_, Infallible>(connection.next_frame().await?), connection))
     });

@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     fn read_errors(json: &Value) -> Vec<String> {
-        let faults = Plan::read(&json.to_string()).expect_err("it is broken");
+        let faults = Plan::read(&json.to_string()).expect_err("the plan must be rejected");
         faults.iter().map(ToString::to_string).collect()
     }
 
@@ -176,7 +176,7 @@ mod tests {
             ("{}", ".: missing field"),
             (r#"{"seating": 1}"#, "seating: invalid type"),
         ] {
-            let faults = Plan::read(text).expect_err("it is broken");
+            let faults = Plan::read(text).expect_err("the input must be rejected");
             assert_eq!(faults.len(), 1, "{faults:?}");
             assert!(faults[0].to_string().starts_with(start), "{}", faults[0]);
         }

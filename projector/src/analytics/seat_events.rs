@@ -53,7 +53,7 @@ struct SeatEvent {
 
 impl SeatEvent {
     fn from_entry(entry: &Entry<'_>) -> Option<Self> {
-        let (what, reason) = match entry.cause {
+        let (kind, reason) = match entry.cause {
             Cause::Blocked(_) => ("blocked", None),
             Cause::Unblocked => ("unblocked", None),
             Cause::Held => ("held", None),
@@ -77,7 +77,7 @@ impl SeatEvent {
         };
         let fares = entry.fares.restricted_to(entry.seats);
         Some(Self {
-            kind: what,
+            kind,
             hold: entry.hold.map(|hold| hold.0),
             booking: entry.booking.map(|booking| booking.0),
             ticket: entry.ticket,

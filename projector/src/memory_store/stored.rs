@@ -40,58 +40,58 @@ impl<P: OpeningView> OpeningSlot<P> {
 
     pub(super) fn view(&self) -> Option<&Arc<P>> {
         match self {
-            Self::Resident { view: part, .. } => Some(part),
+            Self::Resident { view, .. } => Some(view),
             Self::Evicted { .. } => None,
         }
     }
 
     pub(super) fn summary(&self) -> &P::Summary {
         match self {
-            Self::Resident { view: part, .. } => part.summary(),
-            Self::Evicted { summary: brief, .. } => brief,
+            Self::Resident { view, .. } => view.summary(),
+            Self::Evicted { summary, .. } => summary,
         }
     }
 
     /// Returns the resident view and postpones its eviction.
     pub(super) fn view_and_mark_used(&self) -> Option<&Arc<P>> {
-        if let Self::Resident { eviction_passes_left: passes_left, .. } = self {
-            passes_left.fetch_max(EVICTION_GRACE_PASSES, Ordering::Relaxed);
+        if let Self::Resident { eviction_passes_left, .. } = self {
+            eviction_passes_left.fetch_max(EVICTION_GRACE_PASSES, Ordering::Relaxed);
         }
         self.view()
     }
 
     pub(super) fn view_mut(&mut self) -> Option<&mut P> {
-        let Self::Resident { view: part, spilled: shelved, eviction_passes_left: passes_left } = self else {
+        let Self::Resident { view, spilled, eviction_passes_left } = self else {
             return None;
         };
-        *shelved = None;
-        *passes_left.get_mut() = EVICTION_GRACE_PASSES.max(*passes_left.get_mut());
-        Some(Arc::make_mut(part))
+        *spilled = None;
+        *eviction_passes_left.get_mut() = EVICTION_GRACE_PASSES.max(*eviction_passes_left.get_mut());
+        Some(Arc::make_mut(view))
     }
 
     /// Returns the view's location on disk, if it is evicted.
     pub(super) fn evicted_handle(&self) -> Option<SpillHandle> {
         match self {
             Self::Resident { .. } => None,
-            Self::Evicted { spilled: shelved, .. } => Some(shelved.clone()),
+            Self::Evicted { spilled, .. } => Some(spilled.clone()),
         }
     }
 
     /// Returns the location of a copy on disk that matches the view's current state.
     pub(super) fn up_to_date_handle(&self) -> Option<&SpillHandle> {
         match self {
-            Self::Resident { spilled: shelved, .. } => shelved.as_ref(),
-            Self::Evicted { spilled: shelved, .. } => Some(shelved),
+            Self::Resident { spilled, .. } => spilled.as_ref(),
+            Self::Evicted { spilled, .. } => Some(spilled),
         }
     }
 
     /// Makes an evicted view resident again, if `from` is still its location on disk.
-    pub(super) fn restore(&mut self, part: P, from: &SpillHandle) {
-        if self.evicted_handle().is_some_and(|shelved| shelved.extent() == from.extent()) {
-            let (part, shelved) = (Arc::new(part), Some(from.clone()));
+    pub(super) fn restore(&mut self, view: P, from: &SpillHandle) {
+        if self.evicted_handle().is_some_and(|spilled| spilled.extent() == from.extent()) {
+            let (view, spilled) = (Arc::new(view), Some(from.clone()));
             *self = Self::Resident {
-                view: part,
-                spilled: shelved,
+                view,
+                spilled,
                 eviction_passes_left: AtomicU32::new(EVICTION_GRACE_PASSES_AFTER_RELOAD),
             };
         }
@@ -100,19 +100,19 @@ impl<P: OpeningView> OpeningSlot<P> {
     /// Counts one eviction pass. If the view is due for eviction, returns it with the location of any
     /// existing copy on disk.
     pub(super) fn eviction_candidate(&self) -> Option<(Arc<P>, Option<SpillHandle>)> {
-        let Self::Resident { view: part, spilled: shelved, eviction_passes_left: passes_left } = self else {
+        let Self::Resident { view, spilled, eviction_passes_left } = self else {
             return None;
         };
         let less = |passes_left: u32| passes_left.checked_sub(1);
-        let needed = passes_left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, less).is_ok();
-        (!needed).then(|| (Arc::clone(part), shelved.clone()))
+        let needed = eviction_passes_left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, less).is_ok();
+        (!needed).then(|| (Arc::clone(view), spilled.clone()))
     }
 
     /// Replaces the view with its copy on disk, unless it has changed or been used since `written_view` was
     /// written.
     pub(super) fn evict(&mut self, written_view: &Arc<P>, handle: SpillHandle) {
-        let Self::Resident { view: part, eviction_passes_left: passes_left, .. } = self else { return };
-        if Arc::ptr_eq(part, written_view) && *passes_left.get_mut() == 0 {
+        let Self::Resident { view, eviction_passes_left, .. } = self else { return };
+        if Arc::ptr_eq(view, written_view) && *eviction_passes_left.get_mut() == 0 {
             *self = Self::Evicted { summary: written_view.summary().clone(), spilled: handle };
         }
     }

@@ -37,9 +37,9 @@ impl Projection {
     }
 
     async fn verify_view(&self, view: &dyn Rebuild) -> Result<Option<Offset>, Interruption> {
-        let Self { partition, partition_count: partitions, .. } = *self;
+        let Self { partition, partition_count, .. } = *self;
         let stored = self.store.checkpoint(partition).await?;
-        let furthest = view.furthest(partition, partitions).await?;
+        let furthest = view.furthest(partition, partition_count).await?;
         let is_foreign = !checkpoint_matches_log(&*self.log, partition, furthest).await?;
         if is_foreign {
             if view.is_protected(partition).await? {
@@ -53,10 +53,10 @@ impl Projection {
         }
         // Clear even without a checkpoint: an earlier log with a different partition count may have left rows.
         if is_foreign || furthest.position == 0 {
-            view.clear(partition, partitions, furthest).await?;
+            view.clear(partition, partition_count, furthest).await?;
         }
         view.protect(partition).await?;
-        let generations = view.generations(partitions).await?;
+        let generations = view.generations(partition_count).await?;
         if generations.get(partition as usize).is_some_and(|generation| generation.rebuilding) {
             return Ok(Some(self.log.end(partition).await?));
         }

@@ -45,7 +45,7 @@ const SOLD_OUT_SPEEDUP: f64 = 1.5;
 const MAX_SOLD_OUT_SPEEDUP: f64 = 3.0;
 /// Estimates are capped at a week.
 const MAX_ETA_MS: f64 = 604_800_000.0;
-#[allow(clippy::cast_precision_loss, reason = "ten thousand")]
+#[allow(clippy::cast_precision_loss, reason = "the value is about 10,000")]
 const BUCKET_SECONDS: f64 = BUCKET_MS as f64 / 1_000.0;
 
 /// An estimated admission time, with its earliest and latest bounds. All three are capped at seven days from now.
@@ -108,13 +108,13 @@ impl AdmissionRate {
         if !matches!(status.state, OpeningState::Open | OpeningState::Draining) {
             return None;
         }
-        let flow = MeasuredRate::from_status(status, now)
+        let rate_source = MeasuredRate::from_status(status, now)
             .map_or_else(|| RateSource::Policy(rate_from_policy(&status.policy)), RateSource::MeasuredRate);
         let per_minute = status.policy.admissions_per_minute.map_or(f64::INFINITY, f64::from);
         Some(Self {
             closes_at: status.closes_at,
             max_per_bucket: per_minute * BUCKET_SECONDS / 60.0,
-            rate_source: flow,
+            rate_source,
         })
     }
 
@@ -135,7 +135,7 @@ impl AdmissionRate {
             }
         };
         let after = |seconds: f64| {
-            #[allow(clippy::cast_possible_truncation, reason = "bounded to a week")]
+            #[allow(clippy::cast_possible_truncation, reason = "the value is capped at a week")]
             let ms = (seconds * 1_000.0).min(MAX_ETA_MS) as i64;
             Timestamp(now.0 + ms)
         };
@@ -166,8 +166,8 @@ impl AdmissionRate {
     pub(crate) fn rate_bounds(&self) -> RateBounds {
         match &self.rate_source {
             RateSource::Policy(speed) => *speed,
-            RateSource::MeasuredRate(MeasuredRate { bucket_count: buckets, mean, variance, .. }) => {
-                let spread = Z_SCORE * (variance / f64::from(*buckets)).sqrt();
+            RateSource::MeasuredRate(MeasuredRate { bucket_count, mean, variance, .. }) => {
+                let spread = Z_SCORE * (variance / f64::from(*bucket_count)).sqrt();
                 RateBounds {
                     expected: mean / BUCKET_SECONDS,
                     slowest: (mean - spread).max(0.0) / BUCKET_SECONDS,
@@ -244,7 +244,7 @@ fn variance(counts: &[u32], size: usize) -> Option<f64> {
     if blocks.len() < 3 {
         return None;
     }
-    #[allow(clippy::cast_precision_loss, reason = "at most 30")]
+    #[allow(clippy::cast_precision_loss, reason = "there are at most 30 blocks")]
     let (count, size) = (blocks.len() as f64, size as f64);
     let mean = blocks.iter().sum::<f64>() / count;
     let squares: f64 = blocks.iter().map(|block| (block - mean) * (block - mean)).sum();
@@ -336,8 +336,8 @@ mod tests {
     fn random_admissions_fall_within_the_estimated_bounds() {
         let (within, width_s) =
             bounds_coverage(|rng| simulate_admissions(|| -250.0 * rng.next_fraction().max(1e-9).ln()));
-        assert!(within >= 170, "{within} of 200");
-        assert!((10..60).contains(&width_s), "{width_s} s around 100 s");
+        assert!(within >= 170, "only {within} of 200 waits were within the bounds");
+        assert!((10..60).contains(&width_s), "the bounds of a 100 s wait are {width_s} s wide");
     }
 
     #[test]
@@ -355,8 +355,8 @@ mod tests {
             })
         };
         let (within, width_s) = bounds_coverage(bursts);
-        assert!(within >= 170, "{within} of 200");
-        assert!(width_s > 60, "{width_s} s around 100 s");
+        assert!(within >= 170, "only {within} of 200 waits were within the bounds");
+        assert!(width_s > 60, "the bounds of a 100 s wait are {width_s} s wide");
     }
 
     #[test]
@@ -415,7 +415,7 @@ mod tests {
             [eta.expected, eta.late].map(|at| at.ms_since(Timestamp(REQUEST_TIME_MS)) / 1_000)
         };
         assert_eq!(estimate_s(admitted + 52), [13, 17]);
-        assert!(estimate_s(10)[0] > 60, "the others were waiting all that time");
+        assert!(estimate_s(10)[0] > 60, "a stall while visitors wait must lengthen the estimate");
     }
 
     #[test]

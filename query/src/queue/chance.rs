@@ -16,13 +16,13 @@
 pub(crate) const MIN_SAMPLE_VISITORS: u32 = 10;
 
 /// Estimates how many more visitors the free seats will serve; `None` without enough data.
-#[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
+#[allow(clippy::cast_precision_loss, reason = "seat counts are far below 2^52")]
 pub(crate) fn visitors_until_sold_out(free: u64, taken: u64, entered: u32) -> Option<f64> {
     (entered >= MIN_SAMPLE_VISITORS && taken > 0).then(|| free as f64 * f64::from(entered) / taken as f64)
 }
 
 /// Returns the probability of a free seat from 0 to 1, rounded to tenths; `None` without enough data.
-#[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
+#[allow(clippy::cast_precision_loss, reason = "seat counts are far below 2^52")]
 pub(crate) fn seat_probability(
     ahead: u32,
     free: u64,
@@ -57,8 +57,12 @@ mod tests {
         assert_eq!(seat_probability(5, 500, 40, 20, 4), Some(1.0));
         assert_eq!(seat_probability(900, 500, 400, 200, 4), Some(0.0));
         assert_eq!(seat_probability(250, 500, 400, 200, 4), Some(0.5));
-        assert_eq!(seat_probability(5, 500, 4, 2, 4), None, "two visitors tell nothing");
-        assert_eq!(seat_probability(5, 0, 0, 20, 4), None, "no seats are sold");
+        assert_eq!(seat_probability(5, 500, 4, 2, 4), None, "two visitors are too small a sample");
+        assert_eq!(
+            seat_probability(5, 0, 0, 20, 4),
+            None,
+            "there must be no estimate before a seat is taken"
+        );
         assert_eq!(
             (seat_probability(3, 3, 20, 20, 1), seat_probability(2, 3, 20, 20, 1)),
             (Some(0.0), Some(1.0))
@@ -90,7 +94,10 @@ mod tests {
             (0_u32..).zip(found).filter(|(_, (predicted, _))| *predicted > 100)
         {
             let share = f64::from(found) / f64::from(predicted);
-            assert!((share - f64::from(tenths) / 10.0).abs() < 0.2, "{tenths} in 10: {share} of {predicted}");
+            assert!(
+                (share - f64::from(tenths) / 10.0).abs() < 0.2,
+                "predicted {tenths} in 10, but a share of {share} of {predicted} found a seat"
+            );
         }
     }
 }

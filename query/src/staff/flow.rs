@@ -149,7 +149,7 @@ impl QueryState {
         rate: &AdmissionRate,
     ) -> Result<Option<SampleVisitorDocument>, Problem> {
         let Some(last) = status.count(TicketState::Waiting).checked_sub(1) else { return Ok(None) };
-        #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "saturates")]
+        #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast saturates")]
         let ahead = ((rate.rate_bounds().expected * SAMPLE_WAIT_S) as u32).min(last);
         let number = self.queues.nth_waiting(opening, partition, ahead).await.map_err(view_unavailable)?;
         let cached = self.statuses.peek(opening, &());

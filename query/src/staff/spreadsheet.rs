@@ -34,7 +34,7 @@ pub(crate) struct Table {
     pub(crate) name: &'static str,
     pub(crate) columns: Vec<&'static str>,
     /// The columns that xlsx stores as numbers rather than text.
-    #[cfg_attr(not(feature = "xlsx"), allow(dead_code, reason = "the full build uses it"))]
+    #[cfg_attr(not(feature = "xlsx"), allow(dead_code, reason = "used only with `xlsx`"))]
     pub(crate) numeric_columns: &'static [&'static str],
     pub(crate) rows: Vec<Vec<String>>,
 }

@@ -318,7 +318,11 @@ mod tests {
     fn read_from_a_lagging_view_does_not_replace_a_newer_cached_value() {
         let found = |position| AsOf { position, takeover: None, value: position };
         let previous = Versioned::newest_of(found(4), |at| at >= 4, 9, None);
-        assert_eq!((previous.value, previous.position), (4, 9), "nothing changed from 4 to 9");
+        assert_eq!(
+            (previous.value, previous.position),
+            (4, 9),
+            "an unchanged value must advance to position 9"
+        );
         let changed_at_10 = |at| at >= 10;
         let still = Versioned::newest_of(found(6), changed_at_10, 12, Some(&previous));
         assert_eq!((still.value, still.position), (4, 9));

@@ -47,7 +47,10 @@ mod tests {
             let cdn_ms = if enter_within_s < 20 { 0.0 } else { 1_000.0 + gap_ms.min(4_000.0) };
             let (cached_here_ms, requests_ms) = (1_000.0, 500.0);
             let learns_ms = gap_ms + cdn_ms + cached_here_ms + requests_ms;
-            assert!(learns_ms <= f64::from(enter_within_s * 500), "{enter_within_s} s: {learns_ms} ms");
+            assert!(
+                learns_ms <= f64::from(enter_within_s * 500),
+                "with {enter_within_s} s to enter, a client learns of its turn after {learns_ms} ms"
+            );
         }
     }
 }

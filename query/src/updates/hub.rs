@@ -38,7 +38,9 @@ pub(crate) struct StreamHub {
 
 /// Counts one open connection against the limit until dropped.
 #[derive(Debug)]
-pub(super) struct ConnectionPermit(#[allow(dead_code, reason = "held")] OwnedSemaphorePermit);
+pub(super) struct ConnectionPermit(
+    #[allow(dead_code, reason = "kept only to be dropped")] OwnedSemaphorePermit,
+);
 
 impl Drop for ConnectionPermit {
     fn drop(&mut self) {

@@ -238,14 +238,22 @@ mod tests {
         cache.invalidate(&opening());
         assert_eq!(read(&cache, &reads, Freshness::latest(0)).await, 2);
         cache.invalidate(&opening());
-        assert_eq!(read(&cache, &reads, Freshness::at_least(0)).await, 2, "the change has not settled");
-        tokio::time::advance(COALESCE_WINDOW).await;
-        assert_eq!(read(&cache, &reads, Freshness::at_least(0)).await, 3, "the notice was lost");
+        assert_eq!(
+            read(&cache, &reads, Freshness::at_least(0)).await,
+            2,
+            "the stale value must be served within the coalescing window"
+        );
         tokio::time::advance(COALESCE_WINDOW).await;
         assert_eq!(
             read(&cache, &reads, Freshness::at_least(0)).await,
             3,
-            "age alone did not cause that read"
+            "an invalidated value must be read again after the window"
+        );
+        tokio::time::advance(COALESCE_WINDOW).await;
+        assert_eq!(
+            read(&cache, &reads, Freshness::at_least(0)).await,
+            3,
+            "a value that was not invalidated must stay cached"
         );
     }
 

@@ -263,7 +263,7 @@ mod tests {
         assert_eq!(
             is_served_after_each([(0, 0, 0), (0, 5, 1), (3, 9, 2)]),
             [true, true, true],
-            "nothing was lost"
+            "a view of a log that started empty must be served at once"
         );
     }
 
@@ -276,7 +276,7 @@ mod tests {
         assert_eq!(
             is_served_after_each([(0, 500, 0), (0, 500, 600)]),
             [false, false],
-            "with nothing at all it cannot"
+            "an empty view must not be served, however long it stalls"
         );
     }
 
@@ -288,7 +288,10 @@ mod tests {
     #[test]
     fn views_are_served_when_their_progress_cannot_be_read() {
         let rebuild_guard = RebuildGuard::new(1);
-        assert!(rebuild_guard.check(0, RequiredViews::Both).is_err(), "nobody looked yet");
+        assert!(
+            rebuild_guard.check(0, RequiredViews::Both).is_err(),
+            "views must not be served before their progress is first checked"
+        );
         rebuild_guard.record_progress(0, &[], Instant::now());
         assert!(rebuild_guard.check(0, RequiredViews::Both).is_ok());
     }

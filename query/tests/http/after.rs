@@ -25,7 +25,7 @@ async fn request_with_a_later_position_waits_for_the_view() {
     let (server, call) = (Arc::clone(&world), get(path.clone()));
     let pending = tokio::spawn(async move { server.send(&call).await });
     // Wait until the request has subscribed, so that it receives the next notification.
-    WAIT.until("a listener", async || world.announcer.listeners() > 1).await;
+    WAIT.until("the request to subscribe", async || world.announcer.listeners() > 1).await;
     assert!(!pending.is_finished());
     world.apply_events("premiere", [joined(ANN, None)]).await;
     assert_eq!(pending.await.unwrap().expect_status(200)["as_of"], next_position(&as_of));

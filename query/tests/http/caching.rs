@@ -30,7 +30,7 @@ async fn status_is_byte_identical_and_returns_304_for_a_matching_etag() {
         world.send(&get(PREMIERE_PATH).header("if-none-match", other)).await.expect_status(200);
     }
     let two = get(PREMIERE_PATH).header("if-none-match", "\"other\"").append_header("if-none-match", &tag);
-    assert_eq!(world.send(&two).await.status, 304, "the header may come twice");
+    assert_eq!(world.send(&two).await.status, 304, "a repeated If-None-Match header must be honoured");
 }
 
 #[tokio::test]
@@ -38,7 +38,10 @@ async fn status_etag_does_not_change_with_server_time() {
     let world = TestApp::with_events(events_until_hold(ANN)).await;
     for path in [PREMIERE_PATH, "/v1/openings"] {
         let first = world.send(&get(path)).await;
-        until("a later clock", async || world.send(&get(path)).await.raw_body != first.raw_body).await;
+        until("the time in the response to advance", async || {
+            world.send(&get(path)).await.raw_body != first.raw_body
+        })
+        .await;
         let again = get(path).header("if-none-match", first.header("etag"));
         assert_eq!(world.send(&again).await.status, 304, "{path}");
     }

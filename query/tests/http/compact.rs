@@ -38,7 +38,7 @@ async fn compact_status_replaces_showings_with_their_version_and_is_otherwise_eq
     let mut whole = world.send(&get(PREMIERE_PATH)).await.expect_status(200);
     let mut compact = world.send(&get(format!("{PREMIERE_PATH}?compact=true"))).await.expect_status(200);
     let listed = world.send(&get(format!("{PREMIERE_PATH}/showings"))).await.expect_status(200);
-    assert_eq!(whole["showings_version"], json!(null), "who asks as ever gets what there ever was");
+    assert_eq!(whole["showings_version"], json!(null), "the full status must not have `showings_version`");
     let fields = |status: &mut Value, name: &str| status.as_object_mut().unwrap().remove(name).unwrap();
     assert_eq!(fields(&mut whole, "showings"), listed["showings"]);
     assert_eq!(fields(&mut compact, "showings"), json!([]));

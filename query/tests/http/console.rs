@@ -70,7 +70,7 @@ async fn flow_reports_total_joins_admissions_entries_and_misses() {
     let path = format!("{PREMIERE_PATH}/flow?after={as_of}");
     let flow = world.send(&get(&path).bearer(OPERATOR_KEY)).await.expect_status(200);
     let counts = ["joined", "admitted", "entered", "missed"].map(|name| flow[name].as_u64().unwrap());
-    assert_eq!(counts, [3, 3, 1, 1], "who missed one and came back was admitted twice");
+    assert_eq!(counts, [3, 3, 1, 1], "a visitor readmitted after a miss must count as two admissions");
     world.send(&get(&path)).await.expect_problem(401, "unauthorized");
     world.send(&get(&path).bearer(PLAYS_OPERATOR_KEY)).await.expect_problem(403, "forbidden");
     let elsewhere = get("/v1/openings/nowhere/flow").bearer(OPERATOR_KEY);
@@ -94,7 +94,7 @@ async fn flow_statistics_have_buckets_for_only_the_last_five_minutes() {
     let buckets = flow["buckets"].as_array().unwrap();
     assert_eq!((buckets.len(), &flow["bucket_s"], &flow["joined"]), (30, &json!(10), &json!(3)));
     let recent_joins: u64 = buckets.iter().map(|bucket| bucket["joined"].as_u64().unwrap()).sum();
-    assert_eq!(recent_joins, 2, "an hour ago is not shown");
+    assert_eq!(recent_joins, 2, "a join from an hour ago must not be in any bucket");
 }
 
 #[tokio::test]
@@ -111,7 +111,7 @@ async fn flow_statistics_include_a_sample_wait_estimate_unless_paused() {
         .send(&get(format!("{PREMIERE_PATH}/flow?after={as_of}")).bearer(OPERATOR_KEY))
         .await
         .expect_status(200);
-    assert_eq!(paused["watched"], json!(null), "nobody knows while nobody is admitted");
+    assert_eq!(paused["watched"], json!(null), "there must be no estimate while the opening is paused");
 }
 
 #[tokio::test]

@@ -24,7 +24,7 @@ fn root_from_proof(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32]
     let (mut at, mut last) = (inclusion["index"].as_u64().unwrap(), count - 1);
     let mut root = sha256(&[&[0], ticket]);
     for sibling in inclusion["path"].as_array().unwrap().iter().map(parse_hash) {
-        assert_ne!(last, 0, "the path is too long");
+        assert_ne!(last, 0, "the audit path is too long");
         if at % 2 == 1 || at == last {
             root = sha256(&[&[1], &sibling, &root]);
             while at % 2 == 0 && at != 0 {
@@ -35,7 +35,7 @@ fn root_from_proof(ticket: &[u8; 32], inclusion: &Value, count: u64) -> [u8; 32]
         }
         (at, last) = (at / 2, last / 2);
     }
-    assert_eq!(last, 0, "the path is too short");
+    assert_eq!(last, 0, "the audit path is too short");
     root
 }
 
@@ -92,7 +92,11 @@ async fn draw_can_be_verified_from_published_data_alone() {
         assert_eq!(root_from_proof(&ticket.0, &proof["cohort"], 37), parse_hash(&draw["cohort_root"]));
         assert_eq!(root_from_proof(&ticket.0, &proof["order"], 37), parse_hash(&draw["order_root"]));
         let number = proof["order"]["index"].as_u64().unwrap() as usize + 1;
-        assert_eq!(order[number - 1], ticket.0, "the number is the place in the drawn order");
+        assert_eq!(
+            order[number - 1],
+            ticket.0,
+            "the number must match the ticket's position in the drawn order"
+        );
         let ticket_view =
             world.send(&get(format!("{PREMIERE_PATH}/tickets/{ticket}"))).await.expect_status(200);
         assert_eq!(ticket_view["number"], number);

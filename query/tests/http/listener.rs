@@ -32,14 +32,14 @@ impl SseClient {
     pub(crate) async fn next_event(&mut self) -> Option<ReceivedEvent> {
         // The timeout exceeds any idle period of a stream, and costs nothing with a paused clock.
         let event = tokio::time::timeout(Duration::from_secs(100), self.read_event()).await;
-        event.expect("nothing is told")
+        event.expect("timed out waiting for an event")
     }
 
     async fn read_event(&mut self) -> Option<ReceivedEvent> {
         loop {
             let frame = self.body.frame().await?.unwrap().into_data().unwrap();
             let text = std::str::from_utf8(&frame).unwrap();
-            assert!(text.ends_with("\n\n"), "an event is sent as a whole: {text}");
+            assert!(text.ends_with("\n\n"), "a frame must contain a whole event: {text}");
             let field = |name: &str| {
                 let lines = text.lines().filter_map(|line| line.split_once(": "));
                 lines.into_iter().find(|(field, _)| *field == name).map(|(_, value)| value.to_owned())

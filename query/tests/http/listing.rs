@@ -42,7 +42,7 @@ async fn closed_parameter_selects_unclosed_closed_or_all_openings() {
     assert_eq!(opening_ids(&closed_list), ["old-1", "old-2", "old-3"]);
     let all = world.get_after("/v1/openings", &as_of).await;
     assert_eq!(opening_ids(&all), ["encore", "old-1", "old-2", "old-3", "premiere"]);
-    assert!(!all.as_object().unwrap().contains_key("next"), "who asks as ever gets what there ever was");
+    assert!(!all.as_object().unwrap().contains_key("next"), "an unpaginated list must not have `next`");
     assert_eq!(all["openings"][0]["showings"].as_array().unwrap().len(), 2);
 
     let as_of = world.apply_events("encore", [opening_closed()]).await;

@@ -8,7 +8,7 @@ use crate::test_app::TestApp;
 async fn openapi_lists_exactly_the_expected_get_routes() {
     let world = TestApp::new();
     let routes = world.spec.operations();
-    assert!(routes.iter().all(|(_, method, _)| *method == "get"), "queries change nothing");
+    assert!(routes.iter().all(|(_, method, _)| *method == "get"), "the query API must have only GET routes");
     let routes: BTreeSet<&str> = routes.iter().map(|(path, _, _)| *path).collect();
     let expected = BTreeSet::from([
         "/v1/openings",

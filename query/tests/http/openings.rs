@@ -203,7 +203,7 @@ async fn wait_estimate_uses_the_policy_until_measured_and_is_null_while_paused()
     let as_of = world.apply_events("premiere", (0..5).map(|n| visitor_admitted(ANN, 1, minute_ago(n)))).await;
     let estimate = world.get_after(PREMIERE_PATH, &as_of).await["estimate"].clone();
     assert_eq!(estimate["basis"], "measured");
-    assert_eq!(estimate["admitted"].as_u64(), Some(4), "the first bucket only starts the measurement");
+    assert_eq!(estimate["admitted"].as_u64(), Some(4), "admissions in the first bucket must not be counted");
 
     let as_of = world.apply_events("premiere", [OpeningPaused { at: at(99) }.into()]).await;
     assert_eq!(world.get_after(PREMIERE_PATH, &as_of).await["estimate"], json!(null));

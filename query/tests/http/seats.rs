@@ -61,7 +61,7 @@ async fn applying_changes_since_a_version_gives_the_current_map() {
     let none = world.get_after(&format!("{SEATS_PATH}?since=4"), &as_of).await;
     assert!(seat_states(&none).is_empty());
     let all = world.get_after(&format!("{SEATS_PATH}?since=0"), &as_of).await;
-    assert_eq!(seat_states(&all), seat_states(&changes), "the others never changed");
+    assert_eq!(seat_states(&all), seat_states(&changes), "seats that never changed must be omitted");
 }
 
 #[tokio::test]
@@ -75,7 +75,11 @@ async fn a_compact_map_has_a_letter_for_each_seat_in_the_order_of_their_ids() {
     let map = world.get_after(&format!("{SEATS_PATH}?compact=true"), &as_of).await;
     assert_eq!((&map["version"], &map["states"]), (&json!(2), &json!("bbfffffx")));
     let changes = world.get_after(&format!("{SEATS_PATH}?since=1"), &as_of).await;
-    assert_eq!(seat_states(&changes), [("A1", "booked"), ("A2", "booked")], "its version leads on");
+    assert_eq!(
+        seat_states(&changes),
+        [("A1", "booked"), ("A2", "booked")],
+        "a compact map's version must work as `since`"
+    );
 }
 
 #[tokio::test]
@@ -118,6 +122,10 @@ async fn plan_is_returned_as_it_was_added() {
     assert_eq!(hall["plan"], "hall-1");
     assert_eq!(hall["seating"]["zones"][0]["rows"][1]["seats"][2]["seat_guid"], "B3");
     assert_eq!(hall["details"]["blocked"]["B4"], "pillar");
-    assert_eq!((&hall["front"], &hall["stage_drawn"]), (&json!(null), &json!(false)), "rows say it alone");
+    assert_eq!(
+        (&hall["front"], &hall["stage_drawn"]),
+        (&json!(null), &json!(false)),
+        "a plan with only rows must have no front and no drawn stage"
+    );
     world.send(&get(format!("{PREMIERE_PATH}/plans/hall-2"))).await.expect_problem(404, "not-found");
 }

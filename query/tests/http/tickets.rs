@@ -40,9 +40,12 @@ async fn waiting_ticket_has_an_exact_position_and_an_estimate() {
     assert_eq!((&ticket["number"], &ticket["position"], &ticket["ahead"]), (&json!(3), &json!(2), &json!(1)));
     assert_eq!(ticket["poll_after_ms"], 2_020);
     let expected = Timestamp::parse_rfc3339(ticket["eta"]["expected"].as_str().unwrap()).unwrap();
-    assert!((2_000..30_000).contains(&expected.ms_since(before)), "two admissions at one a second");
+    assert!(
+        (2_000..30_000).contains(&expected.ms_since(before)),
+        "the estimate must allow for two admissions at one a second"
+    );
     let late = Timestamp::parse_rfc3339(ticket["eta"]["late"].as_str().unwrap()).unwrap();
-    assert!(late > expected, "four visits of ten minutes at once are slower");
+    assert!(late > expected, "the late estimate must allow for the slower turnover of visits");
     // An away visitor keeps their position, but gets no estimate.
     let ticket = world.send(&get(ticket_path(ANN))).await.expect_status(200);
     assert_eq!(
@@ -111,7 +114,7 @@ async fn writer_takeover_extends_earlier_deadlines() {
     world.record_takeover("premiere", at(85));
     world.apply_events("premiere", [joined(BEN, Some(2))]).await;
     let ticket = world.send(&get(ticket_path(ANN))).await.expect_status(200);
-    assert_eq!(ticket["enter_by"], at(115).to_rfc3339(), "thirty seconds after the takeover");
+    assert_eq!(ticket["enter_by"], at(115).to_rfc3339(), "the deadline must be 30 s after the takeover");
 }
 
 #[tokio::test]

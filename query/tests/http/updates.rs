@@ -78,10 +78,10 @@ async fn status_is_sent_at_most_once_a_second() {
         }
     }
     received.push((listener.expect_event("status").await, started.elapsed()));
-    assert_eq!(received.last().unwrap().0.data["waiting"], 400, "the last change is not lost");
+    assert_eq!(received.last().unwrap().0.data["waiting"], 400, "the last change must be sent");
     assert!(
         received.len() as u64 <= started.elapsed().as_secs() + 1,
-        "{} in {:?}",
+        "{} events in {:?}",
         received.len(),
         started.elapsed()
     );
@@ -234,7 +234,7 @@ async fn slow_subscriber_is_disconnected_while_others_get_every_event() {
     }
     slow.expect_event("status").await;
     slow.expect_event("seats").await;
-    assert_eq!(slow.next_event().await, None, "it was too far behind");
+    assert_eq!(slow.next_event().await, None, "the slow subscriber must be disconnected");
 }
 
 #[tokio::test(start_paused = true)]
@@ -293,9 +293,9 @@ async fn shutdown_closes_all_streams_with_randomised_retry_delays() {
     let mut times = std::collections::BTreeSet::new();
     for listener in &mut listeners {
         while listener.next_event().await.is_some() {}
-        times.insert(listener.retry_ms.expect("it is told when"));
+        times.insert(listener.retry_ms.expect("a closing stream must send a retry delay"));
     }
-    assert!(times.len() > 10, "they would all come at once: {times:?}");
+    assert!(times.len() > 10, "retry delays must be spread out: {times:?}");
 }
 
 #[tokio::test(start_paused = true)]

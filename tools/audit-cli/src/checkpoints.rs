@@ -264,7 +264,7 @@ impl CheckpointPublisher {
         let witness = witness.map_err(|error: rustls::Error| signing_error(&error.to_string()))?;
         // Resend the last checkpoint, because the witness may be new or may have been down when it was
         // published.
-        let is_unwitnessed = witness.is_some() && !newest.is_empty();
+        let needs_cosignature = witness.is_some() && !newest.is_empty();
         Ok(Self {
             folder,
             log_name: name.to_owned(),
@@ -272,7 +272,7 @@ impl CheckpointPublisher {
             published_tree: published,
             last_published_seq: newest,
             witness,
-            needs_cosignature: is_unwitnessed,
+            needs_cosignature,
         })
     }
 

@@ -85,18 +85,18 @@ impl LogReader {
     pub(super) fn for_partition(
         config: &Config,
         source: &LogOptions,
-        only: Option<&OpeningId>,
+        only_opening: Option<&OpeningId>,
         within: Option<Partition>,
     ) -> Result<Self, AuditError> {
         let place = log_location(config, source);
         let origin = LogStorage::from_location(config, &place).map_err(AuditError::log)?;
         let extract = origin.extract().map_err(AuditError::log)?;
         let extracted = extract.as_ref().map(|extract| (extract.header.clone(), extract.trailer.clone()));
-        let mut pass_over: Vec<_> =
+        let mut excluded_records: Vec<_> =
             config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
-        let (partitions, only) = match &extracted {
-            None => (origin.partitions(config).map_err(AuditError::log)?, only),
-            Some((Header { opening, .. }, _)) if only.is_some_and(|only| only != opening) => {
+        let (partitions, only_opening) = match &extracted {
+            None => (origin.partitions(config).map_err(AuditError::log)?, only_opening),
+            Some((Header { opening, .. }, _)) if only_opening.is_some_and(|only| only != opening) => {
                 let others = "and has no records of other openings";
                 return Err(AuditError::Asked(format!(
                     "{place} is an extract of opening `{opening}`, {others}"
@@ -106,32 +106,32 @@ impl LogReader {
                 for &offset in &trailer.pass_over {
                     let position = format!("{}@{offset}", header.partition());
                     warn!(position, "the organiser excluded this record (writer.pass_over): ask them why");
-                    pass_over.push((header.partition(), offset));
+                    excluded_records.push((header.partition(), offset));
                 }
                 // Restricting to the extract's opening also makes the validator ignore published heads of
                 // other openings.
                 (header.partitions, Some(&header.opening))
             }
         };
-        let within = only.map(|only| partition_of(only, partitions)).or(within);
+        let within = only_opening.map(|only| partition_of(only, partitions)).or(within);
         let is_selected = |partition: &Partition| within.is_none_or(|within| within == *partition);
         let positions: Vec<_> = (0..partitions).filter(is_selected).map(|partition| (partition, 0)).collect();
-        let mut reading = match extract {
+        let mut record_reader = match extract {
             Some(extract) => RecordReader::Extract(Box::new(extract.into_source())),
             None => RecordReader::new(&origin, positions.clone()).map_err(AuditError::log)?,
         };
-        let mut judge = LogValidator::new(only.cloned(), pass_over.clone());
-        judge.has_gaps = reading.source().has_gaps();
-        let (only, extracted) = (only.cloned(), extracted.map(|(_, trailer)| trailer));
+        let mut validator = LogValidator::new(only_opening.cloned(), excluded_records.clone());
+        validator.has_gaps = record_reader.source().has_gaps();
+        let (only_opening, extracted) = (only_opening.cloned(), extracted.map(|(_, trailer)| trailer));
         Ok(Self {
-            validator: judge,
+            validator,
             location: place.to_string(),
             positions,
             partition_count: partitions,
-            excluded_records: pass_over,
-            only_opening: only,
+            excluded_records,
+            only_opening,
             extract_trailer: extracted,
-            record_reader: reading,
+            record_reader,
             pending_end_or_error: None,
         })
     }
@@ -216,12 +216,12 @@ impl LogReader {
 
     /// Stops reading and returns the result.
     pub(super) fn finish(self) -> Result<ReadResult, AuditError> {
-        let Self { validator: judge, location: place, positions, record_reader: mut reading, .. } = self;
-        let is_cut = match &mut reading {
+        let Self { validator, location, positions, mut record_reader, .. } = self;
+        let is_truncated = match &mut record_reader {
             RecordReader::File(source) => source.is_truncated().map_err(AuditError::log)?,
             RecordReader::Log(_) | RecordReader::Extract(_) => false,
         };
-        Ok(ReadResult { validator: judge, location: place, positions, is_truncated: is_cut })
+        Ok(ReadResult { validator, location, positions, is_truncated })
     }
 
     /// Returns whether a read error may be temporary, which is so for Kafka but not for files.

@@ -51,10 +51,10 @@ impl VerifyDraw {
             Err(error) => Err(InputError::Runtime(error)),
         };
         match read {
-            Ok(DrawDocuments { draw: published, cohort, proofs, saved_draws: saved }) => {
+            Ok(DrawDocuments { draw: published, cohort, proofs, saved_draws }) => {
                 let mut checks =
                     draw::run_checks(&PublishedDraw { draw: &published, cohort: &cohort, proofs: &proofs });
-                for (file, saved) in self.saved.iter().zip(&saved) {
+                for (file, saved) in self.saved.iter().zip(&saved_draws) {
                     checks.push(draw::check_unchanged(&file.display().to_string(), saved, &published));
                 }
                 print_results(&published, &checks)
@@ -88,12 +88,12 @@ impl VerifyDraw {
             };
             proofs.push(parse_json(proof, "the proof")?);
         }
-        let mut saved = Vec::new();
+        let mut saved_draws = Vec::new();
         for file in &self.saved {
             let saved_copy = self.load_document(&fetcher, Some(file), "").await?;
-            saved.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
+            saved_draws.push(parse_json(saved_copy, &format!("{}: the draw that was kept", file.display()))?);
         }
-        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved_draws: saved })
+        Ok(DrawDocuments { draw: parse_json(draw, "the draw")?, cohort, proofs, saved_draws })
     }
 
     /// Loads a document from `file` if given, or else from `path` under the opening's URL.

@@ -67,9 +67,9 @@ impl<'a> ExportFiles<'a> {
             if nth == self.partial_files.len() {
                 self.create_table_file(&table)?;
             }
-            let PartialFile { temporary_path: temporary, row_count: rows, .. } = &mut self.partial_files[nth];
-            let appended = self.writers[nth].append(&mut table.rows.inspect(|_| *rows += 1));
-            appended.map_err(|error| file_error(temporary, error))?;
+            let PartialFile { temporary_path, row_count, .. } = &mut self.partial_files[nth];
+            let appended = self.writers[nth].append(&mut table.rows.inspect(|_| *row_count += 1));
+            appended.map_err(|error| file_error(temporary_path, error))?;
         }
         Ok(())
     }
@@ -77,14 +77,16 @@ impl<'a> ExportFiles<'a> {
     fn create_table_file(&mut self, table: &Table<'_>) -> Result<(), AuditError> {
         let (out, name) = (&self.options.out, file_name(table.name, self.options.format));
         std::fs::create_dir_all(out).map_err(|error| file_error(out, error))?;
-        let temporary = out.join(format!(".{name}.part"));
+        let temporary_path = out.join(format!(".{name}.part"));
         self.partial_files.push(PartialFile {
-            temporary_path: temporary.clone(),
+            temporary_path: temporary_path.clone(),
             path: out.join(name),
             row_count: 0,
         });
-        self.writers
-            .push(self.open_table_writer(table, &temporary).map_err(|error| file_error(&temporary, error))?);
+        self.writers.push(
+            self.open_table_writer(table, &temporary_path)
+                .map_err(|error| file_error(&temporary_path, error))?,
+        );
         Ok(())
     }
 

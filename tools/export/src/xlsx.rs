@@ -23,12 +23,12 @@ pub(super) struct XlsxWriter<W> {
 }
 
 impl<W> XlsxWriter<W> {
-    pub(super) fn new(table: &Table<'_>, clock: TimeFormatter, out: W) -> WriteResult<Self> {
+    pub(super) fn new(table: &Table<'_>, time_formatter: TimeFormatter, out: W) -> WriteResult<Self> {
         let (name, columns) = (table.name, table.columns.clone());
         let mut writer = Self {
             table_name: name,
             columns,
-            time_formatter: clock,
+            time_formatter,
             workbook: Workbook::new(),
             sheet_count: 0,
             next_row: 0,
@@ -54,7 +54,7 @@ impl<W> XlsxWriter<W> {
 }
 
 impl<W: Write + Send> TableWriter for XlsxWriter<W> {
-    #[allow(clippy::cast_precision_loss, reason = "a spreadsheet's numbers are such")]
+    #[allow(clippy::cast_precision_loss, reason = "spreadsheets store numbers as f64")]
     fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> WriteResult {
         let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss.000");
         for row in rows {
@@ -90,8 +90,8 @@ impl<W: Write + Send> TableWriter for XlsxWriter<W> {
     }
 
     fn finish(self: Box<Self>, _: &str) -> WriteResult {
-        let Self { workbook: mut book, mut out, .. } = *self;
-        book.save_to_writer(&mut out)?;
+        let Self { mut workbook, mut out, .. } = *self;
+        workbook.save_to_writer(&mut out)?;
         Ok(out.flush()?)
     }
 }

@@ -135,18 +135,18 @@ pub(crate) fn read(
     is_price_table: bool,
 ) -> Result<(Plan, IgnoredParts), Vec<ImportError>> {
     let found = find_seats(sheet, mapping, is_price_table).map_err(|fault| vec![fault])?;
-    let ParsedSeats { mut entries, stage_side: front, ignored_parts: ignored, errors: mut faults } = found;
+    let ParsedSeats { mut entries, stage_side, ignored_parts, mut errors } = found;
     if entries.len() > MAX_SEATS {
         return Err(vec![ImportError::new(
             Cause::TooManySeats,
             &[&format!("{}+", entries.len()), &MAX_SEATS],
         )]);
     }
-    if !faults.is_empty() {
+    if !errors.is_empty() {
         // The user's answer applies to every cell with the same text, so ask about each text only once.
         let mut asked = HashSet::new();
-        faults.retain(|fault| fault.candidates.first().is_none_or(|first| asked.insert(first.value.clone())));
-        return Err(faults);
+        errors.retain(|fault| fault.candidates.first().is_none_or(|first| asked.insert(first.value.clone())));
+        return Err(errors);
     }
     if entries.is_empty() {
         return Err(vec![ImportError::new(Cause::NotAHall, &[])]);
@@ -160,7 +160,7 @@ pub(crate) fn read(
         details.blocked.extend(entry.is_blocked.then(|| (id.clone(), "not for sale".to_owned())));
     }
     // Without positions, the first rows are drawn at the top.
-    details.front = front.or(entries[0].position.is_none().then_some(Front::Top));
+    details.front = stage_side.or(entries[0].position.is_none().then_some(Front::Top));
     let mut seen = HashSet::new();
     let categories = entries.iter().map(|entry| &entry.category).filter(|name| seen.insert(*name));
     let seating = Seating {
@@ -171,7 +171,7 @@ pub(crate) fn read(
     };
     let plan = Plan::new(seating, details);
     plan.check().map_err(|error| vec![ImportError::from_plan_error(error)])?;
-    Ok((plan, ignored))
+    Ok((plan, ignored_parts))
 }
 
 fn find_seats(

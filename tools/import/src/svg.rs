@@ -146,16 +146,16 @@ mod tests {
     #[test]
     fn every_seat_has_a_title_and_plan_text_is_escaped() {
         let svg = draw(&sample_plan());
-        assert_eq!(svg.matches("<title>").count(), 9, "the hall and its seats: {svg}");
+        assert_eq!(svg.matches("<title>").count(), 9, "expected titles for the hall and 8 seats: {svg}");
         for title in [
             "<title>Hall 1 &amp; 2</title>",
             "<title>A 1, Prime, 27000 KRW, wheelchair place</title>",
             "<title>A 4, Prime, 30000 KRW</title>",
             "<title>B 1, &lt;Std&gt;, blocked: pillar</title>",
         ] {
-            assert!(svg.contains(title), "{title} in {svg}");
+            assert!(svg.contains(title), "{title} is missing from {svg}");
         }
-        assert!(!svg.contains("\"/>"), "a colour is a colour: {svg}");
+        assert!(!svg.contains("\"/>"), "a colour must not inject markup: {svg}");
         assert!(svg.contains("viewBox=\"11 -14 148 78\""), "{svg}");
     }
 

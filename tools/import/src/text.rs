@@ -79,7 +79,7 @@ fn draw_row(
         #[allow(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
-            reason = "as far as it fits a line"
+            reason = "the value is clamped first"
         )]
         let column = (x / unit).round().clamp(0.0, 1e6) as usize;
         let gap = column.min(MAX_ROW_CHARS + 1).saturating_sub(line.chars().count());

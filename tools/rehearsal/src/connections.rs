@@ -98,21 +98,16 @@ impl ConnectionPool {
         let queries: Vec<usize> = queries.iter().map(&mut pool_of).collect();
         let count = count.max(pools.len());
         let (done, completed) = mpsc::channel(count.max(1));
-        let mut lines = Vec::with_capacity(count);
+        let mut connection_tasks = Vec::with_capacity(count);
         for line in 0..count {
             let at = line % pools.len().max(1);
             let (jobs, job_receiver) = mpsc::channel(1);
             tokio::spawn(run_connection(line, pools[at].address.clone(), job_receiver, done.clone()));
             pools[at].idle_connections.push(line);
-            lines.push((at, jobs));
+            connection_tasks.push((at, jobs));
         }
         (
-            Self {
-                pools,
-                command_pool_indexes: commands,
-                query_pool_indexes: queries,
-                connection_tasks: lines,
-            },
+            Self { pools, command_pool_indexes: commands, query_pool_indexes: queries, connection_tasks },
             completed,
         )
     }
@@ -157,14 +152,14 @@ impl ConnectionPool {
 type Connection = SendRequest<Full<Bytes>>;
 
 async fn run_connection(
-    line: usize,
+    connection_index: usize,
     address: Address,
     mut jobs: mpsc::Receiver<PendingRequest>,
     done: mpsc::Sender<CompletedRequest>,
 ) {
     let mut connection = None;
-    while let Some(PendingRequest { visitor, request: api_request, due_at: due }) = jobs.recv().await {
-        let (kind, queued) = (api_request.kind, due.elapsed());
+    while let Some(PendingRequest { visitor, request: api_request, due_at }) = jobs.recv().await {
+        let (kind, connection_wait) = (api_request.kind, due_at.elapsed());
         let outcome = match send_and_receive(&mut connection, &address, api_request).await {
             Ok(outcome) => outcome,
             Err(cause) => {
@@ -177,9 +172,9 @@ async fn run_connection(
                 visitor,
                 kind,
                 outcome,
-                latency: due.elapsed(),
-                connection_wait: queued,
-                connection_index: line,
+                latency: due_at.elapsed(),
+                connection_wait,
+                connection_index,
             })
             .await
             .is_err()
@@ -254,12 +249,11 @@ async fn send_and_receive(
         Some(connection) => connection,
         None => open.insert(connect(address).await?),
     };
-    let ApiRequest { drop_connection: cut, seat_choice: choice, ticket_to_rank: rank_of, keep_body, .. } =
-        api_request;
+    let ApiRequest { drop_connection, seat_choice, ticket_to_rank, keep_body, .. } = api_request;
     let mut request = build_http_request(api_request)?;
     request.headers_mut().insert(header::HOST, address.host_header.clone());
     let response_future = connection.send_request(request);
-    if cut {
+    if drop_connection {
         drop(tokio::time::timeout(DROP_CONNECTION_AFTER, response_future).await);
         return Err(NoResponse::DroppedOnPurpose);
     }
@@ -269,12 +263,11 @@ async fn send_and_receive(
     };
     let (head, body) =
         tokio::time::timeout(RESPONSE_TIMEOUT, full_response).await.map_err(|_| NoResponse::TimedOut)??;
-    Ok(parse_response(&head, body, choice, rank_of, keep_body))
+    Ok(parse_response(&head, body, seat_choice, ticket_to_rank, keep_body))
 }
 
 pub(super) fn build_http_request(api_request: ApiRequest) -> Result<Request<Full<Bytes>>, NoResponse> {
-    let ApiRequest { method, path, authorization, idempotency_key, forwarded_for: from, body, .. } =
-        api_request;
+    let ApiRequest { method, path, authorization, idempotency_key, forwarded_for, body, .. } = api_request;
     let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
     *request.method_mut() = method;
     *request.uri_mut() = path.parse().map_err(|_| NoResponse::ConnectionBroken)?;
@@ -289,8 +282,8 @@ pub(super) fn build_http_request(api_request: ApiRequest) -> Result<Request<Full
     if let Some(id) = idempotency_key.and_then(|id| header::HeaderValue::from_str(&id.to_string()).ok()) {
         request.headers_mut().insert("idempotency-key", id);
     }
-    if let Some(from) = from {
-        Peer(from.into()).append_forwarded_for(request.headers_mut());
+    if let Some(forwarded_for) = forwarded_for {
+        Peer(forwarded_for.into()).append_forwarded_for(request.headers_mut());
     }
     Ok(request)
 }

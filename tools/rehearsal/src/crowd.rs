@@ -98,15 +98,15 @@ pub(super) fn visitors(options: &Options) -> Vec<Visitor> {
 
 impl<'a> Crowd<'a> {
     pub(super) fn new(
-        script: &'a RequestFactory,
+        request_factory: &'a RequestFactory,
         visitors: Vec<Visitor>,
         connections: ConnectionPool,
-        began: Instant,
+        started_at: Instant,
     ) -> Result<(Self, mpsc::Receiver<(u32, StreamEvent)>), RehearsalError> {
         let (event_sender, stream_event) = mpsc::channel(EVENT_CHANNEL_CAPACITY);
         let crowd = Self {
-            request_factory: script,
-            started_at: began,
+            request_factory,
+            started_at,
             wake_times: vec![NO_WAKE_TIME; visitors.len()],
             timers: BinaryHeap::with_capacity(visitors.len() + visitors.len() / 4),
             visitors,

@@ -69,7 +69,7 @@ impl Load {
         let connections = self.connections * (commands.len() + 1);
         let (lines, responses) =
             ConnectionPool::open(&commands, &[Address::parse(&self.query)?], connections);
-        let script = RequestFactory::new(self.opening.clone(), self.showings.clone(), None, 0.0);
+        let request_factory = RequestFactory::new(self.opening.clone(), self.showings.clone(), None, 0.0);
         let visitors = (0..self.visitors).map(|index| self.visitor(index)).collect();
         let (mut timings, stop) = (Timings::new(self.visitors), CancellationToken::new());
         let (all_joined, stopping, linger) = (timings.all_joined.clone(), stop.clone(), self.linger);
@@ -80,11 +80,11 @@ impl Load {
         });
         let max_duration = self.arrive_over + self.linger + JOIN_TIMEOUT;
         let environment = RunEnvironment { max_duration, stop, progress: None, memory_mib: &|| None };
-        let (crowd, events) = Crowd::new(&script, visitors, lines, Instant::now())?;
+        let (crowd, events) = Crowd::new(&request_factory, visitors, lines, Instant::now())?;
         let ledger = crowd.with_timings(&mut timings).run(responses, events, environment).await.ledger;
         timer.abort();
         let (opening, timings) = (self.opening.clone(), timings.finish(Instant::now()));
-        Ok(LoadResult { timings, opening, visitor_count: self.visitors, request_factory: script, ledger })
+        Ok(LoadResult { timings, opening, visitor_count: self.visitors, request_factory, ledger })
     }
 
     fn visitor(&self, index: u32) -> Visitor {

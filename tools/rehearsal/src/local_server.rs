@@ -163,6 +163,6 @@ pub(super) fn cpu_seconds(process: u32) -> Option<f64> {
     let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
     let ticks: f64 = fields.get(11)?.parse::<f64>().ok()? + fields.get(12)?.parse::<f64>().ok()?;
     let per_second = rustix::param::clock_ticks_per_second();
-    #[allow(clippy::cast_precision_loss, reason = "a hundred")]
+    #[allow(clippy::cast_precision_loss, reason = "the tick rate is small, usually 100")]
     Some(ticks / per_second as f64)
 }

@@ -28,7 +28,7 @@ impl SeededRng {
     }
 
     /// Returns a random number in `0.0..1.0`.
-    #[allow(clippy::cast_precision_loss, reason = "53 bits are exact")]
+    #[allow(clippy::cast_precision_loss, reason = "an f64 holds 53 bits exactly")]
     pub(super) fn next_fraction(&mut self) -> f64 {
         (self.next_u64() >> 11) as f64 / (1u64 << 53) as f64
     }
@@ -109,18 +109,18 @@ impl VisitorPlan {
         let mut rng = SeededRng::new(options.seed, visitor);
         let wave_ms = u64::from(options.over) * 1_000;
         let waits_ms = options.expected_duration_ms();
-        let arrives_ms = arrival_time_ms(rng.next_fraction(), wave_ms);
+        let arrives_at_ms = arrival_time_ms(rng.next_fraction(), wave_ms);
         let visit_ms = u64::from(options.visit) * 1_000;
-        let chooses_ms = rng.jittered(visit_ms * 2 / 5);
+        let seat_choice_ms = rng.jittered(visit_ms * 2 / 5);
         let in_time_ms = rng.jittered(visit_ms * 3 / 5);
         let too_late_ms = u64::from(options.hold_for_s()) * 1_000 + rng.between(500, 5_000);
-        let pays_ms = if rng.chance(pay_late) { too_late_ms } else { in_time_ms };
+        let payment_delay_ms = if rng.chance(pay_late) { too_late_ms } else { in_time_ms };
         let mut sometimes = |percent, value: u64| rng.chance(percent).then(|| rng.below(value));
-        let reloads_ms = sometimes(reload, waits_ms);
+        let reloads_after_ms = sometimes(reload, waits_ms);
         let away_after = sometimes(away, waits_ms);
-        let leaves_ms = sometimes(leave, waits_ms);
-        let for_ms = rng.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
-        let away = away_after.map(|after_ms| Absence { starts_after_ms: after_ms, duration_ms: for_ms });
+        let leaves_after_ms = sometimes(leave, waits_ms);
+        let duration_ms = rng.between(2_000, (waits_ms / 2).clamp(5_000, 180_000));
+        let absence = away_after.map(|starts_after_ms| Absence { starts_after_ms, duration_ms });
         let no_show = rng.chance(no_show);
         let back = rng.chance(50.0).then(|| rng.between(2_000, (waits_ms / 2).clamp(5_000, 90_000)));
         let ending = match rng.chance(no_pay) {
@@ -129,17 +129,17 @@ impl VisitorPlan {
             true => VisitEnding::AbandonsHold,
         };
         let plan = Self {
-            arrives_at_ms: arrives_ms,
+            arrives_at_ms,
             uses_event_stream: rng.chance(listen),
-            reloads_after_ms: reloads_ms,
-            absence: away,
-            leaves_after_ms: leaves_ms,
+            reloads_after_ms,
+            absence,
+            leaves_after_ms,
             no_show,
             no_show_returns_after_ms: back.filter(|_| no_show),
             only_joins: false,
             entry_delay_ms: rng.between(300, 3_000),
-            seat_choice_ms: chooses_ms,
-            payment_delay_ms: pays_ms,
+            seat_choice_ms,
+            payment_delay_ms,
             extends_hold: rng.chance(5.0),
             seat_count: options.max_seats().min(party_size(&mut rng)),
             first_showing_index: first_showing(&mut rng),
@@ -201,9 +201,9 @@ impl VisitorPlan {
     }
 
     /// The plan of a benchmark's visitor, who waits for their turn, chooses for up to `choose_within_ms`, and pays.
-    pub(super) fn for_load(arrives_ms: u64, choose_within_ms: u64, rng: &mut SeededRng) -> Self {
+    pub(super) fn for_load(arrives_at_ms: u64, choose_within_ms: u64, rng: &mut SeededRng) -> Self {
         Self {
-            arrives_at_ms: arrives_ms,
+            arrives_at_ms,
             leaves_after_ms: None,
             seat_choice_ms: rng.below(choose_within_ms),
             payment_delay_ms: rng.jittered(2_000),
@@ -228,7 +228,7 @@ fn first_showing(rng: &mut SeededRng) -> u32 {
     clippy::cast_precision_loss,
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
-    reason = "a day"
+    reason = "the period is at most a day"
 )]
 fn arrival_time_ms(roll: f64, wave_ms: u64) -> u64 {
     let part = if roll < 0.5 { (roll / 2.0).sqrt() } else { 1.0 - ((1.0 - roll) / 2.0).sqrt() };

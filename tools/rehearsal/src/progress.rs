@@ -79,7 +79,7 @@ pub(super) fn print_json_line(key: &str, value: &impl Serialize) {
     usher_text::terminal::print(&format!("{}\n", json!({key: value})));
 }
 
-#[allow(clippy::print_stderr, reason = "the report goes to standard output, how far it is does not")]
+#[allow(clippy::print_stderr, reason = "progress goes to stderr, to keep stdout for the report")]
 fn print_to_stderr(text: &str) {
     eprintln!("{text}");
 }

@@ -219,7 +219,7 @@ impl RequestStats {
     pub(super) fn from_result(result: &CrowdResult) -> Self {
         let tally = &result.stats;
         let seconds = result.duration.as_secs_f64().max(0.001);
-        #[allow(clippy::cast_precision_loss, reason = "far fewer than 2^52")]
+        #[allow(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
         let per_s = |count: u64| count as f64 / seconds;
         let by_kind = |kind: RequestKind| {
             let times = tally.latencies_of(kind)?;
@@ -328,7 +328,7 @@ impl EstimateAccuracy {
         let every = compared.len().div_ceil(MAX_ESTIMATE_POINTS).max(1);
         let points = compared.iter().step_by(every).map(|one| (one.estimated_s, one.actual_s)).collect();
         let chances = (0..=10).filter_map(|in_ten| {
-            #[allow(clippy::cast_precision_loss, reason = "at most ten")]
+            #[allow(clippy::cast_precision_loss, reason = "the value is at most 10")]
             let is_in_bucket = |chance: f64| (chance * 10.0 - in_ten as f64).abs() < 0.5;
             let found = turns.iter().filter(|(one, _)| one.seat_probability.is_some_and(is_in_bucket));
             let found: Vec<bool> =
@@ -343,7 +343,7 @@ impl EstimateAccuracy {
 impl ChanceAccuracy {
     fn from_outcomes(in_ten: usize, found: &[bool]) -> Option<Self> {
         let some = found.iter().filter(|found| **found).count();
-        #[allow(clippy::cast_precision_loss, reason = "thousands")]
+        #[allow(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
         let found_percent = some as f64 * 100.0 / found.len() as f64;
         (!found.is_empty()).then_some(Self { in_ten, count: found.len(), found_percent })
     }
@@ -359,7 +359,7 @@ struct EstimateOutcome {
 
 impl EstimateOutcome {
     fn new(estimate: &WaitEstimate, received_at: i64, turn: i64) -> Self {
-        #[allow(clippy::cast_precision_loss, reason = "a week in milliseconds")]
+        #[allow(clippy::cast_precision_loss, reason = "durations are far below 2^52 ms")]
         let seconds = |ms: i64| ms as f64 / 1_000.0;
         // Allow 500 ms of tolerance, because the log has whole milliseconds and a batch is admitted at once.
         let within = (estimate.earliest_at.0 - 500..=estimate.latest_at.0 + 500).contains(&turn);
@@ -385,7 +385,7 @@ impl EstimateErrorStats {
         error.sort_by(f64::total_cmp);
         let at = |sorted: &[f64], part: usize| sorted[(sorted.len() * part / 100).min(sorted.len() - 1)];
         let within = in_range.iter().filter(|one| one.is_within_bounds).count();
-        #[allow(clippy::cast_precision_loss, reason = "thousands")]
+        #[allow(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
         Some(Self {
             from_s,
             to_s,

@@ -261,7 +261,7 @@ pub(super) fn choose_seats(map: &[u8], choice: SeatChoice) -> Result<Vec<Box<str
         clippy::cast_precision_loss,
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
-        reason = "a hall"
+        reason = "the result is an index into a hall's seats"
     )]
     let first = (choice.hall_fraction * (free.len() - count + 1) as f64) as usize;
     Ok(free.into_iter().skip(first).take(count).map(Box::from).collect())

@@ -39,7 +39,7 @@ impl RequestFactory {
         opening: OpeningId,
         showings: Vec<String>,
         merchant: Option<&SecretString>,
-        cut: f64,
+        dropped_connection_percent: f64,
     ) -> Self {
         let merchant = merchant.and_then(|key| bearer(key.expose_secret()));
         Self {
@@ -47,7 +47,7 @@ impl RequestFactory {
             salt: rand::random(),
             showings,
             merchant_authorization: merchant,
-            dropped_connection_percent: cut,
+            dropped_connection_percent,
             payment_prefix: "rehearsal",
             group_assignment: None,
             claim_issuer: None,
@@ -55,8 +55,8 @@ impl RequestFactory {
     }
 
     /// Sets the prefix of payment references.
-    pub(super) fn with_payment_prefix(self, payer: &'static str) -> Self {
-        Self { payment_prefix: payer, ..self }
+    pub(super) fn with_payment_prefix(self, payment_prefix: &'static str) -> Self {
+        Self { payment_prefix, ..self }
     }
 
     /// Makes joins carry each visitor's address, and the identity claims of signed-in fans.
@@ -159,21 +159,22 @@ impl RequestFactory {
             (kind, _) if kind.is_query() => None,
             _ => self.authorization(visitor_index),
         };
-        let choice = (kind == RequestKind::SeatMap).then(|| visitor.random_seat_choice());
-        let rank_of = (kind == RequestKind::Draw && visitor.needs_rank()).then(|| self.ticket(visitor_index));
-        let from = self
+        let seat_choice = (kind == RequestKind::SeatMap).then(|| visitor.random_seat_choice());
+        let ticket_to_rank =
+            (kind == RequestKind::Draw && visitor.needs_rank()).then(|| self.ticket(visitor_index));
+        let forwarded_for = self
             .group_assignment
             .filter(|_| kind == RequestKind::Join)
             .map(|groups| groups.address(visitor_index));
-        let cut =
+        let drop_connection =
             kind.is_command() && !visitor.is_script() && visitor.rng.chance(self.dropped_connection_percent);
         ApiRequest {
             authorization,
-            forwarded_for: from,
+            forwarded_for,
             body,
-            seat_choice: choice,
-            ticket_to_rank: rank_of,
-            drop_connection: cut,
+            seat_choice,
+            ticket_to_rank,
+            drop_connection,
             ..basic_request(kind, method, path)
         }
     }

@@ -87,8 +87,11 @@ mod tests {
             sellout.is_final()
         };
         assert!(is_final(&[(0, 0, 10)]));
-        assert!(!is_final(&[(0, 2, 8), (90, 2, 8)]), "a hold can expire");
-        assert!(!is_final(&[(0, 0, 8), (30, 1, 8), (35, 0, 9), (74, 0, 9)]), "a seat may be withheld");
-        assert!(is_final(&[(0, 0, 8), (40, 0, 8)]), "two seats are blocked for good");
+        assert!(!is_final(&[(0, 2, 8), (90, 2, 8)]), "a sellout is not final while a hold can expire");
+        assert!(
+            !is_final(&[(0, 0, 8), (30, 1, 8), (35, 0, 9), (74, 0, 9)]),
+            "a sellout is not final while a seat may be withheld"
+        );
+        assert!(is_final(&[(0, 0, 8), (40, 0, 8)]), "seats that stay blocked must not delay a final sellout");
     }
 }

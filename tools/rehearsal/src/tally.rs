@@ -51,7 +51,7 @@ impl LatencyHistogram {
     }
 }
 
-#[allow(clippy::cast_precision_loss, reason = "minutes in microseconds")]
+#[allow(clippy::cast_precision_loss, reason = "latencies are far below 2^52 microseconds")]
 fn micros_to_millis(us: u64) -> f64 {
     us as f64 / 1_000.0
 }

@@ -92,18 +92,17 @@ pub(super) mod entries {
         entries: &CowMap<Ticket, TicketEntry>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let pack = |(ticket, TicketEntry { state, number, deadline, history_head: told }): &(
-            Ticket,
-            TicketEntry,
-        ),
-                    bytes: &mut Vec<u8>| {
-            bytes.extend(ticket.0);
-            bytes.extend(TICKET_STATES_BY_CODE.iter().position(|known| known == state).map(|at| at as u8));
-            bytes.extend(number.to_le_bytes());
-            bytes.extend(deadline.at.0.to_le_bytes());
-            bytes.extend(deadline.given.to_le_bytes());
-            bytes.extend(told.to_le_bytes());
-        };
+        let pack =
+            |(ticket, TicketEntry { state, number, deadline, history_head }): &(Ticket, TicketEntry),
+             bytes: &mut Vec<u8>| {
+                bytes.extend(ticket.0);
+                bytes
+                    .extend(TICKET_STATES_BY_CODE.iter().position(|known| known == state).map(|at| at as u8));
+                bytes.extend(number.to_le_bytes());
+                bytes.extend(deadline.at.0.to_le_bytes());
+                bytes.extend(deadline.given.to_le_bytes());
+                bytes.extend(history_head.to_le_bytes());
+            };
         write_blocks(entries.chunks(), pack, serializer)
     }
 
@@ -124,11 +123,12 @@ pub(super) mod entries {
         let (state, rest) = rest.split_first()?;
         let (number, rest) = rest.split_first_chunk()?;
         let (at, rest) = rest.split_first_chunk()?;
-        let (given, told) = rest.split_first_chunk()?;
+        let (given, history_head) = rest.split_first_chunk()?;
         let at = Timestamp(i64::from_le_bytes(*at));
         let deadline = Deadline { at, given: u64::from_le_bytes(*given) };
         let state = *TICKET_STATES_BY_CODE.get(usize::from(*state))?;
-        let (number, told) = (u32::from_le_bytes(*number), u32::from_le_bytes(told.try_into().ok()?));
-        Some((Ticket(*ticket), TicketEntry { state, number, deadline, history_head: told }))
+        let (number, history_head) =
+            (u32::from_le_bytes(*number), u32::from_le_bytes(history_head.try_into().ok()?));
+        Some((Ticket(*ticket), TicketEntry { state, number, deadline, history_head }))
     }
 }

@@ -145,7 +145,7 @@ async fn redis_reports_the_same_unclosed_openings_and_hall_changes_as_the_in_mem
         {
             let actual = redis.hall_changes(&opening_id(name), PARTITION, since).await.unwrap();
             let expected = memory.hall_changes(&opening_id(name), PARTITION, since).await.unwrap();
-            assert_eq!(actual, expected, "{name} since {since}, by {size}");
+            assert_eq!(actual, expected, "{name} since {since}, in batches of {size}");
         }
     }
 }
@@ -170,7 +170,7 @@ async fn without_the_set_of_unclosed_openings_readers_scan_and_recovery_rebuilds
     let listed = async || -> bool {
         queues.connection.clone().exists(queues.unclosed_set_key(PARTITION)).await.unwrap()
     };
-    assert!(!listed().await, "who asks writes nothing");
+    assert!(!listed().await, "a read must not recreate the set");
 
     let recovered: Checkpoint = fixture.queues().recover(PARTITION).await.unwrap();
     assert_eq!((recovered.position, listed().await), (3, true));

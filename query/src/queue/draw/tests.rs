@@ -144,7 +144,7 @@ async fn a_read_finishes_after_its_request_is_dropped() {
     let (cohorts, opening, lobby) = (CohortCache::default(), opening("a"), DrawnLobby::of(100).await);
     let (finish_read, read) = tokio::sync::oneshot::channel();
     assert!(cohorts.get(&opening, lobby.roots(), || async { read.await.unwrap() }).now_or_never().is_none());
-    assert!(finish_read.send(lobby.read().await).is_ok(), "the read continues");
+    assert!(finish_read.send(lobby.read().await).is_ok(), "the read must outlive its request");
     let next = cohorts.get(&opening, lobby.roots(), || async { Err(Problem::internal("read again")) }).await;
     assert_eq!(next.unwrap().len(), 100);
 }

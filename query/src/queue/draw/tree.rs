@@ -90,7 +90,7 @@ mod tests {
                 assert_eq!(
                     tree.audit_path(block, &blocks[block][1..], at),
                     None,
-                    "a block with other tickets"
+                    "a block with other tickets must have no audit path"
                 );
             }
         }

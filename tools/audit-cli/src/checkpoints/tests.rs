@@ -38,7 +38,7 @@ async fn a_checkpoint_covers_all_heads_and_earlier_checkpoints_stay_valid() {
     fs::copy(folder.path().join(CHECKPOINT_FILE), folder.path().join("checkpoint-of-monday")).unwrap();
     assert!(
         !publishing.publish([chain_head("a", 1), chain_head("b", 4)].into_iter()).await.unwrap(),
-        "nothing is new"
+        "unchanged heads must not be published again"
     );
     // A new process resumes publishing with a different key.
     let mut publishing = publisher(folder.path(), &SecretString::from(generate_secret()), None).unwrap();
@@ -63,7 +63,7 @@ async fn heads_modified_after_signing_fail_verification() {
     fs::write(&file, honest.replace("\"seq\":4", "\"seq\":5")).unwrap();
     let message = verify_folder(folder.path()).unwrap_err().to_string();
     assert!(message.contains("not those that were signed"), "{message}");
-    assert!(publisher(folder.path(), &key, None).is_err(), "nobody goes on from there");
+    assert!(publisher(folder.path(), &key, None).is_err(), "a publisher must refuse a modified folder");
     fs::write(&file, honest.lines().next().unwrap().to_owned() + "\n").unwrap();
     let message = verify_folder(folder.path()).unwrap_err().to_string();
     assert!(message.contains("more heads than are published"), "{message}");
@@ -125,7 +125,7 @@ async fn a_witness_cosigns_only_checkpoints_that_extend_the_previous_one() {
     let mut publishing = publisher(folder.path(), &key, Some(url.clone())).unwrap();
     assert!(
         publishing.publish([chain_head("a", 3)].into_iter()).await.unwrap(),
-        "it asks although nothing is new"
+        "a restarted publisher must request a cosignature even without new heads"
     );
     publishing.publish([chain_head("b", 1), chain_head("c", 1)].into_iter()).await.unwrap();
     assert_eq!((signatures(), known_tree.lock().unwrap().0), (2, 5));

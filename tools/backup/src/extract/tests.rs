@@ -125,7 +125,7 @@ async fn an_extract_keeps_offsets_and_fencing_results_but_only_one_openings_reco
     assert_eq!(
         write_chunks(&records, None, true).await.unwrap().concat(),
         bytes,
-        "an extract of the extract"
+        "extracting from an extract must give the same bytes"
     );
 }
 

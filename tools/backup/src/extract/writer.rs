@@ -59,18 +59,18 @@ pub struct ExtractWriter {
 }
 
 impl ExtractWriter {
-    /// Creates a writer for the records before `until`, or for all. The entries of `pass_over` that belong to
-    /// the opening are listed in the trailer.
+    /// Creates a writer for the records before `end_offset`, or for all. The entries of `excluded_records`
+    /// that belong to the opening are listed in the trailer.
     pub fn new(
         header: Header,
-        until: Option<Offset>,
-        pass_over: Vec<(Partition, Offset)>,
+        end_offset: Option<Offset>,
+        excluded_records: Vec<(Partition, Offset)>,
     ) -> Result<Self, WriteError> {
         let mut extraction = Self {
             partition: header.partition(),
             header: header.clone(),
-            end_offset: until,
-            excluded_records: pass_over,
+            end_offset,
+            excluded_records,
             fencing_cursor: Cursor::default(),
             omitted_run: OmittedRun::default(),
             trailer: Trailer::default(),
@@ -149,11 +149,13 @@ impl ExtractWriter {
     }
 
     fn flush_omitted_run(&mut self) {
-        let OmittedRun { first_offset: offset, tenure, first_fencing_counter: n, count } =
+        let OmittedRun { first_offset, tenure, first_fencing_counter, count } =
             std::mem::take(&mut self.omitted_run);
         if count > 0 {
             self.put_item(OMITTED_TAG, |out| {
-                out.extend([offset, tenure, n, count].map(u64::to_be_bytes).as_flattened())
+                out.extend(
+                    [first_offset, tenure, first_fencing_counter, count].map(u64::to_be_bytes).as_flattened(),
+                )
             });
         }
     }

@@ -48,9 +48,7 @@ pub(super) fn print_contents(CopyPlan { expected, state, .. }: &CopyPlan) {
     terminal::print(&text);
 }
 
-pub(super) fn warn_of_missing_data(
-    CopyPlan { from, to, expected, tally_before_copy: before, state, .. }: &CopyPlan,
-) {
+pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_copy, state, .. }: &CopyPlan) {
     if let Some(damage) = &from.file.damage {
         terminal::print(&format!("{} was copied only in part: {damage}\n", from.location));
     }
@@ -70,7 +68,9 @@ pub(super) fn warn_of_missing_data(
         (Location::File(_), Some(_)) if from.file.has_records_after_trailer => warn!(
             "the last copy to this backup did not finish: its keys and webhooks may be older than its last record"
         ),
-        (Location::File(_), Some(trailer)) if trailer.manifest.is_none() && !before.tips.is_empty() => {
+        (Location::File(_), Some(trailer))
+            if trailer.manifest.is_none() && !tally_before_copy.tips.is_empty() =>
+        {
             warn!("backup format 1 does not record its predecessor: check that you left out no file")
         }
         _ => {}

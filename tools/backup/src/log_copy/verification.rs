@@ -15,8 +15,8 @@ pub(super) struct Verification {
 }
 
 impl Verification {
-    pub(super) fn new(CopyPlan { to, tally_before_copy: before, .. }: &CopyPlan) -> Result<Self, Error> {
-        Ok(Self { tally: before.clone(), reader: to.reader_after(before)? })
+    pub(super) fn new(CopyPlan { to, tally_before_copy, .. }: &CopyPlan) -> Result<Self, Error> {
+        Ok(Self { tally: tally_before_copy.clone(), reader: to.reader_after(tally_before_copy)? })
     }
 
     /// Reads back the newly copied records, and checks that each opening's chain head and each partition's last record

@@ -36,9 +36,9 @@ pub(super) fn read(rows: &[Row], marks: &Marks) -> Option<Result<ParsedSeats, Im
     for row in rows {
         grid.add_row(row)?;
     }
-    let ParsedSeats { entries, errors: faults, .. } = &grid.parsed;
+    let ParsedSeats { entries, errors, .. } = &grid.parsed;
     // If at least as many cells are unreadable as are seats, the table is a seat list and not a grid.
-    if entries.len() <= faults.len() {
+    if entries.len() <= errors.len() {
         return None;
     }
     // In `1,2,3` above `4,5,6`, the first cells are seats and not row names.

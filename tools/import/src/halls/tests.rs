@@ -115,7 +115,7 @@ fn sections_are_named_and_do_not_overlap() {
                 .all(|next| next.position.x > right + 60.0 || next.position.y > bottom + 60.0)
         );
     }
-    assert!(zones[11].position.y > 0.0, "the sections wrap");
+    assert!(zones[11].position.y > 0.0, "the sections must wrap onto another row");
 }
 
 #[test]

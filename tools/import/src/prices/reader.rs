@@ -215,7 +215,7 @@ impl<'a> RowParser<'a> {
     }
 
     fn parse_price(&self, row: &Row, column: &Column<'_>) -> Result<Money, ImportError> {
-        let PriceReader { hints, plan_currency: of_plan, .. } = self.reader;
+        let PriceReader { hints, plan_currency, .. } = self.reader;
         let cell = row.spanning_cell(column.index);
         let spelled = amount::spelled_amount(cell);
         let (before, number, after) = amount::split_amount(spelled.as_deref().unwrap_or(cell))?;
@@ -224,7 +224,7 @@ impl<'a> RowParser<'a> {
         signs.extend(self.currencies.iter().chain(&hints.currency).map(String::as_str));
         signs.extend(self.sign_of_cells.as_deref().filter(|_| number == "0"));
         let unit = if spelled.is_some() { Unit::Major } else { self.unit };
-        amount::parse_amount(number, &amount::resolve_currency(&signs, *of_plan)?, hints.decimal, unit)
+        amount::parse_amount(number, &amount::resolve_currency(&signs, *plan_currency)?, hints.decimal, unit)
     }
 }
 

@@ -35,7 +35,11 @@ fn import_summary(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decim
     let hints = PriceHints { currency: Some(currency.to_owned()), decimal };
     let result = ImportResult::from_files(plan_json(json!({})), Some(table.as_ref()), &hints);
     let has_prices = !result.plan.as_ref().unwrap().details.prices().is_empty();
-    assert_eq!(has_prices, result.faults.is_empty(), "a table counts whole or not at all");
+    assert_eq!(
+        has_prices,
+        result.faults.is_empty(),
+        "prices must be imported only from a table without errors"
+    );
     summarize_import(result)
 }
 

@@ -54,7 +54,7 @@ impl Client {
         visitor: u32,
         api_request: ApiRequest,
     ) -> Result<RequestOutcome, NoResponse> {
-        let ApiRequest { seat_choice: choice, ticket_to_rank: rank_of, keep_body, .. } = api_request;
+        let ApiRequest { seat_choice, ticket_to_rank, keep_body, .. } = api_request;
         let mut request = build_http_request(api_request)?.map(Body::new);
         let address =
             Ipv4Addr::from_bits(SIMULATED_IP_RANGE_START.to_bits() + visitor % SIMULATED_IP_RANGE_SIZE);
@@ -63,6 +63,6 @@ impl Client {
         let (head, body) = response.into_parts();
         let body =
             axum::body::to_bytes(body, MAX_RESPONSE_BYTES).await.map_err(|_| NoResponse::ConnectionBroken)?;
-        Ok(parse_response(&head, body, choice, rank_of, keep_body))
+        Ok(parse_response(&head, body, seat_choice, ticket_to_rank, keep_body))
     }
 }

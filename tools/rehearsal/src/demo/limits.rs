@@ -131,7 +131,10 @@ mod tests {
                     Duration::from_secs(idle_s),
                     &mut SeededRng::new(seed, 0),
                 );
-                assert!(expected.contains(&count), "{count} for {state:?}, {tickets:?}, idle for {idle_s} s");
+                assert!(
+                    expected.contains(&count),
+                    "{count} arrivals for {state:?}, {tickets:?}, idle for {idle_s} s"
+                );
             }
         }
     }

@@ -211,7 +211,7 @@ fn charts(report: &Report) -> Vec<Chart> {
     charts
 }
 
-#[allow(clippy::cast_precision_loss, reason = "seats")]
+#[allow(clippy::cast_precision_loss, reason = "seat counts are far below 2^52")]
 fn to_f64(count: u64) -> f64 {
     count as f64
 }

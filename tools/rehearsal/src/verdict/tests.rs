@@ -235,7 +235,7 @@ fn excess_capacity_double_holds_and_unadmitted_entries_are_detected() {
     assert_eq!(found(more.to_vec()), BTreeMap::from([(Rule::Capacity, 1)]));
     let twice =
         followed_by(events_with_two_inside(&script), [held_event(&script, 0), held_event(&script, 1)]);
-    assert_eq!(found(twice), BTreeMap::from([(Rule::Seats, 2)]), "both of the two seats");
+    assert_eq!(found(twice), BTreeMap::from([(Rule::Seats, 2)]), "each of the two seats must be reported");
     assert_eq!(found(vec![entered_event(&script, 0)]), BTreeMap::from([(Rule::Entry, 1)]));
 }
 
@@ -290,7 +290,7 @@ fn a_duplicated_hold_and_a_mismatched_queue_number_are_detected() {
     assert_eq!(
         violation_counts(&verdict_for(&script, twice, &ResponseLedger::default())),
         BTreeMap::from([(Rule::Durable, 1), (Rule::Once, 1)]),
-        "the audit also rejects the reused id"
+        "the audit must also reject the reused id"
     );
     let other = ledger_with([(2, Acknowledgement::NumberAssigned(4))]);
     assert_eq!(

@@ -57,7 +57,9 @@ impl VisitorHarness {
             match self.next_action() {
                 NextAction::Send(kind) => return kind,
                 NextAction::SleepUntil(at) => self.now = at,
-                NextAction::Finished => panic!("it is over: {:?}", self.visitor.outcome()),
+                NextAction::Finished => {
+                    panic!("expected a request, but the visitor finished with {:?}", self.visitor.outcome())
+                }
             }
         }
     }
@@ -216,7 +218,9 @@ fn the_status_is_polled_at_the_interval_that_the_server_sets() {
     harness.now = 4_000;
     let slower = json!({"state": "open", "serving_number": 0, "poll_after_ms": 9_000, "poll_jitter": 0.5});
     harness.respond(RequestKind::Status, 200, slower);
-    let NextAction::SleepUntil(at) = harness.next_action() else { panic!("rests") };
+    let NextAction::SleepUntil(at) = harness.next_action() else {
+        panic!("expected `NextAction::SleepUntil`")
+    };
     assert!((13_000..17_500).contains(&at), "{at}");
 }
 
@@ -232,7 +236,11 @@ fn a_visitor_polls_their_place_periodically_and_when_their_number_is_served() {
     );
     assert_eq!(harness.next_request(), RequestKind::Status);
     harness.respond(RequestKind::Status, 200, open_status(7));
-    assert_eq!(harness.next_action(), NextAction::Send(RequestKind::Place), "the turn may have come");
+    assert_eq!(
+        harness.next_action(),
+        NextAction::Send(RequestKind::Place),
+        "the visitor must check their place once their number is served"
+    );
 }
 
 #[test]
@@ -245,7 +253,11 @@ fn a_visitor_with_an_event_stream_polls_rarely() {
     assert!(matches!(harness.next_action(), NextAction::SleepUntil(44_000..=54_000)));
     harness.now = 5_000;
     harness.visitor.handle_status(5_000, &serde_json::from_value(open_status(7)).unwrap());
-    assert_eq!(harness.next_action(), NextAction::Send(RequestKind::Place), "an event tells the turn");
+    assert_eq!(
+        harness.next_action(),
+        NextAction::Send(RequestKind::Place),
+        "a status event that serves the number must trigger a check"
+    );
 }
 
 #[test]
@@ -287,7 +299,7 @@ fn a_no_show_visitor_returns_only_if_planned() {
     assert_eq!(harness.next_action(), NextAction::SleepUntil(silent_until));
     assert_eq!((harness.next_request(), harness.now), (RequestKind::Place, silent_until));
     harness.respond(RequestKind::Place, 200, json!({"state": "admitted", "number": 7}));
-    assert_eq!(harness.next_request(), RequestKind::Entry, "this time they are there");
+    assert_eq!(harness.next_request(), RequestKind::Entry, "the returning visitor must enter");
 }
 
 #[test]
@@ -324,7 +336,7 @@ fn leaving_with_a_spent_ticket_records_no_acknowledgement() {
     assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::Spent));
     assert!(
         !harness.ledger.acknowledgements.contains(&(0, Acknowledgement::Left)),
-        "the log has no such event"
+        "leaving with a spent ticket must not be recorded as acknowledged"
     );
 }
 
@@ -338,10 +350,10 @@ fn a_command_with_an_unknown_outcome_is_retried_until_it_gets_a_response() {
     let unknown =
         RequestOutcome::RetryLater { status: 503, problem: "outcome-unknown".into(), retry_after_ms: 3_000 };
     let sent = harness.now;
-    assert!(sent > begun, "not at once");
+    assert!(sent > begun, "the retry must be delayed");
     harness.deliver(RequestKind::Booking, unknown);
     assert_eq!(harness.next_request(), RequestKind::Booking);
-    assert!(harness.now >= sent + 3_000, "not before the server says");
+    assert!(harness.now >= sent + 3_000, "the retry must honour Retry-After");
     harness.respond(RequestKind::Booking, 200, json!({"state": "booked"}));
     assert_eq!(harness.visitor.outcome(), Some(VisitorOutcome::Booked));
 }
@@ -357,7 +369,7 @@ fn a_visitor_retries_when_seats_are_taken_and_leaves_when_none_are_free() {
     assert_eq!(harness.next_request(), RequestKind::SeatMap);
     for _ in 1..MAX_SHOWING_ATTEMPTS {
         harness.choose_seats(&[]);
-        assert_eq!(harness.next_request(), RequestKind::SeatMap, "another showing");
+        assert_eq!(harness.next_request(), RequestKind::SeatMap, "the visitor must try another showing");
     }
     harness.choose_seats(&[]);
     harness.respond(RequestKind::Leave, 200, json!({"state": "left"}));
@@ -379,7 +391,9 @@ fn a_visitor_who_does_not_pay_releases_the_hold_or_abandons_it() {
     });
     assert_eq!(harness.next_request(), RequestKind::Extension);
     harness.respond(RequestKind::Extension, 201, json!({"state": "live"}));
-    let NextAction::SleepUntil(until) = harness.next_action() else { panic!("rests") };
+    let NextAction::SleepUntil(until) = harness.next_action() else {
+        panic!("expected `NextAction::SleepUntil`")
+    };
     harness.now = until;
     assert_eq!(
         (harness.next_action(), harness.visitor.outcome()),

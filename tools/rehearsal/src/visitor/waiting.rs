@@ -30,9 +30,9 @@ impl Visitor {
         if leaves <= now {
             return NextAction::Send(RequestKind::Leave);
         }
-        if let Some(Absence { duration_ms: for_ms, .. }) = self.plan.absence.take_if(|_| away <= now) {
-            self.phase = VisitorPhase::Silent { until: now + for_ms };
-            return NextAction::SleepUntil(now + for_ms);
+        if let Some(Absence { duration_ms, .. }) = self.plan.absence.take_if(|_| away <= now) {
+            self.phase = VisitorPhase::Silent { until: now + duration_ms };
+            return NextAction::SleepUntil(now + duration_ms);
         }
         if self.plan.reloads_after_ms.take_if(|_| reloads <= now).is_some() {
             for kind in [RequestKind::Place, RequestKind::Presence, RequestKind::Status] {

@@ -120,11 +120,8 @@ impl Archive {
 
     /// Replaces the opening's archive in one transaction.
     pub(super) async fn write(&self, replayed: &ReplayedQueue) -> Result<(), ArchiveError> {
-        let ReplayedQueue {
-            closed_opening: ClosedOpening { opening, raw_checkpoint: source, .. },
-            queues,
-            tickets,
-        } = replayed;
+        let ReplayedQueue { closed_opening: ClosedOpening { opening, raw_checkpoint, .. }, queues, tickets } =
+            replayed;
         if queues.status(opening, 0).await?.value.is_none() {
             return Err(view_error(format!("the replay missed the first event of `{opening}`")).into());
         }
@@ -136,7 +133,7 @@ impl Archive {
              VALUES ($1, $2, $3, '', $4, $5)
              ON CONFLICT (opening) DO UPDATE SET (source, cohort, drawn, cohort_index, order_index) = ($2, $3, '', $4, $5)",
         );
-        let upsert = upsert.bind(opening.as_str()).bind(source);
+        let upsert = upsert.bind(opening.as_str()).bind(raw_checkpoint);
         let upsert = upsert.bind(encode::pack_tickets(&queues.cohort(opening).await?));
         let upsert = upsert.bind(cohort_index).bind(order_index);
         // Write the drawn order separately: with the cohort, it would exceed a statement's size limit for the largest

@@ -280,7 +280,7 @@ fn plain_number(number: f64) -> String {
 }
 
 /// What a date format shows. If both `has_date` and `has_time` are false, it shows only the weekday.
-#[allow(clippy::struct_excessive_bools, reason = "a format shows any combination")]
+#[allow(clippy::struct_excessive_bools, reason = "the flags are independent")]
 struct DateParts {
     has_date: bool,
     has_time: bool,
