@@ -82,7 +82,9 @@ def _promises_are_documented(request: pytest.FixtureRequest) -> None:
     for marker in request.node.iter_markers("promise"):
         pages = [(INFRA.parent / f"docs/{page}.md").read_text() for page in ("aws", "disaster-recovery")]
         text = " ".join(" ".join(pages).split())
-        assert not [quote for quote in marker.args if quote not in text], "the docs no longer say this"
+        assert not [quote for quote in marker.args if quote not in text], (
+            "a `promise` marker quotes text that the docs lack"
+        )
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:

@@ -51,7 +51,7 @@ def invoke(tf_state: Root, name: str, event: object = None, **local: str) -> Inv
     ):
         result = getattr(importlib.import_module(module), handler)(event or {}, None)
     policy = principals(tf_state)[function["function_name"]]
-    assert not [it for it in _actions if not allows(policy, it)], "the function's policy lacks these"
+    assert not [it for it in _actions if not allows(policy, it)], "the function called actions that its policy denies"
     metrics = {
         (directive["Namespace"], metric["Name"], json.dumps({key: line[key] for key in keys})): line[metric["Name"]]
         for line in map(json.loads, log.getvalue().splitlines())

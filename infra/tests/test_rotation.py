@@ -151,8 +151,8 @@ def test_new_key_joins_the_key_ring_one_rotation_before_it_becomes_active() -> N
             rotate(arn)
             rings.append(keys(arn))
         for before, after in pairwise(rings):
-            assert after[0] == before[1], "the next key is used"
-            assert before[0] in after, "and the last one is still known"
+            assert after[0] == before[1], "a rotation must activate the next key"
+            assert before[0] in after, "a rotation must keep the previous key"
 
 
 def test_first_draw_key_is_still_in_the_key_ring_after_twelve_rotations() -> None:

@@ -91,7 +91,9 @@ def test_each_principal_has_the_actions_of_its_duty_and_no_others(name: str) -> 
         [duty] = [duty for duty in DUTIES if principal.endswith(f"-{duty}")]
         actions = {action for it in statements for action in it["Action"] if not is_harmless(action)}
         permitted = DUTIES[duty].split() + (SECRETS.split() if duty in MAY_READ_A_SECRET else [])
-        assert not {it for it in actions if "*" in it or not matches(it, permitted)}, f"{principal} has too many"
+        assert not {it for it in actions if "*" in it or not matches(it, permitted)}, (
+            f"{principal} has excess permissions"
+        )
         assert not {it for it in DUTIES[duty].split() if not any(matches(one, [it]) for one in actions)}, principal
     assert not [
         it.address for it in state(name).resources if re.match("aws_iam_(.*attachment|user|access_key)", it.type)

@@ -41,7 +41,7 @@ def test_documented_shell_commands_have_valid_syntax() -> None:
 
 def test_the_cost_tables_are_current() -> None:
     costs = runpy.run_path(str(INFRA / "costs"))
-    assert costs["updated"]() == costs["PAGE"].read_text(), "run infra/costs"
+    assert costs["updated"]() == costs["PAGE"].read_text(), "the cost tables are stale: run infra/costs"
 
 
 def test_the_aws_page_quotes_the_monthly_totals_of_the_costs_page() -> None:

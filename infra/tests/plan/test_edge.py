@@ -35,7 +35,7 @@ def test_cloudfront_passes_on_each_route_with_its_methods_and_headers(
     assert found["origin_request_policy_id"] == ALL_VIEWER
     as_usher_says = root("prod").one("aws_cloudfront_cache_policy")["id"]
     assert found["cache_policy_id"] == (as_usher_says if is_cached else CACHING_DISABLED)
-    assert found["compress"] == is_cached, "compression would buffer event streams"
+    assert found["compress"] == is_cached, "only cached paths may be compressed: compression buffers event streams"
     assert found["response_headers_policy_id"] == headers["id"]
     assert (
         headers["security_headers_config"][0]["strict_transport_security"][0]["access_control_max_age_sec"] >= 31536000
@@ -64,7 +64,9 @@ def test_the_domain_is_served_worldwide_behind_the_firewall(name: str) -> None:
     assert distribution["web_acl_id"] == root(name).one("aws_wafv2_web_acl")["arn"]
     assert distribution["price_class"] == "PriceClass_All" and distribution["http_version"].startswith("http2")
     assert distribution["restrictions"][0]["geo_restriction"][0]["restriction_type"] == "none"
-    assert distribution["viewer_certificate"][0]["ssl_support_method"] == "sni-only", "the other costs 600 USD a month"
+    assert distribution["viewer_certificate"][0]["ssl_support_method"] == "sni-only", (
+        "dedicated IPs cost 600 USD a month"
+    )
     for it in root(name).within("module.edge").all("aws_acm_certificate", "aws_wafv2_web_acl"):
         assert it.values["region"] == "us-east-1"
     assert {it.values["validation_method"] for it in root(name).all("aws_acm_certificate")} == {"DNS"}
@@ -82,7 +84,7 @@ def test_the_firewall_blocks_floods_and_attacks_but_not_ushers_own_requests() ->
     [limit] = floods["statement"][0]["rate_based_statement"]
     assert firewall["default_action"][0]["allow"] and floods["action"][0]["block"]
     assert (limit["aggregate_key_type"], limit["evaluation_window_sec"]) == ("IP", 300)
-    assert 700_000 <= limit["limit"] <= 2_000_000, "a school behind one address sends 700,000"
+    assert 700_000 <= limit["limit"] <= 2_000_000, "the limit must allow a school's 700,000 requests from one address"
     assert all(it["override_action"][0]["none"] for it in rules.values())
     counted = {
         name: {one["name"] for one in it["statement"][0]["managed_rule_group_statement"][0]["rule_action_override"]}
@@ -105,7 +107,9 @@ def test_the_firewall_logs_only_blocked_requests_and_no_credentials() -> None:
 @pytest.mark.promise("CloudFront discards any `X-Forwarded-For` that the viewer sends", "passes on unchanged")
 def test_usher_learns_the_viewers_address_and_trusts_only_its_own_network() -> None:
     assert [it["event_type"] for it in behaviour("/v1/openings")["function_association"]] == ["viewer-request"]
-    assert not behaviour("/gate/shop/check")["function_association"], "a site's proxy names the visitor"
+    assert not behaviour("/gate/shop/check")["function_association"], (
+        "gate checks must keep the proxy's X-Forwarded-For"
+    )
     assert root("prod").one("aws_cloudfront_function")["publish"] is not False
     balancer = root("prod").one("aws_lb")
     assert balancer["xff_header_processing_mode"] == "preserve" and balancer["drop_invalid_header_fields"]

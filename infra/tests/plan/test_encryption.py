@@ -41,7 +41,7 @@ def test_the_kms_key_rotates_has_a_deletion_window_and_is_usable_by_logs_and_ala
     assert account["Principal"] == {"AWS": "arn:aws:iam::123456789012:root"}
     assert [it["Principal"]["Service"].partition(".")[0] for it in services] == ["logs", "cloudwatch"]
     for statement in services:
-        assert "123456789012" in json.dumps(statement.get("Condition")), "other accounts could use the key"
+        assert "123456789012" in json.dumps(statement.get("Condition")), "key use must be limited to this account"
         assert "kms:GenerateDataKey*" in statement["Action"] and "kms:*" not in statement["Action"]
 
 
@@ -77,7 +77,7 @@ def test_clients_use_tls_and_verify_the_server(name: str) -> None:
     for role, settings in root(name).settings():
         if "USHER_KAFKA__BROKERS" in settings:
             assert (settings["USHER_KAFKA__SECURITY"], settings["USHER_KAFKA__MECHANISM"]) == ("tls", "AWS_MSK_IAM")
-            assert settings["USHER_KAFKA__BROKERS"].endswith(":9098"), "MSK's port for IAM"
+            assert settings["USHER_KAFKA__BROKERS"].endswith(":9098"), "brokers must use MSK's IAM port"
         if "USHER_POSTGRES__URL" in settings:
             assert settings["USHER_POSTGRES__URL"].endswith("?sslmode=verify-full&sslrootcert=/etc/ssl/certs/rds.pem")
         if "USHER_REDIS__URL" in settings:

@@ -126,9 +126,9 @@ def test_tasks_reach_the_internet_through_nat_and_data_subnets_have_no_internet_
         gateway = tf_state.by("id", "aws_nat_gateway")[default[tables[subnet]]["nat_gateway_id"]]
         assert default[tables[gateway["subnet_id"]]]["gateway_id"] == tf_state.one("aws_internet_gateway")["id"]
         assert name == "dev" or zones[gateway["subnet_id"]] == zones[subnet], "a lost zone must not cut off the others"
-        assert tables[subnet] in tf_state.one("aws_vpc_endpoint")["route_table_ids"], "image layers would use NAT"
+        assert tables[subnet] in tf_state.one("aws_vpc_endpoint")["route_table_ids"], "image pulls must bypass NAT"
     assert tf_state.one("aws_flow_log")["traffic_type"] in ("REJECT", "ALL")
-    assert tf_state.one("aws_vpc")["enable_dns_hostnames"], "EFS is mounted by name"
+    assert tf_state.one("aws_vpc")["enable_dns_hostnames"], "mounting EFS needs DNS hostnames"
 
 
 def test_address_ranges_do_not_overlap_and_have_room_for_all_tasks() -> None:

@@ -40,10 +40,10 @@ def test_a_change_is_checked_built_and_released_to_dev_and_after_approval_to_pro
         "Manual",
         "usher-release",
     ]
-    assert len(actions) == len(stages()), "actions of one stage run at the same time"
+    assert len(actions) == len(stages()), "each stage must have one action, because a stage's actions run in parallel"
     source = actions[0]["configuration"]
     assert source["BranchName"] == "main" and source.get("DetectChanges") != "false"
-    assert source["OutputArtifactFormat"] == "CODEBUILD_CLONE_REF", "the checks list files with git"
+    assert source["OutputArtifactFormat"] == "CODEBUILD_CLONE_REF", "the checks need a git clone to list files"
     dev, prod = (
         {it["name"]: it["value"] for it in json.loads(action["configuration"]["EnvironmentVariables"])}
         for action in (actions[3], actions[5])
@@ -98,7 +98,7 @@ def test_artifacts_are_private_and_expire() -> None:
     assert (statement["Effect"], statement["Condition"]) == ("Deny", {"Bool": {"aws:SecureTransport": "false"}})
     [rule] = account().one("aws_s3_bucket_lifecycle_configuration")["rule"]
     assert rule["status"] == "Enabled" and rule["abort_incomplete_multipart_upload"]
-    assert rule["expiration"][0]["days"] > 7, "an approval may take a week"
+    assert rule["expiration"][0]["days"] > 7, "artifacts must outlast an approval, which may take a week"
 
 
 @pytest.mark.promise(

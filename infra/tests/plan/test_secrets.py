@@ -39,14 +39,14 @@ def test_secrets_are_generated_and_rotated_monthly_by_the_function(name: str) ->
         assert values["arn"] in first_values and (values["id"] in rotations) != secret.endswith("/webhooks"), secret
     for rotation in rotations.values():
         assert re.fullmatch(r"cron\(\d+ \d+ 1 \* \? \*\)", rotation["rotation_rules"][0]["schedule_expression"])
-        assert rotation["rotate_immediately"] is False, "no instance would know the first signing key yet"
+        assert rotation["rotate_immediately"] is False, "an immediate rotation would use a key that no instance knows"
     assert tf_state.within("module.secrets").one("aws_lambda_permission")["function_name"] == f"usher-{name}-rotation"
     assert not [it.address for it in tf_state.resources if it.type == "aws_secretsmanager_secret_version"]
     assert tf_state.database()["manage_master_user_password"] and not tf_state.database()["password"]
     for role, settings in tf_state.settings():
         for key, value in settings.items():
             if re.search(r"(PASSWORD|RECEIVERS|(PASS|DRAW|RECEIPT)__KEYS)$", key):
-                assert value.startswith("{aws_secret = "), f"{key} of {role}"
+                assert value.startswith("{aws_secret = "), f"{key} of {role} must refer to a secret"
 
 
 @pytest.mark.promise("verifies the database's certificate against the RDS certificate authorities")
@@ -55,4 +55,4 @@ def test_the_rotation_function_gets_the_ca_bundle_of_its_own_region() -> None:
         settings = root(name).function_settings("rotation")
         assert settings["POSTGRES_CA_URL"] == f"https://truststore.pki.rds.amazonaws.com/{region}/{region}-bundle.pem"
         assert settings["POSTGRES_HOST"] == root(name).database()["address"]
-        assert root(name).database()["ca_cert_identifier"].endswith("-g1"), "the older authorities have expired"
+        assert root(name).database()["ca_cert_identifier"].endswith("-g1"), "CAs older than the -g1 series have expired"

@@ -33,7 +33,7 @@ def test_a_dead_instance_is_noticed_within_30_seconds_but_not_at_its_first_failu
     assert len(service["load_balancer"]) == (2 if role == "query" else 1)
     assert service["health_check_grace_period_seconds"] == 900
     for arn in (it["target_group_arn"] for it in service["load_balancer"]):
-        assert arn in routed, "only a target group that a rule names is checked"
+        assert arn in routed, "a target group needs a listener rule to be health-checked"
         group = root("prod").by("arn", "aws_lb_target_group")[arn]
         [check] = group["health_check"]
         assert (check["path"], check["matcher"]) == ("/health/live" if role == "watch" else "/health/ready", "200")
@@ -62,7 +62,7 @@ def test_a_stopping_instance_finishes_its_requests(role: str) -> None:
     assert 5 <= delay_s <= 20 and container["stopTimeout"] >= delay_s + 40
     drain_s = int(root("prod").by("name", "aws_lb_target_group")[f"usher-prod-{role}"]["deregistration_delay"])
     assert (30 if role == "command" else 10) <= drain_s <= 60
-    assert container["ulimits"][0]["softLimit"] > 20_000, "each event stream uses a file descriptor"
+    assert container["ulimits"][0]["softLimit"] > 20_000, "the file limit must allow one descriptor per event stream"
 
 
 @pytest.mark.parametrize(
@@ -94,9 +94,9 @@ def test_containers_are_unprivileged_pinned_and_fit_fargate(name: str) -> None:
     for it in root(name).all("aws_ecs_task_definition"):
         least, most = FARGATE[int(it.values["cpu"])]
         assert least <= int(it.values["memory"]) / 1024 <= most, it.address
-        assert it.values["runtime_platform"][0]["cpu_architecture"] == "X86_64", "the pipeline builds for this"
+        assert it.values["runtime_platform"][0]["cpu_architecture"] == "X86_64", "images are built for X86_64"
         for container in json.loads(it.values["container_definitions"]):
-            assert container["name"] != "datadog" or not container["essential"], "its crash would stop usher"
+            assert container["name"] != "datadog" or not container["essential"], "a Datadog crash must not stop usher"
     for role, settings in root(name).settings():
         assert (settings["USHER_DATA__DIR"], settings["USHER_TRACE__FORMAT"]) == ("/data", "json"), role
 

@@ -39,9 +39,9 @@ def test_promql_query_succeeds_and_uses_only_existing_metrics(signals: Signals, 
     signals.query(query["expr"])
     for name in set(re.findall(r"\b(?:usher|redis|pg)_[a-z_]+", query["expr"])):
         measured = re.sub(r"_(bucket|count|sum)$", "", name)
-        assert signals.query(name) or f'"{measured}"' in metric_source_lines(), f"nothing measures {name}"
+        assert signals.query(name) or f'"{measured}"' in metric_source_lines(), f"usher has no metric {name}"
 
 
 def test_datadog_collects_only_existing_metrics() -> None:
     for name in json.loads((INFRA / "modules/services/metrics.json").read_text()):
-        assert re.search(f'"usher_{name}(_total)?"', metric_source_lines()), f"nothing measures {name}"
+        assert re.search(f'"usher_{name}(_total)?"', metric_source_lines()), f"usher has no metric {name}"

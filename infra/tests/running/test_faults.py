@@ -13,8 +13,8 @@ def test_visitors_in_a_lobby_or_a_paused_queue_raise_no_stall_alarm(signals: Sig
     """These openings have admitted nobody, so only their state (scheduled or paused) keeps the stall alarm off."""
     openings.join(openings.schedule(opens_in_s=600), 2, lobby=2)
     paused = openings.schedule(opens_in_s=-60)
-    until(lambda: openings.listed(paused)["state"] == "open", "the opening")
-    assert signals.alarms() == set(), "an empty queue"
+    until(lambda: openings.listed(paused)["state"] == "open", "the opening to open")
+    assert signals.alarms() == set(), "an empty queue must raise no alarm"
     openings.command("POST", f"{paused}/pause")
     openings.join(paused, 2, waiting=2)
     assert signals.alarms() == set()
@@ -29,7 +29,7 @@ def test_an_undrawn_lobby_is_a_stall_and_its_beacon_is_overdue_after_ten_minutes
     Visitor(opening).join().json()
     until(lambda: openings.listed(opening)["state"] == "drawing", "the draw")
     assert signals.alarms() == {"line-stands-still"}
-    assert not signals.is_alerting("DrawWaits"), "its round has not been published yet"
+    assert not signals.is_alerting("DrawWaits"), "DrawWaits must not fire before the beacon round is overdue"
     openings.schedule(opens_in_s=-700, has_beacon=True)
     signals.expect("DrawWaits", "line-stands-still")
     openings.close_all()
@@ -61,7 +61,7 @@ def test_a_webhook_backlog_raises_an_alarm_once_it_is_ten_minutes_old(
     prod.shop.status = 503
     Visitor(openings.schedule(opens_in_s=-60)).buy("S1")
     signals.wait_for("usher_webhooks_pending > 0")
-    assert signals.alarms() == set() and not signals.is_alerting("WebhooksFailing"), "a receiver's short outage"
+    assert signals.alarms() == set() and not signals.is_alerting("WebhooksFailing"), "a short outage must not alarm"
     with prod.postgres.connect("rdsadmin") as superuser:
         superuser.run("UPDATE usher_webhooks.messages SET since = since - 600 * 1000")
     signals.expect("WebhooksFailing", "webhooks-failing")

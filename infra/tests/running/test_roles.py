@@ -83,7 +83,9 @@ def test_command_role_can_upload_snapshots_and_other_roles_cannot_read_them(prod
 
 
 def test_only_the_analyst_database_user_can_sign_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert "temp_file_limit" not in prod.run("migrate", "migrate", "--analyst"), "the parameter group sets it"
+    assert "temp_file_limit" not in prod.run("migrate", "migrate", "--analyst"), (
+        "the parameter group sets temp_file_limit, so migrate must not warn about it"
+    )
     with prod.postgres.connect("rdsadmin") as superuser:
         # Secret rotation copies the settings of `usher_analyst` to the IAM login. Only a superuser may set
         # `temp_file_limit`, so the rotation must skip that setting instead of failing.
@@ -115,7 +117,7 @@ def test_only_the_analyst_database_user_can_sign_in_with_iam(prod: Deployment, m
 
 def test_the_backup_task_copies_the_log_to_a_file(prod: Deployment) -> None:
     follow = prod.start("follow")
-    follow.until(lambda: "the copy is up to date" in follow.log.read_text(), "the copy")
+    follow.until(lambda: "the copy is up to date" in follow.log.read_text(), "the copy to be up to date")
     follow.child.terminate()
     assert follow.child.wait() == 0
     assert (prod.folder / "follow/log.usher").stat().st_size > 0

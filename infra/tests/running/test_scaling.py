@@ -62,7 +62,7 @@ def test_services_scale_for_expected_visitors_from_15_minutes_before_an_opening_
     for minutes, expected in ((14, 2), (16, 8), (39, 8), (41, 2)):
         with later(minutes):
             signals.ahead()
-        assert minimums()["query"] == expected, f"for 400,000 visitors, {minutes} minutes from now"
+        assert minimums()["query"] == expected, f"wrong minimum for 400,000 visitors in {minutes} minutes"
 
 
 def test_a_general_sale_is_scaled_ahead_and_keeps_its_instances_when_it_starts(

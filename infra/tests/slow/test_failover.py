@@ -71,7 +71,7 @@ class Sale:
 
     def wait_for_sales(self, tickets: int) -> None:
         total = len(self.sold) + tickets
-        until(lambda: [it.result() for it in self.visitors if it.done()] or len(self.sold) >= total, "sales")
+        until(lambda: [it.result() for it in self.visitors if it.done()] or len(self.sold) >= total, "more sales")
 
     def end(self) -> None:
         self.is_over = True
@@ -159,7 +159,7 @@ class Regions:
     def wait_for_follower(self) -> set[str]:
         """Waits until the standby's copy of the log has all seats sold so far, and returns those seats."""
         sold = {seat for _, seat, _ in list(self.sale.sold)}
-        until(lambda: sold <= booked_seats(self.copy), "the follower")
+        until(lambda: sold <= booked_seats(self.copy), "the standby's copy to catch up")
         return sold
 
     def wait_for_webhooks(self, seats: set[str]) -> None:
@@ -204,7 +204,7 @@ def test_a_planned_failover_stops_prod_last_and_loses_no_booking_key_or_webhook(
     prod, plane, sale, runbook = regions.prod, regions.plane, regions.sale, regions.runbook
     with prod.postgres.connect("rdsadmin") as superuser:
         superuser.run("ALTER ROLE usher_handover_a NOLOGIN")
-        assert runbook.run() == 1 and "primary UpdateService" not in plane.calls, "the handover would fail"
+        assert runbook.run() == 1 and "primary UpdateService" not in plane.calls, "a failed login must abort early"
         superuser.run("ALTER ROLE usher_handover_a LOGIN")
     assert runbook.run(kill_after=f"RunTask {COPY}-restore") == -9
 
@@ -229,21 +229,21 @@ def test_a_planned_failover_stops_prod_last_and_loses_no_booking_key_or_webhook(
     lost = [seat for _, seat, code in sale.sold if scan(opening, code).status != 201]
     print(f"\n{len(lost)} of {len(sale.sold)} tickets lost from a running primary: RTO {rto:.0f} s")
     assert not lost
-    assert Visitor(opening).hold(sale.sold[-1][1])[1].status == 409, "the last sold seat stays sold"
+    assert Visitor(opening).hold(sale.sold[-1][1])[1].status == 409, "the last sold seat must stay sold"
     members, openings = members.replace(prod.url, plane.standby.url), Openings(plane.standby.url)
     regions.issuer.join(members, "alice")
     joined = regions.issuer.join(members, "bob").json()
-    assert openings.all_listed(after=joined["as_of"])[members]["lobby"] == 2, "alice is recognised"
+    assert openings.all_listed(after=joined["as_of"])[members]["lobby"] == 2, "alice must not get a second ticket"
     regions.wait_for_webhooks({seat for _, seat, _ in sale.sold})
     assert [role.child.poll() for role in regions.roles] == [0] * len(LONG_RUNNING_ROLES)
-    assert Visitor(prod.url + OPENING).join().status == 502, "the old region sells nothing"
+    assert Visitor(prod.url + OPENING).join().status == 502, "the old region must refuse joins"
     targets = boto3.client("application-autoscaling").describe_scalable_targets(ServiceNamespace="ecs")
-    assert not targets["ScalableTargets"], "autoscaling would restart it"
+    assert not targets["ScalableTargets"], "autoscaling must not restart the old region"
     # test_provider.py shows that this parameter stops an apply.
     assert boto3.client("ssm").get_parameter(Name="/usher-prod/superseded/by")["Parameter"]["Value"] == "usher-dr"
     backup = plane.processes["usher-dr-backup-follow"]
-    backup.until(lambda: "the copy is up to date" in backup.log.read_text(), "the new backup")
-    assert runbook.run("--drill") == 1, "a drill would delete the deployment that is serving"
+    backup.until(lambda: "the copy is up to date" in backup.log.read_text(), "the new backup to be up to date")
+    assert runbook.run("--drill") == 1, "a drill must be refused while the standby is serving"
 
 
 @pytest.mark.parametrize("interruptions", [[], INTERRUPTIONS], ids=["at once", "interrupted"])
@@ -281,9 +281,9 @@ def test_admission_tickets_sold_before_a_failover_are_accepted_after_it(
     rate = len(sale.sold) / (lost_at - sale.sold[0][0])
     print(f"\n{len(lost)} of {len(sale.sold)} tickets lost at {rate:.0f} a second: RPO {rpo:.1f} s, RTO {rto:.0f} s")
     assert regions.copied.isdisjoint(lost)
-    assert Visitor(opening).hold(sale.sold[0][1])[1].status == 409, "a sold seat stays sold"
+    assert Visitor(opening).hold(sale.sold[0][1])[1].status == 409, "a sold seat must stay sold"
     with plane.standby.postgres.connect("rdsadmin") as superuser:
-        assert superuser.run("SELECT bool_or(was_backed_up) FROM holds") == [[True]], "the views only caught up"
+        assert superuser.run("SELECT bool_or(was_backed_up) FROM holds") == [[True]], "the views must not be rebuilt"
     for name, before in zip(("jwks", "usher-receipts"), keys, strict=True):
         assert request("GET", f"{plane.standby.url}/.well-known/{name}.json").json() == before
     regions.wait_for_webhooks({seat for _, seat, _ in sale.sold if seat not in lost} | {"S3999"})
@@ -294,7 +294,9 @@ def test_admission_tickets_sold_before_a_failover_are_accepted_after_it(
     plane.calls.clear()
     assert runbook.run("--primary-is-lost") == 0
     assert plane.aliases == ["tickets.example.com"]
-    assert not [call for call in plane.calls if call.startswith(("RunTask", "UpdateService"))], "a rerun is harmless"
+    assert not [call for call in plane.calls if call.startswith(("RunTask", "UpdateService"))], (
+        "a rerun must be a no-op"
+    )
 
 
 @pytest.mark.promise("Their bookings are listed in the projector's log")
@@ -350,11 +352,11 @@ def test_without_a_standby_the_backup_restores_the_log_to_new_brokers(cleanup: E
     prod.run("migrate")
     files = tmp_path / "efs"
     follower = prod.start("follow", data=files)
-    follower.until(lambda: "the copy is up to date" in follower.log.read_text(), "the follower")
+    follower.until(lambda: "the copy is up to date" in follower.log.read_text(), "the follower to be up to date")
     prod.start_all()
     opening = Openings(prod.url).schedule("premiere", seats=4000)
     code = Visitor(opening).buy("S1")
-    until(lambda: booked_seats(files / "log.usher"), "the backup")
+    until(lambda: booked_seats(files / "log.usher"), "the booking to reach the backup")
     follower.kill()
     Visitor(opening).buy("S2")
     with postgres.connect("rdsadmin") as superuser:

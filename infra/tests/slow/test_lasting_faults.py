@@ -127,10 +127,10 @@ def test_a_blocked_view_is_stalled_after_a_minute_and_behind_after_10000_records
         superuser.run("BEGIN; LOCK TABLE holds IN EXCLUSIVE MODE")
         Visitor(opening).buy("S1")
         signals.wait_for("usher_projection_still_seconds > 20")
-        assert signals.alarms() == set() and not signals.is_alerting("ViewStandsStill"), "as in a database's failover"
+        assert signals.alarms() == set() and not signals.is_alerting("ViewStandsStill"), "a brief stall must not alarm"
         signals.expect("ViewStandsStill", "projection-stalled")
         assert len(signals.query("usher_projection_still_seconds > 60")) == 1
-        assert not signals.is_alerting("ViewBehind"), "only a few records are waiting"
+        assert not signals.is_alerting("ViewBehind"), "a small lag must not raise ViewBehind"
         assert join_at_once(opening, 10_001) == {201: 10_001}
         signals.expect("ViewBehind", "projection-stalled")
     signals.expect_end("ViewStandsStill")
@@ -173,7 +173,7 @@ def test_refusals_raise_the_log_endangered_alert_only_if_the_topic_may_delete_re
     )
     until(lambda: is_alerting_after_a_join(opening), "the alert")
     prod.run("migrate", "migrate", "--repair")
-    until(lambda: Visitor(opening).join().status == 201, "the repair")
+    until(lambda: Visitor(opening).join().status == 201, "joins to succeed after the repair")
 
 
 def test_postgres_alerts_when_most_connections_are_in_use(prod: Deployment, signals: Signals) -> None:

@@ -93,7 +93,7 @@ def test_the_first_apply_of_prod_succeeds_and_destroy_is_refused(workspace: Work
     assert len(targets["ScalableTargets"]) == 2
 
     assert "Instance cannot be destroyed" in workspace.terraform("prod", "destroy", "-auto-approve").stderr
-    assert len(boto3.client("ecs").list_services(cluster="usher-prod")["serviceArns"]) == 5, "nothing was deleted"
+    assert len(boto3.client("ecs").list_services(cluster="usher-prod")["serviceArns"]) == 5, "no service may be deleted"
 
     # Create the parameter that infra/failover writes when it stops the primary.
     boto3.client("ssm").put_parameter(Name="/usher-prod/superseded/by", Value="usher-dr", Type="String")

@@ -43,7 +43,7 @@ const BOT_TICKETS = 4_100;
 async function startReadyUsher(t, env) {
   const usher = await startUsher(env);
   t.after(() => usher.stop());
-  await usher.waitUntil("it is ready", async () => (await fetch(`${usher.base}/health/ready`)).ok);
+  await usher.waitUntil("usher is ready", async () => (await fetch(`${usher.base}/health/ready`)).ok);
   return usher;
 }
 
@@ -108,7 +108,7 @@ async function sellOut(service, opening) {
   assert.equal((await joinFrom(service, opening, `${NEIGHBOUR_PREFIX}:1`)).outcome, "claim-needed");
   const { outcome, body } = await joinFrom(service, opening, `${NEIGHBOUR_PREFIX}:1`, signClaim("guest", ["other"]));
   assert.equal(outcome, "not-in-group");
-  assert.ok(Date.parse(body.retry_at) > Date.now(), "it names the next phase");
+  assert.ok(Date.parse(body.retry_at) > Date.now(), "retry_at must be the start of the next phase");
   await service.openNow(opening);
   const member = await joinFrom(service, opening, `${HOUSEHOLD_PREFIX}:1`, signClaim("member", ["other", "club"]));
   const hold = await enterAndHold(service, opening, member, { showing: "evening", seats: ["G6", "G7", "G8"] });
@@ -197,7 +197,7 @@ test("source limits, phases and the waitlist survive a restart, and no IP is sto
   assert.equal(
     (await joinFrom(service, lobbyOpening, `${HOUSEHOLD_PREFIX}:4`)).body.number,
     8,
-    "behind a draw without the script",
+    "removed tickets must not take a number in the draw",
   );
   assert.equal((await joinFrom(service, lobbyOpening, `${HOUSEHOLD_PREFIX}:5`)).outcome, "source-limit");
 
@@ -312,7 +312,7 @@ describe("usher rehearse", { concurrency: true }, () => {
       assert.deepEqual([direct.rehearsed.max_per_source, direct.rehearsed.notes], [1, []]);
       assert.equal(proxied.rehearsed.max_per_source, null);
       assert.match(proxied.rehearsed.notes[0], /`max_per_source` was turned off/);
-      for (const { ends: outcomes } of [direct, proxied]) assert.equal(outcomes["turned-away"], undefined);
+      for (const { ends } of [direct, proxied]) assert.equal(ends["turned-away"], undefined);
     },
   );
 });

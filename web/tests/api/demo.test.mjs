@@ -44,7 +44,7 @@ function startDemo(t, cwd) {
   /** Waits for the next line on stdout that contains `text`, and returns it.
    * @param {string} text */
   const nextLineContaining = (text) =>
-    usher.waitUntil(`it prints "${text}"`, () => {
+    usher.waitUntil(`the demo prints "${text}"`, () => {
       const lines = usher.stdout.split("\n").slice(linesRead, -1);
       const index = lines.findIndex((line) => line.includes(text));
       linesRead += index + 1;
@@ -96,8 +96,8 @@ test(
     assert.match(title, /^Simulated/);
     for (const { starts_at: startsAt, time_zone: timeZone, titles, venue, hall } of showings) {
       const time = new Date(startsAt).toLocaleTimeString("en-GB", { timeZone });
-      assert.match(time, /^(18|19|20|21):\d0:00$/, "every showing is in the evening");
-      assert.ok(titles.ko && venue && hall, "every showing has a Korean title, a venue and a hall");
+      assert.match(time, /^(18|19|20|21):\d0:00$/, "every showing must start in the evening");
+      assert.ok(titles.ko && venue && hall, "every showing must have a Korean title, a venue and a hall");
     }
     await firstRun.interrupt();
 
@@ -125,7 +125,7 @@ test(
     const person = await joinQueue(service, "demo");
     const { ticket, send } = person;
     const { position, number } = await pollOpening(service, "demo", `/tickets/${ticket}`);
-    assert.ok(number > 0 && position <= 61, `number ${number} at position ${position}`);
+    assert.ok(number > 0 && position <= 61, `unexpected number ${number} or position ${position}`);
     const { stdout } = await promisify(execFile)("/bin/sh", ["-c", auditCommand], { cwd: "/", env: {} });
     assert.match(stdout, /Every rule held/);
 

@@ -37,7 +37,7 @@ async function runWatcher(logDir, publishDir, scenario) {
   let exitCode;
   try {
     await scenario(
-      async (predicate) => void (await watcher.waitUntil("the condition holds", () => predicate(watcher.stderr))),
+      async (predicate) => void (await watcher.waitUntil("stderr matches", () => predicate(watcher.stderr))),
     );
   } finally {
     exitCode = await watcher.stop();

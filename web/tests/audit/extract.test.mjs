@@ -118,7 +118,7 @@ test("extracts from the CLI and the API contain no secret, staff key or record o
   assert.deepEqual(
     findForbidden(readFile(BACKUP_FILE)),
     forbidden.map(([name]) => name),
-    "the search finds each of them in a backup",
+    "the search must find every forbidden value in a full backup",
   );
 
   await assertSucceeds("audit", "extract", "--log", service.dir, "--opening", auditedOpening, "--to", "live.usher");
@@ -301,7 +301,7 @@ test("downloading an extract requires an operator key that covers the opening", 
   ]) {
     const response = await downloadExtract(opening, key);
     await response.arrayBuffer();
-    assert.equal(response.status, status, `${opening} with ${key}`);
+    assert.equal(response.status, status, `wrong status for ${opening} with key ${key}`);
   }
 });
 

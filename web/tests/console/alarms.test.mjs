@@ -64,11 +64,11 @@ test("each alarm is raised only once its threshold is exceeded", () => {
 });
 
 test("the stuck-queue alarm is not raised when the lack of admissions has a known cause", () => {
-  assert.equal(alarmName({ ...lastAdmissionAgo(200), roomSince: NOW - 2_000 }), null, "somebody has just come");
+  assert.equal(alarmName({ ...lastAdmissionAgo(200), roomSince: NOW - 2_000 }), null, "grace period must apply");
   assert.equal(
     alarmName({ ...lastAdmissionAgo(200), policy: { only_while_seats_last: true } }),
     null,
-    "those inside may take the last seats",
+    "visitors inside may take the last seats, so no alarm is due",
   );
   assert.equal(alarmName(lastAdmissionAgo(200), { sold_out: true }), "sold-out");
   assert.equal(alarmName({ ...lastAdmissionAgo(200), views: { queue: { ageMs: 200_000 } } }), "lagging");
@@ -112,6 +112,6 @@ test("the most severe alarm is shown, and a wrong clock on the staff device hide
   assert.equal(
     alarmName({ instances: [{ clock_off_ms: 3 }], serverAheadMs: 9_000 }),
     null,
-    "the servers agree with their database",
+    "a wrong browser clock must not raise an alarm",
   );
 });

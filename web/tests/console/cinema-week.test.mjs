@@ -153,7 +153,7 @@ test("a week of 280 showings is published in under 40 actions, sold, paid at the
   const page = await openPage(operatorContext, `${service.base}/console`);
   const actions = await publishWeek(page);
   t.diagnostic(`${actions} actions`);
-  assert.ok(actions < MAX_ACTIONS, `${actions} actions`);
+  assert.ok(actions < MAX_ACTIONS, `publishing a week took too many actions: ${actions}`);
 
   /** @type {{showings: any[]}} */
   const { showings } = await pollOpening(service, OPENING, "/showings");

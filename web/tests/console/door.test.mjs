@@ -124,7 +124,7 @@ test("a ticket scanned by camera is admitted once, and another door reports it a
   assert.equal(
     await phone.getAttribute(".result", "data-result"),
     "admitted",
-    "a ticket that stays in sight is no second guest",
+    "a ticket that stays in front of the camera must not be scanned twice",
   );
   await phone.close();
 

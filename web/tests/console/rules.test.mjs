@@ -130,7 +130,7 @@ test("the sell-out forecast uses net bookings, and is omitted while cancellation
   const repeat = (/** @type {number} */ length, /** @type {number[]} */ counts) => Array.from({ length }, () => counts);
   assert.equal(forecast(repeat(4, [100, 0])), 6);
   assert.equal(forecast(repeat(4, [100, 20])), 9);
-  assert.equal(forecast([[500, 0], ...repeat(10, [10, 0])]), 40, "the first rush is over");
+  assert.equal(forecast([[500, 0], ...repeat(10, [10, 0])]), 40, "the forecast must ignore the initial rush");
   assert.equal(forecast([...repeat(4, [150, 0]), ...repeat(2, [100, 98])]), null);
   assert.equal(forecast([[500, 0], ...repeat(8, [100, 99]), ...repeat(2, [1, 0])]), null);
 });

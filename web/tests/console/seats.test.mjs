@@ -48,7 +48,7 @@ test("staff see sales live, and can hold, book, block, release and move seats on
   await assertAccessibleOnBothSizes(page, "console-tonight");
   await page.click("#wall");
   await waitForText(page, "[data-wall] [data-figure=booked]", /^2$/);
-  assert.doesNotMatch(await page.innerText("body"), /₩/, "a wall shows no money");
+  assert.doesNotMatch(await page.innerText("body"), /₩/, "the wall display must not show revenue");
   assert.equal(await page.locator("button:visible").count(), 0);
   await page.keyboard.press("Escape");
 
@@ -60,7 +60,7 @@ test("staff see sales live, and can hold, book, block, release and move seats on
   await assertAccessibleOnBothSizes(page, "console-hall");
   await clickSeatAction(page, "move");
   for (const id of ["G8", "B1"]) await page.click(seatSelector(id));
-  assert.ok(await page.isDisabled("#move .main"), "a seat of another price is none to move to");
+  assert.ok(await page.isDisabled("#move .main"), "a move to a seat of another price must be disabled");
   await page.click(seatSelector("G9"));
   await page.fill("#move [name=block]", "a broken back");
   await assertAccessibleFullPage(page, "console-move");

@@ -93,7 +93,7 @@ test("a fan's ticket and the door show the amount due, and one tap records the p
   await assertAccessible(fan, "ticket-paid-phone");
 
   assert.equal(await tap(door, "undo"), "undone");
-  assert.equal(await scanAtDoor(door, reference), "admitted", "undoing a check-in keeps the payment");
+  assert.equal(await scanAtDoor(door, reference), "admitted", "undoing a check-in must keep the payment");
   await closeContexts(context, fanContext);
 });
 
@@ -175,7 +175,7 @@ test("an offline door takes payments, records each once, and reports those that 
   await door.reload();
   await waitForText(door, ".net", "Payments waiting to sync: 4");
   assert.equal(await scanAtDoor(door, paidOffline.reference), "already");
-  assert.equal(await door.locator("[name=pay]").count(), 0, "the door remembers that it has the money");
+  assert.equal(await door.locator("[name=pay]").count(), 0, "the door must not ask for payment twice");
   const unlisted = await joinAndBook(service, opening, ["C5"]);
   assert.equal(
     await scanAtDoor(door, (await unlisted.send("POST", `bookings/${unlisted.booking}/code`)).code),

@@ -82,7 +82,7 @@ async function assertQueueAndReturn(service, browser, site) {
   assert.deepEqual(
     [annsPage.url(), await annsPage.innerText("body")],
     [link, `GET ${DEEP_LINK}`],
-    "only redirects lead into an empty room",
+    "a visitor must pass through an empty room by redirects alone",
   );
   const annsCookie = await sessionCookie(ann);
 
@@ -101,7 +101,7 @@ async function assertQueueAndReturn(service, browser, site) {
   const bensCookie = await sessionCookie(ben);
   const extendedCookie = bensCookie.replace(/\.\d(\d+\.\w+)$/, ".9$1");
   for (const forged of [extendedCookie, bensCookie.replace(/\w+$/, "0".repeat(64))])
-    assert.ok(await isRefused(site, forged), forged);
+    assert.ok(await isRefused(site, forged), `the forged cookie ${forged} must be refused`);
   for (const returnTarget of ["https://elsewhere.example/", "@elsewhere.example", "/admin"]) {
     const { location } = await browserRequest(`${site.url}/.usher/start?return=${returnTarget}`, {
       cookie: bensCookie,
@@ -117,14 +117,14 @@ async function assertQueueAndReturn(service, browser, site) {
     "expired",
   );
   await bensPage.reload();
-  assert.equal(await bensPage.innerText("body"), `GET ${DEEP_LINK}`, "the session outlasts the pass");
+  assert.equal(await bensPage.innerText("body"), `GET ${DEEP_LINK}`, "the session must outlast the pass");
   assert.equal(
     (await browserRequest(`${site.url}/pay`, { method: "POST", body: "seat=7", cookie: bensCookie })).body,
     "POST /pay seat=7",
   );
 
   await service.operate("DELETE", `${ticketPath(bensCookie)}/entry`, {}, MERCHANT_KEY);
-  assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK, "the merchant freed the slot");
+  assert.equal((await followGateRedirects(site)).location, site.url + DEEP_LINK, "the slot must be free again");
   // An instance that does not own the opening accepts the cookie until it next reports activity to the owner.
   await waitUntil("Ben is back in the waiting room", async () =>
     (await bensPage.reload())?.url().includes("/openings/"),
@@ -181,11 +181,11 @@ async function assertRollover(service, browser, site) {
     return waitingRoomUrl.match(/[\w-]+--\d+/)?.[0];
   });
   queue.push(await join(successor), await join(successor));
-  assert.equal(await isRefused(site, cookie), false, "a session continues in the old opening");
+  assert.equal(await isRefused(site, cookie), false, "a session must survive the rollover");
 
   // The first session keeps one of the site's two places, so the queued visitors are admitted one at a time.
   for (; queue.length > 0; await queue.shift()?.("DELETE")) {
-    await waitUntil("the next in line is admitted", async () => (await queue[0]("PUT")).state === "admitted");
+    await waitUntil("the next visitor is admitted", async () => (await queue[0]("PUT")).state === "admitted");
     for (const laterVisitor of queue.slice(1)) assert.equal((await laterVisitor("PUT")).state, "waiting");
   }
   await browserRequest(`${site.url}/thanks`, { cookie });
@@ -256,10 +256,10 @@ export async function runGateAcceptanceTest(t, startService) {
     const policy = { capacity: 1, stay_for_s: HOUR_S, enter_within_s: HOUR_S, ...site.policy };
     const times = { opens_at: new Date().toISOString(), closes_at: "2099-01-01T00:00:00Z" };
     await service.operate("PUT", site.opening, { title: "Lumen Cinemas", ...times, policy });
-    await waitUntil("it opens", async () => (await getJson(service, site.opening)).state === "open");
+    await waitUntil("the opening is open", async () => (await getJson(service, site.opening)).state === "open");
     for (const base of service.commands)
       await waitUntil(
-        "the gate knows",
+        "the gate has loaded the opening",
         async () => (await browserRequest(`${base}/gate/${site.name}/denied`)).status === 302,
       );
   }

@@ -54,7 +54,7 @@ async function startDjango(t) {
   python("manage.py", "createsuperuser", "--noinput", "--username", "ann", "--email", "ann@shop.example");
   const server = new Subprocess(PYTHON, ["manage.py", "runserver", "--noreload", `127.0.0.1:${port}`], options);
   t.after(() => server.stop("SIGKILL"));
-  await server.waitUntil("it listens", () => browserRequest(`http://localhost:${port}/`).catch(() => null));
+  await server.waitUntil("Django listens", () => browserRequest(`http://localhost:${port}/`).catch(() => null));
   return { dir, port };
 }
 
@@ -96,7 +96,7 @@ for (const proxy of ["nginx", "caddy", "traefik"]) {
     const times = { opens_at: new Date().toISOString(), closes_at: "2099-01-01T00:00:00Z" };
     const policy = { ...documentedPolicy(), capacity: 1 };
     await service.operate("PUT", "shop", { title: "Lumen Cinemas", ...times, policy });
-    await waitUntil("it opens", async () => (await getJson(service, "shop")).state === "open");
+    await waitUntil("the opening is open", async () => (await getJson(service, "shop")).state === "open");
     const upstreams = { usher: Number(new URL(service.base).port), site: django.port };
     t.after(await startProxy({ ...settings, proxy }, upstreams));
     const browser = await launchBrowser();

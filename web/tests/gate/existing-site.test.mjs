@@ -78,7 +78,7 @@ before(async () => {
     const times = { opens_at: new Date().toISOString(), closes_at: "2099-01-01T00:00:00Z" };
     const policy = { capacity: 1, stay_for_s: HOUR_S, ...site.policy };
     await service.operate("PUT", site.opening, { title: "Lumen Cinemas", ...times, policy });
-    await waitUntil("it opens", async () => (await getJson(service, site.opening)).state === "open");
+    await waitUntil("the opening is open", async () => (await getJson(service, site.opening)).state === "open");
     cleanups.push(await startProxy(site, { usher: Number(new URL(service.base).port), site: origin.port }));
   }
   browser = await launchBrowser();

@@ -146,7 +146,7 @@ export async function startProxy({ proxy, name, url, on_failure: onFailure, edit
   const child = new Subprocess(proxy, args(file, options), { env });
   const stop = () => child.stop("SIGKILL");
   const servesGate = async () => (await browserRequest(`${url}/.usher/enter.js`).catch(() => null))?.status === 200;
-  await child.waitUntil("it serves the gate's script", servesGate).catch(async (error) => {
+  await child.waitUntil("the proxy serves the gate's script", servesGate).catch(async (error) => {
     await stop();
     throw error;
   });

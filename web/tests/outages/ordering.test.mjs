@@ -84,6 +84,6 @@ for (const failure of ["down", "stalled"]) {
     const slowestMs = Math.max(...crowd.pages.map((page) => page.admissionKnownAt)) - admittedAt;
     // The page must learn of its admission well within the default `enter_within_s` of 120, although this lobby's usual
     // heartbeat interval is 200 s.
-    assert.ok(slowestMs <= 80_000, `the last page took ${slowestMs} ms`);
+    assert.ok(slowestMs <= 80_000, `the slowest page learned of its admission after ${slowestMs} ms`);
   });
 }

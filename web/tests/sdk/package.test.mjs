@@ -37,7 +37,10 @@ test("installed from a git URL, every entry point can be imported", async () => 
 test("the gzipped SDK is at most 15 kB with the queue store, and 17.5 kB with the seats store too", async (t) => {
   const [whole, queueOnly] = [await bundledBytes("createQueue, createSeats"), await bundledBytes("createQueue")];
   t.diagnostic(`queue and seats: ${whole} bytes; queue only: ${queueOnly} bytes`);
-  assert.ok(queueOnly <= MAX_GZIPPED_BYTES.queue && whole <= MAX_GZIPPED_BYTES.whole, `${queueOnly}, ${whole} bytes`);
+  assert.ok(
+    queueOnly <= MAX_GZIPPED_BYTES.queue && whole <= MAX_GZIPPED_BYTES.whole,
+    `a bundle is too large: queue ${queueOnly} bytes, whole ${whole} bytes`,
+  );
 });
 
 test("the example integrates usher in under 30 lines, counting usher.ts and every line that uses a store", (t) => {

@@ -22,7 +22,7 @@ test("a visitor goes from the lobby through the draw into the seat window, and l
   const admitted = await stateWhere(queue, ({ phase, deadline }) => phase === "admitted" && deadline);
   assert.equal(admitted.number, 1);
   assert.match(await queue.enter(), /^[\w-]+\.[\w-]+\.[\w-]+$/);
-  assert.ok(Date.parse(String(queue.getSnapshot().deadline)) - queue.now() > 500_000, "the deadline is the visit's");
+  assert.ok(Date.parse(String(queue.getSnapshot().deadline)) - queue.now() > 500_000, "expected the visit's deadline");
   await queue.leave();
   const { phase, deadline } = queue.getSnapshot();
   assert.deepEqual([phase, deadline], ["left", null]);

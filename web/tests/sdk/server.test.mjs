@@ -141,7 +141,9 @@ test("an attempt that times out is retried with the same body", async (t) => {
 test("a webhook is accepted only unchanged, recent and with the right secret", async (t) => {
   const opening = await newOpening();
   await visitorWithHold(opening, ["G7"]);
-  const { body, headers } = await waitUntil("it arrives", () => deliveries.find((each) => each.body.includes(opening)));
+  const { body, headers } = await waitUntil("the webhook arrives", () =>
+    deliveries.find((each) => each.body.includes(opening)),
+  );
   const verify = createWebhookVerifier({ secret: WEBHOOK_SECRET });
   const event = verify(Buffer.from(body), new Headers(/** @type {Record<string, string>} */ (headers)));
   assert.deepEqual(event.type === "seats.held" && event.data.seats, ["G7"]);

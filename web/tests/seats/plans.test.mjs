@@ -74,7 +74,7 @@ test("when the stage is drawn at the bottom, best seats are measured from there"
   const rows = ["A", "B", "C", "D"].map((name, i) => seatRow("m", name, 25 * i));
   const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
   assert.deepEqual(await page.locator("#map .area-text").allTextContents(), ["Stage"]);
-  assert.equal(await page.locator("#map .screen").count(), 0, "it has no screen besides");
+  assert.equal(await page.locator("#map .screen").count(), 0, "a hall with a stage must not show a screen");
   await page.click("#best-fewer");
   await page.click("#best-take");
   // The best row is two thirds of the way back from the stage: row B here, but row C if the stage were at the top.
@@ -109,5 +109,5 @@ test("start times are shown in the venue's time zone, and a started showing is n
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },
   ]);
   assert.match(await page.textContent("#showing"), /Mon, Dec 24, 2035, 7:00.PM \(GMT\+9\)/);
-  assert.ok(await page.isDisabled("#showing"), "there is no other showing to choose");
+  assert.ok(await page.isDisabled("#showing"), "the picker must be disabled with only one showing");
 });

@@ -367,7 +367,7 @@ const waitUntilSettled = (opening, charged, booked) =>
     assert.equal(
       totalOf((await callUsher("GET", `${opening}/bookings?state=booked`)).bookings),
       booked,
-      "booked in usher",
+      "usher's bookings must add up to the booked total",
     );
     const orders = await ordersOf(opening);
     const isFinal = (/** @type {any} */ order) =>
@@ -385,7 +385,7 @@ const waitUntilSettled = (opening, charged, booked) =>
       orders.flatMap((order) => order.refunds).filter(({ state }) => state === "due" || state === "sent"),
       [],
     );
-    assert.equal(totalOf(refunds), charged - booked, "refunded in usher");
+    assert.equal(totalOf(refunds), charged - booked, "refunds must equal charged minus booked");
     return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
   });
 
@@ -408,7 +408,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
     );
     const [roundCharged, roundBooked] = [0, 1].map((column) => sum(results.map((result) => result[column])));
     const refunds = await waitUntilSettled(opening, roundCharged, roundBooked);
-    assert.deepEqual([...pendingFaults], [], "every fault has struck");
+    assert.deepEqual([...pendingFaults], [], "every planned fault must have been injected");
 
     const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
     // Filter by opening, because webhooks for an earlier test round's opening may be retried after a process is killed.
@@ -429,7 +429,7 @@ test(`charges equal bookings plus refunds despite crashes and duplicate messages
 
     [charged, booked] = [charged + roundCharged, booked + roundBooked];
     const { taken, refunded } = providerTotals();
-    assert.equal(taken - initialTotals.taken, charged, "nobody was charged twice");
+    assert.equal(taken - initialTotals.taken, charged, "no buyer may be charged twice");
     assert.equal(taken - initialTotals.taken, booked + refunded - initialTotals.refunded, "taken = booked + refunded");
   }
 });

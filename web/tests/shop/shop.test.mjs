@@ -101,7 +101,7 @@ test("a visitor books at a discount by bank transfer, and cancelling refunds the
   await page.waitForSelector("#held a.main");
   await assertAccessible(page, "shop-held");
   await goToPaymentPage(page);
-  assert.ok(!page.url().includes("pass="), "the pass does not stay in the address");
+  assert.ok(!page.url().includes("pass="), "the pass must be removed from the URL");
   assert.match(await page.textContent("#seats"), /row G, seat 7.*row G, seat 8/s);
   assert.match(await page.textContent("#sum"), /₩54,000/);
   await page.fill("[name=code]", "fan10");
@@ -128,10 +128,10 @@ test("after a declined card, the visitor keeps the hold and can pay with another
   await page.goto(`${service.base}/openings/${opening}`);
   await page.click("#held a[id^=pay-]");
   await page.waitForSelector("#cards:not([hidden])");
-  assert.equal(page.url(), paymentUrl, "going back to the shop continues the same payment");
+  assert.equal(page.url(), paymentUrl, "going back to the shop must continue the same payment");
   await page.click("[value=declined]");
   await page.waitForFunction(() => document.getElementById("seat-notice")?.textContent.includes("승인되지"));
-  assert.ok(!page.url().includes("declined"), "a reload does not tell it again");
+  assert.ok(!page.url().includes("declined"), "the payment result must be removed from the URL");
   await page.waitForSelector("#held h2");
   await assertAccessible(page, "shop-declined");
   await goToPaymentPage(page);

@@ -67,7 +67,7 @@ export class Subprocess {
 export async function startServer(command, args, env, addressPattern) {
   const server = new Subprocess(command, args, { env });
   const findAddress = () => addressPattern.exec(server.stdout + server.stderr)?.[1];
-  const address = await server.waitUntil("it listens", findAddress).catch(async (error) => {
+  const address = await server.waitUntil("the server listens", findAddress).catch(async (error) => {
     await server.stop("SIGKILL");
     throw error;
   });

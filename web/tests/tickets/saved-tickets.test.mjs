@@ -95,7 +95,7 @@ test("a saved ticket is listed at /, works offline after an upgrade, and is void
   assert.deepEqual(
     proxy.paths.filter((path) => /ticket-worker|saved-tickets/.test(path)),
     [],
-    "nothing is loaded before a booking",
+    "the offline scripts must not load before a booking",
   );
   await page.click("#held [name^=confirm]");
   const qrPath = await page.getAttribute("#bookings .code path", "d");

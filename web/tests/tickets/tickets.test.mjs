@@ -42,7 +42,7 @@ test("a shared ticket opens on another device in that device's language, and sho
   await friendPage.waitForSelector("#bookings .code path");
   assert.equal(await textOf(friendPage, "bookings .reference span:last-child"), reference);
   assert.equal(await textOf(friendPage, "headline"), translatedTitles.ko);
-  assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "it is for its visitor to cancel");
+  assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "only the buyer may cancel");
   await assertAccessible(friendPage, "ticket-sent-phone");
   await page.click("#bookings [name^=cancel]");
   await page.click("#confirm-go");

@@ -110,7 +110,11 @@ test("a fan chooses film, date and time, sees ticket types before booking, then 
   assert.equal(await options.count(), 3);
   await assertAccessibleEverywhere(page, "cinema-films");
   await options.filter({ hasText: "Long Harbour" }).click();
-  assert.deepEqual([await page.textContent("#picker-step"), await options.count()], ["Date", 7], "not yesterday");
+  assert.deepEqual(
+    [await page.textContent("#picker-step"), await options.count()],
+    ["Date", 7],
+    "past dates must not be offered",
+  );
   await options.nth(1).click();
   assert.equal(await options.count(), 10);
   await waitForText(page, "#picker [value=d2-h6-s3]", "Hall 6 24 left");
@@ -228,7 +232,7 @@ test("eight price categories differ in shape or lightness, on the map as in its 
   const seats = await looks('[data-seat$="-0"]');
   assert.equal(seats.length, 8);
   for (const [index, one] of seats.entries()) {
-    assert.ok((one.luminance + 0.05) / 0.05 >= 4.5, `the black numbers of class ${index + 1} are readable`);
+    assert.ok((one.luminance + 0.05) / 0.05 >= 4.5, `price class ${index + 1} has too little contrast`);
     for (const other of seats
       .slice(index + 1)
       .filter((/** @type {{shape: string}} */ { shape }) => shape === one.shape))

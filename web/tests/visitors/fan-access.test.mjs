@@ -106,6 +106,6 @@ test("a presale refusal names the next phase, and a buyer can sign in again to b
   await page.click("#held [name^=confirm]");
   await waitForScene(page, "done");
   await page.locator("#bookings .code").nth(1).waitFor();
-  assert.ok(await page.isHidden("#second-action"), "the limit is reached");
+  assert.ok(await page.isHidden("#second-action"), "booking more must not be offered at the limit");
   await closeContexts(context);
 });

@@ -81,7 +81,7 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
   const patchShowing = (/** @type {object} */ change) =>
     service.operate("PATCH", `${opening}/showings/evening`, change);
   const mapHeightShare = async () => ((await page.locator("#map").boundingBox())?.height ?? 0) / 664;
-  assert.ok((await mapHeightShare()) >= 0.55, `${await mapHeightShare()} before choosing`);
+  assert.ok((await mapHeightShare()) >= 0.55, `map too small before choosing: ${await mapHeightShare()}`);
   for (const id of ["G7", "G8"]) await page.click(`[data-seat="${id}"]`);
   await page.selectOption("#chosen [name=type-G8]", "Youth");
   await waitForVisibleText(page, "#choice-total", "47,000원");
@@ -89,7 +89,7 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
   await waitForVisibleText(page, "#choice-total", "50,000원");
   await waitForVisibleText(page, "#prices", "30,000원");
   assert.match((await page.getAttribute('[data-seat="G6"]', "aria-label")) ?? "", /30,000원/);
-  assert.ok((await mapHeightShare()) >= 0.55, `${await mapHeightShare()} while choosing`);
+  assert.ok((await mapHeightShare()) >= 0.55, `map too small while choosing: ${await mapHeightShare()}`);
   await assertAccessible(page, "types-chosen-phone");
   await patchShowing({ prices: { category_prices: { Prime: krw(30_000) }, ticket_types: [{ name: "Adult" }] } });
   await waitForVisibleText(page, "#seat-notice", "권종");
@@ -259,5 +259,9 @@ test("`seats_left` omits held, house and cancelled seats; a hold does not change
     { evening: 214, late: 0 },
   );
   assert.equal((await pollOpening(service, opening, "/showings")).seats_left, undefined);
-  assert.equal((await pollOpening(service, opening)).cancelled, undefined, "one showing is still on");
+  assert.equal(
+    (await pollOpening(service, opening)).cancelled,
+    undefined,
+    "the opening must not count as cancelled while a showing remains",
+  );
 });

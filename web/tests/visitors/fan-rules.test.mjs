@@ -171,7 +171,7 @@ test("a buyer under the seat limit can rejoin, with a new claim if signed in, bu
 });
 
 test("a presale refusal is cleared when the next phase starts, but not if the phase is postponed", () => {
-  const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("joined unasked"));
+  const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("must not join"));
   const refusalAt = (/** @type {number} */ nowHour, /** @type {number} */ nextPhaseHour) => {
     refusal.follow({
       state: "open",

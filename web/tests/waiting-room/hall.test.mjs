@@ -57,8 +57,8 @@ test("digits are drawn with lit seats, and no digit crosses an aisle", () => {
     "...#. ...###... #####",
   ]);
   assert.match(renderInSeats("8:24")[2], /^#\.\.\.# .*#.* /);
-  assert.equal(renderInSeats("10:00:00"), null, "there is no room for it");
-  assert.equal(renderInSeats("7", 8), null, "nor in so few rows");
+  assert.equal(renderInSeats("10:00:00"), null, "text that is too wide must not be rendered");
+  assert.equal(renderInSeats("7", 8), null, "text must not be rendered in too few rows");
 });
 
 test("the waiting room's seat map shows the countdown, then the drawn number, then the seats left", async () => {
@@ -68,7 +68,7 @@ test("the waiting room's seat map shows the countdown, then the drawn number, th
   await Promise.all(
     pages.map(async (page) => {
       await page.waitForSelector("#lights .lit");
-      assert.match(await page.textContent("#figure"), /^0:\d\d$/, "the same is said to screen readers");
+      assert.match(await page.textContent("#figure"), /^0:\d\d$/, "screen readers must get the countdown too");
       await page.click("#main-action");
       await waitForScene(page, "lobby");
     }),
@@ -190,6 +190,6 @@ test("a downloaded ticket file opens offline", async () => {
   await offlinePage.setContent(text);
   assert.ok(reference.endsWith(await offlinePage.textContent(".reference")));
   assert.equal(await offlinePage.locator("svg path").count(), 1);
-  assert.ok(!/https?:\/\/(?!www\.w3\.org)/.test(text), "it needs nothing from elsewhere");
+  assert.ok(!/https?:\/\/(?!www\.w3\.org)/.test(text), "the saved ticket must be self-contained");
   await closeContexts(context);
 });

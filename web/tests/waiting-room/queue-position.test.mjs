@@ -55,7 +55,11 @@ test("a double tap on the enter button enters the seat window and triggers no se
   await page.dblclick("#main-action");
   await waitForScene(page, "inside");
   assert.equal(await page.locator("#confirm-leave[open]").count(), 0);
-  assert.notEqual(await page.evaluate(() => document.activeElement.id), "main-action", "Enter presses nothing more");
+  assert.notEqual(
+    await page.evaluate(() => document.activeElement.id),
+    "main-action",
+    "the main action must lose focus, so that Enter cannot trigger it",
+  );
   await page.click("#main-action");
   await page.waitForSelector("#confirm-leave[open]");
   await page.keyboard.press("Enter");

@@ -27,7 +27,7 @@ async function crowdInQueue(t, options) {
 async function assertAllLearnOfTheirTurn(crowd, admittedAt) {
   await crowd.run(crowd.pollWithinMs / 1_000 + 1);
   const slowestMs = Math.max(...crowd.pages.map((page) => page.admissionKnownAt)) - admittedAt;
-  assert.ok(slowestMs <= crowd.pollWithinMs + ROUNDING_MS, `the last page took ${slowestMs} ms`);
+  assert.ok(slowestMs <= crowd.pollWithinMs + ROUNDING_MS, `the slowest page took ${slowestMs} ms`);
 }
 
 const admitAll = (crowd) => crowd.updateOpening({ state: "open", servingNumber: crowd.size });
@@ -49,7 +49,7 @@ test("a page that deferred fetching its number still detects admission in time",
   const admittedAt = crowd.updateOpening({ servingNumber: middlePage.number });
   await crowd.run(4);
   assert.ok(middlePage.admissionKnownAt - admittedAt <= 3_333 + ROUNDING_MS);
-  assert.equal(crowd.pages.at(-1).numberKnownAt, Infinity, "the back keeps waiting");
+  assert.equal(crowd.pages.at(-1).numberKnownAt, Infinity, "the last page must not know its number yet");
 });
 
 test("a page whose event stream has stalled detects admission in time", async (t) => {
@@ -98,7 +98,7 @@ test("after a draw, visitors near the front fetch their number at once, and the 
     assert.deepEqual([numberKnownAt, place.estimatedNumber], [drawnAt, null]);
   for (const { numberKnownAt, number, place } of backPages) {
     assert.equal(numberKnownAt, Infinity);
-    assert.ok(Math.abs(place.estimatedNumber - number) < 1_500, `${place.estimatedNumber} for ${number}`);
+    assert.ok(Math.abs(place.estimatedNumber - number) < 1_500, `bad estimate ${place.estimatedNumber} for ${number}`);
   }
 });
 
@@ -119,5 +119,5 @@ test("a draw of a million visitors and a pause stay within 20,000 uncacheable re
   crowd.updateOpening({ state: "paused" });
   await crowd.run(60);
   const peak = Math.max(...crowd.rates(UNCACHEABLE_KINDS, drawnAt, 30));
-  assert.ok(peak <= 20_000, `${peak} a second`);
+  assert.ok(peak <= 20_000, `too many uncacheable requests: ${peak} a second`);
 });

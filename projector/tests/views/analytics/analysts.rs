@@ -101,10 +101,13 @@ async fn funnel_counts_each_visitor_once_per_stage_reached() {
         let views = view_rows_after_events(events.clone(), size).await;
         let steps = ["opening", "joined", "admitted", "entered", "held", "booked"];
         let expected = [[json!("premiere"), json!(3), json!(2), json!(2), json!(1), json!(1)].to_vec()];
-        assert_eq!(select_columns(&views["funnel_v1"], &steps), expected, "in steps of {size}");
+        assert_eq!(select_columns(&views["funnel_v1"], &steps), expected, "with batches of {size}");
         let records = 1 + events.len();
         assert_eq!(views["funnel_v1"][0]["as_of"], format!("{PARTITION}.{records}"));
-        assert_eq!(views["funnel_v1"][0]["as_of_at"], "2027-01-15T08:01:40+00:00", "the booking's time");
+        assert_eq!(
+            views["funnel_v1"][0]["as_of_at"], "2027-01-15T08:01:40+00:00",
+            "as_of_at must be the booking's time"
+        );
     }
 }
 
@@ -171,7 +174,7 @@ async fn holds_view_reports_each_holds_outcome_and_duration() {
             row(5, "released", seconds(22), 1, 0),
             row(6, "live", Value::Null, 1, 0),
         ];
-        assert_eq!(columns, expected, "in steps of {size}");
+        assert_eq!(columns, expected, "with batches of {size}");
     }
 }
 
@@ -281,7 +284,7 @@ fn replaying_the_log_in_other_batch_sizes_gives_the_same_analytics() {
             for batch in split_into_batches(&records(&history), &[size + 3, 1]) {
                 analytics.apply(&batch).await.unwrap();
                 let again = analytics.apply(&batch).await;
-                assert!(again.is_err(), "a step is taken once");
+                assert!(again.is_err(), "a batch that was already applied must be refused");
             }
             assert_eq!(all_view_rows(&database.pool).await, once);
             database.remove().await;
@@ -425,7 +428,7 @@ async fn database_owner_without_superuser_can_migrate_and_create_the_analyst_rol
         assert_eq!(
             grant_analyst_access(&pool, &role).await.unwrap(),
             AnalystWriteAccess::LargeObjects,
-            "it is no superuser"
+            "a role without superuser rights cannot revoke access to large objects"
         );
     }
     assert_eq!(analysts_without_temp_file_limit(&pool).await.unwrap(), [role.as_str()]);

@@ -66,16 +66,17 @@ async fn only_history_and_analytics_pause_under_peak_load_and_then_catch_up() {
     let stop = CancellationToken::new();
     let end_recorder = tokio::spawn(record_end_offsets(Arc::clone(&log), 1, stores.clone(), stop.clone()));
     let projections = start_projections(&log, stores.clone(), &Arc::default());
-    WAIT.until("the views being caught up", async || projections.caught_up()).await;
+    WAIT.until("the views to catch up", async || projections.caught_up()).await;
     let progress = StoredProgress { queues: redis.queues(), pool: database.pool.clone() };
     let deferred = async || progress.deferred(PARTITION).await.unwrap();
 
     stampede_log.is_under_peak_load.store(true, Ordering::Relaxed);
-    WAIT.until("the deferral", async || deferred().await == ["analytics", "history"]).await;
-    WAIT.until("its report", async || projections.deferred().len() == 2).await;
+    WAIT.until("analytics and history to be deferred", async || deferred().await == ["analytics", "history"])
+        .await;
+    WAIT.until("both deferrals to be reported", async || projections.deferred().len() == 2).await;
     stampede_log.disk_log.append(during).await;
     for store in for_the_sale {
-        WAIT.until("the log's end", async || {
+        WAIT.until("the view to reach the log's end", async || {
             store.position(PARTITION).await.unwrap() == records.len() as u64
         })
         .await;
@@ -87,7 +88,7 @@ async fn only_history_and_analytics_pause_under_peak_load_and_then_catch_up() {
     stampede_log.is_under_peak_load.store(false, Ordering::Relaxed);
     wait_until_caught_up(&log, &stores).await;
     assert!(projections.deferred().is_empty());
-    WAIT.until("the end of the deferral", async || deferred().await.is_empty()).await;
+    WAIT.until("the deferral to end", async || deferred().await.is_empty()).await;
     projections.stop().await;
     stop.cancel();
     end_recorder.await.unwrap();

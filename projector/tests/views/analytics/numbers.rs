@@ -248,9 +248,14 @@ pub(crate) async fn assert_export_matches_views(
         let (exported, viewed) =
             (sorted(exported), sorted(viewed.into_iter().map(normalise_view_row).collect()));
         for (exported, viewed) in exported.iter().zip(&viewed) {
-            assert_eq!(exported, viewed, "{} {case}", table.name);
+            assert_eq!(exported, viewed, "the export of {} differs from its view: {case}", table.name);
         }
-        assert_eq!(exported.len(), viewed.len(), "{} {case}", table.name);
+        assert_eq!(
+            exported.len(),
+            viewed.len(),
+            "the export of {} has a wrong row count: {case}",
+            table.name
+        );
     }
     all
 }

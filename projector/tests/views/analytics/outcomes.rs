@@ -153,7 +153,7 @@ async fn assert_booked_seats_add_up(database: &PostgresDatabase, seed: u64) {
     assert_eq!(
         query_json_rows(database, of_seats).await,
         query_json_rows(database, of_others).await,
-        "seed {seed}"
+        "booked_seats_v1 must agree with the other views (seed {seed})"
     );
 }
 
@@ -177,7 +177,7 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
     }
     let missing: Vec<_> =
         REQUIRED_VALUES.iter().chain(&REQUIRED_COLUMNS).filter(|it| !seen.contains(**it)).collect();
-    assert!(missing.is_empty(), "no history had {missing:?}");
+    assert!(missing.is_empty(), "the random histories never produced {missing:?}");
     database.remove().await;
 }
 

@@ -80,7 +80,10 @@ async fn a_query_for_one_or_two_openings_reads_no_more_rows_in_a_database_ten_ti
     add_copies(&database, 20, 199).await;
     let large = rows_read_by_each(&analyst, &queries).await;
 
-    assert!(large.values().all(|rows| *rows > 0), "Postgres did not count: {large:#?}");
+    assert!(
+        large.values().all(|rows| *rows > 0),
+        "Postgres must count the rows that each query reads: {large:#?}"
+    );
     let grown = large.iter().filter(|(query, rows)| **rows > small[*query]);
     let grown: Vec<_> = grown.map(|(query, rows)| format!("{query}: {} then {rows}", small[query])).collect();
     assert!(grown.is_empty(), "{grown:#?}");
@@ -106,7 +109,7 @@ async fn a_query_for_one_booking_reads_no_more_rows_when_there_are_more_bookings
         FROM analytics.seat_events, generate_series(1, 100) n WHERE what = 'booked'";
     execute_all(&database.pool, &[more_bookings.to_owned(), "ANALYZE".to_owned()]).await;
     for (query, rows) in rows_read_by_each(&analyst, &queries).await {
-        assert!(rows <= before[&query], "{query}: {} then {rows}", before[&query]);
+        assert!(rows <= before[&query], "{query}: rows read grew from {} to {rows}", before[&query]);
     }
     analyst.close().await;
     drop_role(&database, &role).await;

@@ -110,7 +110,7 @@ async fn a_migration_that_deadlocks_with_a_projector_is_retried() {
                    WHERE datname = current_database() AND relation = $1::regclass AND NOT granted";
         let is_blocked =
             async || sqlx::query_scalar::<_, bool>(sql).bind(table).fetch_one(&database.pool).await.unwrap();
-        until(&format!("a wait for {table}"), is_blocked).await;
+        until(&format!("a query to block on {table}"), is_blocked).await;
     };
     // The next migration alters `refunds`, reads `analytics.changes`, and then alters `holds`. Locking
     // `analytics.changes` pauses it halfway, so that the test can set up the deadlock.
@@ -212,7 +212,11 @@ async fn migration_marks_the_refunds_that_became_due_while_their_showing_was_can
         "cancelled-afterwards": false,
     }})];
     assert_eq!(query_json_rows(&migrated, causes).await, expected);
-    assert_eq!(query_json_rows(&projected, causes).await, expected, "the projector disagrees");
+    assert_eq!(
+        query_json_rows(&projected, causes).await,
+        expected,
+        "the projected rows must match the migrated ones"
+    );
     projected.remove().await;
     migrated.remove().await;
 }

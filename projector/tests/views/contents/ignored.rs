@@ -61,7 +61,7 @@ async fn skipping_ignored_events_changes_no_row_of_any_view() {
     }
     let expected = full.dump_rows().await;
     assert!(expected.iter().any(|row| row.starts_with("usher_webhooks.messages")));
-    assert_same_results("skipping", &skipping.dump_rows().await, &expected);
+    assert_same_results("the store that skips events", &skipping.dump_rows().await, &expected);
     full.remove().await;
     skipping.remove().await;
 }

@@ -269,7 +269,11 @@ async fn each_lifecycle_event_sets_the_opening_state() {
         events.push(event);
         assert_eq!(views_after_events(events.clone()).await.status().await.state, state);
     }
-    assert_eq!(views_after_events(events).await.status().await.admits_since, at(64), "since the last pause");
+    assert_eq!(
+        views_after_events(events).await.status().await.admits_since,
+        at(64),
+        "admits_since must restart after a pause"
+    );
 }
 
 #[tokio::test]

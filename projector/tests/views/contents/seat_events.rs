@@ -202,6 +202,6 @@ async fn each_seat_event_increments_the_version_once_and_deltas_are_complete() {
     };
     assert_eq!(since(1).await, Some((2, vec!["C1".to_owned(), "C2".to_owned(), "C3".to_owned()])));
     assert_eq!(since(2).await, Some((2, Vec::new())));
-    assert_eq!(since(3).await, None, "a version that never was");
-    assert_eq!(since(0).await.unwrap().1.len(), 5, "the others never changed");
+    assert_eq!(since(3).await, None, "a future version must have no changes");
+    assert_eq!(since(0).await.unwrap().1.len(), 5, "only changed seats must be listed");
 }

@@ -266,7 +266,10 @@ async fn in_memory_funnel_matches_the_analytics_tables() {
     let (postgres, opening_id) = (PostgresHistory::new(database.pool.clone()), &opening());
 
     let funnel = memory.course(opening_id, PARTITION).await.unwrap();
-    assert!(funnel.value.funnel[FunnelStage::Booked as usize] > 0, "too little happened: {funnel:?}");
+    assert!(
+        funnel.value.funnel[FunnelStage::Booked as usize] > 0,
+        "the history must include a booking: {funnel:?}"
+    );
     assert_eq!(postgres.course(opening_id, PARTITION).await.unwrap(), funnel);
     for reached in FunnelStage::ALL.map(Some).into_iter().chain([None]) {
         let mut paging = Paging::first(5);

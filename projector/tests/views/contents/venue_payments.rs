@@ -29,7 +29,7 @@ async fn assert_follows_payments(view: &(impl Store + BookingReader), batch_size
     assert_eq!((booking.unpaid, booking.paid_at), (false, Some(sale.now)));
     let refunds = view.refunds(opening, PARTITION, &Default::default(), Paging::first(10)).await.unwrap();
     let refunded: Vec<_> = refunds.value.rows.into_iter().flat_map(|refund| refund.seats).collect();
-    assert_eq!(refunded, seats("A2"), "A1 was cancelled before the payment");
+    assert_eq!(refunded, seats("A2"), "A1 was cancelled unpaid, so only A2 must be refunded");
     let actions = view.operated(opening, PARTITION).await.unwrap().value;
     let payment = actions.iter().find(|action| action.what == "BookingPaid").unwrap();
     assert_eq!((payment.by.as_str(), &payment.detail), ("kim", &format!("{paid}, 22000 KRW")));

@@ -33,10 +33,10 @@ impl ExpectedResults {
             queues.apply(&batch).await.unwrap();
             bookings.apply(&batch).await.unwrap();
         }
-        let questions = QuerySet::for_history(facts);
-        let queue = questions.query_queue_view(&queues).await;
-        let booking = questions.query_booking_view(&bookings).await;
-        Self { queries: questions, queue_results: queue, booking_results: booking }
+        let queries = QuerySet::for_history(facts);
+        let queue_results = queries.query_queue_view(&queues).await;
+        let booking_results = queries.query_booking_view(&bookings).await;
+        Self { queries, queue_results, booking_results }
     }
 
     async fn assert_matches(&self, redis: &RedisFixture, postgres: &PostgresFixture) {
@@ -126,7 +126,10 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
                 let process = ProjectorProcess::start(&log, &redis, &postgres);
                 let watched = &watched[usize::from(kill % 2 == 0)];
                 let at = kill % (end + 1);
-                WAIT.until("progress", async || watched.position(PARTITION).await.unwrap() >= at).await;
+                WAIT.until("the view to make progress", async || {
+                    watched.position(PARTITION).await.unwrap() >= at
+                })
+                .await;
                 process.kill();
             }
             let stores = faulty_stores(&redis, &postgres, &[]);
@@ -179,8 +182,8 @@ async fn in_memory_views_are_rebuilt_from_the_log_and_report_catching_up() {
     let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     let projections = start_projections(&log, stores, &Arc::new(RecordedDeadLetters::default()));
-    assert!(!projections.caught_up(), "nobody has looked yet");
-    WAIT.until("catching up", async || projections.caught_up()).await;
+    assert!(!projections.caught_up(), "projections must not start as caught up");
+    WAIT.until("the projections to catch up", async || projections.caught_up()).await;
     let expected = ExpectedResults::from_history(&facts).await;
     assert_same_results("memory", &expected.queries.query_queue_view(&queues).await, &expected.queue_results);
     assert_same_results(

@@ -21,7 +21,7 @@ async fn reconnects_when_the_primary_becomes_a_replica_without_disconnecting() {
     proxy.redirect_to(&new.address);
     let (host, port) = new.address.split_once(':').unwrap();
     old.execute(&["REPLICAOF", host, port]);
-    WAIT.until("a write", async || views.set_partition_count(2).await.is_ok()).await;
+    WAIT.until("a write to succeed", async || views.set_partition_count(2).await.is_ok()).await;
     assert_eq!(views.partitions().await, Ok(Some(2)));
 }
 
@@ -33,7 +33,7 @@ async fn reconnects_when_a_replica_has_lost_its_primary() {
     proxy.redirect_to(&new.address);
     old.execute(&["CONFIG", "SET", "replica-serve-stale-data", "no"]);
     old.execute(&["REPLICAOF", "127.0.0.1", "1"]);
-    WAIT.until("the successor's answer", async || views.partitions().await == Ok(None)).await;
+    WAIT.until("a response from the new primary", async || views.partitions().await == Ok(None)).await;
 }
 
 #[tokio::test]
@@ -42,5 +42,5 @@ async fn reconnects_when_the_server_stops_responding() {
     let proxy = TcpProxy::to(&old.address);
     let views = connected_views(&proxy).await;
     proxy.fail_over_to(&new.address);
-    WAIT.until("a write", async || views.set_partition_count(2).await.is_ok()).await;
+    WAIT.until("a write to succeed", async || views.set_partition_count(2).await.is_ok()).await;
 }

@@ -66,7 +66,7 @@ async fn throttled_log(facts: &[LogEntry], records_per_read: usize) -> Arc<dyn L
 }
 
 async fn wait_for_halt(store: &dyn Store) {
-    WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+    WAIT.until("the projection to halt", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
 }
 
 /// Checks halting, resuming and skipping in one store. `reopened` is the same store as another process would
@@ -86,12 +86,14 @@ async fn assert_halt_resume_and_skip(
         format!("{} of partition {PARTITION}: stopped at offset {POISON_OFFSET}: ", store.projection());
     assert!(report.starts_with(&expected), "{report}");
     let inspected = inspect(&*reopened, 1).await.unwrap().remove(0);
-    assert_eq!(inspected.checkpoint.position, POISON_OFFSET, "it stands exactly before the record");
+    assert_eq!(inspected.checkpoint.position, POISON_OFFSET, "the view must halt at the poison record");
     assert_eq!(inspected.stop.as_ref().unwrap().offset, POISON_OFFSET);
     projections.stop().await;
     {
         let dead_letters = dead_letters.0.lock().unwrap();
-        let [letter] = &dead_letters[..] else { panic!("one dead letter, not {}", dead_letters.len()) };
+        let [letter] = &dead_letters[..] else {
+            panic!("expected one dead letter, got {}", dead_letters.len())
+        };
         assert_eq!((letter.projection, letter.record.offset), (store.projection(), POISON_OFFSET));
         assert_eq!(letter.reason, inspected.stop.unwrap().reason);
     }
@@ -108,13 +110,13 @@ async fn assert_halt_resume_and_skip(
     assert_eq!(wrong, Err(StoreError::Refused));
     skip(&*log, &*reopened, PARTITION, POISON_OFFSET, "ann", "ticket 17").await.unwrap();
     wait_until_caught_up(&log, &[Arc::clone(&reopened)]).await;
-    WAIT.until("resumed", async || projections.stopped().is_empty()).await;
+    WAIT.until("the projection to resume", async || projections.stopped().is_empty()).await;
     projections.stop().await;
     let actions: Vec<_> =
         reopened.acts(PARTITION).await.unwrap().into_iter().map(|action| (action.what, action.by)).collect();
     let ann = || "ann".to_owned();
     assert_eq!(actions, [("skip".to_owned(), ann()), ("resume".to_owned(), ann())]);
-    assert_eq!(resume(&*reopened, PARTITION, "ann").await, Ok(None), "nothing is stopped any more");
+    assert_eq!(resume(&*reopened, PARTITION, "ann").await, Ok(None), "a second resume must find no halt");
 }
 
 /// Returns the query results of in-memory views that skip the poison record.
@@ -213,18 +215,26 @@ async fn unknown_event_halts_only_this_process_and_stores_no_halt() {
     let database = PostgresDatabase::new().await;
     let store: Arc<dyn Store> = Arc::new(PostgresBookings::new(database.pool.clone()));
     let projections = start_projections(&log, vec![Arc::clone(&store)], &dead_letters);
-    WAIT.until("the stop", async || !projections.stopped().is_empty()).await;
+    WAIT.until("the projection to halt", async || !projections.stopped().is_empty()).await;
     let report = projections.stopped().join("; ");
     assert!(report.contains("SeatsPainted of version 9: upgrade this instance"), "{report}");
     assert_eq!(
         store.position(PARTITION).await.unwrap(),
         POISON_OFFSET,
-        "it stands exactly before the record"
+        "the view must halt at the unknown event"
     );
-    assert_eq!(store.stopped(PARTITION).await.unwrap(), None, "a newer one would heed that");
+    assert_eq!(
+        store.stopped(PARTITION).await.unwrap(),
+        None,
+        "a stored halt would also stop newer projectors"
+    );
     assert!(dead_letters.0.lock().unwrap().is_empty());
     let refused = skip(&*log, &*store, PARTITION, POISON_OFFSET, "ann", "why").await;
-    assert_eq!(refused, Err(StoreError::Refused), "it counts");
+    assert_eq!(
+        refused,
+        Err(StoreError::Refused),
+        "skipping a valid event of a newer release must be refused"
+    );
     projections.stop().await;
     database.remove().await;
 }

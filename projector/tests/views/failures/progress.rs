@@ -33,14 +33,17 @@ async fn stalled_views_report_lag_against_the_end_of_the_log() {
     }
     let reader = StoredProgress { queues: redis.queues(), pool: postgres.other_pool() };
     let read_progress = async || reader.progress(PARTITION).await.unwrap();
-    assert!(read_progress().await.iter().all(|progress| progress.end.is_none()), "nobody has looked yet");
+    assert!(
+        read_progress().await.iter().all(|progress| progress.end.is_none()),
+        "the log's end must be unknown before a projector runs"
+    );
 
     let (started, stop) = (Timestamp::now(), CancellationToken::new());
     let log: Arc<dyn Log> = Arc::new(disk);
     let end_recorder = tokio::spawn(record_end_offsets(Arc::clone(&log), 1, stores, stop.clone()));
     let all_seen =
         |progress: &[Progress]| progress.len() == 3 && progress.iter().all(|progress| progress.end.is_some());
-    WAIT.until("the log's end", async || all_seen(&read_progress().await)).await;
+    WAIT.until("every view to record the log's end", async || all_seen(&read_progress().await)).await;
     let found = read_progress().await;
     let name_and_position = |progress: &Progress| (progress.projection.clone(), progress.position);
     let expected = [("queue", 7), ("booking", 7), ("history", 0)];

@@ -30,7 +30,7 @@ struct Deployment {
 }
 
 fn as_rebuildable(store: &Arc<dyn Store>) -> &dyn Rebuild {
-    let Repair::Rebuild(view) = store.repair() else { panic!("{} is no view", store.projection()) };
+    let Repair::Rebuild(view) = store.repair() else { panic!("{} must be rebuildable", store.projection()) };
     view
 }
 
@@ -59,8 +59,10 @@ impl Deployment {
         let all: Vec<_> =
             (0..instances).map(|_| start_projections(&log, self.stores(), &Arc::default())).collect();
         for projections in all {
-            WAIT.until("readiness", async || projections.caught_up() && projections.stopped().is_empty())
-                .await;
+            WAIT.until("the projections to catch up", async || {
+                projections.caught_up() && projections.stopped().is_empty()
+            })
+            .await;
             projections.stop().await;
         }
         assert!(self.view_generations().await.iter().all(|generation| !generation.rebuilding));
@@ -171,7 +173,8 @@ async fn halt_is_cleared_when_its_record_is_not_in_the_restored_log() {
         let log: Arc<dyn Log> = log_with_records(&old).await;
         let projections = start_projections(&log, deployment.stores(), &Arc::default());
         for store in deployment.stores() {
-            WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+            WAIT.until("the projection to halt", async || store.stopped(PARTITION).await.unwrap().is_some())
+                .await;
         }
         projections.stop().await;
         let new =
@@ -195,7 +198,8 @@ async fn rebuild_halted_by_a_bad_record_completes_only_after_it_is_skipped() {
     let (log, stores): (Arc<dyn Log>, _) = (log_with_records(&new).await, deployment.stores());
     let projections = start_projections(&log, stores.clone(), &Arc::default());
     for store in &stores {
-        WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+        WAIT.until("the projection to halt", async || store.stopped(PARTITION).await.unwrap().is_some())
+            .await;
     }
     projections.stop().await;
     let during = deployment.view_generations().await;

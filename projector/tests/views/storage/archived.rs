@@ -143,9 +143,11 @@ impl Deployment {
         wait_until_caught_up(log, &stores).await;
         let is_archived =
             async || !self.has_tickets_in_redis("premiere") && queues.order(&opening()).await.is_ok();
-        WAIT.until("the archive", is_archived).await;
-        WAIT.until("settled departures", async || !self.redis_keys("premiere").contains(&"unsettled".into()))
-            .await;
+        WAIT.until("the queue to be archived", is_archived).await;
+        WAIT.until("departures to be settled", async || {
+            !self.redis_keys("premiere").contains(&"unsettled".into())
+        })
+        .await;
         projections.stop().await;
         self.verify().await;
     }
@@ -165,7 +167,7 @@ impl Deployment {
             let saved = sqlx::query("SELECT FROM queue_summaries").fetch_optional(&self.postgres.pool).await;
             saved.unwrap().is_some()
         };
-        WAIT.until("the summaries", is_saved).await;
+        WAIT.until("the summaries to be saved", is_saved).await;
         projections.stop().await;
     }
 
@@ -287,7 +289,7 @@ async fn a_visitor_who_leaves_while_the_archive_is_written_is_not_lost() {
     let waits = "SELECT FROM pg_locks WHERE relation = 'archived_queues'::regclass AND NOT granted";
     let is_blocked =
         async || sqlx::query(waits).fetch_optional(&deployment.postgres.pool).await.unwrap().is_some();
-    WAIT.until("the archiver", is_blocked).await;
+    WAIT.until("the archiver to block on the table lock", is_blocked).await;
     projections.stop().await;
     lock.rollback().await.unwrap();
     deployment.history.extend(to_history([left(ANN)]));

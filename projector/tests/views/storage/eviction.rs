@@ -97,13 +97,13 @@ fn eviction_does_not_change_query_results_for_random_histories() {
                 if *should_query {
                     let expected = questions.query_queue_view(&queues).await;
                     assert_same_results(
-                        "who rested",
+                        "the evicted queue view",
                         &questions.query_queue_view(&fixture.views.queues).await,
                         &expected,
                     );
                     let expected = questions.query_booking_view(&bookings).await;
                     assert_same_results(
-                        "who rested",
+                        "the evicted booking view",
                         &questions.query_booking_view(&fixture.views.bookings).await,
                         &expected,
                     );
@@ -116,7 +116,7 @@ fn eviction_does_not_change_query_results_for_random_histories() {
     let minutes = prop::sample::select(vec![0, 1, 2, 2 * EVICTION_PASSES_PER_HOUR]);
     let pauses = prop::collection::vec((minutes, any::<bool>()), 1..5);
     deterministic_runner(32).run(&(choices(200), 0usize..60, sizes, pauses), case).unwrap();
-    assert!(evictions.get() > 40, "only {} openings rested", evictions.get());
+    assert!(evictions.get() > 40, "too few evictions to test anything: {}", evictions.get());
 }
 
 #[tokio::test]
@@ -132,7 +132,7 @@ async fn lists_include_an_evicted_opening_without_reloading_it() {
     let (fixture, expected) =
         (EvictionFixture::new(views_after_events(events.clone()).await), views_after_events(events).await);
     fixture.evict(1);
-    assert_eq!(fixture.resident_counts(), (1, 1), "something happened a minute ago");
+    assert_eq!(fixture.resident_counts(), (1, 1), "a recently active opening must not be evicted");
     fixture.evict(1);
     assert_eq!(fixture.resident_counts(), (0, 0));
     let (views, opening) = (&fixture.views, opening());

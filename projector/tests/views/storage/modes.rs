@@ -49,5 +49,6 @@ async fn shard_count_distinguishes_a_redis_cluster_from_a_standalone_server() {
         RedisQueues::new(client, "modes").unwrap()
     };
     assert_eq!(queues(&alone).shard_count().await, Ok(1));
-    WAIT.until("the shards know each other", async || queues(&shards[0]).shard_count().await == Ok(2)).await;
+    WAIT.until("the cluster to report two shards", async || queues(&shards[0]).shard_count().await == Ok(2))
+        .await;
 }

@@ -60,9 +60,17 @@ impl SnapshotFixture {
     async fn assert_matches_full_replay(&self, facts: &[LogEntry]) {
         let (expected, questions) = (views_after_history(facts).await, QuerySet::for_history(facts));
         let found = questions.query_queue_view(&self.views.queues).await;
-        assert_same_results("who started", &found, &questions.query_queue_view(&expected.queues).await);
+        assert_same_results(
+            "the resumed queue view",
+            &found,
+            &questions.query_queue_view(&expected.queues).await,
+        );
         let found = questions.query_booking_view(&self.views.bookings).await;
-        assert_same_results("who started", &found, &questions.query_booking_view(&expected.bookings).await);
+        assert_same_results(
+            "the resumed booking view",
+            &found,
+            &questions.query_booking_view(&expected.bookings).await,
+        );
     }
 }
 
@@ -133,7 +141,7 @@ async fn snapshot_is_ignored_if_truncated_or_from_another_version_or_log() {
     let whole = files.each_ref().map(|file| fs::read(file).unwrap());
     let assert_snapshot_ignored = async |log: &Arc<TempLog>, case: &str| {
         let (fixture, start_positions) = SnapshotFixture::start(log, directory.path()).await;
-        assert_eq!(start_positions, [0, 0], "{case}");
+        assert_eq!(start_positions, [0, 0], "the snapshot must be ignored: {case}");
         fixture.apply_new_records(&records(&facts)).await;
         fixture.assert_matches_full_replay(&facts).await;
     };
@@ -158,7 +166,7 @@ async fn snapshot_is_ignored_if_truncated_or_from_another_version_or_log() {
     others.last_mut().unwrap().record.headers.tenure += 1;
     assert_snapshot_ignored(&log_with_records(&others).await, "another log").await;
     let (_, start_positions) = SnapshotFixture::start(&log, directory.path()).await;
-    assert_eq!(start_positions, [all.len() as Offset; 2], "nothing is wrong with it");
+    assert_eq!(start_positions, [all.len() as Offset; 2], "a valid snapshot must be used");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -223,7 +231,7 @@ async fn opening_that_is_corrupt_in_its_snapshot_is_rebuilt_from_the_log() {
         ann.is_ok() && hold.is_ok()
     };
     assert!(!query().await);
-    WAIT.until("both views", query).await;
+    WAIT.until("both views to become readable", query).await;
     projections.stop().await;
     fixture.assert_matches_full_replay(&facts).await;
 }
@@ -240,7 +248,10 @@ async fn committed_snapshot_of_the_current_version_matches_a_full_replay() {
         let (fixture, _) = SnapshotFixture::start(&log, &golden_dir).await;
         fixture.apply_new_records(&records).await;
         fixture.stop().await;
-        panic!("{} is new: commit it, and remove the last one", golden_dir.display());
+        panic!(
+            "created the golden snapshots in {}: commit them and remove the previous version",
+            golden_dir.display()
+        );
     }
     let (fixture, start_positions) = SnapshotFixture::start(&log, &golden_dir).await;
     assert_eq!(

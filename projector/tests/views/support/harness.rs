@@ -41,7 +41,7 @@ impl TempLog {
             counter.fetch_add(reports.len(), Ordering::Relaxed);
         });
         self.log.append(PARTITION, records, &sink);
-        WAIT.until("the append", async || appended.load(Ordering::Relaxed) == count).await;
+        WAIT.until("the records to be appended", async || appended.load(Ordering::Relaxed) == count).await;
     }
 }
 
@@ -207,6 +207,9 @@ pub(crate) fn start_projections(
 pub(crate) async fn wait_until_caught_up(log: &Arc<dyn Log>, stores: &[Arc<dyn Store>]) {
     let end = log.end(PARTITION).await.unwrap();
     for store in stores {
-        WAIT.until("the log's end", async || store.position(PARTITION).await.unwrap() == end).await;
+        WAIT.until("the view to reach the log's end", async || {
+            store.position(PARTITION).await.unwrap() == end
+        })
+        .await;
     }
 }

@@ -148,7 +148,7 @@ pub(crate) fn split_into_batches(records: &[StoredRecord], sizes: &[usize]) -> V
         }
         let (part, after) = rest.split_at((*size).clamp(1, rest.len()));
         let validated = validate_records(PARTITION, checkpoint, part);
-        assert_eq!(validated.poison, None, "a history without poison");
+        assert_eq!(validated.poison, None, "the history must have no poison record");
         checkpoint = validated.batch.to;
         batches.push(validated.batch);
         rest = after;

@@ -203,7 +203,7 @@ pub(crate) async fn assert_seat_counts_match_map(view: &dyn BookingReader, openi
 pub(crate) fn assert_same_results(name: &str, found: &[String], expected: &[String]) {
     let pairs = found.iter().zip(expected);
     for (found, expected) in pairs {
-        assert_eq!(found, expected, "{name} answers otherwise than the view in memory");
+        assert_eq!(found, expected, "{name} returned an unexpected result");
     }
-    assert_eq!(found.len(), expected.len(), "{name} answers more or less");
+    assert_eq!(found.len(), expected.len(), "{name} returned the wrong number of results");
 }

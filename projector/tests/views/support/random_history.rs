@@ -373,7 +373,7 @@ impl HistoryGenerator {
                 };
                 let facts = self.history.len();
                 self.submit_command(at, Actor::Timer("test"), command);
-                assert!(self.history.len() > facts, "a timer that is due does something");
+                assert!(self.history.len() > facts, "a due timer must produce an event");
             }
         }
     }

@@ -84,8 +84,8 @@ async fn handle_webhook(State(shop): State<Arc<MockReceiver>>, headers: HeaderMa
 
 impl MockReceiver {
     fn new(responses: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static) -> Arc<Self> {
-        let (received, accepted, bodies) = Default::default();
-        Arc::new(Self { script: Box::new(responses), received, accepted, request_bodies: bodies })
+        let (received, accepted, request_bodies) = Default::default();
+        Arc::new(Self { script: Box::new(responses), received, accepted, request_bodies })
     }
 
     fn listen(self: &Arc<Self>, listener: TcpListener) -> JoinHandle<()> {
@@ -120,9 +120,9 @@ impl Dispatchers {
     fn start(outbox: &Arc<dyn Outbox>, receivers: &Arc<Vec<Receiver>>, policy: RetryPolicy) -> Self {
         let stop = CancellationToken::new();
         let dispatchers = Dispatcher::for_all(outbox, receivers, policy).unwrap();
-        let running =
+        let tasks =
             dispatchers.into_iter().map(|dispatcher| tokio::spawn(dispatcher.run(stop.clone()))).collect();
-        Self { stop, tasks: running }
+        Self { stop, tasks }
     }
 
     async fn stop(self) {
@@ -170,7 +170,7 @@ async fn pending_count(outbox: &dyn Outbox) -> u64 {
 }
 
 async fn wait_until_drained(outbox: &dyn Outbox) {
-    WAIT.until("the last webhook", async || pending_count(outbox).await == 0).await;
+    WAIT.until("the outbox to empty", async || pending_count(outbox).await == 0).await;
 }
 
 /// Delivers two openings' webhooks through each outbox implementation, and returns the receivers.
@@ -428,7 +428,11 @@ async fn webhook_waits_for_the_booking_view_and_includes_seat_labels() {
         group_ids_by_opening(&shop.accepted())[0] == expected_ids()[0]
     })
     .await;
-    assert_eq!(group_ids_by_opening(&shop.received())[1], [""; 0], "nobody knows the hall yet");
+    assert_eq!(
+        group_ids_by_opening(&shop.received())[1],
+        [""; 0],
+        "webhooks must wait until their seat names are known"
+    );
     apply_remaining(&bookings, &facts).await;
     wait_until_drained(&*outbox).await;
     stop.cancel();

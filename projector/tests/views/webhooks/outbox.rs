@@ -243,7 +243,11 @@ async fn expired_lease_passes_the_queue_to_another_dispatcher() {
             Err(OutboxError::Lost)
         );
         other.delivered(&queue, &message, LEASE_DURATION).await.unwrap();
-        assert_eq!(other.take("shop", 9, LEASE_DURATION).await.unwrap(), [], "the lease goes on");
+        assert_eq!(
+            other.take("shop", 9, LEASE_DURATION).await.unwrap(),
+            [],
+            "a leased queue must not be taken again"
+        );
         fixture.remove().await;
     }
 }
@@ -279,8 +283,10 @@ async fn failed_message_is_due_again_after_the_retry_delay() {
             .failed(&queue, &message, &delivery_failure("no", true), Duration::from_millis(20))
             .await
             .unwrap();
-        WAIT.until("its time", async || !outbox.take("shop", 9, Duration::ZERO).await.unwrap().is_empty())
-            .await;
+        WAIT.until("the retry to become due", async || {
+            !outbox.take("shop", 9, Duration::ZERO).await.unwrap().is_empty()
+        })
+        .await;
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         assert_eq!(state.next.unwrap().refusals, 1);
         fixture.remove().await;

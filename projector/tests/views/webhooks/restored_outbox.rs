@@ -45,7 +45,10 @@ async fn open_outbox(fixture: &OutboxFixture) -> Arc<dyn Outbox> {
 
 async fn wait_for_checkpoint(outbox: &dyn Outbox, records: &[StoredRecord]) {
     let end = validate_records(PARTITION, Checkpoint::default(), records).batch.to;
-    WAIT.until("the log's end", async || outbox.checkpoint(PARTITION).await.unwrap() == end).await;
+    WAIT.until("the outbox to reach the log's end", async || {
+        outbox.checkpoint(PARTITION).await.unwrap() == end
+    })
+    .await;
 }
 
 async fn project_into_outbox(outbox: &Arc<dyn Outbox>, records: &[StoredRecord]) {
@@ -132,7 +135,7 @@ async fn history_restored_under_a_running_projector_is_not_sent_again() {
         let (outbox, disk) = (open_outbox(&fixture).await, log_with_records(&[]).await);
         let projections =
             start_projections(&(disk.clone() as Arc<dyn Log>), vec![outbox.clone()], &Arc::default());
-        WAIT.until("readiness", async || projections.caught_up()).await;
+        WAIT.until("the projections to catch up", async || projections.caught_up()).await;
         disk.append(&new).await;
         wait_for_checkpoint(&*outbox, &new).await;
         projections.stop().await;
