@@ -42,7 +42,7 @@ async fn subscribe(
     let (mut text, mut next, mut listening) = (Vec::new(), 0, false);
     while next < HOLD_COUNT {
         if stream.read_buf(&mut text).await.unwrap() == 0 {
-            panic!("the server gave a listener up");
+            panic!("the server closed an update stream");
         }
         let now = Instant::now();
         if !listening && text.windows(12).any(|window| window == b"event: seats") {
@@ -90,8 +90,10 @@ async fn measure_latencies_ms(address: SocketAddr) -> Vec<f64> {
     }
     let mut latencies_ms = Vec::new();
     while latencies_ms.len() < count * HOLD_COUNT {
-        let (i, at) =
-            tokio::time::timeout(DELIVERY_TIMEOUT, seen.recv()).await.expect("all see all").unwrap();
+        let (i, at) = tokio::time::timeout(DELIVERY_TIMEOUT, seen.recv())
+            .await
+            .expect("timed out waiting for every listener to receive every hold")
+            .unwrap();
         latencies_ms.push(at.duration_since(sent_at[i]).as_secs_f64() * 1e3);
     }
     latencies_ms

@@ -235,12 +235,20 @@ mod tests {
             beacons.poll().await;
             assert_eq!(beacons.pending_draws[&concert].failed_attempts, tries);
             beacons.poll().await;
-            assert_eq!(request_count.load(Ordering::Relaxed) as u32, tries, "not again at once");
+            assert_eq!(
+                request_count.load(Ordering::Relaxed) as u32,
+                tries,
+                "a failed fetch must not be retried before its backoff ends"
+            );
             beacons.pending_draws.get_mut(&concert).unwrap().next_attempt_at = Timestamp(0);
-            assert_eq!(state.writers.awaited_beacons().len(), 1, "still waiting");
+            assert_eq!(
+                state.writers.awaited_beacons().len(),
+                1,
+                "the draw must keep waiting for a valid beacon"
+            );
         }
         beacons.poll().await;
-        WAIT.until("the beacon", async || state.writers.awaited_beacons().is_empty()).await;
+        WAIT.until("the beacon to be accepted", async || state.writers.awaited_beacons().is_empty()).await;
         beacons.poll().await;
         assert_eq!(request_count.load(Ordering::Relaxed), 5);
         assert!(beacons.pending_draws.is_empty());
@@ -259,7 +267,11 @@ mod tests {
                 .values()
                 .all(|waiting| waiting.has_warned_overdue && waiting.failed_attempts == 0)
         );
-        assert_eq!(state.writers.awaited_beacons().len(), 1, "never drawn without it");
+        assert_eq!(
+            state.writers.awaited_beacons().len(),
+            1,
+            "an overdue draw must keep waiting for its beacon"
+        );
         threads.stop();
     }
 

@@ -4,7 +4,10 @@
 //! Start with `cli` for the commands and `roles` for how each role is assembled.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
-#![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]
+#![cfg_attr(
+    not(feature = "servers"),
+    allow(dead_code, unused_imports, reason = "only the `servers` feature uses them")
+)]
 
 mod beacons;
 mod cli;

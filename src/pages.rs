@@ -407,20 +407,24 @@ mod tests {
         let known = |name: &str| STATIC_FILES.iter().any(|file| file.name == name);
         for file in STATIC_FILES.iter() {
             for part in quoted_strings_after(&file.text, "\"/web/").filter(|part| !part.is_empty()) {
-                assert!(known(part), "{} needs {part}", file.name);
+                assert!(known(part), "{} refers to {part}, which is not served", file.name);
             }
             let folder = file.name.split_once('/').map_or("", |(folder, _)| folder);
             for before in ["from \"./", "import(\"./"] {
                 for part in quoted_strings_after(&file.text, before) {
-                    assert!(known(&format!("{folder}/{part}")), "{} needs {part}", file.name);
+                    assert!(
+                        known(&format!("{folder}/{part}")),
+                        "{} imports {part}, which is not served",
+                        file.name
+                    );
                 }
             }
             for part in quoted_strings_after(&file.text, "from \"../") {
-                assert!(known(part), "{} needs {part}", file.name);
+                assert!(known(part), "{} imports {part}, which is not served", file.name);
             }
             let elsewhere = quoted_strings_after(&file.text, "=\"http").next().is_some()
                 && file.content_type == HTML_CONTENT_TYPE;
-            assert!(!elsewhere, "{} loads from elsewhere", file.name);
+            assert!(!elsewhere, "{} must not refer to an external URL", file.name);
         }
     }
 
@@ -451,7 +455,10 @@ mod tests {
         assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
         for name in &named {
             for part in imported_scripts(StaticFile::find(name).unwrap()) {
-                assert!(named.contains(&part.as_str()), "{name} needs {part}");
+                assert!(
+                    named.contains(&part.as_str()),
+                    "{name} imports {part}, which the console does not preload"
+                );
             }
         }
     }

@@ -98,11 +98,11 @@ mod tests {
         let all = allowed_core_count();
         let worker_cores = if exclusive_cores().is_some() { 1 } else { all };
         pinned_runtime().unwrap().block_on(async {
-            assert_eq!(allowed_core_count(), all, "the main thread");
+            assert_eq!(allowed_core_count(), all, "the main thread must not be pinned");
             assert_eq!(tokio::spawn(async { allowed_core_count() }).await.unwrap(), worker_cores);
             let blocking =
                 tokio::spawn(async { tokio::task::spawn_blocking(allowed_core_count).await.unwrap() });
-            assert_eq!(blocking.await.unwrap(), all, "a blocking task that a worker spawned");
+            assert_eq!(blocking.await.unwrap(), all, "a blocking task must not inherit its worker's pinning");
         });
     }
 }

@@ -71,15 +71,9 @@ impl Deployment {
         let namespace = Namespace::new(&subject.path, size_from_env("USHER_BENCH_PARTITIONS", 16));
         let [projector, query] =
             ["projector", "query"].map(|role| spawn_role(namespace.build_command(&subject.path, &[role])));
-        let (subject, control) = (subject.clone(), ControlClient::new());
-        let mut deployment = Self {
-            measured_binary: subject,
-            commands: Vec::new(),
-            projector,
-            query,
-            control_client: control,
-            namespace,
-        };
+        let (measured_binary, control_client) = (subject.clone(), ControlClient::new());
+        let mut deployment =
+            Self { measured_binary, commands: Vec::new(), projector, query, control_client, namespace };
         deployment.scale_to(commands);
         wait_until_ready(deployment.projector.address);
         wait_until_ready(deployment.query.address);

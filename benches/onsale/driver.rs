@@ -36,16 +36,16 @@ impl WriterDriver {
     pub(super) fn new(log: KafkaLog, now: Timestamp) -> Self {
         let draw_keys = Arc::new(DrawKeys::new(vec![("a".to_owned(), DRAW_SECRET.into())]).unwrap());
         let config = WriterConfig::new(1, "http://127.0.0.1:1".to_owned(), Arc::clone(&draw_keys));
-        let (sender, reports) = mpsc::channel();
-        let sink: ReportSink = Arc::new(move |reports| drop(sender.send(reports)));
+        let (sender, append_reports) = mpsc::channel();
+        let report_sink: ReportSink = Arc::new(move |reports| drop(sender.send(reports)));
         let partition = Partition::new(0, Arc::new(config));
         let mut driver = Self {
             now,
             draw_keys,
             partition,
             log,
-            report_sink: sink,
-            append_reports: reports,
+            report_sink,
+            append_reports,
             appended_count: 0,
             acknowledged_count: 0,
         };

@@ -58,9 +58,8 @@ impl Measurements {
     }
 
     pub(super) fn record(self) {
-        for MetricSamples { label, unit, target, current_values: usher, baseline_values: baseline } in self.0
-        {
-            let baseline = (!baseline.is_empty()).then(|| median(baseline));
+        for MetricSamples { label, unit, target, current_values, baseline_values } in self.0 {
+            let baseline = (!baseline_values.is_empty()).then(|| median(baseline_values));
             let (limit, absolute) = match target {
                 PerformanceTarget::None => (None, true),
                 PerformanceTarget::AtMost(max) => (Some(Limit::AtMost(max)), true),
@@ -68,7 +67,8 @@ impl Measurements {
                     (baseline.map(|_| Limit::AtLeast(min_ratio)), false)
                 }
             };
-            BenchmarkResult { what: &label, usher: median(usher), baseline, unit, limit, absolute }.record();
+            BenchmarkResult { what: &label, usher: median(current_values), baseline, unit, limit, absolute }
+                .record();
         }
     }
 }
@@ -93,7 +93,7 @@ pub(super) fn longest_pause_of_joins(observed: &LoadResult, since: Instant) -> D
 
 pub(super) fn p99_ms<'a>(timings: impl Iterator<Item = &'a Timing>) -> f64 {
     let all: Vec<f64> = timings.map(|timing| timing.took.as_secs_f64() * 1e3).collect();
-    assert!(!all.is_empty(), "no such request was sent while it was measured; choose larger sizes");
+    assert!(!all.is_empty(), "no matching request was sent during the measurement; choose larger sizes");
     println!("  median of {} requests: {:.1} ms", all.len(), median(all.iter().copied()));
     percentile(all, 0.99)
 }

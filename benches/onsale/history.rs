@@ -134,9 +134,9 @@ impl Fixture {
             DEFAULT_WAIT.every_ms(250).until_blocking(what, is_reached);
         };
         let positions = "SELECT CASE WHEN count(*) = 5 THEN min(position) ELSE 0 END FROM places";
-        let elapsed_s = seconds(|| wait_for("the views", positions, end));
+        let elapsed_s = seconds(|| wait_for("the views to catch up", positions, end));
         let summaries = "SELECT coalesce(sum(cardinality(openings)), 0) FROM queue_summaries";
-        wait_for("the archives", summaries, closed.into());
+        wait_for("the closed openings to be archived", summaries, closed.into());
         servers::wait_until_ready(projector.address);
         elapsed_s
     }

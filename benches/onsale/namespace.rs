@@ -40,8 +40,8 @@ impl Namespace {
     pub(super) fn new(binary: &str, partitions: u32) -> Self {
         let name = format!("bench_{}", Uuid::new_v4().simple());
         let database_url = block_on(create_database(&stack_env("USHER_POSTGRES__URL"), &name));
-        let data = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-        let namespace = Self { name, partitions, database_url, data_dir: data };
+        let data_dir = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+        let namespace = Self { name, partitions, database_url, data_dir };
         namespace.run_subcommand(binary, &["migrate"]);
         namespace
     }

@@ -78,7 +78,7 @@ impl Sale {
         };
         control.send(sale.query_request(deployment, &after_query_string(&scheduled)));
         if opens_in.is_zero() {
-            DEFAULT_WAIT.until_blocking("the opening", || {
+            DEFAULT_WAIT.until_blocking("the opening to open", || {
                 control.send(sale.query_request(deployment, ""))["state"] == "open"
             });
         }

@@ -84,7 +84,7 @@ fn measure_startup(
     let newest = year::write_log(namespace.log(), openings, buyers_each);
     let begun = Instant::now();
     namespace.run_subcommand(&subjects[0].path, &["snapshot"]);
-    let (build_s, bytes) =
+    let (build_time_s, bytes) =
         (begun.elapsed().as_secs_f64(), namespace.query_number(SNAPSHOT_BYTES_QUERY) as f64);
     assert!(bytes > 0.0, "the smaller log is too short for a snapshot; choose larger sizes");
     let mut last_number = buyers_each;
@@ -104,5 +104,5 @@ fn measure_startup(
             assert_eq!(joined["number"], last_number, "the instance does not know all earlier joins");
         }
     }
-    SnapshotStats { build_time_s: build_s, bytes }
+    SnapshotStats { build_time_s, bytes }
 }

@@ -140,7 +140,7 @@ pub(crate) fn wait_until_status(
     condition: impl Fn(&serde_json::Value) -> bool,
 ) {
     let url = format!("http://{address}/v1/openings/premiere-2026");
-    block_on(Wait::up_to(timeout).every_ms(20).until("the status", async || {
+    block_on(Wait::up_to(timeout).every_ms(20).until("the expected opening status", async || {
         let Ok(response) = reqwest::get(&url).await else { return false };
         response.json().await.is_ok_and(|status| condition(&status))
     }));

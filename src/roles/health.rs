@@ -84,18 +84,28 @@ mod tests {
     use super::*;
 
     /// Whether an instance with this partition state reports ready.
-    fn is_ready(waiting: &[u32], all: bool, all_had_owner: bool) -> bool {
+    fn is_ready(awaiting_owner: &[u32], are_all_ownerless: bool, all_had_owner: bool) -> bool {
         let readiness = Readiness::default();
-        OwnerlessPartitions { awaiting_owner: waiting.to_vec(), errors: Vec::new(), are_all_ownerless: all }
-            .report(&readiness, all_had_owner);
+        OwnerlessPartitions {
+            awaiting_owner: awaiting_owner.to_vec(),
+            errors: Vec::new(),
+            are_all_ownerless,
+        }
+        .report(&readiness, all_had_owner);
         readiness.is_ready()
     }
 
     #[test]
     fn instance_is_unready_until_all_partitions_have_owners_and_stays_ready_if_one_moves() {
-        assert!(!is_ready(&[1], false, false), "it has just started");
+        assert!(
+            !is_ready(&[1], false, false),
+            "a new instance must be unready until all partitions have owners"
+        );
         assert!(is_ready(&[], false, true));
-        assert!(is_ready(&[1], false, true), "others go on");
-        assert!(!is_ready(&[0, 1], true, true), "nothing can be decided anywhere");
+        assert!(
+            is_ready(&[1], false, true),
+            "one ownerless partition must not make a running instance unready"
+        );
+        assert!(!is_ready(&[0, 1], true, true), "an instance must be unready when no partition has an owner");
     }
 }

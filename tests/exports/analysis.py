@@ -136,7 +136,7 @@ def check_dashboard(analyst):
     assert shares["encore / fri-gangnam"] == round(4 / 74, 4) and shares["premiere / fri-gangnam"] == round(56 / 74, 4)
     waits = panels.pop("Wait by minute of arrival, 95th percentile")
     assert {series for _, series, _ in waits} == {"encore", "premiere"}
-    assert not panels, f"no known answers for {list(panels)}"
+    assert not panels, f"these panels have no expected rows: {list(panels)}"
 
     for title, rows in panel_rows(analyst, ["encore"]).items():
         assert not any(other in str(rows) for other in ("premiere", "rehearsal")), f"{title} ignores the selector"
@@ -184,7 +184,7 @@ def main():
             sell_all()
         with serving(BINARY, "projector", **settings):
             lag = "SELECT count(*) FROM analytics.freshness_v1 WHERE behind = 0"
-            until("the views", lambda: select(analyst, lag) == [[4]])
+            until("the views to catch up", lambda: select(analyst, lag) == [[4]])
         check_dashboard(analyst)
         check_notebook(settings)
     finally:

@@ -17,7 +17,7 @@ with serving(sys.argv[1]):
     as_of = sell("gala")
     bookings = cells("bookings", as_of)
     assert {row["seats"].value: row["payment_reference"].value for row in bookings} == REFERENCES
-    assert {row["payment_reference"].data_type for row in bookings} == {"s"}, "a formula"
+    assert {row["payment_reference"].data_type for row in bookings} == {"s"}, "references must be text, not formulas"
     assert [row["amount"].value for row in bookings] == [19.5, 19.5]
     assert len(cells("holds", as_of)) == len(REFERENCES)
     assert cells("refunds", as_of) == []

@@ -43,7 +43,7 @@ def until(what, attempt):
                 return result
         except urllib.error.URLError as error:
             result = error
-        assert time.monotonic() < deadline, f"waited in vain for {what}: {result}"
+        assert time.monotonic() < deadline, f"timed out waiting for {what}: {result}"
         time.sleep(0.05)
 
 

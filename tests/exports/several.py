@@ -56,4 +56,4 @@ with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
         result = export("some", *flags)
         assert result.returncode == code and message in result.stderr, result
         assert rows("some") == combined_rows(others)
-        assert not list((folder / "some").glob(".*")), "a temporary file is left"
+        assert not list((folder / "some").glob(".*")), "a failed export must leave no temporary file"

@@ -152,7 +152,7 @@ impl<'a> PartitionSharing<'a> {
         }
         info!(?partitions, "this instance projects these partitions now");
         self.projections.assign(&partitions);
-        #[allow(clippy::cast_precision_loss, reason = "a gauge")]
+        #[allow(clippy::cast_precision_loss, reason = "a partition count fits an f64 exactly")]
         metrics::gauge!("usher_projector_partitions").set(partitions.len() as f64);
         // All partitions' end offsets are stored in one write, so the instance with partition 0 does it for
         // all.

@@ -65,9 +65,9 @@ pub(super) fn routes(
     config: &Config,
     stop: CancellationToken,
 ) -> OpenApiRouter {
-    let pass_over = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
+    let skipped_records = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
     let (partitions, extract_lock) = (config.log.partitions, Arc::default());
-    let state = ExtractsState { keys, log, partitions, skipped_records: pass_over, extract_lock, stop };
+    let state = ExtractsState { keys, log, partitions, skipped_records, extract_lock, stop };
     OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
 }
 
@@ -106,7 +106,7 @@ async fn download_extract(
     _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let ExtractsState { keys, log, partitions, skipped_records: pass_over, extract_lock, stop } = state;
+    let ExtractsState { keys, log, partitions, skipped_records, extract_lock, stop } = state;
     let by = Arc::clone(keys.caller(&headers)?.authorize(Right::Manage, Some(&opening))?);
     let ExtractLog { log, receipts } =
         log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
@@ -118,7 +118,7 @@ async fn download_extract(
     let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
     let header = Header::new(opening.clone(), partitions, receipt_keys);
     let source = LogSource::new(log, [(header.partition(), 0)]);
-    let extraction = ExtractWriter::new(header, None, pass_over).map_err(Problem::internal)?;
+    let extraction = ExtractWriter::new(header, None, skipped_records).map_err(Problem::internal)?;
 
     let (sender, mut receiver) = mpsc::channel(1);
     let runtime = Handle::current();

@@ -50,10 +50,10 @@ struct RehearsalState {
     stop: CancellationToken,
 }
 
-pub(super) fn routes(keys: Keys, data: PathBuf, stop: CancellationToken) -> OpenApiRouter {
+pub(super) fn routes(keys: Keys, data_dir: PathBuf, stop: CancellationToken) -> OpenApiRouter {
     OpenApiRouter::new().routes(routes!(rehearse)).with_state(RehearsalState {
         keys,
-        data_dir: data,
+        data_dir,
         run_lock: Arc::default(),
         stop,
     })
@@ -96,12 +96,12 @@ async fn rehearse(
     _: Query<NoParams>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let RehearsalState { keys, data_dir: data, run_lock: turn, stop } = state;
+    let RehearsalState { keys, data_dir, run_lock, stop } = state;
     let by = Arc::clone(keys.caller(request.headers())?.authorize(Right::Manage, None)?);
     let body: RehearsalBody = read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
     let visitors = require_in_range("visitors", body.visitors.unwrap_or(200), 1, MAX_VISITORS)?;
     let seconds = require_in_range("seconds", body.seconds.unwrap_or(60), 5, MAX_TIME_LIMIT_S)?;
-    let turn = turn.try_lock_owned().map_err(|_| Problem::of(ProblemType::RehearsalRunning))?;
+    let run_guard = run_lock.try_lock_owned().map_err(|_| Problem::of(ProblemType::RehearsalRunning))?;
     let starting = tokio::task::spawn_blocking(move || {
         let draft =
             DraftOpening::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;
@@ -110,7 +110,7 @@ async fn rehearse(
                 format!("for more than {MAX_SEATS} seats, run `usher rehearse --draft` on another machine");
             return Err(Problem::invalid("opening", why));
         }
-        RehearsalProcess::start(&data, body.opening.get(), visitors, seconds).map_err(|error| {
+        RehearsalProcess::start(&data_dir, body.opening.get(), visitors, seconds).map_err(|error| {
             Problem::of(ProblemType::RehearsalUnavailable)
                 .detail(format!("it cannot be started here: {error}"))
         })
@@ -129,7 +129,7 @@ async fn rehearse(
         // Release the lock before sending the result, so that the client can start the next rehearsal at
         // once.
         rehearsal.kill_and_wait().await;
-        drop(turn);
+        drop(run_guard);
         drop(sender.send_timeout(last, KEEPALIVE_INTERVAL).await);
     });
     let ended = |line: String| Ok::<_, Infallible>(line + "\n");
@@ -155,10 +155,10 @@ struct RehearsalProcess {
 }
 
 impl RehearsalProcess {
-    fn start(data: &Path, draft: &str, visitors: u32, seconds: u32) -> io::Result<Self> {
+    fn start(data_dir: &Path, draft: &str, visitors: u32, seconds: u32) -> io::Result<Self> {
         let name = "usher-rehearsal-";
-        let files = TempDir::with_prefix(name).or_else(|_| TempDir::with_prefix_in(name, data))?;
-        std::fs::write(files.path().join("draft.json"), draft)?;
+        let temp_dir = TempDir::with_prefix(name).or_else(|_| TempDir::with_prefix_in(name, data_dir))?;
+        std::fs::write(temp_dir.path().join("draft.json"), draft)?;
         // Choose the arrival period and admission rate so that every visitor can be admitted well before the
         // time limit.
         let (over, rate) = ((seconds / 6).min(visitors / 100).max(4), (visitors * 180 / seconds).max(600));
@@ -166,16 +166,16 @@ impl RehearsalProcess {
         let child = Command::new(std::env::current_exe()?)
             .args(["rehearse", "--json-lines", "--draft=draft.json", "--visit=1", "--connections=32"])
             .args(figures.map(|(name, figure)| format!("--{name}={figure}")))
-            .current_dir(files.path())
+            .current_dir(temp_dir.path())
             .env_clear()
-            .env("TMPDIR", files.path())
+            .env("TMPDIR", temp_dir.path())
             .env("USHER_LOG__PARTITIONS", "1")
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .process_group(0)
             .spawn()?;
-        let rehearsal = Self { child, _temp_dir: files };
+        let rehearsal = Self { child, _temp_dir: temp_dir };
         if let Some(group) = rehearsal.process_group() {
             // Make the out-of-memory killer choose the rehearsal's processes rather than the real server.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");

@@ -67,7 +67,7 @@ impl RequestSample {
         count
     }
 
-    #[allow(clippy::cast_precision_loss, reason = "millions")]
+    #[allow(clippy::cast_precision_loss, reason = "request counts stay far below 2^53")]
     fn traffic_since(&self, earlier: &Self) -> Traffic {
         let over_s = self.sampled_at.saturating_sub(earlier.sampled_at).max(SAMPLE_INTERVAL).as_secs_f64();
         let requests = self.request_count.saturating_sub(earlier.request_count);
@@ -165,10 +165,10 @@ pub(super) fn routes(
         let (begun, mut counts) = (Instant::now(), VecDeque::from([RequestSample::default()]));
         loop {
             tokio::time::sleep(SAMPLE_INTERVAL).await;
-            let behind_proxy = rates.as_ref().and_then(|rates| rates.refused_behind_proxy());
+            let joins_refused_behind_proxy = rates.as_ref().and_then(|rates| rates.refused_behind_proxy());
             let count = RequestSample {
                 sampled_at: begun.elapsed(),
-                joins_refused_behind_proxy: behind_proxy,
+                joins_refused_behind_proxy,
                 ..RequestSample::from_metrics(&metrics.render())
             };
             if let Some(oldest) = counts.back() {
@@ -246,10 +246,10 @@ mod tests {
             let histogram = || metrics::histogram!("usher_http_request_seconds", &labels);
             metrics::with_local_recorder(&recorder, histogram).record_many(seconds, times);
         };
-        let behind_proxy = Some((IpAddr::from([10, 0, 0, 1]), 7));
+        let joins_refused_behind_proxy = Some((IpAddr::from([10, 0, 0, 1]), 7));
         let count = |s| RequestSample {
             sampled_at: Duration::from_secs(s),
-            joins_refused_behind_proxy: behind_proxy,
+            joins_refused_behind_proxy,
             ..RequestSample::from_metrics(&recorder.handle().render())
         };
         answer(500, "/v1/openings/{opening}", "503", 9.0);

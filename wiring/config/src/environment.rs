@@ -54,7 +54,7 @@ mod tests {
     use crate::Config;
 
     /// Loads the settings with only these environment variables.
-    #[allow(clippy::result_large_err, reason = "the error is figment's")]
+    #[allow(clippy::result_large_err, reason = "figment defines the error type")]
     fn load_with_variables(variables: &[(&str, &str)]) -> Result<Config, String> {
         let mut loaded = Err(String::new());
         figment::Jail::expect_with(|jail| {
@@ -74,7 +74,11 @@ mod tests {
             assert_eq!(config.postgres.password.expose_secret(), password);
         }
         let quoted = load_with_variables(&[("USHER_POSTGRES__PASSWORD", "\"12345\"")]).unwrap();
-        assert_eq!(quoted.postgres.password.expose_secret(), "12345", "as files for Docker have it");
+        assert_eq!(
+            quoted.postgres.password.expose_secret(),
+            "12345",
+            "quotes around a value must be removed"
+        );
     }
 
     #[test]

@@ -130,7 +130,7 @@ mod tests {
     const NUMERIC_SECRET: &str = "31337313373";
 
     /// Returns the error from loading a file with this content and these environment variables.
-    #[allow(clippy::result_large_err, reason = "the error is figment's")]
+    #[allow(clippy::result_large_err, reason = "figment defines the error type")]
     fn load_error(file: &str, variables: &[(&str, &str)]) -> String {
         let mut error_text = String::new();
         figment::Jail::expect_with(|jail| {

@@ -90,13 +90,13 @@ impl Pages {
     }
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "garde requires this signature")]
 fn validate_logo(path: &str, (): &()) -> garde::Result {
     let pages = Pages { logo: path.to_owned(), ..Pages::default() };
     pages.logo().map(|_| ()).map_err(garde::Error::new)
 }
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "garde requires this signature")]
 fn validate_hex_colour(colour: &str, (): &()) -> garde::Result {
     let digits = colour.strip_prefix('#').unwrap_or_default();
     let known = digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());

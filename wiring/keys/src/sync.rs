@@ -77,9 +77,9 @@ struct RegisterState {
 
 impl Registrar {
     /// Creates a registrar, and suspends `keys` until the revocations are loaded.
-    pub fn new(keys: Keys, store: KeyStore, writing: Option<LogWriterContext>) -> Arc<Self> {
+    pub fn new(keys: Keys, store: KeyStore, log_writer: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
-        Arc::new(Self { keys, store, log_writer: writing, state: Mutex::default() })
+        Arc::new(Self { keys, store, log_writer, state: Mutex::default() })
     }
 
     fn state(&self) -> RegisterState {
@@ -118,12 +118,15 @@ impl Registrar {
         // The store is empty until a writer fills it from the log, so a stored register is complete.
         let is_complete = if self.log_writer.is_some() { logged.is_some() } else { stored.is_some() };
         self.merge_and_enforce(&stored.clone().unwrap_or_default(), is_complete);
-        if let (Some(writing), Some(_)) = (&self.log_writer, logged)
+        if let (Some(log_writer), Some(_)) = (&self.log_writer, logged)
             && !matches!(self.store, KeyStore::Nowhere)
         {
-            self.merge_and_enforce(&writing.active_keys(), true);
+            self.merge_and_enforce(&log_writer.active_keys(), true);
             let known = self.state().register;
-            writing.state.writers.record_keys(writing.changes_to_log(known.clone()).changes().collect());
+            log_writer
+                .state
+                .writers
+                .record_keys(log_writer.changes_to_log(known.clone()).changes().collect());
             if !stored.is_some_and(|stored| stored.includes(&known)) {
                 timeout(STORE_TIMEOUT, self.store.merge(&known)).await??;
             }
@@ -150,13 +153,13 @@ impl Registrar {
     /// does not write the log, and while an older instance prevents key events from being written.
     pub async fn flush(&self) -> Result<(), KeyRegisterError> {
         let can_log =
-            |writing: &&LogWriterContext| writing.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
-        let Some(writing) = self.log_writer.as_ref().filter(can_log) else { return Ok(()) };
-        let wanted = writing.changes_to_log(self.sync().await?);
+            |log_writer: &&LogWriterContext| log_writer.format.load(Ordering::Relaxed) >= KEY_EVENT_FORMAT;
+        let Some(log_writer) = self.log_writer.as_ref().filter(can_log) else { return Ok(()) };
+        let wanted = log_writer.changes_to_log(self.sync().await?);
         let has_all = |keys: &LoggedKeys| {
             keys.is_complete && KeyRegister::from_iter(keys.changes.clone()).includes(&wanted)
         };
-        let mut logged = writing.state.writers.logged_keys();
+        let mut logged = log_writer.state.writers.logged_keys();
         match timeout(LOG_FLUSH_TIMEOUT, logged.wait_for(|keys| keys.as_ref().is_some_and(has_all))).await {
             Ok(Ok(_)) => Ok(()),
             _ => Err(KeyRegisterError::NotLogged),
@@ -166,7 +169,8 @@ impl Registrar {
     /// Synchronises the key register once, and updates `readiness`. Only an unread log makes the instance
     /// unready, because a sale can continue without the database.
     pub async fn poll(&self, readiness: &Readiness) -> Result<(), KeyRegisterError> {
-        let mut awaits_log = self.log_writer.as_ref().is_some_and(|writing| writing.logged_keys().is_none());
+        let mut awaits_log =
+            self.log_writer.as_ref().is_some_and(|log_writer| log_writer.logged_keys().is_none());
         let synced = self.sync().await.map(drop);
         // The log may have been read while the store timed out.
         if awaits_log && synced.is_err() {
@@ -185,7 +189,7 @@ impl Registrar {
 
     /// Synchronises the register periodically until the future is dropped.
     pub async fn poll_forever(self: Arc<Self>, readiness: Readiness) {
-        let mut logged = self.log_writer.as_ref().map(|writing| writing.state.writers.logged_keys());
+        let mut logged = self.log_writer.as_ref().map(|log_writer| log_writer.state.writers.logged_keys());
         let mut was_failing = false;
         loop {
             let error = self.poll(&readiness).await.err();

@@ -79,7 +79,7 @@ pub fn record_rule_violations(rule: String, count: u64) {
 
 /// Sets the number of log records that the audit has not checked yet.
 pub fn set_audit_lag(records: u64) {
-    #[allow(clippy::cast_precision_loss, reason = "billions")]
+    #[allow(clippy::cast_precision_loss, reason = "record counts stay far below 2^53")]
     metrics::gauge!("usher_audit_lag").set(records as f64);
 }
 

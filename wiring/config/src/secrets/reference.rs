@@ -67,7 +67,7 @@ impl SecretReference {
 
     fn from_table(table: &Dict) -> Option<Self> {
         let text = |name: &str| table.get(name).map(|value| value.as_str().map(str::to_owned));
-        let place = match (text(FILE_FIELD), text(AWS_FIELD)) {
+        let source = match (text(FILE_FIELD), text(AWS_FIELD)) {
             (Some(path), None) => SecretSource::File(path?.into()),
             (None, Some(name)) => SecretSource::Aws(name?),
             _ => return None,
@@ -77,7 +77,7 @@ impl SecretReference {
             None => None,
         };
         let known = 1 + usize::from(key.is_some());
-        (table.len() == known).then_some(Self { source: place, key })
+        (table.len() == known).then_some(Self { source, key })
     }
 
     /// Resolves the reference from `contents`, to a value of the same type as `default`.
@@ -126,7 +126,7 @@ pub(super) fn collect_sources(
 ) -> Result<(), SecretReferenceError> {
     if let Some(reference) = SecretReference::parse(value) {
         let reference =
-            reference.map_err(|why| SecretReferenceError { setting: setting.to_owned(), cause: why })?;
+            reference.map_err(|cause| SecretReferenceError { setting: setting.to_owned(), cause })?;
         sources.insert(reference.source);
         return Ok(());
     }
@@ -182,7 +182,7 @@ fn resolve_all(
 ) -> Result<Value, SecretReferenceError> {
     if let Some(reference) = SecretReference::parse(value) {
         let value = reference.and_then(|reference| reference.resolve(default, contents));
-        return value.map_err(|why| SecretReferenceError { setting: setting.to_owned(), cause: why });
+        return value.map_err(|cause| SecretReferenceError { setting: setting.to_owned(), cause });
     }
     match value {
         Value::Dict(tag, table) => {
