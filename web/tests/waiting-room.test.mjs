@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { DESKTOP, PATIENCE_MS, PHONE, Service, accessibilityFaults, done, launch, looksWell, open, scene, visitor, withoutLongTimers } from "./service.mjs";
+import { waitUntil } from "./support/wait.mjs";
 
 let service;
 let browser;
@@ -84,7 +85,8 @@ test("ten tabs of one browser all live, by one event stream, and another takes i
   const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, DESKTOP);
   // No page gets as far as its next poll, so news can only come by the stream.
-  await withoutLongTimers(context, 5_000);
+  // Nor does a tab that needs over 2 s to load the showings open a second stream, without seats, in the meantime.
+  await withoutLongTimers(context, 2_000);
   let streams = 0;
   context.on("request", (request) => { streams += request.url().includes("/updates?") ? 1 : 0; });
   const tabs = [];
@@ -93,6 +95,11 @@ test("ten tabs of one browser all live, by one event stream, and another takes i
     await scene(tab, "before");
     tabs.push(tab);
   }
+  // A tab subscribes after it shows its scene, and misses the events before that. Each subscriber requests the stream's lock.
+  await waitUntil("every tab has subscribed to the stream", async () => {
+    const { held, pending } = await tabs[0].evaluate(() => navigator.locks.query());
+    return streams > 0 && [...held, ...pending].filter(({ name }) => name.includes("/updates?")).length === tabs.length;
+  });
   assert.equal(streams, 1);
   const news = async (message, pages) => {
     await service.operate("PUT", `${opening}/message`, { message });
