@@ -28,14 +28,18 @@ const { service, browser } = await startBrowserAndService({
   USHER_PAGES__WAITLIST_URL: `${shopRelay.base}/waitlist?opening={opening}&ticket={ticket}`,
   USHER_WEBHOOKS__RECEIVERS: webhookReceiversSetting(shopRelay.base),
 });
+const usherRelay = new Relay();
+usherRelay.target = service.base;
+await usherRelay.listen();
 let shop;
 before(async () => {
-  shop = await startShop(tempDir(), service.base);
+  shop = await startShop(tempDir(), usherRelay.base, { RETURN_URL: `${service.base}/openings/{opening}` });
   shopRelay.target = shop.base;
 });
 after(async () => {
   await shop?.stop("SIGKILL");
   shopRelay.close();
+  usherRelay.close();
 });
 
 /** Waits until the opening's latest order is in `state`, and returns the order. */
@@ -67,6 +71,17 @@ async function startPlaceholderPayment(context, opening) {
     await context.unrouteAll({ behavior: "ignoreErrors" });
     await service.operate("DELETE", payment, undefined, MERCHANT_KEY);
   };
+}
+
+/** Delays the shop's booking requests in `opening`. Returns a function that lets them through to usher. */
+function delayBookings(opening) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  usherRelay.handle = async (call) => {
+    if (call.method === "PUT" && call.path.includes(`/${opening}/bookings/`)) await released;
+    return usherRelay.forward(call);
+  };
+  return release;
 }
 
 /** Schedules an opening in which the shop takes payments, and holds G7 and G8 in a new visitor's browser. */
@@ -148,8 +163,11 @@ test("a payment that completes after the hold's original deadline still books th
   });
   await goToPaymentPage(page);
   await endPlaceholderPayment();
+  // The card takes eight seconds, so a slow browser could return to a page that already shows the booking.
+  const releaseBookings = delayBookings(opening);
   await page.click("[value=slow]");
   await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
+  releaseBookings();
   await waitForBooking(page);
   const { seats } = await waitForOrder(opening, "booked");
   assert.deepEqual(seats, ["G7", "G8"]);
