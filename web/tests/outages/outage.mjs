@@ -185,6 +185,9 @@ export async function runOutage(t, outageName, { stages = Object.keys(STAGES), i
         .map(([stage, cell]) => cell.run(() => step(STAGES[stage], cell)).catch((error) => errors.set(stage, error))),
     );
 
+  // Choosing seats and paying take many steps in the browser. They finish first, so that they do not use up the
+  // shorter deadlines of the other stages.
+  await inAllCells(async ({ startVisit }, cell) => startVisit?.(cell));
   await inAllCells(async ({ arm }, cell) => arm?.(cell));
   await outage.control(service, "kill");
   try {

@@ -9,7 +9,8 @@ import { inSeconds, joinQueue, pollOpening, waitForScene, waitForState } from ".
  * @typedef {object} Stage
  * @property {object} [schedule] Options for the stage's own opening.
  * @property {(cell: Cell) => Promise<unknown>} prepare Runs before any short deadline has started.
- * @property {(cell: Cell) => Promise<unknown>} [arm] Starts the deadlines, just before the outage.
+ * @property {(cell: Cell) => Promise<unknown>} [startVisit] Enters the seat window, before any stage is armed.
+ * @property {(cell: Cell) => Promise<unknown>} [arm] Starts the shortest deadlines, just before the outage.
  * @property {(cell: Cell) => Promise<unknown>} observe Checks what the page says during the outage.
  * @property {(cell: Cell) => Promise<unknown>} finish Books: during the outage if commands work, otherwise after it.
  */
@@ -62,7 +63,14 @@ export const STAGES = {
       await waitForScene(page, "lobby");
       await shortenDeadlines();
     },
-    arm: ({ service, opening }) => service.operate("PATCH", opening, { opens_at: inSeconds(20) }),
+    async arm({ service, opening, page }) {
+      await service.operate("PATCH", opening, { opens_at: inSeconds(20) });
+      // The page must know the new time before the outage, or it cannot tell that the draw is overdue.
+      await page.waitForFunction(
+        () =>
+          document.body.dataset.scene !== "lobby" || document.getElementById("figure")?.textContent?.startsWith("0:"),
+      );
+    },
     async observe(cell) {
       // The page cannot detect a stopped projector until the draw is overdue, so expect no notice yet.
       if (!cell.outage.isSilent) await cell.expectNotice("lobby");
@@ -100,7 +108,7 @@ export const STAGES = {
 
   choosing: {
     prepare: waitBehindAnother,
-    async arm(cell) {
+    async startVisit(cell) {
       await admit(cell);
       await enter(cell);
       await cell.page.click('[data-seat="G7"][data-state="free"]');
@@ -120,7 +128,7 @@ export const STAGES = {
   paying: {
     schedule: { policy: { payment: "merchant" } },
     prepare: waitBehindAnother,
-    async arm(cell) {
+    async startVisit(cell) {
       const { page, service, opening } = cell;
       await admit(cell);
       await enter(cell);
