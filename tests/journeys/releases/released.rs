@@ -9,6 +9,7 @@
 //! ```
 
 mod format_3;
+mod format_4;
 mod staff;
 
 use std::fs;
@@ -49,6 +50,8 @@ pub(crate) struct RecordedState {
     staff: Option<staff::RecordedStaff>,
     /// The recorded scenario of event format 3; `None` for earlier releases.
     format_3: Option<format_3::RecordedFormat3>,
+    /// The recorded scenario of event format 4; `None` for earlier releases.
+    format_4: Option<format_4::RecordedFormat4>,
 }
 
 pub(crate) fn released_dir() -> PathBuf {
@@ -140,6 +143,7 @@ pub(crate) async fn record_scenario(at: impl Fn(&str) -> ApiClient) -> RecordedS
         answers,
         staff: None,
         format_3: None,
+        format_4: None,
         ann: ann.ticket.to_string(),
         lobby: five.iter().map(|visitor| visitor.ticket.to_string()).collect(),
         waiting: vec![
@@ -238,7 +242,12 @@ async fn record_serve_fixtures(folder: &Path, binary: &str) {
     };
     let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || back_up(&["--to", &full])).await);
     let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
-    write_recorded(folder, "serve.json", &RecordedState { staff, format_3, ..record_scenario(at).await });
+    let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
+    write_recorded(
+        folder,
+        "serve.json",
+        &RecordedState { staff, format_3, format_4, ..record_scenario(at).await },
+    );
     usher.stop().await;
     let extract = folder.join(format_3::EXTRACT_FILE).display().to_string();
     let log = data.to_str().unwrap();
@@ -278,6 +287,9 @@ pub(crate) async fn check_released_data_directory(folder: &Path, data: &Path) {
     assert_scenario_continues(&recorded, at, &shop).await;
     if let Some(issued) = &recorded.format_3 {
         issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
+    }
+    if let Some(issued) = &recorded.format_4 {
+        issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
     }
     if let Some(issued) = &recorded.staff {
         issued.assert_still_valid(&at(staff::OPENING_ID), data.to_str().unwrap(), &settings).await;
@@ -333,7 +345,8 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         };
         let staff = Some(staff::record_scenario(&at(staff::OPENING_ID), || ()).await);
         let format_3 = Some(format_3::record_scenario(&at(format_3::OPENING_ID)).await);
-        let recorded = RecordedState { staff, format_3, ..record_scenario(at).await };
+        let format_4 = Some(format_4::record_scenario(&at(format_4::OPENING_ID)).await);
+        let recorded = RecordedState { staff, format_3, format_4, ..record_scenario(at).await };
         for role in &mut roles {
             role.stop().await;
         }
@@ -369,6 +382,9 @@ async fn topics_and_databases_of_earlier_releases_open_intact_and_keep_working()
         assert_scenario_continues(&recorded, at, &shop).await;
         if let Some(issued) = &recorded.format_3 {
             issued.assert_still_valid(&at(format_3::OPENING_ID)).await;
+        }
+        if let Some(issued) = &recorded.format_4 {
+            issued.assert_still_valid(&at(format_4::OPENING_ID)).await;
         }
         if let Some(issued) = &recorded.staff {
             issued.assert_still_valid(&at(staff::OPENING_ID), "kafka", &deployment.environment).await;
