@@ -43,10 +43,16 @@ impl Hall {
         let left_ms = showing.starts_at.0 - at.0;
         let kept = by.wheelchair_until_s.map(|until_s| left_ms > i64::from(until_s) * 1_000);
         let is_kept = kept == Some(true) && !wheelchair;
-        rule!(!is_kept || !has(SeatKind::Wheelchair), "a wheelchair place is held by who needs none");
+        rule!(
+            !is_kept || !has(SeatKind::Wheelchair),
+            "a visitor holds a reserved wheelchair space without asking for one"
+        );
         let usual = seats.iter().all(|seat| self.is_ordinary_seat(seat));
         let single = by.no_single_seat && usual && self.leaves_single_seat(seats, &free);
-        rule!(!single || !self.can_avoid_single_seat(seats, &free), "a single seat is left without need");
+        rule!(
+            !single || !self.can_avoid_single_seat(seats, &free),
+            "a hold leaves a single seat although it could be avoided"
+        );
         Ok(())
     }
 
