@@ -1,5 +1,6 @@
 //! Booking views: the state of seats, holds, bookings and refunds.
 
+mod booked_seats;
 mod change;
 mod counts;
 mod filter;
@@ -283,13 +284,15 @@ pub trait BookingReader: Send + Sync + 'static {
     ) -> Result<AsOf<BTreeMap<ShowingId, GuestCounts>>, ViewError>;
 
     /// Returns the active bookings of `showings`, in arbitrary order. Each call scans the opening's bookings, so ask
-    /// for many showings at once.
+    /// for many showings at once. The default implementation reads them through [`Self::bookings`].
     async fn booked_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError>;
+    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
+        booked_seats::read_from_list(self, opening, partition, showings, booked_seats::PAGE_SIZE).await
+    }
 
     /// The fares of a showing's booked seats.
     #[deprecated(note = "use `booked_seats`")]

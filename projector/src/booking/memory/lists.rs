@@ -1,11 +1,11 @@
 //! Queries that scan all of an opening's in-memory bookings.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 
 use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 
-use super::super::{BookedSeats, BookingView, GuestCounts, HoldView, Refund, RefundView};
+use super::super::{BookedSeats, GuestCounts, HoldView, Refund, RefundView, booked_seats};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -45,16 +45,7 @@ impl Bookings {
     }
 
     pub(super) fn booked_seats(&self, showings: &[ShowingId]) -> Vec<BookedSeats> {
-        let showings: HashSet<_> = showings.iter().collect();
-        let is_wanted = |it: &&BookingView| !it.seats.is_empty() && showings.contains(&it.showing);
-        let booked_seats = |booking: &BookingView| BookedSeats {
-            showing: booking.showing.clone(),
-            ticket: booking.ticket,
-            seats: booking.seats.clone(),
-            fares: booking.fares.clone(),
-            unpaid: booking.unpaid,
-        };
-        self.bookings.iter().map(|(_, booking)| booking).filter(is_wanted).map(booked_seats).collect()
+        booked_seats::select(self.bookings.iter().map(|(_, booking)| booking), showings)
     }
 
     pub(super) fn guest_counts(&self) -> BTreeMap<ShowingId, GuestCounts> {
