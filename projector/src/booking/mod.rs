@@ -3,6 +3,7 @@
 mod booked_seats;
 mod change;
 mod counts;
+mod description;
 mod filter;
 mod hall;
 pub mod memory;
@@ -38,6 +39,7 @@ pub use crate::deprecated::booking::*;
 #[allow(deprecated)]
 pub use crate::deprecated::{OPERATED_SHOWN, Operated};
 pub use change::{Change, HoldEdit};
+pub use description::SeatDescription;
 pub use filter::{BookingFilter, CheckInFilter, CommonFilter, HoldFilter, RefundFilter};
 pub use names::{NamedHall, SeatNames};
 pub use record::{BookingEdit, BookingView, CheckIn};

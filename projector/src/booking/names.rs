@@ -8,6 +8,7 @@ use tokio::sync::Mutex;
 use usher_events::ids::{HoldId, OpeningId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::{Money, Names, Plan, SeatDetails, SeatLabel, Showing};
 use usher_events::prices::Fares;
+use usher_log::Partition;
 use usher_log::partition::partition_of;
 
 use super::{BookingReader, HoldView, RefundFilter, RefundView};
@@ -92,6 +93,10 @@ impl SeatNames {
         Self { bookings, partition_count: partitions, cache: Mutex::default() }
     }
 
+    pub(crate) fn partition_of(&self, opening: &OpeningId) -> Partition {
+        partition_of(opening, self.partition_count)
+    }
+
     /// Drops the cached halls, because in a restored log a plan's name may refer to a different hall.
     pub async fn clear_cache(&self) {
         *self.cache.lock().await = NamedHallCache::default();
@@ -118,17 +123,48 @@ impl SeatNames {
         refund: RefundId,
     ) -> Result<Option<RefundView>, ViewError> {
         let filter = RefundFilter { refund: Some(refund), ..RefundFilter::default() };
-        let partition = partition_of(opening, self.partition_count);
+        let partition = self.partition_of(opening);
         Ok(self.bookings.refunds(opening, partition, &filter, Paging::first(1)).await?.value.rows.pop())
     }
 
-    /// Returns a hold; `None` if the views do not have it yet.
-    pub(crate) async fn hold(
+    /// Returns a hold and the hall that its seats belong to; `None` if the views do not have the hold yet.
+    pub(crate) async fn hold_with_hall(
         &self,
         opening: &OpeningId,
         hold: HoldId,
-    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
-        self.bookings.hold(opening, partition_of(opening, self.partition_count), hold).await
+    ) -> Result<AsOf<Option<(HoldView, Arc<NamedHall>)>>, ViewError> {
+        let found = self.bookings.hold(opening, self.partition_of(opening), hold).await?;
+        let hall = match &found.value {
+            Some(hold) => self.hall_of_hold(opening, hold).await?,
+            None => None,
+        };
+        Ok(found.map(|hold| hold.zip(hall)))
+    }
+
+    /// Returns the hall that a hold's seats belong to, even if its showing has moved to another one since; `None` if
+    /// the views do not have the showing.
+    ///
+    /// # Errors
+    /// The views are unavailable.
+    pub async fn hall_of_hold(
+        &self,
+        opening: &OpeningId,
+        hold: &HoldView,
+    ) -> Result<Option<Arc<NamedHall>>, ViewError> {
+        let partition = self.partition_of(opening);
+        let plan = match &hold.former_plan {
+            Some(plan) => Some(plan.clone()),
+            None => {
+                let current = self.bookings.plan_of(opening, partition, &hold.showing).await?.value;
+                // The showing may have moved after `hold` was read. If so, the hold now names its former plan.
+                let reread = self.bookings.hold(opening, partition, hold.hold).await?.value;
+                reread.and_then(|hold| hold.former_plan.or(current))
+            }
+        };
+        match plan {
+            Some(plan) => self.hall(opening, &plan).await.map(Some),
+            None => Ok(None),
+        }
     }
 
     /// Returns a showing's current hall; `None` if the views do not have the showing yet.
@@ -137,8 +173,7 @@ impl SeatNames {
         opening: &OpeningId,
         showing: &ShowingId,
     ) -> Result<AsOf<Option<Arc<NamedHall>>>, ViewError> {
-        let plan =
-            self.bookings.plan_of(opening, partition_of(opening, self.partition_count), showing).await?;
+        let plan = self.bookings.plan_of(opening, self.partition_of(opening), showing).await?;
         let hall = match &plan.value {
             Some(plan) => Some(self.hall(opening, plan).await?),
             None => None,
@@ -157,8 +192,7 @@ impl SeatNames {
         if let Some(hall) = cache.halls.get(&key) {
             return Ok(Arc::clone(hall));
         }
-        let body =
-            self.bookings.plan(opening, partition_of(opening, self.partition_count), plan).await?.value;
+        let body = self.bookings.plan(opening, self.partition_of(opening), plan).await?.value;
         let missing_plan =
             || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
         let hall = Arc::new(NamedHall::from_plan(&body.ok_or_else(missing_plan)?));

@@ -203,10 +203,12 @@ impl Dispatcher {
         queue: &DeliveryQueue,
         stop: &CancellationToken,
     ) -> Result<(), OutboxError> {
-        for mut message in with_outbox_timeout(self.outbox.next(queue, MAX_MESSAGES_PER_LEASE)).await? {
+        for message in with_outbox_timeout(self.outbox.next(queue, MAX_MESSAGES_PER_LEASE)).await? {
             if stop.is_cancelled() {
                 break;
             }
+            // The outbox must keep the stored body, because a retry needs the fares that enrichment removes.
+            let mut outgoing = message.clone();
             if let Some(names) = &self.enricher {
                 let Some(body) =
                     names.enriched_body(&queue.opening, &message, self.policy.names_within).await
@@ -214,9 +216,9 @@ impl Dispatcher {
                     tokio::time::sleep(enrichment::VIEW_RETRY_DELAY).await;
                     break;
                 };
-                message.body = body;
+                outgoing.body = body;
             }
-            let sent = tokio::time::timeout(self.policy.timeout, self.send(&message)).await;
+            let sent = tokio::time::timeout(self.policy.timeout, self.send(&outgoing)).await;
             let sent = sent.unwrap_or_else(|_| {
                 Err(DeliveryError::transient(format_args!("no response within {:?}", self.policy.timeout)))
             });

@@ -1,42 +1,81 @@
-//! Adds seat labels, prices and amounts to messages. A stored message has only the seat ids and fares from
-//! the log; the rest is looked up in the plan when it is sent.
+//! Adds seat labels, prices and amounts to messages when they are sent.
+//!
+//! A stored message has only the seat ids and fares from the log. The rest comes from the booking view, and only from
+//! facts that later events cannot change, so a message is the same however late it is sent:
+//!
+//! * A hold keeps its plan when its showing moves to another hall, and its seats and fares are final once it has ended.
+//! * Once a showing has a booking, it can move only to a hall with the same labels and prices.
+//! * A refund records its cause.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use usher_events::ids::{OpeningId, SeatId};
-use usher_events::ledger;
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
+use usher_log::Partition;
 
 use super::kind::WebhookKind;
 use super::message::Message;
 use crate::booking::{HoldView, NamedHall, SeatNames};
-use crate::store::{AsOf, ViewError};
+use crate::store::ViewError;
 
-/// The fields of a message's data that list seats.
-const SEAT_FIELDS: [&str; 4] = ["seats", "freed", "remaining", "left"];
 /// The JSON field for a stored message's fares. On delivery, they move into the `places` field.
 pub(super) const FARES_FIELD: &str = "fares";
 
 /// Delay before querying the views again when they have not caught up with a message.
 pub(super) const VIEW_RETRY_DELAY: Duration = Duration::from_millis(20);
-/// Maximum wait for lagging views before a webhook is sent anyway. Applies if the webhook has no refund and
-/// the views already contain its showing.
-const MAX_LAG_WAIT: Duration = Duration::from_secs(5);
 
 /// Adds seat labels, prices and amounts from the booking view to webhook messages.
-#[derive(Clone)]
 pub(super) struct MessageEnricher {
     seat_names: Arc<SeatNames>,
-    /// When the process started. After a restart the views need time to catch up, however old a message is.
-    started_at: Timestamp,
+    /// Since when each partition's booking view has been unable to describe a message.
+    unusable_since: Mutex<HashMap<Partition, Timestamp>>,
 }
 
-/// The hall of a webhook's seats, plus the hold if the webhook's own data lacks the seats or fares.
-type SeatContext = Option<(Arc<NamedHall>, Option<HoldView>)>;
+/// The booking view is unavailable, or has not reached a message's event. It may then still have a showing's
+/// previous hall.
+struct ViewNotReady;
+
+impl From<ViewError> for ViewNotReady {
+    fn from(_: ViewError) -> Self {
+        Self
+    }
+}
+
+/// What a webhook with seats is about.
+#[derive(Clone, Copy)]
+enum SeatEvent {
+    Held,
+    HoldEnded,
+    Booked,
+    Cancelled,
+    Moved,
+    Unbooked,
+}
+
+impl SeatEvent {
+    fn of(kind: WebhookKind) -> Option<Self> {
+        match kind {
+            WebhookKind::SeatsHeld => Some(Self::Held),
+            WebhookKind::HoldReleased | WebhookKind::HoldExpired => Some(Self::HoldEnded),
+            WebhookKind::BookingConfirmed => Some(Self::Booked),
+            WebhookKind::BookingCancelled => Some(Self::Cancelled),
+            WebhookKind::BookingMoved => Some(Self::Moved),
+            WebhookKind::RefundDue => Some(Self::Unbooked),
+            WebhookKind::HoldExtended
+            | WebhookKind::ShowingChanged
+            | WebhookKind::BookingPaid
+            | WebhookKind::RefundPaid
+            | WebhookKind::CodeReplaced
+            | WebhookKind::VisitorAdmitted => None,
+        }
+    }
+}
 
 fn parse_field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
     T::deserialize(data.get(name)?).ok()
@@ -44,112 +83,103 @@ fn parse_field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
 
 impl MessageEnricher {
     pub(super) fn new(names: &Arc<SeatNames>) -> Self {
-        Self { seat_names: Arc::clone(names), started_at: Timestamp::now() }
+        Self { seat_names: Arc::clone(names), unusable_since: Mutex::default() }
     }
 
-    /// Returns the message's body with `places`, `amount` and a refund's `cause`, or `None` if the caller should retry because
-    /// the views are lagging or being rebuilt. After `max_wait`, the message is sent with whatever they have.
+    /// Returns the message's body with `places`, `amount` and a refund's `cause`, or `None` if the caller should retry
+    /// because the booking view is not ready. After `max_wait`, returns the body without them.
     pub(super) async fn enriched_body(
         &self,
         opening: &OpeningId,
         message: &Message,
         max_wait: Duration,
     ) -> Option<String> {
-        let is_about_seats = !matches!(
-            message.kind,
-            WebhookKind::HoldExtended
-                | WebhookKind::ShowingChanged
-                | WebhookKind::BookingPaid
-                | WebhookKind::RefundPaid
-                | WebhookKind::CodeReplaced
-                | WebhookKind::VisitorAdmitted
-        );
-        let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
-        let Some(mut body) = body else { return Some(message.body.clone()) };
-        let found = self.load_seat_context(opening, message.kind, &body["data"]).await.ok();
-        // A view that has not reached the message's event may still have the showing's previous hall.
-        let is_caught_up = found.as_ref().is_some_and(|found| found.position > message.order.offset);
-        let context = found.and_then(|found| found.value);
-        let is_refund = !body["data"]["refund"].is_null();
-        let until = match (is_refund, &context) {
-            (true, _) => message.since.max(self.started_at) + max_wait,
-            (false, Some(_)) => message.since + max_wait.min(MAX_LAG_WAIT),
-            (false, None) => message.since + max_wait,
+        let parse = |event| Some((event, serde_json::from_str::<Value>(&message.body).ok()?));
+        let Some((event, mut body)) = SeatEvent::of(message.kind).and_then(parse) else {
+            return Some(message.body.clone());
         };
-        if !is_caught_up && Timestamp::now() < until {
-            return None;
-        }
         let data = &mut body["data"];
+        // After a failed attempt, `serve` up to release 0.4.0 stored the body that it had sent, which has no fares.
+        if data.get("places").is_some() {
+            return Some(message.body.clone());
+        }
         let fares = parse_field(data, FARES_FIELD).unwrap_or_default();
         data.as_object_mut().map(|fields| fields.remove(FARES_FIELD));
-        // Omit a refund's amount if the view is lagging, because it could be wrong.
-        if let Some((hall, hold)) = context.filter(|_| is_caught_up || !is_refund) {
-            add_places_and_amount(data, message.kind, &hall, hold, fares);
-        }
-        if let Some(refund) = parse_field(data, "refund") {
-            match self.seat_names.refund(opening, refund).await {
-                Ok(Some(refund)) => data["cause"] = json!(refund.cause()),
-                Err(_) if Timestamp::now() < until => return None,
-                Ok(None) | Err(_) => {}
+        let partition = self.seat_names.partition_of(opening);
+        match self.add_details(opening, message, event, data, &fares).await {
+            Ok(()) => drop(self.unusable_since.lock().remove(&partition)),
+            // An old message waits too, because the view may have only just begun to rebuild.
+            Err(ViewNotReady) => {
+                let now = Timestamp::now();
+                let unusable_since = *self.unusable_since.lock().entry(partition).or_insert(now);
+                if now < message.since.max(unusable_since) + max_wait {
+                    return None;
+                }
             }
         }
         Some(body.to_string())
     }
 
-    async fn load_seat_context(
+    async fn add_details(
         &self,
         opening: &OpeningId,
-        kind: WebhookKind,
-        data: &Value,
-    ) -> Result<AsOf<SeatContext>, ViewError> {
-        let needs_hold =
-            matches!(kind, WebhookKind::RefundDue | WebhookKind::HoldReleased | WebhookKind::HoldExpired);
-        let found = match parse_field(data, "hold").filter(|_| needs_hold) {
-            Some(hold) => Some(self.seat_names.hold(opening, hold).await?),
-            None => None,
+        message: &Message,
+        event: SeatEvent,
+        data: &mut Value,
+        fares: &Fares,
+    ) -> Result<(), ViewNotReady> {
+        let found = match (event, parse_field(data, "hold"), parse_field(data, "showing")) {
+            (SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Unbooked, Some(hold), _) => {
+                let found = self.seat_names.hold_with_hall(opening, hold).await?;
+                found.map(|found| found.map(|(hold, hall)| (Some(hold), hall)))
+            }
+            (_, _, Some(showing)) => {
+                self.seat_names.hall_of(opening, &showing).await?.map(|hall| Some((None, hall?)))
+            }
+            (_, _, None) => return Ok(()),
         };
-        let hold = found.as_ref().and_then(|found| found.value.clone());
-        let showing = hold.as_ref().map(|hold| hold.showing.clone()).or_else(|| parse_field(data, "showing"));
-        let Some(showing) = showing else {
-            let position = found.map_or(0, |found| found.position);
-            return Ok(AsOf { position, takeover: None, value: None });
-        };
-        let mut hall = self.seat_names.hall_of(opening, &showing).await?;
-        if let Some(plan) = hold.as_ref().and_then(|hold| hold.former_plan.as_ref()) {
-            hall.value = Some(self.seat_names.hall(opening, plan).await?);
+        let (hold, hall) =
+            found.value.filter(|_| found.position > message.order.offset).ok_or(ViewNotReady)?;
+        if let Some(refund) = parse_field(data, "refund")
+            && let Some(refund) = self.seat_names.refund(opening, refund).await?
+        {
+            data["cause"] = json!(refund.cause());
         }
-        hall.position = found.map_or(hall.position, |found| found.position.min(hall.position));
-        Ok(hall.map(|hall| hall.map(|hall| (hall, hold))))
+        add_places_and_amount(data, event, &hall, hold.as_ref(), fares);
+        Ok(())
     }
 }
 
 fn add_places_and_amount(
     data: &mut Value,
-    kind: WebhookKind,
+    event: SeatEvent,
     hall: &NamedHall,
-    hold: Option<HoldView>,
-    mut fares: Fares,
+    hold: Option<&HoldView>,
+    fares: &Fares,
 ) {
-    match hold {
-        Some(hold) if kind == WebhookKind::RefundDue => {
-            let (listed, seats): (Vec<SeatId>, _);
-            listed = parse_field(data, "seats").unwrap_or_default();
-            (seats, fares) = ledger::refunded(parse_field(data, "reason"), &listed, &fares, &hold.seats);
-            (data["showing"], data["seats"]) = (json!(hold.showing), json!(seats));
-        }
-        Some(hold) => fares = hold.fares,
-        None => {}
-    }
     let listed = |name| parse_field::<Vec<SeatId>>(data, name).unwrap_or_default();
-    let places = fares.priced(hall.labels(&SEAT_FIELDS.into_iter().flat_map(listed).collect::<Vec<_>>()));
-    let amount = match kind {
-        WebhookKind::BookingConfirmed | WebhookKind::RefundDue => Some(hall.total(&listed("seats"), &fares)),
-        WebhookKind::BookingCancelled if data["refund"].is_null() => Some(None),
-        WebhookKind::BookingCancelled => Some(hall.total(&listed("freed"), &fares)),
-        _ => None,
+    let described = match event {
+        SeatEvent::Held => hall.describe(&listed("seats"), &listed("freed"), fares),
+        // The event that ends a hold does not repeat its fares.
+        SeatEvent::HoldEnded => hall.describe(&listed("seats"), &[], hold.map_or(fares, |hold| &hold.fares)),
+        SeatEvent::Booked => hall.describe(&listed("seats"), &[], fares),
+        SeatEvent::Cancelled => hall.describe(&listed("freed"), &listed("remaining"), fares),
+        SeatEvent::Moved => hall.describe(&listed("seats"), &listed("left"), fares),
+        SeatEvent::Unbooked => {
+            let held = hold.map_or(&[][..], |hold| &hold.seats);
+            hall.describe_unbooked(parse_field(data, "reason"), &listed("seats"), held, fares)
+        }
     };
-    data["places"] = json!(places);
-    if let Some(amount) = amount {
-        data["amount"] = json!(amount);
+    data["places"] = json!(described.places);
+    match event {
+        SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Moved => {}
+        SeatEvent::Booked => data["amount"] = json!(described.amount),
+        SeatEvent::Cancelled => {
+            data["amount"] = json!(described.amount.filter(|_| !data["refund"].is_null()))
+        }
+        SeatEvent::Unbooked => {
+            data["showing"] = json!(hold.map(|hold| &hold.showing));
+            (data["seats"], data["amount"]) = (json!(described.seats), json!(described.amount));
+        }
     }
 }

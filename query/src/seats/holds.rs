@@ -86,19 +86,8 @@ async fn get_hold(
     let found = state.rebuild_guard.checked_read(partition, RequiredViews::Booking, read).await?;
     let readable = found.value.filter(|view| caller.can_read(&opening, &view.ticket));
     let Some(view) = readable else { return Err(state.not_found_as_of("hold", partition, found.position)) };
-    let places = match &view.former_plan {
-        Some(plan) => {
-            Some(state.seat_names.hall(&opening, plan).await.map_err(view_unavailable)?.labels(&view.seats))
-        }
-        None => {
-            state
-                .seat_names
-                .labels(&opening, &view.showing, &view.seats)
-                .await
-                .map_err(view_unavailable)?
-                .value
-        }
-    };
+    let hall = state.seat_names.hall_of_hold(&opening, &view).await.map_err(view_unavailable)?;
+    let places = hall.map(|hall| hall.labels(&view.seats));
     private_json(&HoldDocument {
         hold,
         expires_at: view.deadline(found.takeover),

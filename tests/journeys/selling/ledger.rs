@@ -113,8 +113,10 @@ async fn assert_sources_agree(
             *seed,
         )
     });
+    let histories = futures::future::join_all(histories).await;
+    shop.accept();
     let (mut disagreements, mut accepted) = (Vec::new(), std::collections::BTreeSet::new());
-    for history in futures::future::join_all(histories).await {
+    for history in histories {
         let (api, dir) = (&history.api, tempfile::tempdir().unwrap());
         let (report, out) = (dir.path().join("report.json"), dir.path().to_str().unwrap());
         succeeds(
@@ -196,6 +198,8 @@ async fn assert_sources_agree_on_serve(seeds: &[u64]) {
     let environment = with_shop_settings(environment(&dir), &shop);
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
+    // The shop is down during the sales, so every webhook is sent after all later changes to its showing.
+    shop.refuse();
     assert_sources_agree(&usher, &usher, &shop, &environment, seeds).await;
 }
 

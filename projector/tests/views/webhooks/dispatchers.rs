@@ -2,111 +2,29 @@
 //! least once, in order, with one id and a valid signature.
 
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use axum::Router;
-use axum::body::Bytes;
-use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode};
-use axum::response::{IntoResponse, Response};
-use serde_json::{Value, json};
-use standardwebhooks::Webhook;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 use usher_events::ids::OpeningId;
-use usher_projector::booking::SeatNames;
-use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::webhooks::{Dispatcher, Outbox, Receiver, RetryPolicy};
 use usher_testing::free_port;
 
 use crate::support::fixtures::*;
 use crate::support::harness::WAIT;
 use crate::support::history::LogEntry;
-use crate::webhooks::outbox::{OutboxFixture, SIGNING_SECRET, receivers};
-
-/// Chooses a receiver's response from the request's index and webhook id.
-type ResponseScript = Box<dyn Fn(usize, &str) -> MockResponse + Send + Sync>;
-
-#[derive(Clone, Copy)]
-enum MockResponse {
-    Status(u16),
-    /// Never responds, so that the dispatcher times out.
-    Hang,
-    /// Responds with 503 and `Retry-After` in seconds.
-    RetryAfterSeconds(u16),
-    /// Responds with 503 and a `Retry-After` date this many seconds ahead.
-    RetryAfterDate(u64),
-}
-
-/// A mock webhook receiver that records its requests.
-struct MockReceiver {
-    script: ResponseScript,
-    /// The webhook ids in order of arrival, with their arrival times.
-    received: Mutex<Vec<(String, Instant)>>,
-    /// The ids of the webhooks that got a success response.
-    accepted: Mutex<Vec<String>>,
-    /// The bodies of all requests.
-    request_bodies: Mutex<Vec<Value>>,
-}
-
-async fn handle_webhook(State(shop): State<Arc<MockReceiver>>, headers: HeaderMap, body: Bytes) -> Response {
-    Webhook::new(SIGNING_SECRET).unwrap().verify(&body, &headers).unwrap();
-    assert_eq!(headers["content-type"], "application/cloudevents+json; charset=utf-8");
-    let event: Value = serde_json::from_slice(&body).unwrap();
-    shop.request_bodies.lock().unwrap().push(event.clone());
-    let id = headers["webhook-id"].to_str().unwrap().to_owned();
-    assert_eq!(event["id"], id);
-    let nth = {
-        let mut received = shop.received.lock().unwrap();
-        received.push((id.clone(), Instant::now()));
-        received.len() - 1
-    };
-    match (shop.script)(nth, &id) {
-        MockResponse::Status(status) => {
-            let status = StatusCode::from_u16(status).unwrap();
-            if status.is_success() {
-                shop.accepted.lock().unwrap().push(id);
-            }
-            (status, "an answer").into_response()
-        }
-        MockResponse::Hang => std::future::pending().await,
-        MockResponse::RetryAfterSeconds(seconds) => {
-            (StatusCode::SERVICE_UNAVAILABLE, [("retry-after", seconds.to_string())]).into_response()
-        }
-        MockResponse::RetryAfterDate(seconds) => {
-            let at = httpdate::fmt_http_date(std::time::SystemTime::now() + Duration::from_secs(seconds));
-            (StatusCode::SERVICE_UNAVAILABLE, [("retry-after", at)]).into_response()
-        }
-    }
-}
-
-impl MockReceiver {
-    fn new(responses: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static) -> Arc<Self> {
-        let (received, accepted, request_bodies) = Default::default();
-        Arc::new(Self { script: Box::new(responses), received, accepted, request_bodies })
-    }
-
-    fn listen(self: &Arc<Self>, listener: TcpListener) -> JoinHandle<()> {
-        let router = Router::new().fallback(handle_webhook).with_state(Arc::clone(self));
-        tokio::spawn(async move { axum::serve(listener, router).await.unwrap() })
-    }
-
-    fn received(&self) -> Vec<String> {
-        self.received.lock().unwrap().iter().map(|(id, _)| id.clone()).collect()
-    }
-
-    fn accepted(&self) -> Vec<String> {
-        self.accepted.lock().unwrap().clone()
-    }
-}
+use crate::webhooks::mock_receiver::{MockReceiver, MockResponse};
+use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 fn fast_retry_policy() -> RetryPolicy {
     RetryPolicy {
         timeout: Duration::from_millis(300),
         back_off: (Duration::from_millis(10), Duration::from_secs(2)),
         refusals: 3,
+        // The fixtures' events have fixed times, which must not count as too old.
+        give_up_after: Duration::from_hours(1_000_000),
         ..RetryPolicy::default()
     }
 }
@@ -404,47 +322,6 @@ async fn status_410_suspends_delivery_without_loss_when_stop_when_gone_is_set() 
     listening.abort();
     assert_eq!(group_ids_by_opening(&shop.accepted()), expected_ids());
     fixture.remove().await;
-}
-
-#[tokio::test]
-async fn webhook_waits_for_the_booking_view_and_includes_seat_labels() {
-    let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let shop = MockReceiver::new(|_, _| MockResponse::Status(200));
-    let listening = shop.listen(listener);
-    let outbox = fixture.open(&receivers).await;
-    apply_history(&*outbox, &history_with_two_openings(), 100).await;
-    let bookings = MemoryBookings::new(1);
-    let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), 1));
-    let stop = CancellationToken::new();
-    let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..fast_retry_policy() };
-    let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
-    let running = tokio::spawn(dispatcher.with_seat_names(&names).run(stop.clone()));
-    // Give the booking view only the first opening, so that only the second one's webhooks must wait.
-    let facts = history_with_two_openings();
-    apply_history(&bookings, &facts[..facts.len() / 2], 100).await;
-    WAIT.until("the first opening's webhooks", async || {
-        group_ids_by_opening(&shop.accepted())[0] == expected_ids()[0]
-    })
-    .await;
-    assert_eq!(
-        group_ids_by_opening(&shop.received())[1],
-        [""; 0],
-        "webhooks must wait until their seat names are known"
-    );
-    apply_remaining(&bookings, &facts).await;
-    wait_until_drained(&*outbox).await;
-    stop.cancel();
-    running.await.unwrap();
-    listening.abort();
-    let bodies = shop.request_bodies.lock().unwrap().clone();
-    let swapped = bodies.iter().rfind(|bodies| bodies["data"]["freed"].is_array()).unwrap();
-    let places = swapped["data"]["places"].as_array().unwrap();
-    let labels: Vec<_> = places.iter().map(|place| (&place["seat"], &place["row"])).collect();
-    let place = |seat: &str| (json!(seat), json!("A"));
-    let expected = ["A2", "A3", "A1"].map(place);
-    assert_eq!(labels, expected.each_ref().map(|(seat, row)| (seat, row)));
 }
 
 #[tokio::test]

@@ -6,6 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use usher_events::event::*;
+use usher_events::time::Timestamp;
 use usher_log::Log;
 use usher_projector::store::{Store, StoreError};
 use usher_projector::webhooks::*;
@@ -30,8 +31,25 @@ impl OutboxFixture {
         [Self::File(tempfile::tempdir().unwrap()), Self::Database(PostgresDatabase::new().await)]
     }
 
-    /// Opens the outbox as a starting process would.
+    /// Opens the outbox with a receiver that was registered before the fixtures' events, whose times are fixed.
     pub(crate) async fn open(&self, receivers: &Arc<Vec<Receiver>>) -> Arc<dyn Outbox> {
+        match self {
+            Self::File(dir) if dir.path().join("webhooks.redb").exists() => {}
+            Self::File(dir) => {
+                let receivers = [("shop".to_owned(), Timestamp(0))].into();
+                let contents = OutboxContents { receivers, ..OutboxContents::default() };
+                EmbeddedOutbox::restore(&dir.path().join("webhooks.redb"), &contents).unwrap();
+            }
+            Self::Database(database) => {
+                let insert = "INSERT INTO usher_webhooks.receivers VALUES ('shop', 0) ON CONFLICT DO NOTHING";
+                sqlx::query(insert).execute(&database.pool).await.unwrap();
+            }
+        }
+        self.open_and_register(receivers).await
+    }
+
+    /// Opens the outbox as a starting process would.
+    async fn open_and_register(&self, receivers: &Arc<Vec<Receiver>>) -> Arc<dyn Outbox> {
         let outbox: Arc<dyn Outbox> = match self {
             Self::File(dir) => {
                 let file = dir.path().join("webhooks.redb");
@@ -172,18 +190,16 @@ async fn event_that_ends_several_holds_produces_a_webhook_for_each() {
 
 #[tokio::test]
 async fn receiver_gets_no_events_from_before_its_registration() {
-    let long_ago = |event: Event| match event {
-        Event::SeatsHeld(mut held) => {
-            held.at = usher_events::time::Timestamp(1_000);
-            held.into()
-        }
-        other => other,
-    };
     for fixture in OutboxFixture::all_backends().await {
-        let events = events_until_ann_holds().into_iter().map(long_ago).chain([hold_swapped(&["A2"])]);
-        let outbox = outbox_with_history(&fixture, &to_history(events)).await;
+        let before = Timestamp(Timestamp::now().0 - 1);
+        let outbox = fixture.open_and_register(&unreachable_receivers()).await;
+        let holds = [(1, before), (2, Timestamp::now())].map(|(hold, at)| {
+            let Event::SeatsHeld(event) = held(ANN, hold_id(hold), &["A1"]) else { unreachable!() };
+            SeatsHeld { at, ..event }.into()
+        });
+        apply_history(&*outbox, &to_history(open_queue_with(holds)), 3).await;
         let waiting = pending_ids(&*outbox).await;
-        assert_eq!(waiting.iter().map(|id| id_without_suffix(id)).collect::<Vec<_>>(), ["premiere-9-0"]);
+        assert_eq!(waiting.iter().map(|id| id_without_suffix(id)).collect::<Vec<_>>(), ["premiere-6-0"]);
         fixture.remove().await;
     }
 }
@@ -314,7 +330,7 @@ async fn dead_letter_does_not_block_the_queue_and_is_first_again_when_redriven()
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         let next = state.next.unwrap();
         assert_eq!((state.waiting, state.dead_count, next.attempts, next.refusals), (3, 0, 0, 0));
-        assert!(next.since > message.since || message.since > usher_events::time::Timestamp::now());
+        assert!(next.since > message.since || message.since > Timestamp::now());
         fixture.remove().await;
     }
 }

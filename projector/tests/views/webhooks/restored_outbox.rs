@@ -23,11 +23,6 @@ use crate::webhooks::outbox::{OutboxFixture, receivers};
 
 const LEASE_DURATION: Duration = Duration::from_mins(1);
 
-/// Returns a time far in the future, because a receiver gets nothing from before its registration.
-fn future_time(second: u32) -> usher_events::time::Timestamp {
-    at(2_000_000_000 + second)
-}
-
 /// Returns one hold event for each timestamp in `seconds`. Each holds a seat named after its timestamp, so
 /// that tests can identify its webhook.
 fn hold_events(seconds: &[u32]) -> Vec<LogEntry> {
@@ -35,7 +30,7 @@ fn hold_events(seconds: &[u32]) -> Vec<LogEntry> {
         let Event::SeatsHeld(event) = held(ANN, hold_id((*second).into()), &[&second.to_string()]) else {
             unreachable!()
         };
-        SeatsHeld { at: future_time(*second), ..event }.into()
+        SeatsHeld { at: at(*second), ..event }.into()
     }))
 }
 
@@ -112,7 +107,7 @@ async fn after_a_restore_new_events_are_sent_and_lost_ones_are_dead_lettered() {
 
         project_into_outbox(
             &outbox,
-            &continued_after_restore(&old[..2], future_time(10), &hold_events(&[11, 12, 13, 14])),
+            &continued_after_restore(&old[..2], at(10), &hold_events(&[11, 12, 13, 14])),
         )
         .await;
         assert_eq!(outbox.delivered(&queue, &pending[1], LEASE_DURATION).await, Err(OutboxError::Lost));
@@ -125,11 +120,11 @@ async fn after_a_restore_new_events_are_sent_and_lost_ones_are_dead_lettered() {
 
 #[tokio::test]
 async fn history_restored_under_a_running_projector_is_not_sent_again() {
-    let takeover = |second| vec![LogEntry::Takeover(future_time(second))];
+    let takeover = |second| vec![LogEntry::Takeover(at(second))];
     let old = records(
         &[hold_events(&[1]), takeover(2), hold_events(&[3, 4]), takeover(5), hold_events(&[6])].concat(),
     );
-    let new = continued_after_restore(&old[..4], future_time(10), &hold_events(&[11]));
+    let new = continued_after_restore(&old[..4], at(10), &hold_events(&[11]));
     for fixture in OutboxFixture::all_backends().await {
         project_and_back_up(&fixture, &old, 99).await;
         let (outbox, disk) = (open_outbox(&fixture).await, log_with_records(&[]).await);
@@ -146,13 +141,12 @@ async fn history_restored_under_a_running_projector_is_not_sent_again() {
 
 #[tokio::test]
 async fn after_switching_logs_only_the_new_logs_later_events_are_sent() {
-    let other = records(
-        &[hold_events(&[1, 2]), vec![LogEntry::Takeover(future_time(20))], hold_events(&[21])].concat(),
-    );
+    let other =
+        records(&[hold_events(&[1, 2]), vec![LogEntry::Takeover(at(20))], hold_events(&[21])].concat());
     for fixture in OutboxFixture::all_backends().await {
         project_and_back_up(
             &fixture,
-            &continued_after_restore(&[], future_time(10), &hold_events(&[11, 12, 13, 14])),
+            &continued_after_restore(&[], at(10), &hold_events(&[11, 12, 13, 14])),
             99,
         )
         .await;
@@ -171,8 +165,7 @@ async fn new_events_are_sent_when_the_views_were_dropped_during_the_restore() {
     project_and_back_up(&fixture, &old, 99).await;
     sqlx::query("DELETE FROM places").execute(&pool).await.unwrap();
     let outbox = open_outbox(&fixture).await;
-    project_into_outbox(&outbox, &continued_after_restore(&old[..2], future_time(10), &hold_events(&[11])))
-        .await;
+    project_into_outbox(&outbox, &continued_after_restore(&old[..2], at(10), &hold_events(&[11]))).await;
     assert_eq!(deliver_webhooks(&outbox, 99).await, [11]);
     fixture.remove().await;
 }
@@ -192,7 +185,7 @@ async fn full_and_incremental_backups_restore_into_an_empty_or_newer_outbox() {
             let outbox = open_outbox(&fixture).await;
             project_into_outbox(
                 &outbox,
-                &continued_after_restore(&old[..5], future_time(10), &hold_events(&[11, 12])),
+                &continued_after_restore(&old[..5], at(10), &hold_events(&[11, 12])),
             )
             .await;
             assert_eq!(deliver_webhooks(&outbox, 99).await, [4, 11, 12]);

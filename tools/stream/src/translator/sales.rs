@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, RefundReason};
 use usher_events::ids::{HoldId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{self, Cause, Entry, refund_cause};
-use usher_events::plan::{Money, SeatLabel, Showing};
+use usher_events::plan::{Money, Showing};
 use usher_events::prices::Fares;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
-use usher_projector::booking::NamedHall;
+use usher_projector::booking::{NamedHall, SeatDescription};
 
 use super::UnknownReference;
 use super::payloads::Fact;
@@ -120,8 +120,9 @@ impl Sales {
             Cause::Released => Payload::HoldReleased(self.held(entry, &[])?),
             Cause::Expired => Payload::HoldExpired(self.held(entry, &[])?),
             Cause::Booked { late } => {
-                let (booked, hold) = (self.booked(entry, &[entry.seats])?, known(entry.hold, "hold")?);
-                Payload::BookingConfirmed(Confirmation { amount: booked.total.clone(), booked, hold, late })
+                let (booked, amount) = self.booked(entry, entry.seats, &[])?;
+                let hold = known(entry.hold, "hold")?;
+                Payload::BookingConfirmed(Confirmation { amount, booked, hold, late })
             }
             Cause::Paid(amount) => Payload::BookingPaid(VenuePayment {
                 booking: booking_context(entry, known(entry.showing, "showing")?)?,
@@ -129,7 +130,7 @@ impl Sales {
             }),
             Cause::Cancelled => Payload::BookingCancelled(self.cancel(entry)?),
             Cause::MovedTo => Payload::BookingMoved(Move {
-                booked: self.booked(entry, &[entry.remaining, vacated])?,
+                booked: self.booked(entry, entry.remaining, vacated)?.0,
                 left: vacated.to_vec(),
                 taken: entry.seats.to_vec(),
             }),
@@ -161,7 +162,7 @@ impl Sales {
     }
 
     fn cancel(&mut self, entry: &Entry<'_>) -> Found<Cancellation> {
-        let booked = self.booked(entry, &[entry.seats, entry.remaining])?;
+        let (booked, freed_amount) = self.booked(entry, entry.seats, entry.remaining)?;
         let showing = &booked.booking.sale.showing;
         let (mut cause, mut amount) = (None, None);
         if let Some(refund) = entry.refund {
@@ -169,7 +170,7 @@ impl Sales {
                 showing: showing.clone(),
                 seats: entry.seats.to_vec(),
                 cause: refund_cause(None, self.showing(showing)?.is_cancelled).to_owned(),
-                amount: self.current_hall(showing)?.total(entry.seats, entry.fares),
+                amount: freed_amount,
             };
             (cause, amount) = (Some(due.cause.clone()), due.amount.clone());
             self.due_refunds.insert(refund, due);
@@ -180,12 +181,12 @@ impl Sales {
 
     fn refuse_payment(&mut self, entry: &Entry<'_>, reason: RefundReason) -> Found<UnbookedPayment> {
         let (id, hold, hall) = self.hold(entry)?;
-        let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &hold.seats);
-        let places = places(hall, &fares, &[&seats]);
+        let SeatDescription { seats, places, amount, .. } =
+            hall.describe_unbooked(Some(reason), entry.seats, &hold.seats, entry.fares);
         let due = DueRefund {
             showing: hold.showing.clone(),
             cause: refund_cause(Some(reason), self.showing(&hold.showing)?.is_cancelled).to_owned(),
-            amount: hall.total(&seats, &fares),
+            amount,
             seats,
         };
         let refund = due.clone().into_payload(entry)?;
@@ -197,25 +198,23 @@ impl Sales {
     fn held(&self, entry: &Entry<'_>, freed: &[SeatId]) -> Found<HeldSeats> {
         let (id, Hold { showing, seats, fares, .. }, hall) = self.hold(entry)?;
         let seats = if entry.seats.is_empty() { seats } else { entry.seats };
-        Ok(HeldSeats {
-            sale: sale_context(entry, showing)?,
-            hold: id,
-            seats: seats.to_vec(),
-            places: places(hall, fares, &[seats, freed]),
-            amount: hall.total(seats, fares),
-        })
+        let SeatDescription { seats, places, amount, .. } = hall.describe(seats, freed, fares);
+        Ok(HeldSeats { sale: sale_context(entry, showing)?, hold: id, seats, places, amount })
     }
 
-    /// Builds the payload for the entry's booking. Its `places` list the seats in `named`.
-    fn booked(&self, entry: &Entry<'_>, named: &[&[SeatId]]) -> Found<BookedSeats> {
+    /// Builds the payload for the entry's booking, whose `places` list `seats` and `others`. Also returns the price
+    /// of `seats`.
+    fn booked(
+        &self,
+        entry: &Entry<'_>,
+        seats: &[SeatId],
+        others: &[SeatId],
+    ) -> Found<(BookedSeats, Option<Money>)> {
         let showing = known(entry.showing, "showing")?;
         let hall = self.current_hall(showing)?;
-        Ok(BookedSeats {
-            booking: booking_context(entry, showing)?,
-            seats: entry.remaining.to_vec(),
-            places: places(hall, entry.fares, named),
-            total: hall.total(entry.remaining, entry.fares),
-        })
+        let SeatDescription { places, amount, .. } = hall.describe(seats, others, entry.fares);
+        let (booking, total) = (booking_context(entry, showing)?, hall.total(entry.remaining, entry.fares));
+        Ok((BookedSeats { booking, seats: entry.remaining.to_vec(), places, total }, amount))
     }
 
     /// Returns the hold that a ledger entry refers to, with the hall that its seats belong to.
@@ -242,10 +241,6 @@ impl DueRefund {
         let (booking, refund) = (booking_context(entry, &showing)?, known(entry.refund, "refund")?);
         Ok(Refund { booking, refund, cause, seats, amount })
     }
-}
-
-fn places(hall: &NamedHall, fares: &Fares, seats: &[&[SeatId]]) -> Vec<SeatLabel> {
-    fares.priced(hall.labels(&seats.concat()))
 }
 
 fn sale_context(entry: &Entry<'_>, showing: &ShowingId) -> Found<SaleContext> {

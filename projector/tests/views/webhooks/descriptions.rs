@@ -1,0 +1,209 @@
+//! A webhook's seat labels and amounts are those of its event, whenever it is delivered.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+use usher_events::event::*;
+use usher_events::ids::PlanName;
+use usher_events::time::Timestamp;
+use usher_projector::booking::memory::MemoryBookings;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::booking::{BookingReader, SeatNames};
+use usher_projector::store::Store;
+use usher_projector::webhooks::{DeliveryFailure, Dispatcher, Message, Outbox, Receiver, RetryPolicy};
+
+use crate::support::fixtures::*;
+use crate::support::harness::WAIT;
+use crate::support::history::{LogEntry, PARTITION};
+use crate::support::random_history::showing;
+use crate::support::servers::PostgresFixture;
+use crate::webhooks::mock_receiver::{MockReceiver, MockResponse};
+use crate::webhooks::outbox::{OutboxFixture, receivers};
+
+const LONG_WAIT: Duration = Duration::from_mins(10);
+
+/// Moves the showing to a new hall whose `seats` are in row `row` and cost `price`.
+fn hall_changed(row: &str, seats: &[&str], price: u32) -> Vec<Event> {
+    let seats: Vec<_> = seats.iter().map(|seat| json!({"seat_guid": seat, "category": "All"})).collect();
+    let plan = json!({
+        "seating": {"name": row, "categories": [{"name": "All"}], "zones": [{"rows": [{"row_number": row, "seats": seats}]}]},
+        "details": {"category_prices": {"All": {"amount": price, "currency": "KRW"}}},
+    });
+    let (name, plan) = (PlanName::new(row).unwrap(), serde_json::from_value(plan).unwrap());
+    vec![
+        PlanAdded { at: at(80), name, plan }.into(),
+        HallChanged { at: at(80), showing: showing("evening", row), fresh: true }.into(),
+    ]
+}
+
+/// Ann holds and releases A1. The hold dates from long ago, so its webhook is overdue.
+fn hold_and_release(hold: u128) -> Vec<Event> {
+    let Event::SeatsHeld(event) = held(ANN, hold_id(hold), &["A1"]) else { unreachable!() };
+    let released = ReleasedHold { hold: hold_id(hold), showing: evening(), seats: seats(&["A1"]) };
+    let long_ago = Timestamp(1_000);
+    vec![
+        SeatsHeld { at: long_ago, ..event }.into(),
+        HoldReleased { at: long_ago, ticket: ANN, released }.into(),
+    ]
+}
+
+/// A shop, and an outbox with webhooks for it.
+struct Delivery {
+    shop: Arc<MockReceiver>,
+    outbox: Arc<dyn Outbox>,
+    receivers: Arc<Vec<Receiver>>,
+    _fixture: OutboxFixture,
+}
+
+impl Delivery {
+    /// Fills the outbox from `history`. The shop answers its first `failures` requests with 503.
+    async fn new(history: &[LogEntry], failures: usize) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
+        let shop =
+            MockReceiver::new(move |nth, _| MockResponse::Status(if nth < failures { 503 } else { 200 }));
+        shop.listen(listener);
+        let fixture = OutboxFixture::File(tempfile::tempdir().unwrap());
+        let outbox = fixture.open(&receivers).await;
+        apply_history(&*outbox, history, 100).await;
+        Self { shop, outbox, receivers, _fixture: fixture }
+    }
+
+    /// Delivers until the test ends. A webhook waits for `view` for up to `names_within`.
+    fn start(self, view: Arc<dyn BookingReader>, names_within: Duration) -> Self {
+        let policy = RetryPolicy { names_within, ..RetryPolicy::default() };
+        let dispatcher = Dispatcher::for_all(&self.outbox, &self.receivers, policy).unwrap().remove(0);
+        let names = Arc::new(SeatNames::new(view, 1));
+        tokio::spawn(dispatcher.with_seat_names(&names).run(CancellationToken::new()));
+        self
+    }
+
+    /// Waits for `count` webhooks about holds, and returns the type of each with its first seat's row and price.
+    async fn holds(&self, count: usize) -> Value {
+        let describe = |body: &Value| {
+            let place = &body["data"]["places"][0];
+            json!([body["type"], place["row"], place["price"]["amount"]])
+        };
+        let arrived = async || {
+            let bodies = self.shop.request_bodies.lock().unwrap();
+            let holds: Vec<_> =
+                bodies.iter().filter(|body| body["data"]["hold"].is_string()).map(describe).collect();
+            if holds.len() >= count { Ok(json!(holds)) } else { Err(holds) }
+        };
+        WAIT.until("the webhooks", arrived).await
+    }
+}
+
+fn history_of<const N: usize>(parts: [Vec<Event>; N]) -> Vec<LogEntry> {
+    to_history(open_queue_with(parts.concat()))
+}
+
+#[tokio::test]
+async fn late_webhooks_have_the_labels_and_prices_from_before_later_hall_changes() {
+    let history = history_of([
+        hall_changed("first", &["A1"], 10_000),
+        hold_and_release(1),
+        hall_changed("dearer", &["A1"], 50_000),
+        hold_and_release(2),
+        hall_changed("without", &["Z9"], 10_000),
+    ]);
+    let database = PostgresFixture::new().await;
+    let (memory, postgres) =
+        (Arc::new(MemoryBookings::new(1)), Arc::new(PostgresBookings::new(database.pool.clone())));
+    let views: [(Arc<dyn Store>, Arc<dyn BookingReader>); 2] =
+        [(memory.clone(), memory), (postgres.clone(), postgres)];
+    for (store, view) in views {
+        apply_history(&*store, &history, 100).await;
+        let expected = json!([
+            ["seats.held", "first", 10_000],
+            ["hold.released", "first", 10_000],
+            ["seats.held", "dearer", 50_000],
+            ["hold.released", "dearer", 50_000],
+        ]);
+        assert_eq!(Delivery::new(&history, 0).await.start(view, LONG_WAIT).holds(4).await, expected);
+    }
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_hold_keeps_its_hall_if_the_showing_moves_just_after_the_hold_was_read() {
+    let first = [hall_changed("first", &["A1"], 10_000), hold_and_release(1)];
+    let moved = history_of([first.concat(), hall_changed("without", &["Z9"], 10_000)]);
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history_of(first), 100).await;
+    let hold = view.hold(&opening(), PARTITION, hold_id(1)).await.unwrap().value.unwrap();
+    apply_remaining(&*view, &moved).await;
+    let hall = SeatNames::new(view, 1).hall_of_hold(&opening(), &hold).await.unwrap().unwrap();
+    assert_eq!(hall.name, "first");
+}
+
+#[tokio::test]
+async fn an_overdue_webhook_waits_for_a_view_that_is_being_rebuilt() {
+    let first = [hall_changed("first", &["A1"], 10_000), hold_and_release(1)];
+    let history = history_of([first.concat(), hall_changed("dearer", &["A1"], 50_000), hold_and_release(2)]);
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history_of(first), 100).await;
+    let delivery = Delivery::new(&history, 0).await.start(view.clone(), LONG_WAIT);
+    // The second hall change needs no view, and the second hold is the next message after it.
+    WAIT.until("the second hall change", async || delivery.shop.accepted().len() >= 4).await;
+    apply_remaining(&*view, &history).await;
+    assert_eq!(delivery.holds(4).await[2], json!(["seats.held", "dearer", 50_000]));
+}
+
+#[tokio::test]
+async fn a_webhook_that_the_view_does_not_reach_in_time_has_no_labels_instead_of_outdated_ones() {
+    let first = hall_changed("first", &["A1"], 10_000);
+    let booked = |mut events: Vec<Event>| {
+        let Event::BookingConfirmed(event) = booking_confirmed(ANN, hold_id(1), &["A1"], false) else {
+            unreachable!()
+        };
+        events[1] = BookingConfirmed { at: Timestamp(1_000), ..event }.into();
+        events
+    };
+    let history =
+        history_of([first.clone(), hall_changed("dearer", &["A1"], 50_000), booked(hold_and_release(1))]);
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history_of([first]), 100).await;
+    let delivery = Delivery::new(&history, 0).await.start(view, Duration::from_millis(100));
+    assert_eq!(
+        delivery.holds(2).await,
+        json!([["seats.held", null, null], ["booking.confirmed", null, null]])
+    );
+}
+
+/// Ann holds A1 at a fare that the plan does not have. Also returns the booking view.
+async fn hold_for_a_youth() -> (Vec<LogEntry>, Arc<dyn BookingReader>) {
+    let Event::SeatsHeld(event) = held(ANN, hold_id(1), &["A1"]) else { unreachable!() };
+    let fares = json!({"A1": {"ticket_type": "Youth", "price": {"amount": 7_000, "currency": "KRW"}}});
+    let youth = SeatsHeld { at: Timestamp::now(), fares: serde_json::from_value(fares).unwrap(), ..event };
+    let history = to_history(open_queue_with([youth.into()]));
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history, 100).await;
+    (history, view)
+}
+
+#[tokio::test]
+async fn a_retry_has_the_same_fares_as_the_first_attempt() {
+    let (history, view) = hold_for_a_youth().await;
+    let delivery = Delivery::new(&history, 1).await.start(view, LONG_WAIT);
+    assert_eq!(delivery.holds(2).await, json!([["seats.held", "A", 7_000], ["seats.held", "A", 7_000]]));
+}
+
+#[tokio::test]
+async fn a_body_that_release_0_4_0_stored_after_a_failed_attempt_keeps_its_prices() {
+    let (history, view) = hold_for_a_youth().await;
+    let delivery = Delivery::new(&history, 0).await;
+    let queue = delivery.outbox.take("shop", 1, LONG_WAIT).await.unwrap().remove(0);
+    let message = delivery.outbox.next(&queue, 1).await.unwrap().remove(0);
+    let mut body: Value = serde_json::from_str(&message.body).unwrap();
+    body["data"].as_object_mut().unwrap().remove("fares");
+    body["data"]["places"] =
+        json!([{"seat": "A1", "row": "A", "price": {"amount": 7_000, "currency": "KRW"}}]);
+    let sent = Message { body: body.to_string(), ..message };
+    let failure = DeliveryFailure { fault: "answered 503".to_owned(), refused: false };
+    delivery.outbox.failed(&queue, &sent, &failure, Duration::ZERO).await.unwrap();
+    assert_eq!(delivery.start(view, LONG_WAIT).holds(1).await, json!([["seats.held", "A", 7_000]]));
+}
