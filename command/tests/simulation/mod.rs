@@ -19,12 +19,11 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
 use usher_command::writer::WriterRules;
+use usher_testing::seed_count;
 
 use crate::simulation::summary::CoverageCounts;
 use crate::simulation::world::World;
 
-/// The number of seeds in each test run.
-const SEED_COUNT: u64 = 1_500;
 /// The number of seeds within which a disabled safeguard must be detected.
 const MAX_SEEDS_TO_DETECT: u64 = 1_500;
 
@@ -49,7 +48,8 @@ fn invariants_hold_under_all_injected_faults() {
     let one = std::env::var("USHER_STACK_SEED")
         .ok()
         .map(|seed| seed.parse::<u64>().expect("USHER_STACK_SEED must be a number"));
-    let seeds = one.map_or(0..SEED_COUNT, |seed| seed..seed + 1);
+    let runs = seed_count(200, 1_500);
+    let seeds = one.map_or(0..runs, |seed| seed..seed + 1);
     let all = Mutex::new(CoverageCounts::default());
     let cores = std::thread::available_parallelism().unwrap().get();
     std::thread::scope(|scope| {
@@ -70,27 +70,25 @@ fn invariants_hold_under_all_injected_faults() {
         // Check that the runs covered each kind of event often enough, because an uneventful simulation would
         // find no bugs.
         assert!(
-            all.bookings > SEED_COUNT
-                && all.takeovers > 2 * SEED_COUNT
-                && all.void_records > SEED_COUNT
-                && all.refunds > SEED_COUNT / 2,
+            all.bookings > runs
+                && all.takeovers > 2 * runs
+                && all.void_records > runs
+                && all.refunds > runs / 2,
             "{all:?}"
         );
         assert!(
-            all.late_bookings > SEED_COUNT / 10
-                && all.cancelled_bookings > SEED_COUNT / 2
-                && all.expired_holds > SEED_COUNT
-                && all.owner_changes > SEED_COUNT,
+            all.late_bookings > runs / 10
+                && all.cancelled_bookings > runs / 2
+                && all.expired_holds > runs
+                && all.owner_changes > runs,
             "{all:?}"
         );
         assert!(
-            all.missed_admissions > SEED_COUNT
-                && all.closed_openings > SEED_COUNT / 10
-                && all.archived_refusals > SEED_COUNT,
+            all.missed_admissions > runs && all.closed_openings > runs / 10 && all.archived_refusals > runs,
             "{all:?}"
         );
-        assert!(all.batched_replies > SEED_COUNT && all.commands_during_handover > SEED_COUNT / 2, "{all:?}");
-        assert!(all.follower_receipts > SEED_COUNT / 20, "{all:?}");
+        assert!(all.batched_replies > runs && all.commands_during_handover > runs / 2, "{all:?}");
+        assert!(all.follower_receipts > runs / 20, "{all:?}");
     }
 }
 

@@ -10,6 +10,7 @@ use usher_events::event::{Event, TicketState};
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, CommandResult, Decision, EventEnvelope, Opening, Refusal};
+use usher_testing::seed_count;
 
 use crate::writer::cluster::{TestCluster, config};
 use crate::writer::commands::{
@@ -131,7 +132,7 @@ fn run_history(
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: seed_count(16, 64), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn eviction_does_not_change_the_replies_of_a_closed_opening((before, after) in command_history_strategy()) {

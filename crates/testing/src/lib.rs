@@ -20,6 +20,7 @@ mod postgres_replica;
 mod process;
 #[cfg(feature = "router")]
 pub mod router;
+mod seeds;
 #[cfg(feature = "servers")]
 mod servers;
 #[cfg(feature = "sale")]
@@ -37,4 +38,4 @@ mod wait;
 pub use self::{client::*, description::*, usher::*};
 #[cfg(feature = "servers")]
 pub use self::{postgres_replica::*, servers::*, tcp_proxy::*};
-pub use self::{process::*, stack::*, wait::*};
+pub use self::{process::*, seeds::*, stack::*, wait::*};

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
-use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, seed_count};
 use uuid::Uuid;
 
 use crate::support::crowd::VisitorLoad;
@@ -45,7 +45,7 @@ async fn a_full_purchase_works_in_a_single_process() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
+async fn nothing_acknowledged_is_lost_when_the_process_is_killed_repeatedly() {
     let _permit = machine::heavy_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
@@ -53,7 +53,8 @@ async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
     let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(2_000, 200).await;
     let load = VisitorLoad::start(&doors, 16, 2_000);
-    for _ in 0..10 {
+    let kills = seed_count(4, 10);
+    for _ in 0..kills {
         load.wait_for_progress(150, Duration::from_secs(60)).await;
         usher.kill_and_restart();
     }
@@ -73,7 +74,7 @@ async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
     let reopened = EmbeddedLog::open(&dir.path().join("log.usher"), 4).unwrap();
     let events = log::valid_events(&log::read_all(&reopened, 4).await);
     log::assert_nothing_lost(&events, &acknowledged);
-    println!("killed 10 times: {} acknowledged, none lost", acknowledged.len());
+    println!("killed {kills} times: {} acknowledged, none lost", acknowledged.len());
 }
 
 /// Lists the files and directories at or below `path` that group or others can access.

@@ -67,9 +67,8 @@ impl FileWindow {
             let length = (self.size - position).min(READ_CHUNK_BYTES + FRAME_MAGIC.len() as u64 - 1);
             let piece = self.bytes_at(position, usize::try_from(length).map_err(io::Error::other)?)?;
             let piece = piece.unwrap_or_default();
-            for (at, _) in
-                (position..).zip(piece.windows(FRAME_MAGIC.len())).filter(|(_, bytes)| *bytes == FRAME_MAGIC)
-            {
+            for index in memchr::memmem::find_iter(&piece, &FRAME_MAGIC) {
+                let at = position + index as u64;
                 if self.frame_header_at(at)?.is_some() {
                     return Ok(Some(at));
                 }

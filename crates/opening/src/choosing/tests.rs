@@ -6,6 +6,7 @@ use std::sync::Arc;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use usher_events::plan::{Plan, SeatKind};
+use usher_testing::seed_count;
 
 use super::geometry::MAX_DISTANCE;
 use super::search::{Score, SeatSearch};
@@ -265,7 +266,7 @@ fn any_relaxation() -> impl Strategy<Value = Relaxation> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(4_000))]
+    #![proptest_config(ProptestConfig::with_cases(seed_count(800, 4_000)))]
 
     #[test]
     fn best_seats_match_brute_force_and_use_special_seats_last(
@@ -311,7 +312,7 @@ fn companions_of(hall: &BruteForce, place: usize) -> Vec<usize> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(4_000))]
+    #![proptest_config(ProptestConfig::with_cases(seed_count(800, 4_000)))]
 
     #[test]
     fn best_seats_with_a_wheelchair_space_match_brute_force(
@@ -380,7 +381,7 @@ fn expected_violations(
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(2_000))]
+    #![proptest_config(ProptestConfig::with_cases(seed_count(400, 2_000)))]
 
     #[test]
     fn seat_rules_match_the_reference_implementation(
@@ -441,7 +442,7 @@ fn any_large_hall() -> impl Strategy<Value = GeneratedHall> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(500))]
+    #![proptest_config(ProptestConfig::with_cases(seed_count(100, 500)))]
 
     #[test]
     fn pruned_search_finds_the_same_seats_as_a_full_scan(

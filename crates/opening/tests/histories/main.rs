@@ -23,6 +23,7 @@ use usher_events::event::{Event, TicketState};
 use usher_events::ids::Ticket;
 use usher_opening::{Command, Decision, EventEnvelope, Opening, Refusal};
 use usher_shelf::SpillFile;
+use usher_testing::seed_count;
 
 use crate::greedy::SaleKind;
 use crate::simulation::{HistoryEntry, Simulation, opening_id};
@@ -37,7 +38,7 @@ thread_local! {
 }
 
 fn proptest_config_for_histories() -> ProptestConfig {
-    ProptestConfig { cases: 256, failure_persistence: None, ..ProptestConfig::default() }
+    ProptestConfig { cases: seed_count(48, 256), failure_persistence: None, ..ProptestConfig::default() }
 }
 
 fn run_history(steps: Vec<Step>) -> Result<Simulation, TestCaseError> {
@@ -132,7 +133,7 @@ fn handle_through_cqrs(
 
 #[test]
 fn greedy_visitors_never_exceed_the_seat_limit() {
-    for seed in REGRESSION_SEEDS.into_iter().chain(0..600) {
+    for seed in REGRESSION_SEEDS.into_iter().chain(0..seed_count(60, 600)) {
         if let Err(broken) = greedy::simulate_sale(SaleKind::Plain, seed) {
             panic!("seed {seed}: {broken}");
         }
@@ -142,7 +143,7 @@ fn greedy_visitors_never_exceed_the_seat_limit() {
 #[test]
 fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
     let mut counts = BTreeMap::new();
-    for seed in 0..300 {
+    for seed in 0..seed_count(100, 300) {
         let simulation = greedy::simulate_sale(SaleKind::WithAntiAbuseRules, seed)
             .unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
         count_event_kinds(&simulation, &mut counts);
@@ -167,7 +168,8 @@ fn greedy_visitors_cannot_bypass_the_anti_abuse_rules() {
 #[test]
 fn nobody_loses_a_turn_and_no_free_seat_goes_unoffered() {
     let mut counts = BTreeMap::new();
-    for seed in 0..2_000 {
+    let seeds = seed_count(200, 2_000);
+    for seed in 0..seeds {
         let simulation = turns::simulate_sale(seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
         count_event_kinds(&simulation, &mut counts);
     }
@@ -181,7 +183,10 @@ fn nobody_loses_a_turn_and_no_free_seat_goes_unoffered() {
         "TicketsAbandoned",
         "PolicyChanged by a phase",
     ] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 100), "too few `{kind}` in {counts:?}");
+        assert!(
+            counts.get(kind).is_some_and(|count| *count as u64 >= seeds / 20),
+            "too few `{kind}` in {counts:?}"
+        );
     }
 }
 

@@ -14,6 +14,7 @@ use usher_events::ids::{Actor, BookingId, ExtensionId, HoldId, PaymentId, Paymen
 use usher_events::policy::Policy;
 use usher_opening::{BestSeatsRequest, Command, Decision, Refusal, Relaxation, Schedule, ShowingPatch};
 use usher_rule_check::rule;
+use usher_testing::seed_count;
 
 use crate::greedy::{SaleKind, random_schedule, random_uuid, step_by_operator};
 use crate::policies::any_policy;
@@ -282,7 +283,8 @@ impl Sale {
 #[test]
 fn ticket_types_slow_payments_and_channels_break_no_rule_under_any_policy() {
     let mut cases = BTreeMap::<_, usize>::new();
-    for seed in 0..400 {
+    let seeds = seed_count(80, 400);
+    for seed in 0..seeds {
         let sale = Sale::run(seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
         sale.cases.into_iter().for_each(|(case, count)| *cases.entry(case).or_default() += count);
     }
@@ -296,6 +298,9 @@ fn ticket_types_slow_payments_and_channels_break_no_rule_under_any_policy() {
         "visitors-waiting",
         "visitors-choosing",
     ] {
-        assert!(cases.get(case).is_some_and(|count| *count >= 10), "too few `{case}` in {cases:?}");
+        assert!(
+            cases.get(case).is_some_and(|count| *count as u64 >= seeds / 40),
+            "too few `{case}` in {cases:?}"
+        );
     }
 }

@@ -14,6 +14,7 @@ use usher_projector::analytics::{
 };
 use usher_projector::checkpoints;
 use usher_projector::store::Store;
+use usher_testing::seed_count;
 use uuid::Uuid;
 
 use crate::contents::store_equivalence::choices;
@@ -272,7 +273,7 @@ async fn refusals_are_reported_by_reason_and_conflicts_by_seat() {
 #[test]
 fn replaying_the_log_in_other_batch_sizes_gives_the_same_analytics() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let mut runner = proptest::test_runner::TestRunner::new(ProptestConfig::with_cases(6));
+    let mut runner = proptest::test_runner::TestRunner::new(ProptestConfig::with_cases(seed_count(2, 6)));
     let case = |(choices, size): (Vec<_>, usize)| {
         runtime.block_on(async {
             let history: Vec<LogEntry> = generate_history(&choices);

@@ -7,6 +7,7 @@ use usher_projector::booking::BookingReader;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::store::Store;
+use usher_testing::seed_count;
 
 use crate::contents::store_equivalence::{choices, runtime, test_runner};
 use crate::support::fixtures::*;
@@ -35,7 +36,7 @@ fn seat_counts_are_correct_in_both_stores_after_every_batch() {
         Ok(())
     };
     let sizes = prop::collection::vec(20usize..90, 1..4);
-    test_runner(24).run(&(choices(250), sizes), case).unwrap();
+    test_runner(seed_count(6, 24)).run(&(choices(250), sizes), case).unwrap();
 }
 
 #[tokio::test]

@@ -15,6 +15,7 @@ use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
+use usher_testing::seed_count;
 
 use crate::support::fixtures::*;
 use crate::support::history::{LogEntry, PARTITION, records, split_into_batches};
@@ -69,7 +70,7 @@ fn random_histories_cover_all_common_event_types() {
         }));
         Ok(())
     };
-    test_runner(300).run(&choices(250), case).unwrap();
+    test_runner(seed_count(100, 300)).run(&choices(250), case).unwrap();
     // Random histories rarely or never have these events; the `every_event` fixture covers them.
     let covered_by_fixture = [
         // `KeysChanged` belongs to no opening, so no view sees it.
@@ -108,7 +109,7 @@ fn redis_queue_view_matches_memory_for_random_histories() {
         });
         Ok(())
     };
-    test_runner(64).run(&(choices(250), batch_size_strategy()), case).unwrap();
+    test_runner(seed_count(12, 64)).run(&(choices(250), batch_size_strategy()), case).unwrap();
 }
 
 async fn assert_redis_matches_memory(facts: &[LogEntry], sizes: &[usize]) {
@@ -261,7 +262,7 @@ fn postgres_booking_view_matches_memory_for_random_histories() {
         });
         Ok(())
     };
-    test_runner(48).run(&(choices(250), batch_size_strategy()), case).unwrap();
+    test_runner(seed_count(8, 48)).run(&(choices(250), batch_size_strategy()), case).unwrap();
 }
 
 #[tokio::test]

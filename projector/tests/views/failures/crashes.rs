@@ -9,6 +9,7 @@ use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
+use usher_testing::seed_count;
 
 use crate::support::harness::{
     CallOutcome, FaultyStore, RecordedDeadLetters, TempLog, ThrottledLog, WAIT, start_projections,
@@ -142,7 +143,7 @@ fn views_are_correct_after_a_projector_is_killed_and_restarted() {
         Ok(())
     };
     let kills = prop::collection::vec(any::<u64>(), 1..4);
-    test_runner(12).run(&(history_choices_strategy(), 1usize..20, kills), case).unwrap();
+    test_runner(seed_count(3, 12)).run(&(history_choices_strategy(), 1usize..20, kills), case).unwrap();
 }
 
 #[test]
@@ -172,7 +173,7 @@ fn views_are_correct_with_two_projectors_that_lose_requests_and_responses() {
         (1usize..30, call_outcomes_strategy()),
         (1usize..30, call_outcomes_strategy()),
     );
-    test_runner(12).run(&strategy, case).unwrap();
+    test_runner(seed_count(3, 12)).run(&strategy, case).unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use futures::future::join_all;
 use usher_events::event::{HoldReleased, OpeningRescheduled, ReleasedHold, SeatsBlocked, VisitorEntered};
 use usher_events::ids::{HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::time::Timestamp;
@@ -151,26 +152,27 @@ async fn results_without_poison(facts: &[LogEntry]) -> (QuerySet, Vec<String>, V
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn undecodable_record_halts_every_projection_until_it_is_skipped() {
-    let facts = history_with_garbage();
-    for records_per_read in [1, 7, 100] {
+    let facts = &history_with_garbage();
+    let check = |records_per_read| async move {
         let (redis, postgres) = (RedisFixture::new(), PostgresFixture::new().await);
         let bookings = || Arc::new(PostgresBookings::new(postgres.pool.clone()));
         let history = || Arc::new(PostgresHistory::new(postgres.pool.clone()));
         let memory = Arc::new(MemoryQueues::new(1));
         let queues = || Arc::new(redis.queues());
-        assert_halt_resume_and_skip(&facts, records_per_read, memory.clone(), memory).await;
-        assert_halt_resume_and_skip(&facts, records_per_read, queues(), queues()).await;
-        assert_halt_resume_and_skip(&facts, records_per_read, bookings(), bookings()).await;
-        assert_halt_resume_and_skip(&facts, records_per_read, history(), history()).await;
-        let (questions, queue, booking) = results_without_poison(&facts).await;
+        assert_halt_resume_and_skip(facts, records_per_read, memory.clone(), memory).await;
+        assert_halt_resume_and_skip(facts, records_per_read, queues(), queues()).await;
+        assert_halt_resume_and_skip(facts, records_per_read, bookings(), bookings()).await;
+        assert_halt_resume_and_skip(facts, records_per_read, history(), history()).await;
+        let (questions, queue, booking) = results_without_poison(facts).await;
         assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &queue);
         assert_same_results("Postgres", &questions.query_booking_view(&*bookings()).await, &booking);
         postgres.remove().await;
         let database = PostgresDatabase::new().await;
         let analytics = || Arc::new(PostgresAnalytics::new(database.pool.clone()));
-        assert_halt_resume_and_skip(&facts, records_per_read, analytics(), analytics()).await;
+        assert_halt_resume_and_skip(facts, records_per_read, analytics(), analytics()).await;
         database.remove().await;
-    }
+    };
+    join_all([1, 7, 100].map(check)).await;
 }
 
 /// Older logs can contain NUL characters.
@@ -258,18 +260,18 @@ async fn projection_halted_on_unknown_event_resumes_after_upgrade() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn inconsistent_event_halts_the_affected_projection() {
-    let [unknown_ticket, unknown_hold, unknown_seat] = inconsistent_histories();
-    for records_per_read in [1, 7, 100] {
+    let [unknown_ticket, unknown_hold, unknown_seat] = &inconsistent_histories();
+    let check = |records_per_read| async move {
         let redis = RedisFixture::new();
         let memory = Arc::new(MemoryQueues::new(1));
-        assert_halt_resume_and_skip(&unknown_ticket, records_per_read, memory.clone(), memory.clone()).await;
+        assert_halt_resume_and_skip(unknown_ticket, records_per_read, memory.clone(), memory.clone()).await;
         let queues = || Arc::new(redis.queues());
-        assert_halt_resume_and_skip(&unknown_ticket, records_per_read, queues(), queues()).await;
-        let questions = QuerySet::for_history(&unknown_ticket);
+        assert_halt_resume_and_skip(unknown_ticket, records_per_read, queues(), queues()).await;
+        let questions = QuerySet::for_history(unknown_ticket);
         let expected = questions.query_queue_view(&*memory).await;
         assert_same_results("Redis", &questions.query_queue_view(&redis.queues()).await, &expected);
 
-        for facts in [&unknown_hold, &unknown_seat] {
+        for facts in [unknown_hold, unknown_seat] {
             let postgres = PostgresFixture::new().await;
             let memory = Arc::new(MemoryBookings::new(1));
             assert_halt_resume_and_skip(facts, records_per_read, memory.clone(), memory.clone()).await;
@@ -280,7 +282,8 @@ async fn inconsistent_event_halts_the_affected_projection() {
             assert_same_results("Postgres", &questions.query_booking_view(&*bookings()).await, &expected);
             postgres.remove().await;
         }
-    }
+    };
+    join_all([1, 7, 100].map(check)).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -5,6 +5,7 @@ use usher_events::event::Event;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_testing::seed_count;
 
 use crate::contents::every_event::every_event;
 use crate::contents::staff::all_refunds;
@@ -97,7 +98,7 @@ fn row_per_seat_data_reads_the_same_after_migration_and_accepts_new_events() {
         });
         Ok(())
     };
-    test_runner(12).run(&choices(250), case).unwrap();
+    test_runner(seed_count(3, 12)).run(&choices(250), case).unwrap();
 }
 
 /// During an upgrade, the old release's views return 503 or lag, but never return wrong data.

@@ -13,6 +13,7 @@ use usher_projector::memory_store::VERSION;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use usher_projector::validation::validate_records;
+use usher_testing::seed_count;
 
 use crate::contents::every_event::every_event;
 use crate::contents::store_equivalence::{choices, deterministic_runner, runtime};
@@ -120,7 +121,7 @@ fn view_resumes_from_a_snapshot_at_any_position_with_the_same_results() {
         Ok(())
     };
     let stops = prop::collection::vec(any::<prop::sample::Index>(), 1..4);
-    deterministic_runner(24).run(&(choices(200), 0usize..100, stops), case).unwrap();
+    deterministic_runner(seed_count(8, 24)).run(&(choices(200), 0usize..100, stops), case).unwrap();
 }
 
 #[tokio::test]
