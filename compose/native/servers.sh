@@ -191,10 +191,11 @@ start_postgres() {
     fi
     unset PGPASSWORD
     exec "$2/postgres" -D "$1/data" -c listen_addresses=127.0.0.1 -c port="$3" \
-      -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=400 -c fsync="$4"'
+      -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=400 \
+      -c fsync="$4" -c autovacuum="$6"'
   PGPASSWORD=$POSTGRES_PASSWORD spawn postgres "$POSTGRES_HOME" \
     "${run_as[@]}" bash -c "$script" postgres "$POSTGRES_HOME" "$bin" "$POSTGRES_PORT" "${POSTGRES_FSYNC:-on}" \
-    "${POSTGRES_AUTH:-scram-sha-256}"
+    "${POSTGRES_AUTH:-scram-sha-256}" "${POSTGRES_AUTOVACUUM:-on}"
 }
 
 postgres_is_ready() {

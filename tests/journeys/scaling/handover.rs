@@ -7,7 +7,7 @@ use futures::future::join_all;
 use rdkafka::ClientConfig;
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use reqwest::Method;
-use usher_testing::{OPERATOR_KEY, Process, Stack, Visitor, until};
+use usher_testing::{OPERATOR_KEY, Process, Visitor, until};
 
 use crate::support::machine;
 use crate::support::roles::RoleProcesses;
@@ -79,25 +79,6 @@ async fn a_replaying_instance_takes_no_partition_and_delays_no_sale_or_event_for
         false,
         "the instance's replay must outlast the test"
     );
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_instance_with_a_session_timeout_that_kafka_rejects_is_unready_and_says_why() {
-    let _permit = machine::light_permit().await;
-    let stock_broker = Stack::with_kafka("group.min.session.timeout.ms=6000\n", "");
-    let mut deployment = Deployment::on_servers(&stock_broker.addresses()).await;
-    let _roles = RoleProcesses::start(&deployment, 1).await;
-    deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
-    let refused = Process::start(&["command"], &deployment.environment);
-
-    until("readiness to report the rejected session timeout", async || {
-        refused.readiness().await.is_some_and(|readiness| {
-            assert_eq!(readiness["ready"], false, "an instance that Kafka rejects must be unready");
-            assert!(!readiness.to_string().contains("an older usher"), "{readiness}");
-            readiness["parts"]["writer"].to_string().contains("`kafka.session_timeout_ms` must be between")
-        })
-    })
-    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

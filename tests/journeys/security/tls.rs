@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use sha2::{Digest, Sha256};
 use sqlx::{AssertSqlSafe, Executor, Row};
-use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, free_port};
+use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, free_port, until};
 
 use crate::support::authority::{CLIENT_CREDENTIALS, CertificateAuthority, IdentityProvider, chown_if_root};
 use crate::support::machine;
@@ -67,7 +67,8 @@ impl Brokers {
              listener.name.token.connections.max.reauth.ms=5000\n\
              listener.name.rotation.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
              listener.name.rotation.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
-             listener.name.rotation.connections.max.reauth.ms=3000\n"
+             listener.name.rotation.connections.max.reauth.ms=3000\n\
+             group.min.session.timeout.ms=6000\n"
         );
         let stack = Stack::with_kafka(&settings, &format!("{provided}/keys"));
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
@@ -192,6 +193,25 @@ async fn wrong_kafka_security_settings_are_explained_in_the_readiness_check() {
         println!("{:.1?}: {why}", begun.elapsed());
         assert!(!command.output().contains("wrong\""), "a password must not be logged: {}", command.output());
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instance_with_a_session_timeout_that_kafka_rejects_is_unready_and_says_why() {
+    let shared = BROKERS.handle();
+    let _permit = machine::light_permit().await;
+    let mut deployment = Deployment::on_servers(&shared.get_or_init(Brokers::start).stack.addresses()).await;
+    let _roles = RoleProcesses::start(&deployment, 1).await;
+    deployment.configure(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
+    let refused = Process::start(&["command"], &deployment.environment);
+
+    until("readiness to report the rejected session timeout", async || {
+        refused.readiness().await.is_some_and(|readiness| {
+            assert_eq!(readiness["ready"], false, "an instance that Kafka rejects must be unready");
+            assert!(!readiness.to_string().contains("an older usher"), "{readiness}");
+            readiness["parts"]["writer"].to_string().contains("`kafka.session_timeout_ms` must be between")
+        })
+    })
+    .await;
 }
 
 /// A Redis server that requires TLS, a client certificate and a password.

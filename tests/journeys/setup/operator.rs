@@ -52,11 +52,26 @@ fn start_serve(dir: &tempfile::TempDir) -> Process {
     Process::start(&["serve"], &settings.map(|(name, value)| (name.to_owned(), value)))
 }
 
-/// Opens a connection and sends `request`, which may be incomplete.
+/// Whether the server has read everything that was sent on `stream`, according to the kernel's table of sockets.
+fn is_read_by_server(stream: &TcpStream) -> bool {
+    let [server, client] =
+        [stream.peer_addr(), stream.local_addr()].map(|end| format!(":{:04X}", end.unwrap().port()));
+    std::fs::read_to_string("/proc/net/tcp").unwrap().lines().any(|line| {
+        let [_, local, remote, _, queues, ..] = line.split_whitespace().collect::<Vec<_>>()[..] else {
+            return false;
+        };
+        local.ends_with(&server) && remote.ends_with(&client) && queues.ends_with(":00000000")
+    })
+}
+
+/// Opens a connection, sends `request`, which may be incomplete, and waits until the server has read it.
 fn open_request(process: &Process, request: &str) -> TcpStream {
     let mut stream = TcpStream::connect(process.url().trim_start_matches("http://")).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
     stream.set_read_timeout(Some(WAIT_TIMEOUT)).unwrap();
+    Wait::DEFAULT
+        .every_ms(10)
+        .until_blocking("the server to read the request", || is_read_by_server(&stream));
     stream
 }
 
@@ -71,7 +86,6 @@ async fn shutdown_finishes_in_flight_requests_and_refuses_new_connections() {
     let blocked_request =
         "GET /v1/openings/concert?after=0.1000000_1.1000000 HTTP/1.1\r\nhost: usher\r\n\r\n";
     let mut in_flight = open_request(&usher, blocked_request);
-    tokio::time::sleep(Duration::from_millis(500)).await;
     usher.signal("TERM");
     Wait::DEFAULT.every_ms(20).until("the listener to close", async || !usher.is_listening()).await;
     let mut response = String::new();
@@ -93,7 +107,6 @@ async fn stuck_client_does_not_block_shutdown() {
     usher.ready().await;
     let _stuck = open_request(&usher, "GET /v1/openings HTTP/1.1\r\nhost: us");
     let _half = open_request(&usher, "PUT /v1/openings/a HTTP/1.1\r\nhost: u\r\ncontent-length: 9\r\n\r\n{");
-    tokio::time::sleep(Duration::from_millis(200)).await;
     usher.signal("TERM");
     assert_eq!(usher.exited().await, Some(0));
 }

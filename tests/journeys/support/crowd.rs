@@ -29,6 +29,11 @@ pub(crate) struct VisitorLoad {
 impl VisitorLoad {
     /// Starts `workers` tasks. Each runs one visitor after another, choosing randomly among `seats` seats.
     pub(crate) fn start(api: &ApiClient, workers: usize, seats: usize) -> Self {
+        Self::paced(api, workers, seats, Duration::ZERO)
+    }
+
+    /// Like [`Self::start`], but each task pauses after a visitor, which leaves CPU time for other tests.
+    pub(crate) fn paced(api: &ApiClient, workers: usize, seats: usize, pause: Duration) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let (acknowledged_commands, acknowledged_count) =
             (Arc::new(Mutex::new(Vec::new())), Arc::new(AtomicU64::new(0)));
@@ -43,6 +48,7 @@ impl VisitorLoad {
                 };
                 while !stop.load(Ordering::Relaxed) {
                     run_visitor(&api, seats, &record).await;
+                    tokio::time::sleep(pause).await;
                 }
             })
         };
