@@ -13,7 +13,7 @@ import { chromium } from "playwright-core";
 export const KEY = "an-operator-key-for-the-tests-of-pages";
 export const MERCHANT_KEY = "a-merchant-key-for-the-tests-of-pages-";
 export const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
-const BROWSER = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const BROWSER = process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell";
 // Nothing of the browser's own goes out of the machine.
 const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
   "--disable-component-update", "--disable-sync", "--host-resolver-rules=MAP tickets.test 127.0.0.1"];
@@ -211,7 +211,7 @@ export class Service {
   }
 }
 
-export const launch = (flags = []) => chromium.launch({ executablePath: BROWSER, args: [...FLAGS, ...flags] });
+export const launch = (flags = [], executablePath = BROWSER) => chromium.launch({ executablePath, args: [...FLAGS, ...flags] });
 
 export const PHONE = { viewport: { width: 390, height: 844 }, locale: "ko-KR" };
 export const DESKTOP = { viewport: { width: 1280, height: 800 }, locale: "en-US" };

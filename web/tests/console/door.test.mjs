@@ -31,7 +31,11 @@ import {
 const videoFile = join(tempDir(), "camera.y4m");
 const { service, browser } = await startBrowserAndService(
   { USHER_PAGES__QR_READER: fileURLToPath(new URL("../node_modules/qr", import.meta.url)) },
-  ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${videoFile}`],
+  [
+    "--use-fake-ui-for-media-stream",
+    "--use-fake-device-for-media-stream",
+    `--use-file-for-fake-video-capture=${videoFile}`,
+  ],
 );
 const doorKey = await createApiKey(service, "north", "door");
 

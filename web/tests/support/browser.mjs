@@ -22,6 +22,10 @@ export async function startBrowserAndService(settings = {}, browserFlags = []) {
   return { browser, service };
 }
 
+/** Starts the whole of Chromium, for features that its headless shell lacks. The shell is the default, because it does
+ * not render a browser window for every context, and so needs about half the CPU time. */
+export const launchFullBrowser = () => launchBrowser([], process.env.CHROMIUM ?? "/usr/bin/chromium");
+
 /** Waits for the sale to open, and enters the seat window with one tap. Nobody else may be waiting. @param {Page} page */
 export async function joinAndEnter(page) {
   await waitForScene(page, "open");

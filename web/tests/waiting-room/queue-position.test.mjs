@@ -9,6 +9,7 @@ import {
   closeContexts,
   disableLongTimers,
   joinAndEnter,
+  launchFullBrowser,
   newContext,
   openPage,
   startBrowserAndService,
@@ -115,9 +116,11 @@ test("a browser that cannot run the page's scripts shows a fallback notice", asy
   await closeContexts(context);
 });
 
-test("the page can register a service worker and show a notification through it on a phone", async () => {
+test("the page can register a service worker and show a notification through it on a phone", async (t) => {
   const opening = await service.schedule({ opensInS: 600 });
-  const context = await newContext(browser, PHONE);
+  const browserWithNotifications = await launchFullBrowser();
+  t.after(() => browserWithNotifications.close());
+  const context = await newContext(browserWithNotifications, PHONE);
   await context.grantPermissions(["notifications"]);
   const page = await openPage(context, openingUrl(opening));
   const titles = await page.evaluate(async () => {
