@@ -1,7 +1,7 @@
-//! Rolling upgrades and rollbacks during a sale. `.ci/released`, which `.ci/trials` calls, builds the older
-//! binaries.
+//! Rolling upgrades and rollbacks during a sale.
 
 use std::collections::BTreeSet;
+use std::process::Command;
 use std::time::Duration;
 
 use reqwest::Method;
@@ -18,6 +18,18 @@ use crate::support::servers::Deployment;
 
 /// How long the simulated visitors may take to get their next batch of commands acknowledged.
 const PROGRESS_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Returns the path of a release's binary. `arguments` are those of `.ci/released`, which builds it on first use.
+fn released_binary(arguments: &[&str]) -> String {
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/.ci/released");
+    let output = Command::new(script).args(arguments).output().unwrap();
+    assert!(
+        output.status.success(),
+        "cannot build {arguments:?}: {}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    String::from_utf8(output.stdout).unwrap().trim().to_owned()
+}
 
 /// Starts a payment for a hold, which release a9d1706 does not support. Returns the HTTP status and problem
 /// type.
@@ -38,9 +50,8 @@ async fn try_start_payment(doors: &ApiClient) -> (u16, String) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of release a9d1706"]
 async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
-    let old =
-        std::env::var("USHER_OLDER").expect("set USHER_OLDER to the binary from `.ci/released a9d1706`");
     let _permit = machine::exclusive_permit().await;
+    let old = released_binary(&["a9d1706"]);
     let deployment = Deployment::new().await;
     // Following docs/formats.md, upgrade the tables and projector first, while everything else is old.
     let mut roles = RoleProcesses::start(&deployment, 0).await;
@@ -90,9 +101,8 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of release a9d1706"]
 async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs() {
-    let old =
-        std::env::var("USHER_OLDER").expect("set USHER_OLDER to the binary from `.ci/released a9d1706`");
     let _permit = machine::exclusive_permit().await;
+    let old = released_binary(&["a9d1706"]);
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start(&deployment, 1).await;
     let mut older = Process::start_other(&old, &["command"], &deployment.environment);
@@ -119,9 +129,8 @@ async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs()
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of release 128acf0"]
 async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
-    let old = std::env::var("USHER_PREVIOUS")
-        .expect("set USHER_PREVIOUS to the binary from `.ci/released 128acf0`");
     let _permit = machine::exclusive_permit().await;
+    let old = released_binary(&["128acf0"]);
     let deployment = Deployment::new().await;
     let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
     let mut second_projector = Process::start_other(&old, &["projector"], &deployment.environment);
@@ -159,15 +168,24 @@ async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {
     println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
-/// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of release 3b93b69"]
 async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69() {
-    let old =
-        std::env::var("USHER_LATEST").expect("set USHER_LATEST to the binary from `.ci/released 3b93b69`");
     let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["3b93b69"]), "0.3.0").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "trial: needs the binary of release 0de062d"]
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_0de062d() {
+    let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["0de062d", "release"]), "0.4.0").await;
+}
+
+/// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
+async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
     let deployment = Deployment::new().await.with_receipt_key();
-    let mut roles = RoleProcesses::start_binary(&old, &deployment, 2).await;
+    let mut roles = RoleProcesses::start_binary(old, &deployment, 2).await;
     // Fill the lobbies, because release 0.3.0 lets visitors pause their heartbeats in a lobby of 500 or more.
     let lobbies = fill_lobbies(&roles, &deployment, 510).await;
     let sale = Sale::start(&roles, &deployment).await;
@@ -176,9 +194,9 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69()
     succeeds(&["migrate"], &deployment.environment).await;
     roles.projector.replace_with(binary()).await;
     roles.projector.ready().await;
-    let (old_version, new_version) = ("0.3.0", env!("CARGO_PKG_VERSION"));
+    let new_version = env!("CARGO_PKG_VERSION");
     let mut versions = [old_version; 2];
-    for (program, version) in [(binary(), new_version), (&old, old_version), (binary(), new_version)] {
+    for (program, version) in [(binary(), new_version), (old, old_version), (binary(), new_version)] {
         for at in 0..2 {
             sale.route_to([&roles.commands[1 - at]]);
             roles.commands[at].replace_with(program).await;
@@ -203,7 +221,7 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_3b93b69()
                     let response = doors.command(Method::POST, &path, &visitor.secret, None).await;
                     assert_eq!(response.body["state"], "lobby", "{versions:?}: {response:?}");
                     let is_quiet = response.body.get("quiet").is_some();
-                    assert!(!is_quiet || owner.version == old_version, "{versions:?}: {response:?}");
+                    assert!(!is_quiet || owner.version == "0.3.0", "{versions:?}: {response:?}");
                 }
             }
         }
