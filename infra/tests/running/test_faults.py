@@ -48,6 +48,8 @@ def test_a_stopped_projection_raises_an_alarm_and_fails_the_health_check_until_i
         Visitor(opening).buy("S2")
         signals.expect("ProjectionStopped", "projection-stopped")
         until(lambda: not prod.is_healthy("projector"), "the health check to fail")
+        # The alarm is raised before the halt is stored, and `resume` does nothing until then.
+        until(lambda: "an operator must resume it" in prod.processes["projector"].log.read_text(), "the stored halt")
         superuser.run("ALTER TABLE holds DROP CONSTRAINT fault")
     partition = request("GET", opening).json()["as_of"].partition(".")[0]
     prod.run("projector", "projector", "resume", "--projection=booking", f"--partition={partition}", "--by=test")
