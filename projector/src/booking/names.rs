@@ -127,18 +127,13 @@ impl SeatNames {
         Ok(self.bookings.refunds(opening, partition, &filter, Paging::first(1)).await?.value.rows.pop())
     }
 
-    /// Returns a hold and the hall that its seats belong to; `None` if the views do not have the hold yet.
-    pub(crate) async fn hold_with_hall(
+    /// Returns a hold; `None` if the views do not have it yet.
+    pub(crate) async fn hold(
         &self,
         opening: &OpeningId,
         hold: HoldId,
-    ) -> Result<AsOf<Option<(HoldView, Arc<NamedHall>)>>, ViewError> {
-        let found = self.bookings.hold(opening, self.partition_of(opening), hold).await?;
-        let hall = match &found.value {
-            Some(hold) => self.hall_of_hold(opening, hold).await?,
-            None => None,
-        };
-        Ok(found.map(|hold| hold.zip(hall)))
+    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
+        self.bookings.hold(opening, self.partition_of(opening), hold).await
     }
 
     /// Returns the hall that a hold's seats belong to, even if its showing has moved to another one since; `None` if

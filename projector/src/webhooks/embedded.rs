@@ -127,8 +127,7 @@ impl EmbeddedOutbox {
                 let opening =
                     OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
                 let queue = state.queues.entry((receiver.to_owned(), opening)).or_default();
-                let dead = from_json::<StoredMessage>(stored_message.value())?.dead;
-                *(if dead { &mut queue.dead_letter_count } else { &mut queue.pending_count }) += 1;
+                queue.count_message(from_json::<StoredMessage>(stored_message.value())?.dead);
             }
         }
         transaction.commit().map_err(outbox_error)?;

@@ -22,7 +22,7 @@ use usher_log::Partition;
 use super::kind::WebhookKind;
 use super::message::Message;
 use crate::booking::{HoldView, NamedHall, SeatNames};
-use crate::store::ViewError;
+use crate::store::{AsOf, ViewError};
 
 /// The JSON field for a stored message's fares. On delivery, they move into the `places` field.
 pub(super) const FARES_FIELD: &str = "fares";
@@ -45,6 +45,11 @@ impl From<ViewError> for ViewNotReady {
     fn from(_: ViewError) -> Self {
         Self
     }
+}
+
+/// Returns what was read from the booking view, if the view had reached the event of `message`.
+fn including_event<T>(message: &Message, read: AsOf<T>) -> Result<T, ViewNotReady> {
+    if read.position > message.order.offset { Ok(read.value) } else { Err(ViewNotReady) }
 }
 
 /// What a webhook with seats is about.
@@ -128,24 +133,28 @@ impl MessageEnricher {
         data: &mut Value,
         fares: &Fares,
     ) -> Result<(), ViewNotReady> {
-        let found = match (event, parse_field(data, "hold"), parse_field(data, "showing")) {
-            (SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Unbooked, Some(hold), _) => {
-                let found = self.seat_names.hold_with_hall(opening, hold).await?;
-                found.map(|found| found.map(|(hold, hall)| (Some(hold), hall)))
+        let hold = match (event, parse_field(data, "hold")) {
+            (SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Unbooked, Some(hold)) => {
+                including_event(message, self.seat_names.hold(opening, hold).await?)?
             }
-            (_, _, Some(showing)) => {
-                self.seat_names.hall_of(opening, &showing).await?.map(|hall| Some((None, hall?)))
-            }
-            (_, _, None) => return Ok(()),
+            _ => None,
         };
-        let (hold, hall) =
-            found.value.filter(|_| found.position > message.order.offset).ok_or(ViewNotReady)?;
+        let hall = match (&hold, parse_field(data, "showing")) {
+            (Some(hold), _) => Some(self.seat_names.hall_of_hold(opening, hold).await?.ok_or(ViewNotReady)?),
+            // A booking, or a hold that a restore has lost and whose dead letter was redriven.
+            (None, Some(showing)) => {
+                including_event(message, self.seat_names.hall_of(opening, &showing).await?)?
+            }
+            (None, None) => None,
+        };
         if let Some(refund) = parse_field(data, "refund")
             && let Some(refund) = self.seat_names.refund(opening, refund).await?
         {
             data["cause"] = json!(refund.cause());
         }
-        add_places_and_amount(data, event, &hall, hold.as_ref(), fares);
+        if let Some(hall) = hall {
+            add_places_and_amount(data, event, &hall, hold.as_ref(), fares);
+        }
         Ok(())
     }
 }

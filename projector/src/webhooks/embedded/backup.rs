@@ -84,13 +84,17 @@ impl EmbeddedOutbox {
             let mut checkpoints = transaction.open_table(CHECKPOINTS_TABLE).map_err(outbox_error)?;
             checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(outbox_error)?;
         }
-        insert_messages(&transaction, &orphans::messages_after_rewind(messages, to.position))?;
+        let messages = orphans::messages_after_rewind(messages, to.position);
+        insert_messages(&transaction, &messages)?;
         // End the leases together with the commit; otherwise a delivery in progress would acknowledge its
         // message by an offset that is being reused.
         let mut state = self.lock_state();
         transaction.commit().map_err(outbox_error)?;
         for (_, queue) in state.queues.iter_mut().filter(|((_, opening), _)| is_affected(opening)) {
-            queue.lease_token = None;
+            (queue.lease_token, queue.pending_count, queue.dead_letter_count) = (None, 0, 0);
+        }
+        for UndeliveredMessage { receiver, opening, dead, .. } in messages {
+            state.queues.entry((receiver, opening)).or_default().count_message(dead);
         }
         state.checkpoints.remove(&partition);
         state.halts.remove(&partition);

@@ -23,6 +23,11 @@ impl QueueLease {
         self.pending_count > 0 && is_free && self.due_at <= now
     }
 
+    /// Counts a stored message as pending or as a dead letter.
+    pub(super) fn count_message(&mut self, is_dead: bool) {
+        *(if is_dead { &mut self.dead_letter_count } else { &mut self.pending_count }) += 1;
+    }
+
     /// Decrements the count of pending messages, and extends the lease.
     pub(super) fn finish_message(&mut self, lease: Duration) {
         self.pending_count = self.pending_count.saturating_sub(1);

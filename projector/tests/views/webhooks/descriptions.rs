@@ -174,6 +174,15 @@ async fn a_webhook_that_the_view_does_not_reach_in_time_has_no_labels_instead_of
     );
 }
 
+#[tokio::test]
+async fn the_webhook_of_a_hold_that_a_restore_has_lost_does_not_wait_for_it() {
+    let first = hall_changed("first", &["A1"], 10_000);
+    let view = Arc::new(MemoryBookings::new(1));
+    apply_history(&*view, &history_of([first.clone(), hold_and_release(2)]), 100).await;
+    let delivery = Delivery::new(&history_of([first, hold_and_release(1)]), 0).await.start(view, LONG_WAIT);
+    assert_eq!(delivery.holds(2).await[0], json!(["seats.held", "first", 10_000]));
+}
+
 /// Ann holds A1 at a fare that the plan does not have. Also returns the booking view.
 async fn hold_for_a_youth() -> (Vec<LogEntry>, Arc<dyn BookingReader>) {
     let Event::SeatsHeld(event) = held(ANN, hold_id(1), &["A1"]) else { unreachable!() };

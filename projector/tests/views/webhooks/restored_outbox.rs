@@ -112,6 +112,8 @@ async fn after_a_restore_new_events_are_sent_and_lost_ones_are_dead_lettered() {
         .await;
         assert_eq!(outbox.delivered(&queue, &pending[1], LEASE_DURATION).await, Err(OutboxError::Lost));
         assert_eq!(deliver_webhooks(&outbox, 99).await, [11, 12, 13, 14]);
+        let status = outbox.lines(&opening()).await.unwrap().remove(0);
+        assert_eq!((status.waiting, status.dead_count), (0, 3));
         assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 3);
         assert_eq!(deliver_webhooks(&outbox, 99).await, [3, 4, 5]);
         fixture.remove().await;
