@@ -61,6 +61,13 @@ pub const MAX_MESSAGE_BYTES: usize = MAX_RECORD_BYTES + 1024 * 1024;
 /// seat ids of 190 four-byte characters: 3 MiB.
 pub const MIN_MESSAGE_BYTES: usize = 4 * 1024 * 1024;
 
+/// How long a broker may take to respond to a request that is always small and quick, before its connection is
+/// replaced. A lost machine closes no connections.
+const SMALL_REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+/// How often a client asks which broker leads a partition or coordinates its group. Otherwise it would ask only after an
+/// error, and a silent broker causes none.
+const LEADER_REFRESH_INTERVAL: Duration = Duration::from_secs(3);
+
 /// The Kafka connection settings and the log's topic layout.
 #[derive(Debug, Clone)]
 pub struct KafkaConfig {
@@ -137,7 +144,20 @@ impl KafkaConfig {
             .set("isolation.level", "read_uncommitted")
             // Log closed connections, because that is the only sign of a broker that hangs up immediately.
             .set("log.connection.close", "true")
+            .set("socket.timeout.ms", SMALL_REQUEST_TIMEOUT.as_millis().to_string())
             .set_log_level(RDKafkaLogLevel::Info);
+        client
+    }
+
+    /// The settings of a client that finds the successor of a silent broker by itself. `request_timeout` bounds each of
+    /// its requests.
+    fn self_refreshing_client_config(&self, request_timeout: Duration) -> ClientConfig {
+        let mut client = self.base_client_config();
+        client
+            .set("socket.timeout.ms", request_timeout.as_millis().to_string())
+            .set("topic.metadata.refresh.interval.ms", LEADER_REFRESH_INTERVAL.as_millis().to_string())
+            // Keep librdkafka's default, which would otherwise shrink to three refresh intervals.
+            .set("metadata.max.age.ms", "900000");
         client
     }
 
@@ -191,8 +211,8 @@ impl KafkaLog {
         let producers = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
         let broker_health = BrokerHealth::new(&config.security);
         let (config, metadata) = (Arc::new(config), Arc::default());
-        let readers = Readers::new(Arc::clone(&config), broker_health.clone());
         let watermarks = Watermarks::new(Arc::clone(&config), broker_health.clone(), Arc::clone(&metadata));
+        let readers = Readers::new(Arc::clone(&config), broker_health.clone(), Arc::clone(&watermarks));
         Ok(Self { config, broker_health, producers, readers, metadata_client: metadata, watermarks })
     }
 

@@ -182,6 +182,7 @@ impl TopicClient {
 
     fn admin(&self) -> Result<Arc<AdminClient<BrokerHealth>>, TopicAdminError> {
         let mut client = self.config.base_client_config();
+        client.set("socket.timeout.ms", RESPONSE_TIMEOUT.as_millis().to_string());
         // Nothing polls the admin client's log lines, so they would accumulate. Responses carry the errors
         // anyway.
         client.set_log_level(RDKafkaLogLevel::Emerg);

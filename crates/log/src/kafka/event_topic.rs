@@ -63,7 +63,7 @@ pub enum EventTopicError {
 }
 
 /// A message to publish.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct OutgoingMessage {
     /// The partition to publish to, which has the same number as the opening's partition in the log.
     pub partition: Partition,
@@ -111,7 +111,7 @@ impl EventTopic {
     /// Checks the topic's settings and fences all earlier publishers. The brokers abort any transaction that an earlier
     /// publisher left open.
     pub async fn take_over(log: &KafkaConfig, topic: &str) -> Result<Self, EventTopicError> {
-        let config = KafkaConfig { topic: topic.to_owned(), message_timeout: STEP_TIMEOUT, ..log.clone() };
+        let config = KafkaConfig { topic: topic.to_owned(), ..log.clone() };
         check_settings(&config).await?;
         let broker_health = BrokerHealth::new(&config.security);
         let clients = Clients {
@@ -258,7 +258,11 @@ async fn check_settings(config: &KafkaConfig) -> Result<(), EventTopicError> {
 
 fn producer_config(config: &KafkaConfig) -> ClientConfig {
     let mut client = producer::config(config);
-    client.set("transactional.id", &config.topic).set("linger.ms", "5");
+    client
+        .set("transactional.id", &config.topic)
+        .set("linger.ms", "5")
+        // A message outlasts several requests, so a transaction survives the loss of a broker.
+        .set("message.timeout.ms", STEP_TIMEOUT.as_millis().to_string());
     client
 }
 

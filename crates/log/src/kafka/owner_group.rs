@@ -23,7 +23,7 @@ use tracing::{debug, error, info, warn};
 
 use super::health::{self, BrokerHealth};
 use super::members::{self, Members};
-use super::{KafkaConfig, KafkaConfigError};
+use super::{KafkaConfig, KafkaConfigError, LEADER_REFRESH_INTERVAL, SMALL_REQUEST_TIMEOUT};
 use crate::Partition;
 
 /// The tracing target. It differs from the module path because operators' log filters match on it.
@@ -61,6 +61,7 @@ pub struct OwnerGroup {
     members: watch::Receiver<Option<Members>>,
     membership: watch::Receiver<Membership>,
     is_leaving: Arc<AtomicBool>,
+    is_out_of_contact: Arc<AtomicBool>,
     should_stop: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
 }
@@ -68,7 +69,7 @@ pub struct OwnerGroup {
 /// The Kafka client settings for a consumer group member that reads no records.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let session_ms = config.owners_session.as_millis().max(1);
-    let mut client = config.base_client_config();
+    let mut client = config.self_refreshing_client_config(SMALL_REQUEST_TIMEOUT);
     client
         .set("group.id", &config.owners_group)
         .set("client.id", members::client_id())
@@ -78,6 +79,8 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
         .set("partition.assignment.strategy", "cooperative-sticky")
         .set("session.timeout.ms", session_ms.to_string())
         .set("heartbeat.interval.ms", (session_ms / 6).max(1).to_string())
+        // A request to join waits for five minutes, unless the client learns of a new coordinator.
+        .set("coordinator.query.interval.ms", LEADER_REFRESH_INTERVAL.as_millis().to_string())
         .set("enable.auto.commit", "false")
         .set("enable.auto.offset.store", "false")
         .set("auto.offset.reset", "latest")
@@ -95,6 +98,7 @@ impl OwnerGroup {
         let (set_membership, membership) = watch::channel(Membership::Joining);
         let leaving = Arc::new(AtomicBool::new(false));
         let moved = Arc::new(AtomicBool::new(false));
+        let is_out_of_contact = Arc::new(AtomicBool::new(false));
         let broker_health = BrokerHealth::new(&config.security);
         let context = GroupListener {
             broker_health: broker_health.clone(),
@@ -102,6 +106,7 @@ impl OwnerGroup {
             suggest,
             membership: set_membership,
             is_leaving: Arc::clone(&leaving),
+            is_out_of_contact: Arc::clone(&is_out_of_contact),
             has_rebalanced: Arc::clone(&moved),
         };
         let join = |config: &KafkaConfig, context: &GroupListener| {
@@ -148,6 +153,7 @@ impl OwnerGroup {
             members,
             membership,
             is_leaving: leaving,
+            is_out_of_contact,
             should_stop,
             thread: Some(thread),
         })
@@ -156,6 +162,11 @@ impl OwnerGroup {
     /// Whether the group has accepted this instance yet.
     pub fn membership(&self) -> Membership {
         self.membership.borrow().clone()
+    }
+
+    /// Whether this instance has lost contact with the group, which may have assigned its partitions to others since.
+    pub fn is_out_of_contact(&self) -> bool {
+        self.is_out_of_contact.load(Ordering::Relaxed)
     }
 
     /// Watches the group's members. `None` until the brokers have reported them.
@@ -210,6 +221,7 @@ struct GroupListener {
     suggest: watch::Sender<BTreeSet<Partition>>,
     membership: watch::Sender<Membership>,
     is_leaving: Arc<AtomicBool>,
+    is_out_of_contact: Arc<AtomicBool>,
     /// Whether a rebalance has happened since the member list was last refreshed.
     has_rebalanced: Arc<AtomicBool>,
 }
@@ -290,6 +302,7 @@ impl GroupListener {
         consumer.pause(moved)?;
         self.suggest(before.union(partitions).copied().collect());
         self.membership.send_replace(Membership::Joined);
+        self.is_out_of_contact.store(false, Ordering::Relaxed);
         Ok(())
     }
 
@@ -306,6 +319,7 @@ impl GroupListener {
             consumer.unassign()?;
         }
         if out_of_contact {
+            self.is_out_of_contact.store(true, Ordering::Relaxed);
             warn!(target: LOG_TARGET, "lost contact with the writers' consumer group; keeping its last assignment");
         } else if !self.is_leaving.load(Ordering::Relaxed) {
             let left = self.suggest.borrow().difference(partitions).copied().collect();

@@ -30,7 +30,7 @@ use tracing::error;
 
 use self::backlog::{Backlog, Message, PendingReports};
 use super::health::BrokerHealth;
-use super::{KafkaConfig, KafkaConfigError, kafka_partition};
+use super::{KafkaConfig, KafkaConfigError, SMALL_REQUEST_TIMEOUT, kafka_partition};
 use crate::record::{Offset, Record};
 use crate::{AppendError, Partition, ReportSink};
 
@@ -39,10 +39,17 @@ const MAX_QUEUED_RECORDS: usize = 100_000;
 const MAX_QUEUED_BYTES: usize = 256 * 1024 * 1024;
 /// How often the poller checks for expired records and for shutdown.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
+/// The longest request timeout that librdkafka accepts from a producer with transactions.
+const MAX_REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The producer settings that the fencing protocol requires.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
-    let mut client = config.base_client_config();
+    // librdkafka limits a batch's request by both timeouts, so the request timeout must not be the shorter one.
+    let request_timeout = match config.message_timeout {
+        Duration::ZERO => MAX_REQUEST_TIMEOUT,
+        timeout => timeout.clamp(SMALL_REQUEST_TIMEOUT, MAX_REQUEST_TIMEOUT),
+    };
+    let mut client = config.self_refreshing_client_config(request_timeout);
     client
         .set("acks", "all")
         .set("enable.idempotence", "true")

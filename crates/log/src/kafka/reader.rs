@@ -9,6 +9,7 @@
 //! is queued for a reader that does not ask, so a stalled one neither delays the
 //! others nor makes memory grow.
 
+mod broker_watch;
 mod dispatcher;
 mod fetcher;
 mod window;
@@ -20,9 +21,11 @@ use async_trait::async_trait;
 use rdkafka::ClientConfig;
 use tokio::sync::oneshot;
 
+use self::broker_watch::BrokerWatch;
 use self::dispatcher::{DispatcherHandle, Request, Response};
 use super::KafkaConfig;
 use super::health::{self, BrokerHealth};
+use super::watermarks::Watermarks;
 use crate::record::{Offset, StoredRecord};
 use crate::{LogReader, Partition, ReadError};
 
@@ -43,6 +46,8 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
         .set("auto.offset.reset", "error")
         .set("isolation.level", "read_uncommitted")
         .set("check.crcs", "true")
+        // A fetch may be large, throttled or from cold storage. `BrokerWatch` notices a lost broker much sooner.
+        .set("socket.timeout.ms", "60000")
         .set("queued.min.messages", "10000")
         .set("queued.max.messages.kbytes", "4096")
         .set("fetch.message.max.bytes", "1048576")
@@ -59,12 +64,17 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 pub(super) struct Readers {
     config: Arc<KafkaConfig>,
     broker_health: BrokerHealth,
+    lookups: Arc<Watermarks>,
     dispatcher: OnceLock<DispatcherHandle>,
 }
 
 impl Readers {
-    pub(super) fn new(config: Arc<KafkaConfig>, broker_health: BrokerHealth) -> Arc<Self> {
-        Arc::new(Self { config, broker_health, dispatcher: OnceLock::new() })
+    pub(super) fn new(
+        config: Arc<KafkaConfig>,
+        broker_health: BrokerHealth,
+        lookups: Arc<Watermarks>,
+    ) -> Arc<Self> {
+        Arc::new(Self { config, broker_health, lookups, dispatcher: OnceLock::new() })
     }
 
     pub(super) fn read(self: &Arc<Self>, partition: Partition, from: Offset) -> Box<dyn LogReader> {
@@ -84,9 +94,16 @@ impl Readers {
             return Ok(running);
         }
         self.config.security.wait_for_token(TOKEN_TIMEOUT).await;
-        let started = DispatcherHandle::start(Arc::clone(&self.config), self.broker_health.clone())
+        let started = BrokerWatch::start(Arc::clone(&self.lookups))
+            .and_then(|watch| {
+                DispatcherHandle::start(Arc::clone(&self.config), self.broker_health.clone(), watch)
+            })
             .map_err(|error| ReadError::Retryable(format!("cannot start the reader thread: {error}")))?;
-        Ok(self.dispatcher.get_or_init(|| started))
+        let mut started = Some(started);
+        let running = self.dispatcher.get_or_init(|| started.take().unwrap_or_default());
+        // If another reader was faster, dropping this dispatcher would block until its threads have ended.
+        started.into_iter().for_each(health::drop_in_background);
+        Ok(running)
     }
 }
 

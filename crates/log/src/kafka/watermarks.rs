@@ -1,4 +1,4 @@
-//! Looks up the start and end offsets of partitions.
+//! Looks up the start and end offsets of partitions, and the cluster's brokers.
 //!
 //! Several tasks query every partition each second, and librdkafka blocks a thread per call, so concurrent
 //! lookups are batched. Nothing is cached: a response is always fetched after its request.
@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use rdkafka::consumer::{BaseConsumer, Consumer};
+use rdkafka::metadata::MetadataBroker;
 use rdkafka::topic_partition_list::{Offset as KafkaOffset, TopicPartitionList};
 use tokio::sync::oneshot;
 
@@ -76,6 +77,12 @@ impl Watermarks {
         let marks = fetched??;
         self.failing_partitions.lock().remove(&partition);
         Ok(marks)
+    }
+
+    /// The ids of the brokers that are members of the cluster, or `None` if no broker responds within a second.
+    pub(super) fn broker_ids(&self) -> Option<BTreeSet<i32>> {
+        let metadata = self.client().ok()?.fetch_metadata(Some(&self.config.topic), BATCH_TIMEOUT).ok()?;
+        Some(metadata.brokers().iter().map(MetadataBroker::id).collect())
     }
 
     /// Adds `partition` to the next batch of lookups. The reply channel closes if the lookup fails.

@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::oneshot;
 use tracing::error;
 
+use super::broker_watch::BrokerWatch;
 use super::fetcher::Fetcher;
 use crate::kafka::KafkaConfig;
 use crate::kafka::health::BrokerHealth;
@@ -35,6 +36,7 @@ pub(super) struct Request {
 }
 
 /// The running dispatcher. Dropping it waits for the thread to end.
+#[derive(Default)]
 pub(super) struct DispatcherHandle(Option<DispatcherThread>);
 
 struct DispatcherThread {
@@ -43,10 +45,14 @@ struct DispatcherThread {
 }
 
 impl DispatcherHandle {
-    pub(super) fn start(config: Arc<KafkaConfig>, contact: BrokerHealth) -> std::io::Result<Self> {
+    pub(super) fn start(
+        config: Arc<KafkaConfig>,
+        contact: BrokerHealth,
+        brokers: BrokerWatch,
+    ) -> std::io::Result<Self> {
         let (requests, inbox) = mpsc::channel();
         let builder = std::thread::Builder::new().name("usher-reader".to_owned());
-        let thread = builder.spawn(move || Dispatcher::new(config, contact).run(&inbox))?;
+        let thread = builder.spawn(move || Dispatcher::new(config, contact).run(&inbox, &brokers))?;
         Ok(Self(Some(DispatcherThread { requests, thread })))
     }
 
@@ -127,10 +133,15 @@ impl Dispatcher {
         Self { tail_fetcher: tail, catch_up_fetcher: Fetcher::new(config, settings, contact) }
     }
 
-    fn run(mut self, inbox: &mpsc::Receiver<(Partition, Request)>) {
+    fn run(mut self, inbox: &mpsc::Receiver<(Partition, Request)>, brokers: &BrokerWatch) {
         let mut partitions = BTreeMap::<Partition, PendingRequests>::new();
-        let mut maintained_at = Instant::now();
+        let (mut maintained_at, mut broker_generation) = (Instant::now(), brokers.generation());
         loop {
+            let generation = brokers.generation();
+            if std::mem::replace(&mut broker_generation, generation) != generation {
+                self.tail_fetcher.disconnect();
+                self.catch_up_fetcher.disconnect();
+            }
             loop {
                 match inbox.try_recv() {
                     Ok((partition, request)) => {

@@ -155,7 +155,8 @@ impl Fetcher {
         }
     }
 
-    fn disconnect(&mut self) {
+    /// Drops the consumer and its streams. The next stream gets a new consumer.
+    pub(super) fn disconnect(&mut self) {
         self.streams.clear();
         if let Some(consumer) = self.consumer.take() {
             health::drop_in_background(consumer);

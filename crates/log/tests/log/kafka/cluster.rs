@@ -1,6 +1,5 @@
 //! Private Kafka clusters, whose brokers a test may kill.
 
-use std::path::Path;
 use std::sync::{Arc, Weak};
 
 use rdkafka::ClientConfig;
@@ -68,12 +67,6 @@ impl Cluster {
 
     /// Sends a signal to one of the brokers that this cluster started.
     pub(crate) fn signal_broker(&self, broker: i32, signal: &str) {
-        let pid = read_pid(&self.stack.path().join(format!("kafka-{broker}/pid")));
-        send_signal(&pid, signal);
+        send_signal(&self.stack.pid(&format!("kafka-{broker}")), signal);
     }
-}
-
-/// Reads a process id from the stack's pid file.
-fn read_pid(file: &Path) -> String {
-    std::fs::read_to_string(file).unwrap().split_whitespace().next().unwrap().to_owned()
 }
