@@ -14,6 +14,7 @@ use tokio::sync::mpsc;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
+use crate::continuity::CheckedReader;
 use crate::embedded::{
     AUXILIARY_PARTITION, Appended, Bookmark, EmbeddedLog, Frames, FramesError, RecordRange,
 };
@@ -75,6 +76,11 @@ pub trait Source: Send {
 
     /// The reading progress as (amount read, total amount), in a unit that the source chooses.
     fn so_far(&self) -> (u64, u64);
+
+    /// Whether [`Self::more`] has failed because the log no longer has the records that were read.
+    fn has_diverged(&self) -> bool {
+        false
+    }
 }
 
 /// A log in a file, which another process may be writing.
@@ -125,6 +131,10 @@ impl Source for FileSource {
     fn so_far(&self) -> (u64, u64) {
         self.frames.progress()
     }
+
+    fn has_diverged(&self) -> bool {
+        self.frames.has_diverged()
+    }
 }
 
 /// A copy source that reads through the [`Log`] trait.
@@ -140,7 +150,7 @@ struct PartitionReader {
     partition: Partition,
     next_offset: Offset,
     end_offset: Offset,
-    reader: Box<dyn LogReader>,
+    reader: CheckedReader,
 }
 
 impl LogSource {
@@ -150,7 +160,7 @@ impl LogSource {
             partition,
             next_offset: next,
             end_offset: next,
-            reader: log.read(partition, next),
+            reader: CheckedReader::new(Arc::clone(&log), partition, next, None),
         };
         let readers = from.into_iter().map(reading).collect();
         Self { log, readers, is_in_round: false }
@@ -165,6 +175,9 @@ impl Source for LogSource {
         if !self.is_in_round {
             for reading in &mut self.readers {
                 reading.end_offset = self.log.end(reading.partition).await?;
+                if reading.end_offset < reading.next_offset {
+                    reading.reader.check_length().await?;
+                }
             }
         }
         let unread = self.readers.iter_mut().find(|reading| reading.next_offset < reading.end_offset);
@@ -184,6 +197,10 @@ impl Source for LogSource {
             (read + reading.next_offset, all + reading.end_offset)
         };
         self.readers.iter().fold((0, 0), add)
+    }
+
+    fn has_diverged(&self) -> bool {
+        self.readers.iter().any(|reading| reading.reader.has_diverged())
     }
 }
 

@@ -1,7 +1,6 @@
 //! `usher audit watch`: checks every rule continuously during a sale.
 
 use std::collections::BTreeMap;
-use std::os::unix::fs::MetadataExt;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -13,8 +12,6 @@ use usher_audit::formatting::api_name;
 use usher_audit::published_heads::ChainHead;
 use usher_audit::rule_checker::Rule;
 use usher_audit::validation::LogValidator;
-use usher_backup::inventory;
-use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_http::server::{ApiGate, Readiness};
 use usher_runtime::listener::ServerLayers;
@@ -22,7 +19,7 @@ use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{listener, metrics};
 
 use super::checkpoints::CheckpointPublisher;
-use super::reading::{self, LogReader};
+use super::reading::LogReader;
 use super::{AuditError, EXIT_VIOLATION, LogOptions, receipt};
 
 /// How often to poll for new records at the end of the log.
@@ -128,10 +125,6 @@ struct LogFollower<'a> {
     config: &'a Config,
     source: &'a LogOptions,
     reader: LogReader,
-    /// The inode and path of the log's file, unless it is in Kafka.
-    file_inode_and_path: Option<(u64, PathBuf)>,
-    /// Number of consecutive reads that found no new records.
-    consecutive_idle_reads: u32,
     /// Number of violations already reported, by rule.
     reported_violation_counts: BTreeMap<Rule, u64>,
     has_violations: bool,
@@ -144,45 +137,27 @@ impl<'a> LogFollower<'a> {
         source: &'a LogOptions,
         heads: impl Iterator<Item = ChainHead>,
     ) -> Result<Self, AuditError> {
-        let file = match reading::log_location(config, source) {
-            Location::Directory(dir) => Some(dir.join(inventory::LOG_FILE)),
-            Location::File(file) => Some(file),
-            Location::Kafka(_) => None,
-        };
-        let file = file.and_then(|file| Some((file.metadata().ok()?.ino(), file)));
         let mut opened = LogReader::new(config, source, None)?;
         heads.for_each(|head| opened.add_published_head(head));
         Ok(Self {
             config,
             source,
             reader: opened,
-            file_inode_and_path: file,
-            consecutive_idle_reads: 0,
             reported_violation_counts: BTreeMap::new(),
             has_violations: false,
         })
     }
 
-    /// Returns whether the log has become shorter than what was read, or its file was replaced.
-    fn was_log_replaced(&mut self) -> bool {
-        let (read, all) = self.reader.progress();
-        match &self.file_inode_and_path {
-            Some((inode, file)) => file.metadata().is_ok_and(|now| now.ino() != *inode || now.len() < read),
-            // Wait for the second idle read, because only that one refreshes Kafka's end offsets.
-            None => self.consecutive_idle_reads > 1 && all < read,
-        }
-    }
-
     /// Validates the next records. Returns false if there are none.
     async fn validate_new_records(&mut self) -> Result<bool, AuditError> {
-        if self.was_log_replaced() {
+        let validated = self.reader.validate_next_batch(None, &mut |_| {}).await;
+        if validated.is_err() && self.reader.source().has_diverged() {
             warn!("the log was replaced or shortened; checking it again against what was read before");
             let reopened = Self::open(self.config, self.source, self.reader.validator.heads())?;
             *self = Self { has_violations: self.has_violations, ..reopened };
+            return Ok(true);
         }
-        let has_more = self.reader.validate_next_batch(None, &mut |_| {}).await?;
-        self.consecutive_idle_reads =
-            if has_more { 0 } else { self.consecutive_idle_reads.saturating_add(1) };
+        let has_more = validated?;
         if !has_more {
             // Every published hash chain head predates this read, so a head that the read did not reach is
             // missing from the log.

@@ -208,7 +208,10 @@ impl CopySession {
     }
 
     async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
-        let mut reading = self.plan.from.reader_from(self.plan.source_end_offsets.clone())?;
+        // Start at the last copied records, so that the reader notices if the source no longer has them.
+        let ends = self.plan.source_end_offsets.iter();
+        let mut reading =
+            self.plan.from.reader_from(ends.map(|(partition, end)| (*partition, end.saturating_sub(1))))?;
         let mut records_at_trailer = self.copier.summary().records;
         loop {
             // After the stop signal, copy once more to pick up the last second's records.

@@ -5,7 +5,8 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
@@ -13,7 +14,7 @@ use usher_audit::tables::TableSource;
 use usher_audit_cli::{AuditError, OpeningOptions};
 use usher_backup::logs::{Location, LogStorage, RecordReader};
 use usher_config::{Config, ExportFormat};
-use usher_events::ids::OpeningId;
+use usher_events::ids::{Hash, OpeningId};
 use usher_http::as_of::AsOf;
 
 use super::Options;
@@ -22,9 +23,9 @@ pub use crate::deprecated::schedule::*;
 
 /// The file in the export directory that records the log position up to which each opening was exported.
 const POSITIONS_FILE: &str = "exported.json";
-
-#[derive(Debug, Default, Serialize, Deserialize)]
-struct ExportedPositions(BTreeMap<OpeningId, AsOf>);
+/// The file that records each opening's hash chain value at that position. After a restore, the same position can
+/// follow other records.
+const CHAINS_FILE: &str = "exported-chains.json";
 
 /// Exports at the configured interval until `stop` is cancelled. A failed export is retried on the next run,
 /// and never delays the views.
@@ -54,23 +55,27 @@ pub async fn run_periodically(config: Arc<Config>, stop: CancellationToken) {
 async fn export_changed_openings(config: &Config) -> Result<usize, AuditError> {
     let folder = Path::new(&config.export.dir);
     std::fs::create_dir_all(folder).map_err(AuditError::bad_request)?;
-    let file = folder.join(POSITIONS_FILE);
-    let known = std::fs::read(&file).ok().and_then(|known| serde_json::from_slice(&known).ok());
-    let mut exported: ExportedPositions = known.unwrap_or_default();
+    let (file, chains_file) = (folder.join(POSITIONS_FILE), folder.join(CHAINS_FILE));
+    let (mut exported, mut chains) = (load::<AsOf>(&file), load::<Hash>(&chains_file));
     let mut count = 0;
-    for (opening, ends) in opening_end_positions(config).await? {
+    for (opening, (ends, chain)) in opening_end_positions(config).await? {
         let (format, out) = (config.export.format, folder.join(opening.as_str()));
-        if exported.0.get(&opening) == Some(&ends) && !lacks_tables(&out, format) {
+        // Releases up to 0.4.0 recorded no chain.
+        let is_same_log = *chains.entry(opening.clone()).or_insert(chain) == chain;
+        if is_same_log && exported.get(&opening) == Some(&ends) && !lacks_tables(&out, format) {
             continue;
         }
         let of = OpeningOptions::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
         super::write_tables(config, &Options { of, format, out }).await?;
-        exported.0.insert(opening, ends);
-        save_positions(&file, &exported)?;
+        chains.insert(opening.clone(), chain);
+        exported.insert(opening, ends);
+        save(&chains_file, &chains)?;
+        save(&file, &exported)?;
         count += 1;
     }
     // Save even if nothing changed, because the file's modification time records the last run.
-    save_positions(&file, &exported)?;
+    save(&file, &exported)?;
+    save(&chains_file, &chains)?;
     Ok(count)
 }
 
@@ -84,13 +89,18 @@ fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
     exist.contains(&true) && exist.contains(&false)
 }
 
-fn save_positions(file: &Path, exported: &ExportedPositions) -> Result<(), AuditError> {
+/// Reads a map by opening. A missing or unreadable file counts as empty, which only causes another export.
+fn load<T: DeserializeOwned>(file: &Path) -> BTreeMap<OpeningId, T> {
+    std::fs::read(file).ok().and_then(|known| serde_json::from_slice(&known).ok()).unwrap_or_default()
+}
+
+fn save(file: &Path, exported: &BTreeMap<OpeningId, impl Serialize>) -> Result<(), AuditError> {
     let json = serde_json::to_vec_pretty(exported).map_err(AuditError::bad_request)?;
     std::fs::write(file, json).map_err(AuditError::bad_request)
 }
 
-/// Returns the log position after each opening's last record.
-async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, AuditError> {
+/// Returns the log position after each opening's last record, and that record's hash chain value.
+async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, (AsOf, Hash)>, AuditError> {
     let origin = LogStorage::from_location(config, &Location::Kafka(None)).map_err(AuditError::log)?;
     let partitions = origin.partitions(config).map_err(AuditError::log)?;
     let from = (0..partitions).map(|partition| (partition, 0));
@@ -99,7 +109,10 @@ async fn opening_end_positions(config: &Config) -> Result<BTreeMap<OpeningId, As
     while let Some(appended) = reading.source().more().await.map_err(AuditError::log)? {
         for stored in appended.records {
             if let Some(opening) = stored.record.key {
-                ends.insert(opening, AsOf::one(appended.partition, stored.offset + 1));
+                ends.insert(
+                    opening,
+                    (AsOf::one(appended.partition, stored.offset + 1), stored.record.headers.chain),
+                );
             }
         }
     }

@@ -4,7 +4,7 @@ use std::io;
 
 use serde::{Deserialize, Serialize};
 
-use super::frame::FrameHeader;
+use super::frame::{FRAME_HEADER_BYTES, FrameHeader};
 use super::window::FileWindow;
 
 /// Marks the end of one frame in a log file, by the frame's byte offset and checksum. Any file with the same frame at
@@ -18,6 +18,14 @@ pub struct Bookmark {
 impl Bookmark {
     pub(super) fn after(frame_position: u64, head: &FrameHeader) -> Self {
         Self { frame_position, checksum: head.checksum() }
+    }
+
+    /// Whether the file still has the bookmarked frame's header. Unlike [`Self::locate`], this does not read the frame.
+    pub(super) fn is_in(self, window: &mut FileWindow) -> io::Result<bool> {
+        let head = window.bytes_at(self.frame_position, FRAME_HEADER_BYTES)?;
+        Ok(head
+            .and_then(|bytes| FrameHeader::parse(&bytes))
+            .is_some_and(|head| head.checksum() == self.checksum))
     }
 
     /// The byte offset just after the bookmarked frame, or `None` if the file does not have that frame.

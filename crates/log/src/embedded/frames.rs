@@ -1,7 +1,8 @@
 //! Read-only sequential access to a log file, such as a backup or a file that another process is writing.
 
 use std::io;
-use std::path::Path;
+use std::os::unix::fs::MetadataExt;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::bookmark::Bookmark;
@@ -65,12 +66,18 @@ pub struct Frames {
     window: FileWindow,
     position: u64,
     bookmark: Option<Bookmark>,
+    /// The path that was opened, and the inode that it had then.
+    opened_file: Option<(PathBuf, u64)>,
+    /// Whether the last read found no append. The file may be replaced before the next one.
+    is_at_end: bool,
+    has_diverged: bool,
 }
 
 impl Frames {
     /// Opens the file in `path`, which another process may be writing.
     pub fn open(path: &Path) -> Result<Self, FramesError> {
-        Self::from_storage(Arc::new(DirectFile::open_to_read(path)?))
+        let opened_file = Some((path.to_owned(), path.metadata()?.ino()));
+        Ok(Self { opened_file, ..Self::from_storage(Arc::new(DirectFile::open_to_read(path)?))? })
     }
 
     /// Reads a log from a custom storage.
@@ -80,7 +87,15 @@ impl Frames {
         if window.bytes_at(0, FILE_MAGIC.len())?.is_none_or(|title| title != FILE_MAGIC[..]) {
             return Err(FramesError::Foreign);
         }
-        Ok(Self { window, position: FILE_MAGIC.len() as u64, bookmark: None })
+        let position = FILE_MAGIC.len() as u64;
+        Ok(Self {
+            window,
+            position,
+            bookmark: None,
+            opened_file: None,
+            is_at_end: false,
+            has_diverged: false,
+        })
     }
 
     /// A bookmark for the byte offset just after the last append that was read or skipped.
@@ -103,16 +118,45 @@ impl Frames {
         self.read_frame()
     }
 
-    /// The next append, or `None` at the current end. Later calls return appends written meanwhile.
+    /// The next append, or `None` at the current end. Later calls return appends written meanwhile, or fail if
+    /// the file was replaced or overwritten with another log.
     pub fn next_append(&mut self) -> Result<Option<Appended>, FramesError> {
-        match self.read_next() {
+        if self.is_at_end {
+            self.ensure_same_file()?;
+        }
+        let next = match self.read_next() {
             // The file can shrink, because a writer removes preallocated space when it stops or starts.
             Err(FramesError::Io(error)) if error.kind() == io::ErrorKind::UnexpectedEof => {
                 self.window.refresh()?;
                 self.read_next()
             }
             other => other,
+        }?;
+        self.is_at_end = next.is_none();
+        Ok(next)
+    }
+
+    /// Whether reading failed because the file was replaced or overwritten.
+    pub(crate) fn has_diverged(&self) -> bool {
+        self.has_diverged
+    }
+
+    fn ensure_same_file(&mut self) -> io::Result<()> {
+        self.window.refresh()?;
+        let is_replaced =
+            |(path, inode): &(PathBuf, u64)| path.metadata().is_ok_and(|now| now.ino() != *inode);
+        self.has_diverged |= self.opened_file.as_ref().is_some_and(is_replaced);
+        if let Some(bookmark) = self.bookmark {
+            self.has_diverged |= match bookmark.is_in(&mut self.window) {
+                // The file shrank while it was being read, so the next call decides.
+                Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => false,
+                is_there => !is_there?,
+            };
         }
+        if self.has_diverged {
+            return Err(io::Error::other("the file was restored or replaced while it was being read"));
+        }
+        Ok(())
     }
 
     fn read_next(&mut self) -> Result<Option<Appended>, FramesError> {

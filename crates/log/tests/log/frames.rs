@@ -36,6 +36,31 @@ async fn a_read_only_reader_sees_existing_and_newly_appended_records() {
 }
 
 #[tokio::test]
+async fn a_reader_fails_once_its_file_is_replaced_or_overwritten_with_another_log() {
+    let dir = tempfile::tempdir().unwrap();
+    for (case, new_record_count, is_in_place) in [(0, 1, true), (1, 3, true), (2, 9, true), (3, 9, false)] {
+        let [followed, other] = ["followed", "other"].map(|name| dir.path().join(format!("{name}-{case}")));
+        for (path, tenure, count) in [(&followed, 1, 3), (&other, 2, new_record_count)] {
+            let (log, mut sink) = (EmbeddedLog::open(path, 1).unwrap(), ReportCollector::new());
+            for n in 0..count {
+                log.append(0, record_batch(tenure, n..n + 1), &sink.sink);
+                sink.wait_for_reports(1).await;
+            }
+        }
+        let mut frames = Frames::open(&followed).unwrap();
+        assert_eq!(offsets(&read_all_frames(&mut frames)), [0, 1, 2]);
+        if is_in_place {
+            std::fs::copy(&other, &followed).map(drop)
+        } else {
+            std::fs::rename(&other, &followed)
+        }
+        .unwrap();
+        let error = frames.next_append().unwrap_err().to_string();
+        assert!(error.contains("restored or replaced"), "case {case}: {error}");
+    }
+}
+
+#[tokio::test]
 async fn a_reader_continues_after_preallocated_space_is_trimmed() {
     let dir = tempfile::tempdir().unwrap();
     let (path, mut sink) = (dir.path().join("log.usher"), ReportCollector::new());
