@@ -78,6 +78,49 @@ async fn invalid_arguments_or_an_incomplete_log_fail_with_an_exit_code_and_the_c
     }
 }
 
+/// Starts `serve` on `dir`, lets `count` visitors join, and stops it.
+async fn serve_joins(dir: &tempfile::TempDir, schedules: bool, count: usize) {
+    let mut usher = Process::start(&["serve"], &environment(dir));
+    usher.ready().await;
+    let api = ApiClient::new(vec![usher.url()], usher.url(), "gala");
+    if schedules {
+        api.schedule_in(LONG_LOBBY_S, 4, 1).await;
+    }
+    for _ in 0..count {
+        Visitor::new().join(&api).await;
+    }
+    usher.stop().await;
+}
+
+#[tokio::test]
+async fn continuing_from_a_cursor_skips_nothing_and_fails_if_a_restore_has_lost_its_event() {
+    let _permit = machine::light_permit().await;
+    let (original, restored) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let [original_dir, restored_dir] = [&original, &restored].map(|dir| dir.path().to_str().unwrap());
+    serve_joins(&original, true, 2).await;
+    usher_testing::succeeds(&["log", "copy", "--from", original_dir, "--to", restored_dir], &[]).await;
+    let kept = printed_events(&["--log", restored_dir], &[]).await.len();
+    serve_joins(&original, false, 3).await;
+    serve_joins(&restored, false, 7).await;
+
+    let all = printed_events(&["--log", restored_dir], &[]).await;
+    for (index, event) in printed_events(&["--log", original_dir], &[]).await.iter().enumerate() {
+        let arguments = ["--log", restored_dir, "--after", event["cursor"].as_str().unwrap()];
+        if index < kept {
+            let continued = printed_events(&arguments, &[]).await;
+            assert!(
+                all.ends_with(&continued) && continued.ends_with(&all[index + 1..]),
+                "after event {index}"
+            );
+        } else {
+            let output = events_command(&arguments, &[]).output().await.unwrap();
+            let message = String::from_utf8_lossy(&output.stderr);
+            assert!(output.status.code() == Some(2) && message.contains("was restored"), "{message}");
+            assert!(output.stdout.is_empty());
+        }
+    }
+}
+
 #[tokio::test]
 async fn following_after_a_responses_position_prints_only_later_events_until_the_pipe_closes() {
     let _permit = machine::light_permit().await;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use futures::{StreamExt, stream};
 use rand::Rng;
+use rdkafka::producer::{BaseProducer, Producer};
 use reqwest::Method;
 use serde_json::{Value, json};
 use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, succeeds, until};
@@ -65,6 +66,29 @@ async fn publishing_starts_at_the_logs_beginning_and_survives_a_killed_and_a_pau
     second.stop().await;
     join(&apis[1], 1).await;
     subscriber.assert_matches_log(&deployment).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_failed_transaction_is_repeated_without_reading_the_log_again() {
+    let _permit = machine::light_permit().await;
+    let deployment = publishing_deployment().await;
+    let roles = RoleProcesses::start(&deployment, 1).await;
+    let (api, mut subscriber) = (roles.api_client("gala"), Subscriber::new(&deployment));
+    api.schedule_in(LONG_LOBBY_S, 4, 1).await;
+    for _ in 0..2 {
+        subscriber.assert_matches_log(&deployment).await;
+        // Another producer with the same transactional id makes the publisher's next transaction fail.
+        let mut config = rdkafka::ClientConfig::new();
+        config
+            .set("bootstrap.servers", &deployment.brokers)
+            .set("transactional.id", deployment.setting(TOPIC_SETTING));
+        config.create::<BaseProducer>().unwrap().init_transactions(Duration::from_mins(2)).unwrap();
+        join(&api, 20).await;
+    }
+    subscriber.assert_matches_log(&deployment).await;
+    let output = roles.projector.output();
+    assert!(output.matches(ELECTED).count() >= 3, "{output}");
+    assert_eq!(output.matches("reading the log from its beginning").count(), 1, "{output}");
 }
 
 /// Restores `backup` into a new topic, and starts a projector and then a `command` instance on it.

@@ -11,10 +11,11 @@ use tracing::{info, warn};
 use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
-use usher_http::as_of::{AsOf, ParseAsOfError};
-use usher_log::ReadError;
 use usher_log::copy::CopyError;
 use usher_log::embedded::Appended;
+use usher_log::record::{Offset, StoredRecord};
+use usher_log::{Partition, ReadError};
+use usher_stream::cursor::{EventCursor, ResumableEvent};
 use usher_stream::translator::{Selection, Translator};
 
 use self::output::Output;
@@ -34,18 +35,14 @@ pub struct Options {
     /// Print only this opening's events.
     #[arg(long, value_name = "ID")]
     opening: Option<OpeningId>,
-    /// Print only events after this position: an event's `position` or a response's `as_of`. Join the positions of
-    /// several partitions with `_` or `,`. Other partitions are printed from their beginning.
-    #[arg(long, value_name = "POSITION", value_parser = parse_position)]
-    after: Option<AsOf>,
+    /// Print only the events after this one's `cursor`, and fail if the log was restored since. Join the cursors of
+    /// several partitions with `_` or `,`; other partitions are printed from their beginning. An event's `position` or
+    /// a response's `as_of` works too, but cannot reveal a restore.
+    #[arg(long, value_name = "CURSOR")]
+    after: Option<EventCursor>,
     /// Keep printing new events until stopped.
     #[arg(long)]
     follow: bool,
-}
-
-/// Parses `--after`. Accepts commas between partitions as well as `_`, because `usher log copy` prints commas.
-fn parse_position(text: &str) -> Result<AsOf, ParseAsOfError> {
-    text.replace(',', "_").parse()
 }
 
 /// Why printing ended early.
@@ -71,8 +68,13 @@ pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditErr
     };
     let translator = Translator::new(selection, &[&std::env::temp_dir()]);
     let after = options.after.clone().unwrap_or_default();
-    if let Some((partition, _)) = after.positions().iter().find(|(of, _)| *of >= reader.partition_count) {
+    if let Some(partition) = after.partitions().find(|partition| *partition >= reader.partition_count) {
         return Err(AuditError::Asked(format!("--after: {} has no partition {partition}", reader.location)));
+    }
+    if !after.is_checkable() {
+        warn!(
+            "--after is a plain position, so events are skipped if the log was restored; pass a `cursor` instead"
+        );
     }
     let mut printer = Printer { reader, translator, after, output: Output::default() };
     let printed = if options.follow { printer.follow().await } else { printer.print_available().await };
@@ -88,7 +90,7 @@ pub async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditErr
 struct Printer {
     reader: LogReader,
     translator: Translator,
-    after: AsOf,
+    after: EventCursor,
     output: Output,
 }
 
@@ -133,34 +135,55 @@ impl Printer {
             return Ok(());
         }
         let from = self.after.position(*partition);
-        self.translator
-            .translate(*partition, records, from, |events, _| self.output.add(events))
-            .map_err(AuditError::log)?;
+        let (earlier, later) = records.split_at(records.partition_point(|stored| stored.offset < from));
+        self.translate(*partition, earlier, from)?;
+        let reached = self.translator.checkpoint(*partition);
+        let is_at_cursor = reached.position == from || reached.position < from && !later.is_empty();
+        if is_at_cursor && self.after.contradicts(*partition, reached) {
+            return Err(self
+                .other_log_error(&format!("has other records before {partition}.{from} than --after"))
+                .into());
+        }
+        self.translate(*partition, later, from)?;
         self.output.write_if_full().await.map_err(Interruption::Output)
+    }
+
+    fn translate(
+        &mut self,
+        partition: Partition,
+        records: &[StoredRecord],
+        from: Offset,
+    ) -> Result<(), AuditError> {
+        let print = |events, after| self.output.add(ResumableEvent::for_record(partition, events, after));
+        self.translator.translate(partition, records, from, print).map_err(AuditError::log)
     }
 
     async fn flush(&mut self) -> Result<(), Interruption> {
         self.output.flush().await.map_err(Interruption::Output)
     }
 
-    /// The position reached in each selected partition.
-    fn position(&self) -> AsOf {
-        let partitions = self.reader.positions.iter().map(|(partition, _)| *partition);
-        AsOf::several(partitions.map(|of| (of, self.translator.checkpoint(of).position)).collect())
+    /// The cursor reached in each selected partition.
+    fn cursor(&self) -> EventCursor {
+        EventCursor::at(self.reader.positions.iter().map(|(of, _)| (*of, self.translator.checkpoint(*of))))
     }
 
     /// Fails if `--after` is beyond the log's end. Without this check, events appended later would be skipped silently
     /// until the log reached that position.
     fn check_after_was_reached(&self) -> Result<(), AuditError> {
-        let position = self.position();
-        match position.positions().iter().find(|(partition, end)| *end < self.after.position(*partition)) {
-            Some((partition, end)) => Err(AuditError::Asked(format!(
-                "{} ends at {partition}.{end}, before --after: it is another log, or was restored. Print it from \
-                 the beginning",
-                self.reader.location
-            ))),
+        let reached = self.cursor();
+        match reached.partitions().find(|of| reached.position(*of) < self.after.position(*of)) {
+            Some(of) => {
+                Err(self.other_log_error(&format!("ends at {of}.{}, before --after", reached.position(of))))
+            }
             None => Ok(()),
         }
+    }
+
+    fn other_log_error(&self, evidence: &str) -> AuditError {
+        let location = &self.reader.location;
+        AuditError::Asked(format!(
+            "{location} {evidence}: it is another log, or was restored. Print it from the beginning"
+        ))
     }
 
     fn finish(self, options: &Options) -> Result<ExitCode, AuditError> {
@@ -169,7 +192,7 @@ impl Printer {
         {
             return Err(no_records_error(&self.reader.location, opening));
         }
-        let position = self.position();
+        let position = self.cursor();
         let ReadResult { location, is_truncated, .. } = self.reader.finish()?;
         if is_truncated {
             // A partial last record is an error in a backup or extract. In a data directory, usher may still be

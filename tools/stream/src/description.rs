@@ -35,7 +35,8 @@ pub fn json_schema() -> Value {
             "required": ["data"],
             "properties": {
                 "type": {"const": name},
-                "position": {"type": "string", "description": "Where `usher events --after` continues."},
+                "position": {"type": "string", "description": "The log position after the event, as in `as_of`."},
+                "cursor": {"type": "string", "description": "Where `usher events --after` continues."},
                 "data": {"allOf": [context, payload]},
             },
         });

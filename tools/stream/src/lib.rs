@@ -6,6 +6,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+pub mod cursor;
 pub mod description;
 #[cfg(feature = "kafka")]
 pub mod publisher;

@@ -8,7 +8,7 @@ use std::os::fd::AsFd;
 use tokio::io::Interest;
 use tokio::net::unix::pipe;
 use tokio::task::{JoinHandle, spawn_blocking};
-use usher_stream::vocabulary::PublicEvent;
+use usher_stream::cursor::ResumableEvent;
 
 const BATCH_EVENTS: usize = 1024;
 /// The number of events per write: roughly what fits into a pipe's buffer. Each write ends with a complete line.
@@ -16,12 +16,12 @@ const EVENTS_PER_WRITE: usize = 100;
 
 #[derive(Default)]
 pub(super) struct Output {
-    batch: Vec<PublicEvent>,
+    batch: Vec<ResumableEvent>,
     writing: Option<JoinHandle<io::Result<()>>>,
 }
 
 impl Output {
-    pub(super) fn add(&mut self, events: Vec<PublicEvent>) {
+    pub(super) fn add(&mut self, events: impl Iterator<Item = ResumableEvent>) {
         self.batch.extend(events);
     }
 
@@ -52,7 +52,7 @@ impl Output {
     }
 }
 
-fn write_lines(events: &[PublicEvent]) -> io::Result<()> {
+fn write_lines(events: &[ResumableEvent]) -> io::Result<()> {
     let mut lines = Vec::new();
     for chunk in events.chunks(EVENTS_PER_WRITE) {
         lines.clear();

@@ -9,7 +9,9 @@ use usher_projector::lineage::checkpoint_matches_log;
 
 use super::origin::Origin;
 use super::problems::Scope;
+use super::progress::Progress;
 use super::{PublishError, Session, recovery};
+use crate::cursor::ResumableEvent;
 use crate::translator::TranslationError;
 
 /// How often the log's end is measured, and how long to wait after a read error.
@@ -18,20 +20,31 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// Publishes the events of `partition`. If a record cannot be translated, reports the problem and returns `Ok`, so
 /// that the other partitions continue.
 pub(super) async fn follow(session: &Session<'_>, partition: Partition) -> Result<(), PublishError> {
+    let Progress { log, translator, uncommitted, untranslatable } = session.progress;
+    let (scope, translated) = (Scope::Partition(partition), translator.lock().checkpoint(partition));
+    if !checkpoint_matches_log(log, partition, translated).await? {
+        return Err(PublishError::LogReplaced(partition));
+    }
     let from = recovery::recover(session, partition).await?;
+    let missing =
+        uncommitted.missing_after(partition, from).map_err(|_| PublishError::TopicBehind(partition))?;
+    for batch in missing {
+        session.enqueue(batch).await;
+    }
+    if let Some(problem) = untranslatable.lock().get(&partition) {
+        session.problems.report(scope, problem);
+        return Ok(());
+    }
     let mut follower = Follower::new(session, partition, from);
-    let mut reader = session.log.read(partition, 0);
+    let mut reader = log.read(partition, translated.position);
     loop {
         let read = match follower.wait_while_deferred().await {
             Ok(()) => tokio::time::timeout(2 * POLL_INTERVAL, reader.next()).await.unwrap_or(Ok(Vec::new())),
             Err(error) => Err(error),
         };
-        let scope = Scope::Partition(partition);
         match read {
             Ok(records) => match follower.publish(&records).await {
-                Err(PublishError::Translation(
-                    error @ (TranslationError::Invalid { .. } | TranslationError::Newer { .. }),
-                )) => {
+                Err(PublishError::Translation(error)) if stops_only_its_partition(&error) => {
                     session.problems.report(scope, &error);
                     return Ok(());
                 }
@@ -44,6 +57,10 @@ pub(super) async fn follow(session: &Session<'_>, partition: Partition) -> Resul
             Err(error @ ReadError::Terminal(_)) => return Err(error.into()),
         }
     }
+}
+
+fn stops_only_its_partition(error: &TranslationError) -> bool {
+    matches!(error, TranslationError::Invalid { .. } | TranslationError::Newer { .. })
 }
 
 struct Follower<'a> {
@@ -82,8 +99,8 @@ impl<'a> Follower<'a> {
     }
 
     async fn measure_lag(&mut self) -> Result<(), ReadError> {
-        let (end, now) = (self.session.log.end(self.partition).await?, Instant::now());
-        let position = self.session.translator.lock().checkpoint(self.partition).position;
+        let (end, now) = (self.session.progress.log.end(self.partition).await?, Instant::now());
+        let position = self.session.progress.translator.lock().checkpoint(self.partition).position;
         self.deferral.record_log_end(end, now);
         if self.last_measurement.replace((end, now)).is_some_and(|(previous_end, _)| position >= previous_end)
         {
@@ -100,12 +117,23 @@ impl<'a> Follower<'a> {
         self.check_log_is_the_same(records).await?;
         let (mut batch, mut encoded) = (Vec::new(), Ok(()));
         let translated =
-            session.translator.lock().translate(partition, records, from, |events, checkpoint| {
+            session.progress.translator.lock().translate(partition, records, from, |events, checkpoint| {
                 if encoded.is_ok() {
-                    encoded = Origin::Record(checkpoint).encode(partition, &events, &mut batch);
+                    let events = ResumableEvent::for_record(partition, events, checkpoint);
+                    let events = events.map(|it| (it.event.data.context.opening.clone(), it));
+                    encoded = Origin::Record(checkpoint).encode(partition, events, &mut batch);
                 }
             });
         encoded?;
+        // Record the outcome before waiting, because the session may end meanwhile and the translator has moved on.
+        session.progress.uncommitted.add(&batch);
+        match &translated {
+            Err(error) if stops_only_its_partition(error) => {
+                session.progress.untranslatable.lock().insert(partition, error.to_string());
+            }
+            Err(_) => return Ok(translated?),
+            Ok(()) => {}
+        }
         session.enqueue(batch).await;
         Ok(translated?)
     }
@@ -114,12 +142,12 @@ impl<'a> Follower<'a> {
     /// restore: the log has become shorter, or the next record belongs to another tenure.
     async fn check_log_is_the_same(&self, next: &[StoredRecord]) -> Result<(), PublishError> {
         let Self { session, partition, .. } = *self;
-        let checkpoint = session.translator.lock().checkpoint(partition);
+        let checkpoint = session.progress.translator.lock().checkpoint(partition);
         let is_suspect = match next.first() {
             Some(first) => first.record.stamp().tenure != checkpoint.cursor.tenure,
             None => self.last_measurement.is_some_and(|(end, _)| end < checkpoint.position),
         };
-        if is_suspect && !checkpoint_matches_log(&session.log, partition, checkpoint).await? {
+        if is_suspect && !checkpoint_matches_log(&session.progress.log, partition, checkpoint).await? {
             return Err(PublishError::LogReplaced(partition));
         }
         Ok(())

@@ -8,12 +8,13 @@
 //! A consumer group elects one projector to publish, and the transactional id fences the others. The topic is the only
 //! record of progress: each message names the log record that it came from, so there is no checkpoint that could
 //! disagree with the topic. A session is one attempt to publish. Any failure ends it, and the next session reads the
-//! topic to find where to continue.
+//! topic to find where to continue. It reads the log from its beginning only if the log or the topic was replaced.
 
 mod election;
 mod follower;
 mod origin;
 mod problems;
+mod progress;
 mod recovery;
 
 use std::convert::Infallible;
@@ -38,6 +39,7 @@ use usher_reach::backoff::Backoff;
 
 use self::election::Election;
 use self::problems::{Problems, Scope};
+use self::progress::{Progress, Uncommitted};
 use crate::translator::{Selection, TranslationError, Translator};
 
 /// The capacity of the queue of batches, and the maximum number of batches in one transaction.
@@ -62,6 +64,8 @@ enum PublishError {
     Translation(#[from] TranslationError),
     #[error("partition {0} of the log was replaced while it was being published")]
     LogReplaced(Partition),
+    #[error("partition {0} of the public topic no longer has its last events; publishing them again")]
+    TopicBehind(Partition),
     #[error("an event cannot be encoded: {0}")]
     Encode(#[from] serde_json::Error),
     #[error(
@@ -69,6 +73,23 @@ enum PublishError {
          instance, or set `kafka.events_topic` to a new topic"
     )]
     Unreadable { partition: Partition, offset: Offset, cause: serde_json::Error },
+}
+
+impl PublishError {
+    /// Whether the next session can continue from this one's place in the log.
+    fn keeps_progress(&self) -> bool {
+        match self {
+            Self::Topic(_)
+            | Self::Config(_)
+            | Self::Log(ReadError::Retryable(_))
+            | Self::Unreadable { .. } => true,
+            Self::Log(ReadError::Terminal(_))
+            | Self::Translation(_)
+            | Self::LogReplaced(_)
+            | Self::TopicBehind(_)
+            | Self::Encode(_) => false,
+        }
+    }
 }
 
 /// The settings of the publisher in one projector.
@@ -90,11 +111,8 @@ pub struct Publisher {
 
 /// What the followers of one publishing session share.
 struct Session<'a> {
-    /// A separate connection to the log, so that the publisher's replay does not compete with the views for Kafka
-    /// consumers.
-    log: KafkaLog,
+    progress: &'a Progress,
     topic: EventTopic,
-    translator: Mutex<Translator>,
     /// Messages to commit. A batch is never split between transactions.
     batches: mpsc::Sender<Vec<OutgoingMessage>>,
     problems: &'a Problems,
@@ -116,15 +134,16 @@ impl Publisher {
     }
 
     async fn publish_while_elected(&self, mut election: watch::Receiver<Election>, problems: &Problems) {
-        let mut failures = 0;
+        let (mut failures, mut progress) = (0, None);
         while election.wait_for(|election| *election == Election::Won).await.is_ok() {
             let started_at = Instant::now();
             // Keep publishing while the election is undecided. That is safe, because a successor would fence this
             // instance.
             let failure = tokio::select! {
-                failure = self.take_over_and_publish(problems) => Some(failure),
+                failure = self.take_over_and_publish(&mut progress, problems) => Some(failure),
                 _ = election.wait_for(|election| *election == Election::Lost) => None,
             };
+            progress.take_if(|_| failure.as_ref().is_none_or(|(_, error)| !error.keeps_progress()));
             let Some((scope, error)) = failure else {
                 info!("another projector publishes the events now");
                 problems.retain(&[Scope::Election]);
@@ -134,6 +153,7 @@ impl Publisher {
             failures = if started_at.elapsed() < STABLE_SESSION { failures } else { 0 };
             tokio::time::sleep(RESTART_BACKOFF.delay(failures)).await;
             failures += 1;
+            progress.take_if(|_| *election.borrow() == Election::Lost);
             if *election.borrow() != Election::Won {
                 problems.retain(&[Scope::Election]);
             }
@@ -141,7 +161,11 @@ impl Publisher {
     }
 
     /// Takes over the topic and publishes until the session fails. Returns the error and its scope.
-    async fn take_over_and_publish(&self, problems: &Problems) -> (Scope, PublishError) {
+    async fn take_over_and_publish(
+        &self,
+        progress: &mut Option<Progress>,
+        problems: &Problems,
+    ) -> (Scope, PublishError) {
         let topic = match EventTopic::take_over(&self.kafka, &self.topic).await {
             Ok(topic) => topic,
             Err(error) => return (Scope::Takeover, error.into()),
@@ -149,17 +173,34 @@ impl Publisher {
         info!(topic = self.topic, "this projector publishes the events now");
         // Keep reporting the previous session's error until this one has committed or has lasted `STABLE_SESSION`.
         problems.retain(&[Scope::Election, Scope::Session]);
-        let Err(error) = self.publish(topic, problems).await;
+        let Err(error) = self.publish(topic, progress, problems).await;
         (Scope::Session, error)
     }
 
-    async fn publish(&self, topic: EventTopic, problems: &Problems) -> Result<Infallible, PublishError> {
+    fn start_of_log(&self) -> Result<Progress, PublishError> {
+        info!(topic = self.topic, "reading the log from its beginning to derive the public events");
         let selection =
             Selection { opening: None, excluded_records: self.excluded_records.clone(), has_gaps: true };
-        let translator = Mutex::new(Translator::new(selection, &[&self.spill_dir, &std::env::temp_dir()]));
+        Ok(Progress {
+            log: KafkaLog::new(self.kafka.clone())?,
+            translator: Mutex::new(Translator::new(selection, &[&self.spill_dir, &std::env::temp_dir()])),
+            uncommitted: Uncommitted::default(),
+            untranslatable: Mutex::default(),
+        })
+    }
+
+    async fn publish(
+        &self,
+        topic: EventTopic,
+        progress: &mut Option<Progress>,
+        problems: &Problems,
+    ) -> Result<Infallible, PublishError> {
+        let progress = match progress {
+            Some(progress) => progress,
+            none => none.insert(self.start_of_log()?),
+        };
         let (batches, queue) = mpsc::channel(MAX_QUEUED_BATCHES);
-        let session =
-            Session { log: KafkaLog::new(self.kafka.clone())?, topic, translator, batches, problems };
+        let session = Session { progress, topic, batches, problems };
         let followers = (0..self.kafka.partitions).map(|partition| follower::follow(&session, partition));
         let (_, never) = tokio::try_join!(try_join_all(followers), commit_batches(&session, queue))?;
         Ok(never)
@@ -180,15 +221,18 @@ async fn commit_batches(
     session: &Session<'_>,
     mut queue: mpsc::Receiver<Vec<OutgoingMessage>>,
 ) -> Result<Infallible, PublishError> {
-    let mut batches = Vec::new();
+    let mut batches: Vec<Vec<OutgoingMessage>> = Vec::new();
     loop {
         let received =
             tokio::time::timeout(STABLE_SESSION, queue.recv_many(&mut batches, MAX_QUEUED_BATCHES)).await;
         let next_commit_at = Instant::now() + COMMIT_INTERVAL;
         if received.is_ok() {
+            let ends: Vec<_> = batches.iter().filter_map(|batch| Uncommitted::end_of(batch)).collect();
             let messages: Vec<_> = batches.drain(..).flatten().collect();
             let count = messages.len() as u64;
             session.topic.commit(messages).await?;
+            ends.into_iter()
+                .for_each(|(partition, end)| session.progress.uncommitted.confirm(partition, end));
             metrics::counter!("usher_events_published_total").increment(count);
         }
         session.problems.clear(Scope::Session);

@@ -3,12 +3,11 @@
 
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
+use usher_events::ids::OpeningId;
 use usher_log::Partition;
 use usher_log::kafka::OutgoingMessage;
 use usher_log::record::Offset;
 use usher_projector::store::Checkpoint;
-
-use crate::vocabulary::PublicEvent;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -21,16 +20,16 @@ pub(super) enum Origin {
 }
 
 impl Origin {
-    /// Encodes `events` as messages with this origin, and appends them to `batch`.
+    /// Encodes `events`, each with its opening, as messages with this origin, and appends them to `batch`.
     pub(super) fn encode(
         self,
         partition: Partition,
-        events: &[PublicEvent],
+        events: impl IntoIterator<Item = (OpeningId, impl Serialize)>,
         batch: &mut Vec<OutgoingMessage>,
     ) -> Result<(), serde_json::Error> {
         let origin = Bytes::from(serde_json::to_vec(&self)?);
-        for event in events {
-            let (opening, value) = (event.data.context.opening.clone(), serde_json::to_vec(event)?);
+        for (opening, event) in events {
+            let value = serde_json::to_vec(&event)?;
             batch.push(OutgoingMessage { partition, opening, value, origin: origin.clone() });
         }
         Ok(())

@@ -40,13 +40,13 @@ pub(super) async fn recover(session: &Session<'_>, partition: Partition) -> Resu
         unread.end = window.start.min(withdrawn_from);
         let Some(newest) = standing.first() else { continue };
         if !has_diverged {
-            if checkpoint_matches_log(&session.log, partition, newest.checkpoint).await? {
+            if checkpoint_matches_log(&session.progress.log, partition, newest.checkpoint).await? {
                 return Ok(newest.checkpoint.position);
             }
             wait_for_divergence(session, partition, newest.checkpoint).await?;
             has_diverged = true;
         }
-        let lost = count_lost(&session.log, partition, &standing).await?;
+        let lost = count_lost(&session.progress.log, partition, &standing).await?;
         withdraw(session, partition, &standing[..lost]).await?;
         if let Some(kept) = standing.get(lost) {
             return Ok(kept.checkpoint.position);
@@ -87,7 +87,7 @@ async fn wait_for_divergence(
         "partition {partition} of the log lacks published events; they are withdrawn once `command` has written to it"
     );
     session.problems.report(Scope::Partition(partition), &problem);
-    find_divergence(&session.log, partition, published, |_| {}).await?;
+    find_divergence(&session.progress.log, partition, published, |_| {}).await?;
     session.problems.clear(Scope::Partition(partition));
     Ok(())
 }
@@ -124,7 +124,11 @@ async fn withdraw(
         let offset = message.offset;
         let event =
             withdrawal(message).map_err(|cause| PublishError::Unreadable { partition, offset, cause })?;
-        Origin::Withdraws(offset).encode(partition, &[event], &mut batch)?;
+        Origin::Withdraws(offset).encode(
+            partition,
+            [(event.data.context.opening.clone(), event)],
+            &mut batch,
+        )?;
     }
     if !batch.is_empty() {
         warn!(partition, events = batch.len(), "withdrawing published events that the restored log lacks");

@@ -26,8 +26,7 @@ pub use self::sale::*;
 pub struct PublicEvent {
     #[serde(flatten)]
     pub attributes: Attributes,
-    /// The log position to pass to `usher events --after` to resume without skipping an event. `None` for a
-    /// withdrawal.
+    /// The log position from which reading skips no later event. `None` for a withdrawal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub position: Option<String>,
     pub data: Data,
