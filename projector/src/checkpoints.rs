@@ -3,25 +3,37 @@
 mod migrations;
 mod rebuild;
 
-use std::convert::identity;
+use std::time::Duration;
 
 use sqlx::postgres::{PgConnection, PgRow};
 use sqlx::{Connection, Postgres, Row, Transaction};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::tenure::Cursor;
-use usher_reach::database::Database;
+use usher_reach::database::{Database, timeout_error};
 
 pub use self::migrations::{MIGRATIONS, migrate};
 pub(crate) use self::rebuild::is_in_partition;
 use crate::lost_records::ProtectedTopic;
-use crate::pool::with_statement_timeout;
 pub use crate::pool::{database, pool, shares_sessions};
 use crate::progress::EndOffsets;
 use crate::store::{
     Batch, Checkpoint, Halt, MAX_LISTED_OPERATOR_ACTIONS, OperatorAction, Skip, StoreError, Takeover,
     ViewError,
 };
+
+/// The timeout for reading one checkpoint. An idle projection does that every second, so this is how soon it notices a
+/// lost server.
+const READ_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The columns of a checkpoint in `places`. Statements name their columns, because Postgres refuses a prepared `*` once
+/// a migration has added one.
+macro_rules! checkpoint_columns {
+    () => {
+        "projection, partition, position, tenure, n, open, claim_offset, claim_at"
+    };
+}
+pub(crate) use checkpoint_columns;
 
 pub(crate) fn store_error(error: sqlx::Error) -> StoreError {
     StoreError::Unavailable(format!("Postgres: {error}"))
@@ -75,9 +87,14 @@ impl Checkpoints {
     }
 
     pub(crate) async fn get(&self, partition: Partition) -> Result<Checkpoint, sqlx::Error> {
-        let query = sqlx::query("SELECT * FROM places WHERE projection = $1 AND partition = $2");
-        let query = query.bind(self.projection).bind(partition_column(partition));
-        let row = with_statement_timeout(query.fetch_optional(&self.pool), identity).await?;
+        let query = sqlx::query(concat!(
+            "SELECT ",
+            checkpoint_columns!(),
+            " FROM places WHERE projection = $1 AND partition = $2"
+        ));
+        let read = query.bind(self.projection).bind(partition_column(partition)).fetch_optional(&self.pool);
+        let row =
+            tokio::time::timeout(READ_TIMEOUT, read).await.map_err(|_| timeout_error(READ_TIMEOUT))??;
         row.as_ref().map_or(Ok(Checkpoint::default()), checkpoint_from_row)
     }
 

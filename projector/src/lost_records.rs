@@ -7,7 +7,6 @@
 
 mod bookings;
 
-use std::convert::identity;
 use std::sync::Arc;
 
 use futures::future::try_join_all;
@@ -17,9 +16,8 @@ use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
 
 pub use self::bookings::{LostChange, LostKind, lost_changes};
-use crate::checkpoints::{checkpoint_from_row, store_error};
+use crate::checkpoints::{checkpoint_columns, checkpoint_from_row, store_error};
 use crate::lineage::checkpoint_matches_log;
-use crate::pool::with_statement_timeout;
 use crate::store::{Checkpoint, StoreError};
 use crate::view_queries::Query;
 
@@ -39,10 +37,12 @@ impl ProtectedTopic {
     /// Returns the booking view's checkpoints in the protected partitions: those in which the view has matched this
     /// topic before, so that a mismatch means lost records.
     pub async fn checkpoints(&self) -> Result<Vec<(Partition, Checkpoint)>, StoreError> {
-        let query = sqlx::query(
-            "SELECT places.* FROM protected_partitions JOIN places USING (partition)
+        let query = sqlx::query(concat!(
+            "SELECT ",
+            checkpoint_columns!(),
+            " FROM protected_partitions JOIN places USING (partition)
              WHERE projection = 'booking' AND topic = $1 ORDER BY partition",
-        );
+        ));
         fetch_checkpoints(&self.pool, query.bind(&*self.topic)).await
     }
 
@@ -52,7 +52,7 @@ impl ProtectedTopic {
              ON CONFLICT (partition) DO UPDATE SET topic = $2 WHERE protected_partitions.topic <> $2",
         );
         let upsert = upsert.bind(partition.cast_signed()).bind(&*self.topic).execute(&self.pool);
-        with_statement_timeout(upsert, identity).await.map(drop).map_err(store_error)
+        upsert.await.map(drop).map_err(store_error)
     }
 
     /// Accepts that `partitions` have lost records, so that their views are rebuilt and commands are accepted.
@@ -60,7 +60,7 @@ impl ProtectedTopic {
         let delete = sqlx::query("DELETE FROM protected_partitions WHERE partition = ANY($1)");
         let partitions: Vec<i32> = partitions.iter().map(|partition| partition.cast_signed()).collect();
         let delete = delete.bind(partitions).execute(&self.pool);
-        with_statement_timeout(delete, identity).await.map(drop).map_err(store_error)
+        delete.await.map(drop).map_err(store_error)
     }
 }
 
@@ -68,7 +68,11 @@ impl ProtectedTopic {
 pub async fn booking_checkpoints(pool: &Database) -> Result<Vec<(Partition, Checkpoint)>, StoreError> {
     fetch_checkpoints(
         pool,
-        sqlx::query("SELECT * FROM places WHERE projection = 'booking' ORDER BY partition"),
+        sqlx::query(concat!(
+            "SELECT ",
+            checkpoint_columns!(),
+            " FROM places WHERE projection = 'booking' ORDER BY partition"
+        )),
     )
     .await
 }
@@ -77,7 +81,7 @@ async fn fetch_checkpoints(
     pool: &Database,
     query: Query<'_>,
 ) -> Result<Vec<(Partition, Checkpoint)>, StoreError> {
-    let rows = with_statement_timeout(query.fetch_all(pool), identity).await.map_err(store_error)?;
+    let rows = query.fetch_all(pool).await.map_err(store_error)?;
     let parse = |row: &PgRow| -> Result<_, sqlx::Error> {
         Ok((row.try_get::<i32, _>("partition")?.cast_unsigned(), checkpoint_from_row(row)?))
     };

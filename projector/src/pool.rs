@@ -2,18 +2,17 @@
 //! cannot enforce its own timeouts, and the connection stays open until the kernel gives up.
 
 use std::collections::HashSet;
+use std::convert::identity;
 use std::io;
 use std::time::Duration;
 
 use sqlx::pool::PoolConnection;
-use sqlx::postgres::{PgConnectOptions, PgConnection, PgPoolOptions};
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgPool, PgPoolOptions};
 use sqlx::{Connection, Error, Postgres, Row};
-use tokio::time::timeout;
-use usher_reach::database::{Database, connect_options};
+use tokio::time::{Instant, sleep, timeout};
+use usher_reach::database::{Database, connect_options, timeout_error, with_response_timeout};
 use usher_reach::rotation::Rotating;
 
-/// Client-side timeout for one statement, slightly longer than the server's.
-const STATEMENT_TIMEOUT: Duration = Duration::from_secs(35);
 /// Timeout for the ping before a connection is used. It is short so that a caller can discard several dead
 /// connections and still succeed.
 const ACQUIRE_PING_TIMEOUT: Duration = Duration::from_secs(2);
@@ -28,6 +27,10 @@ const READ_ONLY_LIFETIME: Duration = Duration::from_secs(5);
 /// can distort a single probe.
 const SESSION_PROBE_COUNT: usize = 3;
 const SESSION_PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How often a session with long work is checked, and how long the server may be silent meanwhile.
+const SESSION_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+const SESSION_SILENCE_LIMIT: Duration = Duration::from_secs(30);
 
 /// Limits statements to 30 seconds. A transaction whose client has disappeared blocks other clients for at
 /// most 15 seconds.
@@ -95,20 +98,47 @@ async fn responds_to_ping(connection: &mut PgConnection, within: Duration) -> Re
     Ok(matches!(timeout(within, connection.ping()).await, Ok(Ok(()))))
 }
 
-/// Builds the error for a server that did not respond within `waited`.
-pub(crate) fn timeout_error(waited: Duration) -> Error {
-    let message = format!("no response within {} s", waited.as_secs());
-    Error::Io(io::Error::new(io::ErrorKind::TimedOut, message))
+/// A connection's session on the server, for work that may take longer than any response timeout.
+pub(crate) struct Session {
+    pid: String,
 }
 
-/// Awaits one statement, and fails after `STATEMENT_TIMEOUT`.
-pub(crate) async fn with_statement_timeout<T, E>(
-    operation: impl Future<Output = Result<T, E>>,
-    map_error: impl FnOnce(Error) -> E,
-) -> Result<T, E> {
-    timeout(STATEMENT_TIMEOUT, operation)
-        .await
-        .unwrap_or_else(|_| Err(map_error(timeout_error(STATEMENT_TIMEOUT))))
+impl Session {
+    pub(crate) async fn of(connection: &mut PgConnection) -> Result<Self, Error> {
+        Ok(Self { pid: with_response_timeout(backend_pid(connection), identity).await? })
+    }
+
+    /// Awaits `work` for as long as it takes, but fails once the server has lost the session or has been silent for
+    /// `SESSION_SILENCE_LIMIT`. The caller must then close the connection.
+    pub(crate) async fn watch<T>(&self, pool: &PgPool, work: impl Future<Output = T>) -> Result<T, Error> {
+        tokio::select! {
+            biased;
+            output = work => Ok(output),
+            error = session_lost(pool, &self.pid) => Err(error),
+        }
+    }
+}
+
+/// Completes when the session `pid` is lost. Each check opens its own connection, because the pool may have none to
+/// spare, and only a new one reaches a promoted replica.
+async fn session_lost(pool: &PgPool, pid: &str) -> Error {
+    let exists = async || {
+        let mut connection = PgConnection::connect_with(&pool.connect_options()).await?;
+        let query = sqlx::query("SELECT FROM pg_stat_activity WHERE pid::text = $1").bind(pid);
+        let exists = query.fetch_optional(&mut connection).await?.is_some();
+        connection.close().await.map(|()| exists)
+    };
+    let mut heard_at = Instant::now();
+    while heard_at.elapsed() < SESSION_SILENCE_LIMIT {
+        sleep(SESSION_CHECK_INTERVAL).await;
+        match timeout(SESSION_CHECK_INTERVAL, exists()).await {
+            Ok(Ok(false)) => return Error::Io(io::Error::other("the server no longer has this session")),
+            // A refusal, such as for too many connections, is a response too.
+            Ok(Ok(true) | Err(Error::Database(_))) => heard_at = Instant::now(),
+            Ok(Err(_)) | Err(_) => {}
+        }
+    }
+    timeout_error(SESSION_SILENCE_LIMIT)
 }
 
 /// A connection for a transaction that may be cancelled halfway. It returns to

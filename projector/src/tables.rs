@@ -5,9 +5,9 @@ use std::time::Duration;
 use async_trait::async_trait;
 use sqlx::PgConnection;
 use usher_log::Partition;
+use usher_reach::database::{timeout_error, with_response_timeout};
 
 use crate::checkpoints::{Checkpoints, store_error};
-use crate::pool::{timeout_error, with_statement_timeout};
 use crate::progress::EndOffsets;
 use crate::repair::Repair;
 use crate::store::{
@@ -166,7 +166,7 @@ impl<T: Tables> Store for T {
     }
 
     async fn note_deferred(&self, partition: Partition) -> Result<(), StoreError> {
-        with_statement_timeout(self.checkpoints().note_deferred(partition), store_error).await
+        self.checkpoints().note_deferred(partition).await
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
@@ -191,16 +191,16 @@ impl<T: Tables> Store for T {
     }
 
     async fn keep_ends(&self, ends: &EndOffsets) -> Result<(), StoreError> {
-        with_statement_timeout(self.checkpoints().save_end_offsets(ends), store_error).await?;
-        with_statement_timeout(self.save_end_offsets(ends), store_error).await
+        self.checkpoints().save_end_offsets(ends).await?;
+        self.save_end_offsets(ends).await
     }
 
     async fn stop(&self, partition: Partition, stop: &Halt) -> Result<(), StoreError> {
-        with_statement_timeout(self.checkpoints().record_halt(partition, stop), store_error).await
+        self.checkpoints().record_halt(partition, stop).await
     }
 
     async fn stopped(&self, partition: Partition) -> Result<Option<Halt>, StoreError> {
-        with_statement_timeout(self.checkpoints().halt_state(partition), store_error).await
+        self.checkpoints().halt_state(partition).await
     }
 
     async fn go_on(
@@ -209,10 +209,10 @@ impl<T: Tables> Store for T {
         skip: Option<&Skip>,
         act: &OperatorAction,
     ) -> Result<(), StoreError> {
-        with_statement_timeout(self.checkpoints().resume(partition, skip, act), store_error).await
+        with_response_timeout(self.checkpoints().resume(partition, skip, act), store_error).await
     }
 
     async fn acts(&self, partition: Partition) -> Result<Vec<OperatorAction>, StoreError> {
-        with_statement_timeout(self.checkpoints().operator_actions(partition), store_error).await
+        self.checkpoints().operator_actions(partition).await
     }
 }

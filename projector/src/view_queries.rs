@@ -11,7 +11,6 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::{from_bigint, view_error};
 use crate::page::{Page, Paging};
-use crate::pool::with_statement_timeout;
 use crate::store::{AsOf, Takeover, ViewError};
 
 /// Builds a query whose rows include a projection's checkpoint for partition `$1`. Result rows must have a
@@ -65,9 +64,7 @@ pub(crate) type Query<'q> = sqlx::query::Query<'q, sqlx::Postgres, sqlx::postgre
 
 /// Runs a query built by [`with_checkpoint`] and returns its rows with the checkpoint.
 pub(crate) async fn fetch_rows(pool: &Database, query: Query<'_>) -> Result<AsOf<Vec<PgRow>>, ViewError> {
-    let fetch = async { query.fetch_all(pool).await.map_err(view_error) };
-    let rows = with_statement_timeout(fetch, view_error).await?;
-    split_checkpoint(rows).map_err(view_error)
+    query.fetch_all(pool).await.and_then(split_checkpoint).map_err(view_error)
 }
 
 /// Separates the result rows from the checkpoint columns.

@@ -1,7 +1,10 @@
 //! A Postgres connection pool whose password can be rotated.
 
+use std::convert::identity;
+use std::io;
 use std::ops::Deref;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures::future::BoxFuture;
 use futures::stream::{self, BoxStream, StreamExt, TryStreamExt};
@@ -24,6 +27,26 @@ const AUTH_ERROR_CODES: [&str; 2] = ["28P01", "28000"];
 /// The maximum number of connections being opened at once. If a slow server, e.g. after a failover, were sent
 /// many at once, all would time out and be retried indefinitely.
 const MAX_CONCURRENT_CONNECTS: usize = 4;
+
+/// How long a statement may go without a response: slightly longer than the timeout that usher sets on the server,
+/// which a lost server cannot enforce.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(35);
+
+/// Awaits a statement, or a short transaction, and fails if the server has not finished it within 35 seconds. Statements
+/// that run directly on a [`Database`] have this timeout already.
+pub async fn with_response_timeout<T, E>(
+    operation: impl Future<Output = Result<T, E>>,
+    map_error: impl FnOnce(Error) -> E,
+) -> Result<T, E> {
+    timeout(RESPONSE_TIMEOUT, operation)
+        .await
+        .unwrap_or_else(|_| Err(map_error(timeout_error(RESPONSE_TIMEOUT))))
+}
+
+/// Builds the error for a server that did not respond within `waited`.
+pub fn timeout_error(waited: Duration) -> Error {
+    Error::Io(io::Error::new(io::ErrorKind::TimedOut, format!("no response within {} s", waited.as_secs())))
+}
 
 /// A Postgres connection pool. If the server rejects the password, a statement that needs a new connection
 /// waits briefly for a rotated one. Cheap to clone.
@@ -174,7 +197,8 @@ impl<'p> Executor<'p> for &'_ Database {
         let fetching = async move {
             let mut connection = database.acquire().await?;
             // Collect all rows here: usher's result sets are bounded, and callers collect them anyway.
-            let all: Vec<_> = connection.fetch_many(query).try_collect().await?;
+            let all: Vec<_> =
+                with_response_timeout(connection.fetch_many(query).try_collect(), identity).await?;
             Ok::<_, Error>(stream::iter(all.into_iter().map(Ok)))
         };
         stream::once(fetching).try_flatten().boxed()
@@ -185,7 +209,9 @@ impl<'p> Executor<'p> for &'_ Database {
         E: 'q + Execute<'q, Postgres>,
     {
         let database = self.clone();
-        Box::pin(async move { database.acquire().await?.fetch_optional(query).await })
+        Box::pin(async move {
+            with_response_timeout(database.acquire().await?.fetch_optional(query), identity).await
+        })
     }
 
     fn prepare_with<'e>(
@@ -197,14 +223,14 @@ impl<'p> Executor<'p> for &'_ Database {
         'p: 'e,
     {
         let database = self.clone();
-        Box::pin(async move { database.acquire().await?.prepare_with(sql, parameters).await })
+        Box::pin(async move {
+            with_response_timeout(database.acquire().await?.prepare_with(sql, parameters), identity).await
+        })
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use futures::stream::FuturesUnordered;
     use tokio::net::TcpListener;
 

@@ -8,9 +8,14 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
 use hyper_util::client::legacy::Client;
 use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::rt::TokioExecutor;
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 
 use crate::trust;
+
+/// How long an HTTP/2 connection with an open request may be silent before it is pinged.
+const PING_AFTER: Duration = Duration::from_secs(2);
+/// How long that ping may go unanswered before the connection is closed.
+const PING_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An error fetching a document.
 #[derive(Debug, thiserror::Error)]
@@ -49,7 +54,13 @@ impl Fetcher {
     pub fn new() -> Result<Self, rustls::Error> {
         let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls_client_config()?);
         let connector = tls.https_or_http().enable_http1().enable_http2().build();
-        Ok(Self { client: Client::builder(TokioExecutor::new()).build(connector) })
+        let mut client = Client::builder(TokioExecutor::new());
+        // A timeout closes an HTTP/1 connection, but not one of HTTP/2, which later requests would keep using.
+        client
+            .timer(TokioTimer::new())
+            .http2_keep_alive_interval(PING_AFTER)
+            .http2_keep_alive_timeout(PING_TIMEOUT);
+        Ok(Self { client: client.build(connector) })
     }
 
     /// Fetches `url` and returns its body, of at most `max_bytes`, within `timeout`.

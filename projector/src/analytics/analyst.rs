@@ -2,6 +2,7 @@
 
 use sqlx::postgres::PgPool;
 use sqlx::{AssertSqlSafe, Executor};
+use usher_reach::database::with_response_timeout;
 
 /// The SQL comment that marks a role as created by usher.
 const MANAGED_ROLE_COMMENT: &str = "Made by usher migrate: reads the views of the schema analytics.";
@@ -57,6 +58,10 @@ pub async fn grant_analyst_access(pool: &PgPool, name: &str) -> Result<AnalystWr
     if !is_valid_role_name(name) {
         return Err(AnalystError::Name(name.to_owned()));
     }
+    with_response_timeout(grant(pool, name), AnalystError::Postgres).await
+}
+
+async fn grant(pool: &PgPool, name: &str) -> Result<AnalystWriteAccess, AnalystError> {
     let mut transaction = pool.begin().await?;
     // Serialise concurrent calls, which would otherwise both try to create the role.
     transaction.execute("SELECT pg_advisory_xact_lock(hashtext('usher analyst'))").await?;
@@ -120,7 +125,8 @@ pub async fn analysts_without_temp_file_limit(pool: &PgPool) -> Result<Vec<Strin
               AND coalesce((SELECT split_part(setting, '=', 2) FROM unnest(rolconfig) setting
                             WHERE setting LIKE 'temp_file_limit=%'), current_setting('temp_file_limit')) = '-1'
         ORDER BY 1";
-    Ok(sqlx::query_scalar(unlimited).bind(MANAGED_ROLE_COMMENT).fetch_all(pool).await?)
+    let roles = sqlx::query_scalar(unlimited).bind(MANAGED_ROLE_COMMENT).fetch_all(pool);
+    Ok(with_response_timeout(roles, std::convert::identity).await?)
 }
 
 #[cfg(test)]

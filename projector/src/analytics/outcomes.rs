@@ -181,7 +181,8 @@ impl<'a> OutcomeRows<'a> {
 }
 
 const SET_STATUSES_SQL: &str = "
-    INSERT INTO analytics.statuses SELECT * FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
+    INSERT INTO analytics.statuses (opening, partition, ticket, status, at)
+    SELECT opening, partition, ticket, status, at FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
     ON CONFLICT (opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
 
 const REMOVE_PAID_BOOKINGS_SQL: &str = "
@@ -208,9 +209,11 @@ const MOVE_CHECK_INS_SQL: &str = "
     FROM jsonb_to_record($1) AS moved (opening text, booking uuid, at_offset bigint, vacated text[], taken text[])
     WHERE (known.opening, known.booking) = (moved.opening, moved.booking) AND known.at_offset < moved.at_offset";
 
-fn insert_sql(table: &str) -> String {
+/// Builds the statement that inserts rows with `columns`. Columns that a later migration adds get their defaults.
+fn insert_sql(table: &str, columns: &str) -> String {
     format!(
-        "INSERT INTO analytics.{table} SELECT * FROM jsonb_populate_recordset(NULL::analytics.{table}, $1)
+        "INSERT INTO analytics.{table} (opening, partition, {columns})
+         SELECT opening, partition, {columns} FROM jsonb_populate_recordset(NULL::analytics.{table}, $1)
          ON CONFLICT DO NOTHING"
     )
 }
@@ -242,11 +245,17 @@ impl Tables for PostgresOutcomes {
         // Insert first, because the batch may also update the rows that it adds.
         for (statement, rows) in [
             (SET_STATUSES_SQL.to_owned(), rows.status_changes.into_values().collect()),
-            (insert_sql("refunds"), rows.refunds),
-            (insert_sql("check_ins"), rows.check_ins),
-            (insert_sql("halls"), rows.plan_assignments),
-            (insert_sql("withheld"), rows.withheld_seats),
-            (insert_sql("unpaid_bookings"), rows.unpaid_bookings),
+            (
+                insert_sql("refunds", "booking, seats_left, at_offset, at, hold, reason, seats, fares"),
+                rows.refunds,
+            ),
+            (
+                insert_sql("check_ins", "booking, at_offset, at, check_in, door, seats, entered_at"),
+                rows.check_ins,
+            ),
+            (insert_sql("halls", "showing, at_offset, plan, fresh"), rows.plan_assignments),
+            (insert_sql("withheld", "showing, seat, at_offset, withheld"), rows.withheld_seats),
+            (insert_sql("unpaid_bookings", "booking"), rows.unpaid_bookings),
             (REMOVE_PAID_BOOKINGS_SQL.to_owned(), rows.paid_bookings),
             (MARK_REFUNDS_PAID_SQL.to_owned(), rows.paid_refunds),
             (UNDO_CHECK_INS_SQL.to_owned(), rows.undone_check_ins),

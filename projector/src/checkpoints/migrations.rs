@@ -4,10 +4,17 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use include_dir::{Dir, File, include_dir};
-use sqlx::migrate::{MigrateError, Migration, MigrationType, Migrator};
-use sqlx::{PgPool, SqlSafeStr};
+use sqlx::migrate::{Migrate, MigrateError, Migration, MigrationType, Migrator};
+use sqlx::{Connection, Executor, PgPool, SqlSafeStr};
 use tracing::warn;
 use usher_reach::backoff::Backoff;
+
+use crate::pool::Session;
+
+/// A migration may read every row of a large table, so it must not inherit a timeout from the pool or the role.
+const NO_TIMEOUTS_SQL: &str = "SET statement_timeout = 0; SET lock_timeout = 0";
+/// The lock timeout of migrations that set none. A migration that waits for a table blocks all its other users.
+const LOCK_TIMEOUT_SQL: &str = "SET lock_timeout = '30s'";
 
 const DEADLOCK_SQLSTATE: &str = "40P01";
 const MAX_DEADLOCK_RETRIES: u32 = 8;
@@ -38,12 +45,18 @@ pub async fn migrate(pool: &PgPool) -> Result<(), MigrateError> {
 }
 
 async fn apply_pending(pool: &PgPool) -> Result<(), MigrateError> {
-    let mut connection = pool.acquire().await?;
-    let result = MIGRATIONS.run_direct(None, &mut *connection, false).await;
-    if result.is_err() {
-        // After a failure, sqlx keeps its advisory lock, which would block the next attempt.
-        connection.close_on_drop();
-    }
+    // The connection never returns to the pool, because it has other timeouts, and holds the lock until it closes.
+    let mut connection = pool.acquire().await?.detach();
+    let session = Session::of(&mut connection).await?;
+    let migrating = async {
+        connection.execute(NO_TIMEOUTS_SQL).await?;
+        // Take the migration lock before the lock timeout applies, to wait for another call however long it takes.
+        connection.lock().await?;
+        connection.execute(LOCK_TIMEOUT_SQL).await?;
+        MIGRATIONS.run_direct(None, &mut connection, false).await
+    };
+    let result = session.watch(pool, migrating).await?;
+    drop(connection.close().await);
     result
 }
 

@@ -1,6 +1,5 @@
 //! Clearing one partition of a view in Postgres, in one transaction with its checkpoint.
 
-use std::convert::identity;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -11,14 +10,12 @@ use usher_log::partition::partition_of;
 use uuid::Uuid;
 
 use super::{Checkpoints, partition_column, store_error, to_bigint};
-use crate::pool::{CancellableConnection, timeout_error, with_statement_timeout};
+use crate::pool::{CancellableConnection, Session};
 use crate::repair::{Generation, Rebuild};
 use crate::store::{Batch, Checkpoint, StoreError};
 
 /// Timeout for clearing a view. Deleting years of history takes longer than the normal statement timeout.
 const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
-/// Timeout for clearing a view without a checkpoint, which normally has no rows.
-const CLEAR_EMPTY_TIMEOUT: Duration = Duration::from_secs(35);
 
 /// Each projection's tables whose primary key starts with `opening`.
 const TABLES_BY_OPENING: [(&str, &[&str]); 5] = [
@@ -165,7 +162,7 @@ impl Rebuild for Checkpoints {
              LEFT JOIN rebuilds ON projection = $1 AND partition = nth ORDER BY nth",
         );
         let rows = query.bind(self.projection).bind(partition_column(partitions)).fetch_all(&self.pool);
-        let rows = with_statement_timeout(rows, identity).await.map_err(store_error)?;
+        let rows = rows.await.map_err(store_error)?;
         Ok(rows.into_iter().map(|(id, rebuilding)| Generation { id, rebuilding }).collect())
     }
 
@@ -188,8 +185,7 @@ impl Rebuild for Checkpoints {
         );
         let upsert = upsert.bind(self.projection).bind(partition_column(partition));
         let upsert = upsert.bind(to_bigint(at.position)).bind(to_bigint(at.cursor.tenure)).bind(rebuilding);
-        let marked =
-            with_statement_timeout(upsert.execute(&self.pool), identity).await.map_err(store_error)?;
+        let marked = upsert.execute(&self.pool).await.map_err(store_error)?;
         if marked.rows_affected() == 1 { Ok(()) } else { Err(StoreError::Refused) }
     }
 
@@ -200,6 +196,7 @@ impl Rebuild for Checkpoints {
         stale: Checkpoint,
     ) -> Result<(), StoreError> {
         let mut held = CancellableConnection::acquire(&self.pool).await.map_err(store_error)?;
+        let session = Session::of(&mut held.connection).await.map_err(store_error)?;
         let clearing = async {
             let step = Batch { partition, follows: stale, to: Checkpoint::default(), events: Vec::new() };
             let mut transaction = self.begin_batch(&mut held.connection, &step).await?;
@@ -209,8 +206,7 @@ impl Rebuild for Checkpoints {
             }
             transaction.commit().await.map_err(store_error)
         };
-        let timeout = if stale.position > 0 { CLEAR_TIMEOUT } else { CLEAR_EMPTY_TIMEOUT };
-        tokio::time::timeout(timeout, clearing).await.map_err(|_| store_error(timeout_error(timeout)))??;
+        session.watch(&self.pool, clearing).await.map_err(store_error)??;
         held.release();
         Ok(())
     }

@@ -9,7 +9,6 @@ use usher_reach::database::Database;
 
 use super::{EndOffset, Progress, ProgressReader};
 use crate::checkpoints::{from_bigint, view_error};
-use crate::pool::with_statement_timeout;
 use crate::queue::redis::RedisQueues;
 use crate::store::ViewError;
 
@@ -31,9 +30,7 @@ impl ProgressReader for StoredProgress {
         let query = sqlx::query_scalar(
             "SELECT projection FROM log_ends WHERE partition = $1 AND deferred_until > now() ORDER BY projection",
         );
-        let fetch =
-            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error) };
-        with_statement_timeout(fetch, view_error).await
+        query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error)
     }
 
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
@@ -42,9 +39,7 @@ impl ProgressReader for StoredProgress {
              FROM places FULL JOIN log_ends USING (projection, partition)
              WHERE partition = $1 ORDER BY projection",
         );
-        let fetch =
-            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error) };
-        let rows = with_statement_timeout(fetch, view_error).await?;
+        let rows = query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(view_error)?;
         let from_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
             let (offset, at): (Option<i64>, Option<i64>) = (row.try_get("log_end")?, row.try_get("seen_at")?);
             let end = offset.zip(at);

@@ -54,6 +54,15 @@ fn from_json_name<T: DeserializeOwned>(name: String) -> Result<T, sqlx::Error> {
     serde_json::from_value(Value::String(name)).map_err(|error| sqlx::Error::Decode(error.into()))
 }
 
+/// The columns of a message and its delivery queue.
+macro_rules! message_columns {
+    () => {
+        "receiver, opening, at_offset, part, id, kind, body, since, attempts, refusals, fault,
+         died_at IS NOT NULL AS is_dead"
+    };
+}
+use message_columns;
+
 fn message_from_row(row: &PgRow) -> Result<Message, sqlx::Error> {
     let number = |value: i32| u32::try_from(value).unwrap_or_default();
     Ok(Message {
@@ -153,11 +162,13 @@ impl PostgresOutbox {
         dead: bool,
         limit: usize,
     ) -> Result<Vec<Message>, OutboxError> {
-        let query = sqlx::query(
-            "SELECT * FROM usher_webhooks.messages
+        let query = sqlx::query(concat!(
+            "SELECT ",
+            message_columns!(),
+            " FROM usher_webhooks.messages
              WHERE receiver = $1 AND opening = $2 AND (died_at IS NOT NULL) = $3
              ORDER BY at_offset, part LIMIT $4",
-        );
+        ));
         let query = query.bind(receiver).bind(opening.as_str()).bind(dead).bind(limit as i64);
         let rows = query.fetch_all(&self.checkpoints.pool).await.map_err(outbox_error)?;
         rows.iter().map(message_from_row).collect::<Result<_, _>>().map_err(outbox_error)

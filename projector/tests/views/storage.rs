@@ -6,3 +6,4 @@ pub(crate) mod migrated;
 pub(crate) mod modes;
 pub(crate) mod passwords;
 pub(crate) mod resumed;
+pub(crate) mod upgrades;

@@ -125,19 +125,27 @@ impl KeyStore {
             }
             #[cfg(feature = "servers")]
             Self::Database(database) => {
-                let mut transaction = database.begin().await.map_err(to_register_error)?;
-                // Insert the row or, if it exists, lock it.
-                let locking = sqlx::query_scalar(
-                    "INSERT INTO usher_staff.keys (register) VALUES ('{}')
-                     ON CONFLICT (is_the_one) DO UPDATE SET is_the_one = true RETURNING register::text",
-                );
-                let json: String = locking.fetch_one(&mut *transaction).await.map_err(to_register_error)?;
-                let (register, json) = changed(serde_json::from_str(&json).map_err(to_register_error)?)?;
-                let writing =
-                    sqlx::query("UPDATE usher_staff.keys SET register = $1::text::jsonb").bind(json);
-                writing.execute(&mut *transaction).await.map_err(to_register_error)?;
-                transaction.commit().await.map_err(to_register_error)?;
-                Ok(register)
+                usher_reach::database::with_response_timeout(
+                    async {
+                        let mut transaction = database.begin().await.map_err(to_register_error)?;
+                        // Insert the row or, if it exists, lock it.
+                        let locking = sqlx::query_scalar(
+                            "INSERT INTO usher_staff.keys (register) VALUES ('{}')
+                             ON CONFLICT (is_the_one) DO UPDATE SET is_the_one = true RETURNING register::text",
+                        );
+                        let json: String =
+                            locking.fetch_one(&mut *transaction).await.map_err(to_register_error)?;
+                        let (register, json) =
+                            changed(serde_json::from_str(&json).map_err(to_register_error)?)?;
+                        let writing =
+                            sqlx::query("UPDATE usher_staff.keys SET register = $1::text::jsonb").bind(json);
+                        writing.execute(&mut *transaction).await.map_err(to_register_error)?;
+                        transaction.commit().await.map_err(to_register_error)?;
+                        Ok(register)
+                    },
+                    |error| E::from(to_register_error(error)),
+                )
+                .await
             }
             Self::Nowhere => Err(KeyRegisterError::Nowhere.into()),
         }

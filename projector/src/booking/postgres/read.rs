@@ -392,7 +392,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Vec<SeatHistoryEntry>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, json_agg(step::json ORDER BY at_offset, nth)::text AS steps FROM (
-                 SELECT * FROM seat_steps WHERE opening = $2 AND showing = $3 AND seats ? $4
+                 SELECT step, at_offset, nth FROM seat_steps WHERE opening = $2 AND showing = $3 AND seats ? $4
                  ORDER BY at_offset DESC, nth DESC LIMIT $5
              ) AS newest HAVING count(*) > 0"
         );

@@ -214,7 +214,7 @@ pub(super) async fn change_hall(
     let of_showing =
         |sql: &'static str| sqlx::query(sql).bind(opening.as_str()).bind(showing.showing.as_str());
     let before = of_showing(
-        "WITH gone AS (DELETE FROM changed_seats WHERE opening = $1 AND showing = $2 RETURNING *)
+        "WITH gone AS (DELETE FROM changed_seats WHERE opening = $1 AND showing = $2 RETURNING seat, state, version)
          SELECT plan, changes.* FROM showings, (
              SELECT array_agg(seat) AS changed, array_agg(state) AS states, array_agg(version) AS versions FROM gone
          ) AS changes WHERE opening = $1 AND showing = $2",

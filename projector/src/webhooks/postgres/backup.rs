@@ -2,16 +2,16 @@
 
 use async_trait::async_trait;
 use sqlx::postgres::PgRow;
-use sqlx::{PgConnection, QueryBuilder, Row};
+use sqlx::{Connection, PgConnection, QueryBuilder, Row};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::partition::partition_of;
-use usher_reach::database::Database;
+use usher_reach::database::{Database, with_response_timeout};
 
-use super::{PostgresOutbox, from_json_name, message_from_row, outbox_error, to_json_name};
-use crate::checkpoints::{self, Checkpoints, is_in_partition, to_bigint};
-use crate::pool::{CancellableConnection, with_statement_timeout};
+use super::{PostgresOutbox, from_json_name, message_columns, message_from_row, outbox_error, to_json_name};
+use crate::checkpoints::{self, Checkpoints, checkpoint_columns, is_in_partition, to_bigint};
+use crate::pool::{CancellableConnection, Session};
 use crate::repair::Rewind;
 use crate::store::{Batch, Checkpoint, StoreError};
 use crate::webhooks::contents::{OutboxContents, UndeliveredMessage};
@@ -50,7 +50,7 @@ impl PostgresOutbox {
             let since = Timestamp(row.try_get("since").map_err(outbox_error)?);
             contents.receivers.insert(row.try_get("name").map_err(outbox_error)?, since);
         }
-        let messages = sqlx::query("SELECT *, died_at IS NOT NULL AS is_dead FROM usher_webhooks.messages");
+        let messages = sqlx::query(concat!("SELECT ", message_columns!(), " FROM usher_webhooks.messages"));
         for row in messages.fetch_all(pool).await.map_err(outbox_error)? {
             let undelivered = undelivered_from_row(&row).map_err(outbox_error)?;
             let read_to = contents.checkpoints.get(&partition_of(&undelivered.opening, partitions));
@@ -75,7 +75,21 @@ impl PostgresOutbox {
         contents: &OutboxContents,
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), OutboxError> {
-        let mut transaction = pool.begin().await.map_err(outbox_error)?;
+        let mut held = CancellableConnection::acquire(pool).await.map_err(outbox_error)?;
+        let session = Session::of(&mut held.connection).await.map_err(outbox_error)?;
+        let restoring = Self::restore_on(&mut held.connection, pool, contents, openings);
+        session.watch(pool, restoring).await.map_err(outbox_error)??;
+        held.release();
+        Ok(())
+    }
+
+    async fn restore_on(
+        connection: &mut PgConnection,
+        pool: &Database,
+        contents: &OutboxContents,
+        openings: &[(OpeningId, Partition)],
+    ) -> Result<(), OutboxError> {
+        let mut transaction = connection.begin().await.map_err(outbox_error)?;
         let existing = drain_outbox(&mut transaction).await.map_err(outbox_error)?;
         let contents = orphans::contents_after_restore(existing, contents);
         let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
@@ -109,11 +123,15 @@ impl PostgresOutbox {
 #[async_trait]
 impl Rewind for PostgresOutbox {
     async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        let insert = sqlx::query(
-            "INSERT INTO places SELECT * FROM usher_webhooks.checkpoints WHERE partition = $1 ON CONFLICT DO NOTHING",
-        );
+        let insert = sqlx::query(concat!(
+            "INSERT INTO places (",
+            checkpoint_columns!(),
+            ") SELECT ",
+            checkpoint_columns!(),
+            " FROM usher_webhooks.checkpoints WHERE partition = $1 ON CONFLICT DO NOTHING",
+        ));
         let inserted = insert.bind(partition.cast_signed()).execute(&self.checkpoints.pool);
-        with_statement_timeout(inserted, std::convert::identity).await.map_err(checkpoints::store_error)?;
+        inserted.await.map_err(checkpoints::store_error)?;
         self.checkpoints.get(partition).await.map_err(checkpoints::store_error)
     }
 
@@ -134,7 +152,7 @@ impl Rewind for PostgresOutbox {
             save_checkpoint(&mut transaction, partition).await.map_err(away)?;
             transaction.commit().await.map_err(away)
         };
-        with_statement_timeout(rewinding, away).await?;
+        with_response_timeout(rewinding, away).await?;
         held.release();
         Ok(())
     }
@@ -145,12 +163,16 @@ pub(super) async fn save_checkpoint(
     connection: &mut PgConnection,
     partition: Partition,
 ) -> Result<(), sqlx::Error> {
-    let upsert = sqlx::query(
-        "INSERT INTO usher_webhooks.checkpoints SELECT * FROM places WHERE projection = $1 AND partition = $2
+    let upsert = sqlx::query(concat!(
+        "INSERT INTO usher_webhooks.checkpoints (",
+        checkpoint_columns!(),
+        ") SELECT ",
+        checkpoint_columns!(),
+        " FROM places WHERE projection = $1 AND partition = $2
          ON CONFLICT (projection, partition) DO UPDATE
          SET position = excluded.position, tenure = excluded.tenure, n = excluded.n, open = excluded.open,
              claim_offset = excluded.claim_offset, claim_at = excluded.claim_at",
-    );
+    ));
     upsert.bind(PROJECTION_NAME).bind(partition.cast_signed()).execute(connection).await.map(drop)
 }
 
@@ -170,9 +192,10 @@ async fn rewind_messages(
          WHERE opening = ANY($1)",
     );
     update.bind(&openings).bind(to_bigint(batch.to.position)).execute(&mut *connection).await?;
-    let take = sqlx::query(
-        "DELETE FROM usher_webhooks.messages WHERE opening = ANY($1) RETURNING *, died_at IS NOT NULL AS is_dead",
-    );
+    let take = sqlx::query(concat!(
+        "DELETE FROM usher_webhooks.messages WHERE opening = ANY($1) RETURNING ",
+        message_columns!()
+    ));
     let rows = take.bind(&openings).fetch_all(&mut *connection).await?;
     let messages = rows.iter().map(undelivered_from_row).collect::<Result<_, _>>()?;
     insert_messages(connection, &orphans::messages_after_rewind(messages, batch.to.position)).await
@@ -183,8 +206,11 @@ async fn rewind_messages(
 async fn drain_outbox(connection: &mut PgConnection) -> Result<OutboxContents, sqlx::Error> {
     let mut contents = OutboxContents::default();
     for take in [
-        "DELETE FROM places WHERE projection = $1 RETURNING *",
-        "DELETE FROM usher_webhooks.checkpoints WHERE projection = $1 RETURNING *",
+        concat!("DELETE FROM places WHERE projection = $1 RETURNING ", checkpoint_columns!()),
+        concat!(
+            "DELETE FROM usher_webhooks.checkpoints WHERE projection = $1 RETURNING ",
+            checkpoint_columns!()
+        ),
     ] {
         for row in sqlx::query(take).bind(PROJECTION_NAME).fetch_all(&mut *connection).await? {
             let partition = row.try_get::<i32, _>("partition")?.cast_unsigned();
@@ -195,7 +221,7 @@ async fn drain_outbox(connection: &mut PgConnection) -> Result<OutboxContents, s
     let take = sqlx::query_as("DELETE FROM usher_webhooks.receivers RETURNING name, since");
     let receivers = take.fetch_all(&mut *connection).await?;
     contents.receivers = receivers.into_iter().map(|(name, since)| (name, Timestamp(since))).collect();
-    let take = sqlx::query("DELETE FROM usher_webhooks.messages RETURNING *, died_at IS NOT NULL AS is_dead");
+    let take = sqlx::query(concat!("DELETE FROM usher_webhooks.messages RETURNING ", message_columns!()));
     contents.messages =
         take.fetch_all(connection).await?.iter().map(undelivered_from_row).collect::<Result<_, _>>()?;
     Ok(contents)

@@ -15,7 +15,11 @@ pub(crate) struct RedisFixture {
 
 impl RedisFixture {
     pub(crate) fn new() -> Self {
-        let client = redis::client(&stack_env("USHER_REDIS__URL")).unwrap();
+        Self::on(&stack_env("USHER_REDIS__URL"))
+    }
+
+    pub(crate) fn on(url: &str) -> Self {
+        let client = redis::client(url).unwrap();
         Self { prefix: format!("test-{}", Uuid::new_v4().simple()), client }
     }
 

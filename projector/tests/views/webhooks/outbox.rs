@@ -81,7 +81,7 @@ pub(crate) fn receivers(url: &str) -> Arc<Vec<Receiver>> {
     Arc::new(Receiver::from_configs(vec![config("shop")]).unwrap())
 }
 
-fn unreachable_receivers() -> Arc<Vec<Receiver>> {
+pub(crate) fn unreachable_receivers() -> Arc<Vec<Receiver>> {
     receivers("http://127.0.0.1:1/")
 }
 
