@@ -206,6 +206,11 @@ fn versioned_prefix(prefix: &str) -> String {
 }
 
 fn store_error(error: RedisError) -> StoreError {
+    if error.code() == Some("OOM") {
+        let remedy =
+            "raise `maxmemory`, unless closed openings are about to free enough (docs/operations.md)";
+        return StoreError::Unavailable(format!("Redis is full (OOM): {remedy}"));
+    }
     StoreError::Unavailable(format!("Redis: {error}"))
 }
 
@@ -253,8 +258,8 @@ impl RedisQueues {
                 include_str!("redis/parts.lua"),
                 include_str!("redis/current.lua")
             )),
-            rebuild: Script::new(include_str!("redis/rebuild.lua")),
-            archive: Script::new(include_str!("redis/archive.lua")),
+            rebuild: Script::new(concat!(include_str!("redis/full.lua"), include_str!("redis/rebuild.lua"))),
+            archive: Script::new(concat!(include_str!("redis/full.lua"), include_str!("redis/archive.lua"))),
             summaries: Script::new(concat!(
                 include_str!("redis/parts.lua"),
                 include_str!("redis/summaries.lua")

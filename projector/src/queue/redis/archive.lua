@@ -1,5 +1,6 @@
 -- Runs one step of moving a closed opening's queue to Postgres, named by ARGV[1]. KEYS[1] is the opening's status.
 local step, status = ARGV[1], KEYS[1]
+allow_writes_when_full(status)
 
 -- 'begin' records the checkpoint from which the archive is built. step.lua records later departures separately.
 -- ARGV[2]: the stored form of the closed state.

@@ -102,11 +102,14 @@ impl RedisQueues {
         // If Redis is down, skip this pass without an error, because the projection already reports the outage.
         let Ok(position) = self.read_position(partition).await else { return Ok(()) };
         let saved = archive.summaries_header(partition).await?;
-        if let Some(saved) = saved.as_ref().filter(|saved| position < saved.furthest.position) {
-            self.restore_summaries(archive, log, partition, saved).await?;
-        }
+        let restored = match saved.as_ref().filter(|saved| position < saved.furthest.position) {
+            Some(saved) => self.restore_summaries(archive, log, partition, saved).await,
+            None => Ok(()),
+        };
         let listing = self.list_partition(partition).await?;
         self.archive_closed_openings(archive, log, partition, &listing.openings).await?;
+        // Fail only now, because a full Redis refuses the summaries until archiving has freed it.
+        restored?;
         for listed in listing.openings.iter().filter(|listed| listed.has_unsettled_departures) {
             self.settle_departures(&listed.opening).await?;
         }

@@ -1,6 +1,7 @@
 -- Runs one step of a view rebuild, named by ARGV[1]: 'tag', 'delete', 'mark' or 'reset'.
 -- Returns 1, or 0 if the step's precondition fails and nothing was written.
 local step, hash = ARGV[1], KEYS[1]
+allow_writes_when_full(hash)
 
 -- 'tag' labels an existing opening with this rebuild attempt's id; 'delete' removes the opening if it has that label.
 -- KEYS: all keys of an opening, its status first. ARGV[2]: the attempt's id.

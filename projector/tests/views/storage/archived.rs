@@ -11,7 +11,9 @@ use usher_log::record::{Offset, Record};
 use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::RedisQueues;
+use usher_projector::repair::Rebuild;
 use usher_projector::store::Store;
+use usher_testing::RedisServer;
 
 use crate::storage::resumed::log_with_records;
 use crate::support::fixtures::*;
@@ -199,6 +201,21 @@ async fn a_queue_leaves_redis_once_its_opening_has_been_closed_for_a_while_and_n
     for name in ["open", "admitting", "just-closed"] {
         assert!(deployment.has_tickets_in_redis(name), "{name}");
     }
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn a_full_redis_still_gives_up_closed_queues_and_can_be_cleared() {
+    let (server, postgres) = (RedisServer::start(), PostgresFixture::new().await);
+    let history = sale_history("premiere", HOUR_S, vec![closed()]);
+    let deployment =
+        Deployment { history, redis: RedisFixture::on(&format!("redis://{}", server.address)), postgres };
+    apply_remaining(&deployment.redis.queues(), &deployment.history).await;
+    server.execute(&["CONFIG", "SET", "maxmemory", "1"]);
+    deployment.archive_and_verify().await;
+    let queues = deployment.queues();
+    queues.clear(PARTITION, 1, queues.checkpoint(PARTITION).await.unwrap()).await.unwrap();
+    assert_eq!(deployment.redis_keys("premiere"), [""; 0]);
     deployment.postgres.remove().await;
 }
 

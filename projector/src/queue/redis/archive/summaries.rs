@@ -2,8 +2,6 @@
 //! restored from them, so the projection replays the log only from the first event of the oldest opening that is not
 //! archived.
 
-use std::convert::identity;
-
 use ::redis::{AsyncCommands, RedisResult};
 use futures::{StreamExt, TryStreamExt, stream};
 use sha2::{Digest, Sha256};
@@ -18,7 +16,6 @@ use super::listing::PartitionListing;
 use super::{Archive, ArchiveError, RedisQueues};
 use crate::checkpoints::{from_bigint, to_bigint};
 use crate::lineage::checkpoint_matches_log;
-use crate::pool::with_statement_timeout;
 use crate::store::Checkpoint;
 
 /// Describes a partition's saved summaries.
@@ -150,8 +147,7 @@ impl Archive {
             "SELECT fingerprint, replay_from, furthest FROM queue_summaries WHERE partition = $1 AND layout = $2",
         );
         let query = query.bind(partition.cast_signed()).bind(LAYOUT_VERSION.cast_signed());
-        let row: Option<(Vec<u8>, String, String)> =
-            with_statement_timeout(query.fetch_optional(&self.pool), identity).await?;
+        let row: Option<(Vec<u8>, String, String)> = query.fetch_optional(&self.pool).await?;
         let Some((fingerprint, replay_from, furthest)) = row else { return Ok(None) };
         let (replay_from, furthest) = (serde_json::from_str(&replay_from)?, serde_json::from_str(&furthest)?);
         Ok(Some(SummariesHeader { fingerprint, replay_from, furthest }))
@@ -170,8 +166,7 @@ impl Archive {
         );
         let query = query.bind(partition.cast_signed()).bind(&header.fingerprint);
         let query = query.bind(serde_json::to_string(&header.furthest)?);
-        let rows: Vec<(String, i64, Vec<u8>)> =
-            with_statement_timeout(query.fetch_all(&self.pool), identity).await?;
+        let rows: Vec<(String, i64, Vec<u8>)> = query.fetch_all(&self.pool).await?;
         let summaries = rows.into_iter().map(|(opening, position, packed_keys)| {
             Some(Summary {
                 opening: OpeningId::new(&opening).ok()?,
@@ -205,7 +200,7 @@ impl Archive {
             .bind(summaries.iter().map(|summary| summary.opening.to_string()).collect::<Vec<_>>())
             .bind(summaries.iter().map(|summary| to_bigint(summary.position)).collect::<Vec<_>>())
             .bind(summaries.into_iter().map(|summary| summary.packed_keys).collect::<Vec<_>>());
-        with_statement_timeout(upsert.execute(&self.pool), identity).await?;
+        upsert.execute(&self.pool).await?;
         Ok(())
     }
 }

@@ -15,13 +15,13 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::policy::TICKET_CEILING;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
-use usher_reach::database::Database;
+use usher_reach::database::{Database, with_response_timeout};
 
 use super::super::encode;
 use super::replay::ReplayedQueue;
 use super::{ArchiveError, ClosedOpening};
 use crate::checkpoints::{from_bigint, to_bigint};
-use crate::pool::{CancellableConnection, with_statement_timeout};
+use crate::pool::CancellableConnection;
 use crate::queue::{DrawBlock, DrawList, QueueReader, TicketView};
 use crate::store::{Deadline, ViewError};
 use crate::view_queries::Query;
@@ -85,7 +85,7 @@ async fn insert_tickets(
         row.push_bind(view.deadline.map(|deadline| to_bigint(deadline.given)));
         row.push_bind(view.moved_from.map(|from| from.0)).push_bind(view.moved_to.map(|to| to.0));
     });
-    with_statement_timeout(insert.build().persistent(false).execute(connection), identity).await.map(drop)
+    with_response_timeout(insert.build().persistent(false).execute(connection), identity).await.map(drop)
 }
 
 impl Archive {
@@ -109,8 +109,7 @@ impl Archive {
         let query = query
             .bind(openings.iter().map(|closed| closed.opening.as_str()).collect::<Vec<_>>())
             .bind(openings.iter().map(|closed| closed.raw_checkpoint.as_str()).collect::<Vec<_>>());
-        let rows: Vec<(bool, Option<i64>)> =
-            with_statement_timeout(query.fetch_all(&self.pool), identity).await?;
+        let rows: Vec<(bool, Option<i64>)> = query.fetch_all(&self.pool).await?;
         let status = |(is_archived, offset): (bool, Option<i64>)| ArchiveStatus {
             is_archived,
             scheduled_offset: offset.map(from_bigint),
@@ -143,10 +142,10 @@ impl Archive {
             set_order.bind(opening.as_str()).bind(encode::pack_tickets(&queues.order(opening).await?));
         let delete = sqlx::query("DELETE FROM archived_tickets WHERE opening = $1").bind(opening.as_str());
         let mut held = CancellableConnection::acquire(&self.pool).await?;
-        let mut transaction = with_statement_timeout(held.connection.begin(), identity).await?;
-        with_statement_timeout(upsert.execute(&mut *transaction), identity).await?;
-        with_statement_timeout(set_order.execute(&mut *transaction), identity).await?;
-        with_statement_timeout(delete.execute(&mut *transaction), identity).await?;
+        let mut transaction = with_response_timeout(held.connection.begin(), identity).await?;
+        with_response_timeout(upsert.execute(&mut *transaction), identity).await?;
+        with_response_timeout(set_order.execute(&mut *transaction), identity).await?;
+        with_response_timeout(delete.execute(&mut *transaction), identity).await?;
         for chunk in tickets.chunks(TICKETS_PER_INSERT) {
             let mut rows = Vec::with_capacity(chunk.len());
             for ticket in chunk {
@@ -154,7 +153,7 @@ impl Archive {
             }
             insert_tickets(&mut transaction, opening, rows).await?;
         }
-        with_statement_timeout(transaction.commit(), identity).await?;
+        with_response_timeout(transaction.commit(), identity).await?;
         held.release();
         Ok(())
     }
@@ -162,7 +161,7 @@ impl Archive {
     /// Runs a query on `archived_queues`. Fails if there is no row, which means that the archive is being
     /// rebuilt.
     async fn fetch_rows(&self, query: Query<'_>) -> Result<Vec<PgRow>, ViewError> {
-        let rows = with_statement_timeout(query.fetch_all(&self.pool), identity).await.map_err(view_error)?;
+        let rows = query.fetch_all(&self.pool).await.map_err(view_error)?;
         if rows.is_empty() { Err(view_error("it is being rebuilt from the log")) } else { Ok(rows) }
     }
 
@@ -174,7 +173,8 @@ impl Archive {
         tickets: &[Ticket],
     ) -> Result<Vec<Option<TicketView>>, ViewError> {
         let query = sqlx::query(
-            "SELECT tickets.* FROM archived_queues queues
+            "SELECT ticket, state, number, ahead, deadline_at, deadline_given, moved_from, moved_to
+             FROM archived_queues queues
              LEFT JOIN archived_tickets tickets ON tickets.opening = $1 AND ticket = ANY($3)
              WHERE queues.opening = $1 AND source = $2",
         );
