@@ -386,7 +386,7 @@ impl Projection {
 
     async fn apply(&self, step: PrefetchedBatch, checkpoint: &mut Checkpoint) -> Result<(), Interruption> {
         let PrefetchedBatch { records, validated: ValidatedBatch { batch, voids, mut poison, newer } } = step;
-        self.verify_continuity(*checkpoint, &voids).await?;
+        self.verify_continuity(*checkpoint, &records, &voids).await?;
         self.report_fenced_records(&voids);
         if batch.to.position > checkpoint.position {
             self.tracker.set_drawing(batch.has_draw_step());

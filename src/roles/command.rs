@@ -1,6 +1,7 @@
 //! The command role, which decides commands and appends their events to Kafka.
 
 mod ownership;
+mod stalls;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};

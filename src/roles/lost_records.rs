@@ -1,6 +1,7 @@
 //! Detects and reports acknowledged records that Kafka has lost. The check runs in the background of a role, or on
 //! demand with `usher projector lost-records`.
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,6 +11,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::{debug, error, info, warn};
 use usher_config::Config;
 use usher_http::server::Readiness;
+use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
 use usher_projector::lost_records::{ProtectedTopic, booking_checkpoints, damaged_partitions, lost_changes};
 use usher_projector::store::{Checkpoint, StoreError};
@@ -22,6 +24,33 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// records.
 const POSTGRES_TIMEOUT: Duration = Duration::from_secs(10);
 const READINESS_COMPONENT: &str = "records";
+/// The readiness component for a loss that the writers have found. Unlike the booking view's, it lasts until a restart.
+const WRITER_READINESS_COMPONENT: &str = "log";
+
+/// Reports that the log lacks records which this instance has applied to `partitions`.
+pub(super) fn report_writer_loss(partitions: &[Partition], readiness: &Readiness) {
+    let why = format!(
+        "the log lacks records of partitions {partitions:?} that this instance has applied, so sold seats could be \
+         sold again: run `usher projector lost-records` before you restart it (docs/operations.md, \"Kafka has lost \
+         records\")"
+    );
+    error!(why, "the log has lost records; commands are refused");
+    readiness.set(WRITER_READINESS_COMPONENT, Err(why));
+}
+
+/// What the previous check saw of one partition.
+#[derive(Clone, Copy)]
+struct Observation {
+    checkpoint: Checkpoint,
+    /// The log's end offset when the checkpoint was found to match it, or `None` if the comparison was skipped.
+    matched_at_end: Option<Offset>,
+}
+
+/// Whether the checkpoint `at` must be compared with a log that ends at `end`. A checkpoint that moves needs no
+/// comparison, because the projector stops at a break in the log. New records can hide a loss from the end offset.
+fn needs_comparison(previous: Option<&Observation>, at: Checkpoint, end: Offset) -> bool {
+    end < at.position || previous.is_none_or(|it| it.checkpoint == at && it.matched_at_end != Some(end))
+}
 
 /// Compares the booking view with the log.
 pub(super) struct LossMonitor {
@@ -30,6 +59,8 @@ pub(super) struct LossMonitor {
     partitions: u32,
     /// The partitions that have lost records; `None` until the first comparison.
     damaged: Option<Vec<Partition>>,
+    /// The observations of the undamaged partitions.
+    observations: BTreeMap<Partition, Observation>,
     is_postgres_failing: bool,
     risks: watch::Sender<LogRisks>,
     readiness: Readiness,
@@ -43,7 +74,16 @@ impl LossMonitor {
         risks: watch::Sender<LogRisks>,
         readiness: Readiness,
     ) -> Self {
-        Self { topic, log, partitions, damaged: None, is_postgres_failing: false, risks, readiness }
+        Self {
+            topic,
+            log,
+            partitions,
+            damaged: None,
+            observations: BTreeMap::new(),
+            is_postgres_failing: false,
+            risks,
+            readiness,
+        }
     }
 
     /// Runs the first check, and then keeps checking in the background. The first check is retried until Kafka
@@ -66,14 +106,18 @@ impl LossMonitor {
         let Some(checkpoints) = self.read_checkpoints().await else { return Ok(()) };
         let ends = checkpoints.iter().map(|(partition, _)| self.log.end(*partition)).collect::<Vec<_>>();
         let ends = futures::future::try_join_all(ends).await?;
-        // Once a partition's records have matched the booking view's checkpoint, only check that its end offset is not
-        // below the checkpoint. That suffices because a writer stops when its log becomes shorter.
-        let is_suspect = |((partition, at), end): &((Partition, Checkpoint), u64)| {
-            *end < at.position || self.damaged.as_ref().is_none_or(|damaged| damaged.contains(partition))
-        };
-        let suspects: Vec<_> =
-            checkpoints.into_iter().zip(ends).filter(is_suspect).map(|(it, _)| it).collect();
+        let (mut suspects, mut observations) = (Vec::new(), BTreeMap::new());
+        for ((partition, checkpoint), end) in checkpoints.into_iter().zip(ends) {
+            let previous = self.observations.get(&partition);
+            let is_suspect = needs_comparison(previous, checkpoint, end);
+            let has_moved = previous.is_some_and(|it| it.checkpoint != checkpoint);
+            let matched_at_end = (is_suspect || !has_moved).then_some(end);
+            observations.insert(partition, Observation { checkpoint, matched_at_end });
+            suspects.extend(is_suspect.then_some((partition, checkpoint)));
+        }
         let damaged = damaged_partitions(&*self.log, &suspects).await?;
+        observations.retain(|partition, _| !damaged.contains(partition));
+        self.observations = observations;
         if damaged != self.damaged.as_deref().unwrap_or_default() {
             self.report(&damaged);
         }

@@ -209,7 +209,7 @@ async fn run_projections(
     let publisher = start_publisher(config, kafka, readiness, stop_publisher.clone());
     let sharing = async {
         let group = sharing::group_name(config);
-        let mut sharing = PartitionSharing::new(kafka, &projections, log, stores);
+        let mut sharing = PartitionSharing::new(kafka, &projections, Arc::clone(&log), stores);
         // Leave the consumer group early and keep projecting, so that other instances take over without a
         // gap.
         stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(&group))).await;
@@ -221,7 +221,7 @@ async fn run_projections(
             // Start webhooks separately, so that an unavailable outbox does not block the views.
             Some((webhooks, names)) if webhooks.register_receivers(stop).await => {
                 projections.add(&webhooks.projection_store());
-                webhooks.start_delivery(names, stop).map(Some)
+                webhooks.start_delivery(names, (&log, kafka.partitions), stop).map(Some)
             }
             _ => Ok(None),
         }

@@ -125,8 +125,10 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     subjects::spawn_key_expiry(&config, subject_keys, writers.writers(), stop.clone());
     shared::spawn_beacon_fetcher(&config, state.clone(), stop.clone())?;
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), partitions));
-    let webhook_tasks =
-        webhooks.as_ref().map(|webhooks| webhooks.start_delivery(&names, &stop)).transpose()?;
+    let webhook_tasks = webhooks
+        .as_ref()
+        .map(|webhooks| webhooks.start_delivery(&names, (&log, partitions), &stop))
+        .transpose()?;
     let (outbox, join_rates) = (webhooks.as_ref().map(Webhooks::outbox), Some(Arc::clone(&state.join_rates)));
     let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));

@@ -10,6 +10,7 @@ use axum::Router;
 use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
+use futures::FutureExt;
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -20,7 +21,9 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Keys;
 use usher_http::body;
 use usher_http::problem::{Problem, ProblemType};
+use usher_log::Log;
 use usher_projector::booking::SeatNames;
+use usher_projector::lineage::checkpoint_matches_log;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
     self, DeliveryQueueStatus, Dispatcher, EmbeddedOutbox, Message, Outbox, OutboxError, Receiver,
@@ -35,6 +38,8 @@ use {usher_projector::webhooks::PostgresOutbox, usher_reach::database::Database,
 
 /// The delay before retrying an unavailable outbox.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
+/// How long delivery waits at startup for the outbox to match the log.
+const OUTBOX_CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The webhook outbox with its receivers. It exists only if receivers are configured.
 #[derive(Clone)]
@@ -118,13 +123,21 @@ impl Webhooks {
     pub(crate) fn start_delivery(
         &self,
         names: &Arc<SeatNames>,
+        (log, partitions): (&Arc<dyn Log>, u32),
         stop: &CancellationToken,
     ) -> Result<TaskTracker, RoleError> {
         let dispatchers = Dispatcher::for_all(&self.outbox, &self.receivers, self.retry_policy)
             .map_err(|error| RoleError::Other(error.to_string()))?;
         let tasks = TaskTracker::new();
+        let checked =
+            wait_until_outbox_matches_log(self.outbox(), Arc::clone(log), partitions).boxed().shared();
         for dispatcher in dispatchers {
-            tasks.spawn(dispatcher.with_seat_names(names).run(stop.clone()));
+            let (checked, stop, dispatcher) =
+                (checked.clone(), stop.clone(), dispatcher.with_seat_names(names));
+            tasks.spawn(async move {
+                stop.run_until_cancelled(checked).await;
+                dispatcher.run(stop).await;
+            });
         }
         tasks.close();
         Ok(tasks)
@@ -133,6 +146,25 @@ impl Webhooks {
     /// The outbox, for the operator routes.
     pub(crate) fn outbox(&self) -> Arc<dyn Outbox> {
         Arc::clone(&self.outbox)
+    }
+}
+
+/// Waits until the projection has turned the pending webhooks of events that a restore has lost into dead letters. Gives
+/// up after `OUTBOX_CHECK_TIMEOUT`, so that one unreadable partition does not hold back all webhooks.
+async fn wait_until_outbox_matches_log(outbox: Arc<dyn Outbox>, log: Arc<dyn Log>, partitions: u32) {
+    let matches = async |partition| match outbox.checkpoint(partition).await {
+        Ok(checkpoint) => checkpoint_matches_log(&*log, partition, checkpoint).await == Ok(true),
+        Err(_) => false,
+    };
+    let checking = async {
+        for partition in 0..partitions {
+            while !matches(partition).await {
+                tokio::time::sleep(RETRY_DELAY).await;
+            }
+        }
+    };
+    if tokio::time::timeout(OUTBOX_CHECK_TIMEOUT, checking).await.is_err() {
+        warn!("the webhook outbox does not match the log yet; delivering its webhooks anyway");
     }
 }
 

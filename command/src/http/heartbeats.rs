@@ -121,7 +121,7 @@ async fn record_relayed_heartbeat(
 
 /// Records a heartbeat, if this instance owns the opening's partition.
 async fn record_heartbeat(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> HeartbeatOutcome {
-    let (position, outcome) = match writers.heartbeat(opening, ticket) {
+    let (position, outcome) = match writers.heartbeat_or_load(opening, ticket).await {
         Some((position, Ok(Some(visitor)))) => (position, Ok(visitor)),
         Some((position, Err(refusal))) => (position, Err(refusal)),
         // Ask the writer, because the opening is evicted from memory or its partition is being handed over.

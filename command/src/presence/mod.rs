@@ -261,6 +261,24 @@ impl Presence {
         Some((position, outcome))
     }
 
+    /// Like [`Self::heartbeat`], but first loads the ticket from `state`, so that the result is known while the rest of
+    /// the table is still loading. The changes up to `state` must have been applied.
+    pub(crate) fn load_and_heartbeat(
+        &self,
+        partition: PartitionId,
+        state: &PartitionState,
+        opening: &OpeningId,
+        ticket: &Ticket,
+    ) -> Option<(Offset, Result<Option<PresentVisitor>, Refusal>)> {
+        if let TableLookup::Table(table) = self.partition(partition)?.find(opening)? {
+            let Some(status) = state.openings.get(opening)?.opening.queue().ticket_status(ticket) else {
+                return Some((state.position, Err(Refusal::UnknownTicket)));
+            };
+            table.apply(&[PresenceChangeKind::Ticket(status)], self.now_tick());
+        }
+        self.heartbeat(partition, opening, ticket)
+    }
+
     /// Counts a visitor's command as a heartbeat.
     pub(crate) fn record_activity(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
         if let Some(TableLookup::Table(table)) = self.partition(partition).and_then(|slot| slot.find(opening))

@@ -372,6 +372,16 @@ fn no_ticket_is_reported_as_unknown_until_the_new_owner_has_loaded_all() {
 }
 
 #[test]
+fn a_new_owner_answers_the_heartbeat_of_a_ticket_that_it_has_not_loaded_yet() {
+    let (queue, state, last) = partly_loaded_queue();
+    let heartbeat =
+        |visitor| queue.0.load_and_heartbeat(0, &state, &opening_id(), &ticket(visitor)).unwrap().1;
+    assert_eq!(heartbeat(last - 1).unwrap().unwrap().state, TicketState::Waiting);
+    assert_eq!(heartbeat(last + 1), Err(Refusal::UnknownTicket));
+    assert_eq!(queue.heartbeat(last - 1).unwrap().state, TicketState::Waiting, "the ticket must stay loaded");
+}
+
+#[test]
 fn visitors_inside_pass_the_gate_while_the_new_owner_loads_the_queue() {
     let (queue, _, inside) = partly_loaded_queue();
     assert_eq!(queue.0.record_site_request(0, &opening_id(), &ticket(inside), false), Some(true));

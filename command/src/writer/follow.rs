@@ -6,8 +6,11 @@ use std::time::Duration;
 
 use tokio::sync::{Semaphore, watch};
 use tracing::{error, warn};
+use usher_events::time::Timestamp;
+use usher_log::continuity::CheckedReader;
 use usher_log::record::Offset;
-use usher_log::{Log, Partition as PartitionId, ReadError};
+use usher_log::tenure::FencingToken;
+use usher_log::{Log, LogReader, Partition as PartitionId, ReadError};
 
 use super::inbox::Sender;
 use super::state::DecodedRecord;
@@ -17,6 +20,8 @@ use super::threads::WriterInput;
 const MAX_PENDING_BATCHES: usize = 4;
 /// How often an owner checks whether another writer has appended to its partition.
 const END_OFFSET_POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The log counts as unreachable once a request for its end offset has taken this long.
+const UNREACHABLE_AFTER: Duration = Duration::from_secs(1);
 /// The delay before retrying a failed log read.
 const READ_RETRY_DELAY: Duration = Duration::from_millis(500);
 
@@ -25,6 +30,8 @@ const READ_RETRY_DELAY: Duration = Duration::from_millis(500);
 struct FollowInstruction {
     generation: u64,
     start_offset: Option<Offset>,
+    /// The fencing token that the writer has seen before `start_offset`, which the log must still have.
+    previous_token: Option<FencingToken>,
 }
 
 /// The followers of all partitions. Cheap to clone.
@@ -36,17 +43,23 @@ pub(super) struct Followers {
 #[derive(Debug)]
 struct FollowerState {
     instruction: watch::Sender<FollowInstruction>,
-    applied_offset: AtomicU64,
+    applied_offset: Arc<AtomicU64>,
     has_caught_up: AtomicBool,
     stop_signal: watch::Sender<bool>,
 }
 
 impl Followers {
     /// Instructs the partition's follower to read from `start_offset`, or to stop reading if it is `None`.
-    pub(super) fn follow(&self, partition: PartitionId, start_offset: Option<Offset>) {
+    pub(super) fn follow(
+        &self,
+        partition: PartitionId,
+        start_offset: Option<Offset>,
+        previous_token: Option<FencingToken>,
+    ) {
         if let Some(state) = self.states.get(partition as usize) {
             state.instruction.send_modify(|instruction| {
-                *instruction = FollowInstruction { generation: instruction.generation + 1, start_offset }
+                *instruction =
+                    FollowInstruction { generation: instruction.generation + 1, start_offset, previous_token }
             });
         }
     }
@@ -88,15 +101,17 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
     let mut states = Vec::with_capacity(inboxes.len());
     for (partition, inbox) in (0..).zip(inboxes) {
         let (instruction, instructions) =
-            watch::channel(FollowInstruction { generation: 0, start_offset: None });
+            watch::channel(FollowInstruction { generation: 0, start_offset: None, previous_token: None });
         let (stop_signal, stops) = watch::channel(false);
+        let applied_offset = Arc::new(AtomicU64::new(0));
         states.push(FollowerState {
             instruction,
-            applied_offset: AtomicU64::new(0),
+            applied_offset: Arc::clone(&applied_offset),
             has_caught_up: AtomicBool::new(false),
             stop_signal,
         });
-        let follower = Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions };
+        let follower =
+            Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), instructions, applied_offset };
         tokio::spawn(async move {
             let mut stops = stops;
             tokio::select! {
@@ -113,6 +128,7 @@ struct Follower {
     log: Arc<dyn Log>,
     inbox: Sender,
     instructions: watch::Receiver<FollowInstruction>,
+    applied_offset: Arc<AtomicU64>,
 }
 
 impl Follower {
@@ -126,8 +142,8 @@ impl Follower {
         loop {
             let order = *self.instructions.borrow_and_update();
             let ended = match order.start_offset {
-                Some(from) => self.read(order.generation, from).await,
-                None => self.watch_for_other_writers().await,
+                Some(from) => self.read(order.generation, from, order.previous_token).await,
+                None => self.watch_end_offset().await,
             };
             if ended {
                 return;
@@ -156,9 +172,9 @@ impl Follower {
     }
 
     /// Reads the log until the next instruction arrives. Returns true if the follower must stop.
-    async fn read(&mut self, round: u64, from: Offset) -> bool {
+    async fn read(&mut self, round: u64, from: Offset, previous: Option<FencingToken>) -> bool {
         let credit = Arc::new(Semaphore::new(MAX_PENDING_BATCHES));
-        let mut reader = self.log.read(self.partition, from);
+        let mut reader = CheckedReader::new(Arc::clone(&self.log), self.partition, from, previous);
         let mut failing = false;
         loop {
             let Ok(permit) = Arc::clone(&credit).acquire_owned().await else { return true };
@@ -188,26 +204,44 @@ impl Follower {
                 }
                 Err(ReadError::Terminal(fault)) => {
                     error!(partition = self.partition, %fault, "cannot continue reading the partition");
-                    drop(self.inbox.send(WriterInput::ReadFailed(self.partition, fault)));
+                    let (partition, has_diverged) = (self.partition, reader.has_diverged());
+                    drop(self.inbox.send(WriterInput::ReadFailed { partition, error: fault, has_diverged }));
                     return self.instructions.changed().await.is_err();
                 }
             }
         }
     }
 
-    /// Polls the end offset while this instance is the writer, to detect appends by another. Returns true if
-    /// the follower must stop.
-    async fn watch_for_other_writers(&mut self) -> bool {
+    /// Polls the end offset while this instance is the writer, to detect appends by another, lost records and
+    /// outages. Returns true if the follower must stop.
+    async fn watch_end_offset(&self) -> bool {
+        let mut instructions = self.instructions.clone();
         loop {
-            tokio::select! {
-                changed = self.instructions.changed() => return changed.is_err(),
-                () = tokio::time::sleep(END_OFFSET_POLL_INTERVAL) => {}
-            }
-            if let Ok(end) = self.log.end(self.partition).await
-                && self.inbox.send(WriterInput::EndOffsetSeen(self.partition, end)).is_err()
-            {
+            let report = tokio::select! {
+                changed = instructions.changed() => return changed.is_err(),
+                report = self.next_end_offset_report() => report,
+            };
+            if self.inbox.send(report).is_err() {
                 return true;
             }
+        }
+    }
+
+    async fn next_end_offset_report(&self) -> WriterInput {
+        tokio::time::sleep(END_OFFSET_POLL_INTERVAL).await;
+        let (confirmed, asked_at) = (self.applied_offset.load(Ordering::Relaxed), Timestamp::now());
+        let mut lookup = self.log.end(self.partition);
+        let end = match tokio::time::timeout(UNREACHABLE_AFTER, &mut lookup).await {
+            Ok(end) => end,
+            Err(_) => {
+                drop(self.inbox.send(WriterInput::LogUnreachable(self.partition, asked_at)));
+                lookup.await
+            }
+        };
+        match end {
+            Ok(end) if end < confirmed => WriterInput::LogShortened(self.partition),
+            Ok(end) => WriterInput::EndOffsetSeen(self.partition, end),
+            Err(_) => WriterInput::LogUnreachable(self.partition, asked_at),
         }
     }
 }

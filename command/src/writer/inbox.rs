@@ -49,6 +49,7 @@ impl Sender {
     pub(super) fn send(&self, input: WriterInput) -> Result<(), InboxClosed> {
         let priority = match &input {
             WriterInput::Submit(_, submitted) => Priority::for_command(&submitted.request.command),
+            WriterInput::EarlyHeartbeat(..) => Priority::Low,
             _ => Priority::High,
         };
         let mut waiting = self.0.state.lock();

@@ -1,7 +1,7 @@
 //! Accepts commands for the writers. Each partition and priority has a bounded mailbox, and commands beyond
 //! it are refused immediately.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -21,6 +21,8 @@ use super::inbox::Sender;
 use super::keys::LoggedKeys;
 use super::partition::SubmittedCommand;
 use super::priority::{ByPriority, Priority};
+use super::stalls::ProgressSample;
+use super::state::PartitionState;
 use super::threads::WriterInput;
 use crate::presence::{Presence, PresentVisitor};
 
@@ -104,6 +106,25 @@ impl ReplyTo {
     }
 }
 
+/// A heartbeat's result, with the log offset at which it holds. `Ok(None)` means that only the writer knows.
+type HeartbeatResult = (Offset, Result<Option<PresentVisitor>, Refusal>);
+
+/// A heartbeat that arrived before a new owner had loaded its ticket. It holds a mailbox permit.
+#[derive(Debug)]
+pub(super) struct EarlyHeartbeat {
+    opening: OpeningId,
+    ticket: Ticket,
+    reply_to: oneshot::Sender<Option<HeartbeatResult>>,
+    _permit: OwnedSemaphorePermit,
+}
+
+impl EarlyHeartbeat {
+    /// Loads the ticket from `state` out of turn, records the heartbeat and replies.
+    pub(super) fn record(self, presence: &Presence, partition: PartitionId, state: &PartitionState) {
+        drop(self.reply_to.send(presence.load_and_heartbeat(partition, state, &self.opening, &self.ticket)));
+    }
+}
+
 /// The handle to this process's writers. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Writers {
@@ -129,7 +150,25 @@ struct Mailbox {
     /// The consumer group has assigned the partition to another instance, which may already own it.
     is_retiring: AtomicBool,
     blocking_error: Mutex<Option<String>>,
+    /// Whether the log lacks a record that this instance has applied.
+    is_damaged: AtomicBool,
+    failure_count: AtomicU64,
     awaited_beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
+}
+
+impl Mailbox {
+    /// While this instance hands the partition over, the next owner may already have accepted a join. So a refusal is
+    /// left to the writer, which proves its ownership first.
+    fn defer_if_retiring(&self, result: HeartbeatResult) -> HeartbeatResult {
+        match result {
+            (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening))
+                if self.is_retiring.load(Ordering::Relaxed) =>
+            {
+                (position, Ok(None))
+            }
+            result => result,
+        }
+    }
 }
 
 impl Writers {
@@ -141,6 +180,8 @@ impl Writers {
             owner: watch::Sender::new(Owner::Nobody),
             is_retiring: AtomicBool::new(false),
             blocking_error: Mutex::default(),
+            is_damaged: AtomicBool::new(false),
+            failure_count: AtomicU64::new(0),
             awaited_beacons: watch::Sender::default(),
         };
         let mailboxes = inboxes.into_iter().map(mailbox).collect();
@@ -218,6 +259,36 @@ impl Writers {
         if let Some(mailbox) = self.mailbox(partition) {
             *mailbox.blocking_error.lock() = fault;
         }
+    }
+
+    /// The partitions whose log has lost records that this instance had applied. It never serves them again.
+    pub fn damaged_partitions(&self) -> Vec<PartitionId> {
+        let mailboxes = (0..).zip(&self.shared.mailboxes);
+        mailboxes
+            .filter(|(_, mailbox)| mailbox.is_damaged.load(Ordering::Relaxed))
+            .map(|(id, _)| id)
+            .collect()
+    }
+
+    pub(super) fn set_damaged(&self, partition: PartitionId) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.is_damaged.store(true, Ordering::Relaxed);
+        }
+    }
+
+    /// Counts a command that failed because the partition's owner or its log did not respond.
+    pub(crate) fn count_failure(&self, partition: PartitionId) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.failure_count.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
+    pub(super) fn progress_sample(&self, partition: PartitionId, position: Offset) -> ProgressSample {
+        self.mailbox(partition).map_or_else(ProgressSample::default, |mailbox| ProgressSample {
+            has_owner: *mailbox.owner.borrow() != Owner::Nobody,
+            position,
+            failure_count: mailbox.failure_count.load(Ordering::Relaxed),
+        })
     }
 
     /// The openings owned by this instance whose draw is waiting for its beacon round.
@@ -311,15 +382,30 @@ impl Writers {
         ticket: &Ticket,
     ) -> Option<(Offset, Result<Option<PresentVisitor>, Refusal>)> {
         let partition = self.partition_of(opening);
-        let is_retiring = self.mailbox(partition)?.is_retiring.load(Ordering::Relaxed);
-        Some(match self.shared.presence.heartbeat(partition, opening, ticket)? {
-            // This instance is handing the partition over, and the next owner may already have accepted the
-            // join. So defer to the writer, which proves its ownership before it refuses.
-            (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening)) if is_retiring => {
-                (position, Ok(None))
-            }
-            outcome => outcome,
-        })
+        Some(
+            self.mailbox(partition)?
+                .defer_if_retiring(self.shared.presence.heartbeat(partition, opening, ticket)?),
+        )
+    }
+
+    /// Like [`Self::heartbeat`], but if this instance has yet to load the ticket, has the writer's thread load it next.
+    /// That writes nothing to the log.
+    pub(crate) async fn heartbeat_or_load(
+        &self,
+        opening: &OpeningId,
+        ticket: &Ticket,
+    ) -> Option<HeartbeatResult> {
+        if let Some(result) = self.heartbeat(opening, ticket) {
+            return Some(result);
+        }
+        let partition = self.partition_of(opening);
+        let mailbox = self.mailbox(partition).filter(|mailbox| *mailbox.owner.borrow() == Owner::Me)?;
+        let permit = Arc::clone(mailbox.permits.get(Priority::Low)).try_acquire_owned().ok()?;
+        let (reply_to, reply) = oneshot::channel();
+        let heartbeat =
+            EarlyHeartbeat { opening: opening.clone(), ticket: *ticket, reply_to, _permit: permit };
+        mailbox.inbox.send(WriterInput::EarlyHeartbeat(partition, Box::new(heartbeat))).ok()?;
+        Some(mailbox.defer_if_retiring(reply.await.ok()??))
     }
 
     pub(super) fn set_retiring(&self, partition: PartitionId, is_retiring: bool) {

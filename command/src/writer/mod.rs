@@ -16,6 +16,7 @@ mod notices;
 mod partition;
 mod priority;
 mod snapshots;
+mod stalls;
 mod start;
 mod state;
 mod threads;
@@ -31,6 +32,7 @@ pub(crate) use priority::{ByPriority, Priority};
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{SnapshotLoadGuard, Snapshots};
+pub use stalls::StallMonitor;
 pub use start::{StartError, check_partition_count};
 pub use state::{ArchivedOpening, DecodedRecord, FoldError, OpeningWithChainHead, PartitionState, Takeover};
 pub use threads::WriterThreads;

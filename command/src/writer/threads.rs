@@ -18,10 +18,11 @@ use usher_opening::Command;
 use super::config::WriterConfig;
 use super::follow::{Followers, spawn_followers};
 use super::inbox::{Receiver, Sender, inbox};
-use super::mailbox::{Owner, ReplyTo, Writers};
+use super::mailbox::{EarlyHeartbeat, Owner, Reply, ReplyTo, Writers};
 use super::notices::PresenceThread;
 use super::partition::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
 use super::snapshots::{SnapshotScheduler, Snapshots};
+use super::stalls::ProgressSample;
 use super::state::DecodedRecord;
 use crate::presence::Presence;
 
@@ -43,12 +44,23 @@ pub(super) enum WriterInput {
         records: Vec<DecodedRecord>,
         permit: OwnedSemaphorePermit,
     },
-    /// Reading the partition has failed with this error message, and cannot continue.
-    ReadFailed(PartitionId, String),
+    /// Reading the partition has failed, and cannot continue. `has_diverged` is whether the cause is that the log
+    /// lacks a record which this instance has applied.
+    ReadFailed {
+        partition: PartitionId,
+        error: String,
+        has_diverged: bool,
+    },
     EndOffsetSeen(PartitionId, Offset),
+    /// The log has not responded to a request that was made at this time.
+    LogUnreachable(PartitionId, Timestamp),
+    /// The log's end offset is below the confirmed position.
+    LogShortened(PartitionId),
+    EarlyHeartbeat(PartitionId, Box<EarlyHeartbeat>),
     CatchUpTo(PartitionId, Offset),
     SetWanted(PartitionId, bool),
     SetAssigned(PartitionId, bool),
+    ExpectCompetition(PartitionId),
     /// A command reporting visitors who timed out or returned. The permit limits how many are queued.
     PresenceNotice {
         partition: PartitionId,
@@ -127,6 +139,13 @@ impl WriterThreads {
         }
     }
 
+    /// Reports that other instances may take this one's partitions over in the next seconds, without notice.
+    pub fn expect_competition(&self) {
+        for (partition, inbox) in (0..).zip(&self.inboxes) {
+            drop(inbox.send(WriterInput::ExpectCompetition(partition)));
+        }
+    }
+
     /// Gives up all partitions, but keeps deciding commands until other instances take them over.
     pub fn retire(&self) {
         self.assign(&[]);
@@ -141,6 +160,11 @@ impl WriterThreads {
     /// error blocks.
     pub fn is_caught_up(&self) -> bool {
         self.followers.lagging_partitions().all(|partition| self.writers.has_blocking_error(partition))
+    }
+
+    pub(super) fn progress_samples(&self) -> Vec<ProgressSample> {
+        let sample = |(id, _)| self.writers.progress_sample(id, self.followers.position(id));
+        (0..).zip(&self.inboxes).map(sample).collect()
     }
 
     /// Releases all partitions, and stops the threads once no record is in flight.
@@ -176,6 +200,9 @@ struct WriterThread {
     read_batch_permits: HashMap<PartitionId, Vec<OwnedSemaphorePermit>>,
     /// The partitions whose presence tables are still being loaded after a takeover.
     loading_presence: Vec<PartitionId>,
+    /// Heartbeats of tickets that are not loaded yet. They wait until the presence tables reflect all outputs.
+    early_heartbeats: Vec<(PartitionId, Box<EarlyHeartbeat>)>,
+    clock_read_at: Timestamp,
     is_stopping: bool,
 }
 
@@ -214,6 +241,8 @@ impl WriterThread {
             snapshot_scheduler: scheduler,
             read_batch_permits: HashMap::new(),
             loading_presence: Vec::new(),
+            early_heartbeats: Vec::new(),
+            clock_read_at: Timestamp::now(),
             is_stopping: false,
         }
     }
@@ -229,11 +258,11 @@ impl WriterThread {
         self.execute_outputs();
         loop {
             let inputs = self.inbox.take(MAX_INPUTS_PER_BATCH, self.time_until_next_step());
-            let now = Timestamp::now();
+            let now = self.read_clock();
             for input in inputs {
                 self.handle_input(input, now);
             }
-            let now = Timestamp::now();
+            let now = self.read_clock();
             for partition in &mut self.partitions {
                 if partition.next_tick() <= now {
                     partition.tick(now, rand::random());
@@ -255,6 +284,16 @@ impl WriterThread {
         }
     }
 
+    /// Returns the current time, and tells the partitions how long the thread has not looked at the clock.
+    fn read_clock(&mut self) -> Timestamp {
+        let now = Timestamp::now();
+        let since = std::mem::replace(&mut self.clock_read_at, now);
+        if now > since + MAX_SLEEP {
+            self.partitions.iter_mut().for_each(|partition| partition.on_pause(since, now, rand::random()));
+        }
+        now
+    }
+
     fn snapshot_all(self) {
         let Some(mut scheduler) = self.snapshot_scheduler else { return };
         for partition in self.partitions.iter().filter(|partition| partition.is_caught_up()) {
@@ -265,6 +304,9 @@ impl WriterThread {
     /// Continues to load presence tables, between two batches of commands.
     fn load_presence_step(&mut self) {
         let state = |id: PartitionId| self.partitions[id as usize / self.thread_count].state();
+        for (id, heartbeat) in self.early_heartbeats.drain(..) {
+            heartbeat.record(&self.presence, id, state(id));
+        }
         self.loading_presence.retain(|id| self.presence.load_step(*id, state(*id)));
     }
 
@@ -304,11 +346,25 @@ impl WriterThread {
                     self.report_position(id);
                 }
             }
-            WriterInput::ReadFailed(id, fault) => {
+            WriterInput::ReadFailed { partition: id, error, has_diverged } => {
+                if has_diverged {
+                    self.writers.set_damaged(id);
+                }
                 if let Some(partition) = self.partition(id) {
-                    partition.on_read_error(fault, now);
+                    partition.on_read_error(error, now);
                 }
             }
+            WriterInput::LogUnreachable(id, asked_at) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.on_log_unreachable(asked_at);
+                }
+            }
+            WriterInput::LogShortened(id) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.on_log_shortened(now, rand::random());
+                }
+            }
+            WriterInput::EarlyHeartbeat(id, heartbeat) => self.early_heartbeats.push((id, heartbeat)),
             WriterInput::EndOffsetSeen(id, end) => {
                 if let Some(partition) = self.partition(id) {
                     partition.on_end_offset(end, now, rand::random());
@@ -331,6 +387,11 @@ impl WriterThread {
                 let assigned = assigned && !self.is_stopping;
                 if let Some(partition) = self.partition(id) {
                     partition.assign(assigned, now, rand::random());
+                }
+            }
+            WriterInput::ExpectCompetition(id) => {
+                if let Some(partition) = self.partition(id) {
+                    partition.expect_competition(now);
                 }
             }
             WriterInput::PresenceNotice { partition: id, opening, command, permit } => {
@@ -370,6 +431,7 @@ impl WriterThread {
         for slot in 0..self.partitions.len() {
             let id = PartitionId::try_from(self.thread_index + slot * self.thread_count)
                 .unwrap_or(PartitionId::MAX);
+            self.followers.set_position(id, self.partitions[slot].state().position, false);
             for output in self.partitions[slot].take_outputs() {
                 self.execute_output(id, output);
             }
@@ -379,9 +441,17 @@ impl WriterThread {
     fn execute_output(&mut self, id: PartitionId, output: Output<ReplyTo>) {
         match output {
             Output::Append(records) => self.log.append(id, records, &self.report_sink),
-            Output::Reply(reply_to, reply) => reply_to.send(reply),
-            Output::Follow(from) => self.followers.follow(id, Some(from)),
-            Output::Unfollow => self.followers.follow(id, None),
+            Output::Reply(reply_to, reply) => {
+                if matches!(reply, Reply::Unknown) {
+                    self.writers.count_failure(id);
+                }
+                reply_to.send(reply);
+            }
+            Output::Follow(from) => {
+                let state = self.partitions[id as usize / self.thread_count].state();
+                self.followers.follow(id, Some(from), state.last.filter(|_| state.position == from));
+            }
+            Output::Unfollow => self.followers.follow(id, None, None),
             Output::Owner(owner) => self.set_owner(id, owner),
             Output::Fault(fault) => self.writers.set_blocking_error(id, fault),
             Output::Changed(changes, position) => self.presence.apply(id, changes, position),

@@ -123,6 +123,8 @@ async fn the_owners_response_is_forwarded_unchanged() {
         // Ignore the retry delay, which is randomised for each response.
         for response in [&mut direct, &mut forwarded] {
             response.headers.remove("retry-after").is_some().then(|| response.body["retry_after_s"].take());
+            // A new owner appends a record before each refusal, so the position advances.
+            response.body["as_of"] = response.body["as_of"].is_string().into();
             response.headers.remove("content-length");
             response.headers.remove("date");
             response.raw_body.clear();

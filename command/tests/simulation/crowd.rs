@@ -127,7 +127,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
         closes_at: now.plus_s(if random.random_bool(0.1) { 400 } else { 86_400 }),
         policy: Policy {
             capacity: 4,
-            enter_within_s: 20,
+            enter_within_s: if random.random_bool(0.5) { 20 } else { 5 },
             stay_for_s: 60,
             hold_for_s: 30,
             max_seats: 3,

@@ -11,6 +11,7 @@
 #![allow(clippy::print_stdout)]
 
 mod crowd;
+mod outages;
 mod rule_checker;
 mod summary;
 mod world;
@@ -88,7 +89,7 @@ fn invariants_hold_under_all_injected_faults() {
             "{all:?}"
         );
         assert!(all.batched_replies > runs && all.commands_during_handover > runs / 2, "{all:?}");
-        assert!(all.follower_receipts > runs / 20, "{all:?}");
+        assert!(all.follower_receipts > runs / 20 && all.outages > runs, "{all:?}");
     }
 }
 

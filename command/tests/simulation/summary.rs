@@ -27,6 +27,8 @@ pub(crate) struct CoverageCounts {
     pub(crate) commands_during_handover: u64,
     /// The number of queue receipts that were issued by an instance that does not own the partition.
     pub(crate) follower_receipts: u64,
+    /// How often an owner was without service for more than ten seconds.
+    pub(crate) outages: u64,
 }
 
 impl CoverageCounts {
@@ -47,5 +49,6 @@ impl CoverageCounts {
         self.batched_replies += other.batched_replies;
         self.commands_during_handover += other.commands_during_handover;
         self.follower_receipts += other.follower_receipts;
+        self.outages += other.outages;
     }
 }

@@ -1,15 +1,16 @@
 //! The simulated world: processes, a log, clients and a clock, all driven by one seed.
 
+mod faults;
+
 use std::collections::{HashMap, VecDeque};
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use tempfile::TempDir;
-use usher_command::writer::{
-    Output, Partition, Reply, Snapshots, SubmittedCommand, WriterConfig, WriterRules,
-};
+use usher_command::writer::{Output, Partition, Reply, SubmittedCommand, WriterConfig, WriterRules};
 use usher_events::time::Timestamp;
 use usher_log::AppendReport;
 use usher_log::simulated::{FaultRates, SimulatedLog};
@@ -17,16 +18,17 @@ use usher_opening::{Command, CommandResult, Refusal, Request};
 use usher_shelf::SpillFile;
 
 use crate::simulation::crowd::{self, Crowd, opening};
+use crate::simulation::outages::ServiceObserver;
 use crate::simulation::summary::CoverageCounts;
 
 /// The number of random steps with injected faults in each run.
-const FAULTY_STEP_COUNT: usize = 2_500;
+const FAULTY_STEP_COUNT: usize = 3_500;
 /// The number of concurrent processes.
 const NODE_COUNT: usize = 3;
 /// One in this many runs is a long run, which continues until well after the opening has ended.
 const SEEDS_PER_LONG_RUN: u64 = 9;
 /// The number of steps that a long run takes after each half-year jump of the clock.
-const STEPS_PER_HALF_YEAR: usize = 150;
+const STEPS_PER_HALF_YEAR: usize = 300;
 /// The maximum number of fault-free steps until every caller must have a reply.
 const MAX_SETTLING_STEPS: usize = 20_000;
 
@@ -61,9 +63,14 @@ struct Node {
     /// The process's id. It changes after each crash, so that delivery reports for the old process are
     /// dropped.
     id: usize,
+    address: String,
     partition: Partition<u64>,
     pending_reports: VecDeque<AppendReport>,
-    paused_until: Timestamp,
+    /// When the process was suspended, and when it resumes.
+    pause: Option<Range<Timestamp>>,
+    /// Until when its delivery reports and its reads of the log are delayed.
+    reports_delayed_until: Timestamp,
+    reads_delayed_until: Timestamp,
     /// Whether the consumer group has revoked this process's assignment to the partition.
     is_revoked: bool,
 }
@@ -75,6 +82,8 @@ pub(crate) struct World {
     pub(crate) unanswered_count: usize,
     /// Coverage counts of the situations that leave no trace in the log.
     pub(crate) coverage_counts: CoverageCounts,
+    /// What each process has been through, by its address.
+    pub(crate) observers: HashMap<String, ServiceObserver>,
     /// The directory for the spill file and snapshots.
     directory: TempDir,
     random: StdRng,
@@ -114,6 +123,7 @@ impl World {
             replies: Vec::new(),
             unanswered_count: 0,
             coverage_counts: CoverageCounts::default(),
+            observers: HashMap::new(),
             batches: Vec::new(),
             random: StdRng::seed_from_u64(seed),
             // Half of the runs have fewer faults, so that they make more progress.
@@ -141,12 +151,16 @@ impl World {
     fn new_node(&mut self) -> Node {
         self.last_node_id += 1;
         let address = format!("http://127.0.0.1:{}", self.last_node_id);
-        let config = Arc::new(WriterConfig { address, ..self.config.clone() });
+        self.observers.insert(address.clone(), ServiceObserver::default());
+        let config = Arc::new(WriterConfig { address: address.clone(), ..self.config.clone() });
         Node {
             id: self.last_node_id,
+            address,
             partition: Partition::new(0, config),
             pending_reports: VecDeque::new(),
-            paused_until: Timestamp(0),
+            pause: None,
+            reports_delayed_until: Timestamp(0),
+            reads_delayed_until: Timestamp(0),
             is_revoked: false,
         }
     }
@@ -171,7 +185,8 @@ impl World {
                 600..815 => self.send_next_request(),
                 815..830 => self.send_batch(),
                 830..840 => self.report_random_presence(),
-                840..975 => self.pass_time(2_000),
+                840..974 => self.pass_time(2_000),
+                974 => self.delay_random_node(),
                 975..980 => self.pass_time(40_000),
                 980..983 => {
                     let owner = self.random.random_range(0..NODE_COUNT);
@@ -190,7 +205,7 @@ impl World {
     pub(crate) fn settle(&mut self) -> Result<(), String> {
         self.faults = FaultRates::NONE;
         for node in &mut self.nodes {
-            node.paused_until = Timestamp(0);
+            (node.reports_delayed_until, node.reads_delayed_until) = (Timestamp(0), Timestamp(0));
         }
         self.assign_exclusively(0);
         for step in 0..MAX_SETTLING_STEPS {
@@ -219,7 +234,7 @@ impl World {
 
     fn random_running_node(&mut self) -> Option<usize> {
         let node = self.random.random_range(0..NODE_COUNT);
-        (self.nodes[node].paused_until <= self.now).then_some(node)
+        self.nodes[node].pause.is_none().then_some(node)
     }
 
     fn step_log(&mut self) {
@@ -232,7 +247,13 @@ impl World {
 
     fn deliver_reports(&mut self) {
         let Some(node_index) = self.random_running_node() else { return };
+        if self.nodes[node_index].reports_delayed_until > self.now {
+            return;
+        }
         let count = self.random.random_range(0..=self.nodes[node_index].pending_reports.len());
+        if count > 0 {
+            self.observers.get_mut(&self.nodes[node_index].address).unwrap().on_reports(self.now);
+        }
         let reports: Vec<AppendReport> = self.nodes[node_index].pending_reports.drain(..count).collect();
         let random = self.random.random();
         self.nodes[node_index].partition.on_delivery_reports(reports, self.now, random);
@@ -241,7 +262,9 @@ impl World {
 
     fn read_log_on_random_node(&mut self) {
         let Some(node_index) = self.random_running_node() else { return };
-        if !self.nodes[node_index].partition.is_following() {
+        if !self.nodes[node_index].partition.is_following()
+            || self.nodes[node_index].reads_delayed_until > self.now
+        {
             return;
         }
         let from = self.nodes[node_index].partition.next_read_offset();
@@ -268,7 +291,7 @@ impl World {
                 batch.push((self.submit(node_index, client, request), None));
             }
         }
-        self.batches.extend((!batch.is_empty()).then_some(batch));
+        self.batches.extend((!batch.is_empty() && self.nodes[node_index].pause.is_none()).then_some(batch));
         self.execute_outputs(node_index);
     }
 
@@ -291,6 +314,10 @@ impl World {
         self.next_token += 1;
         self.outstanding_tokens[client] = Some(token);
         self.pending_requests.insert(token, PendingRequest { client, request: request.clone() });
+        if self.nodes[node_index].pause.is_some() {
+            self.retry_tokens.push(token);
+            return token;
+        }
         let patience_until = self.now + self.config.patience;
         let submitted = SubmittedCommand { opening: opening(), request, patience_until, reply_to: token };
         self.nodes[node_index].partition.submit(Box::new(submitted), self.now);
@@ -299,11 +326,16 @@ impl World {
 
     fn pass_time(&mut self, max_ms: i64) {
         self.now = Timestamp(self.now.0 + self.random.random_range(1..=max_ms));
+        for node_index in 0..NODE_COUNT {
+            if self.nodes[node_index].pause.as_ref().is_some_and(|pause| pause.end <= self.now) {
+                self.resume(node_index);
+            }
+        }
         for token in std::mem::take(&mut self.retry_tokens) {
             self.retry(token);
         }
         for node_index in 0..NODE_COUNT {
-            if self.nodes[node_index].paused_until <= self.now {
+            if self.nodes[node_index].pause.is_none() {
                 let random = self.random.random();
                 self.nodes[node_index].partition.tick(self.now, random);
                 self.nodes[node_index].partition.evict(self.now);
@@ -331,6 +363,7 @@ impl World {
     }
 
     fn assign(&mut self, node_index: usize, assigned: bool) {
+        self.resume(node_index);
         self.nodes[node_index].is_revoked = !assigned;
         self.nodes[node_index].partition.assign(assigned, self.now, self.random.random());
         self.execute_outputs(node_index);
@@ -367,38 +400,6 @@ impl World {
         self.execute_outputs(node_index);
     }
 
-    fn pause_random_node(&mut self) {
-        let node_index = self.random.random_range(0..NODE_COUNT);
-        self.nodes[node_index].paused_until = Timestamp(self.now.0 + self.random.random_range(1_000..30_000));
-    }
-
-    /// Crashes a random process and replaces it. Waiting clients retry.
-    fn crash_random_node(&mut self) {
-        let node_index = self.random.random_range(0..NODE_COUNT);
-        self.log.crash(self.nodes[node_index].id, &mut self.random);
-        let mut node = self.new_node();
-        if self.random.random_bool(0.5) {
-            // Resume from a snapshot of any node's state.
-            let source_node = self.random.random_range(0..NODE_COUNT);
-            let snapshots = Snapshots::in_directory(self.directory.path().to_owned());
-            snapshots
-                .save(0, self.nodes[source_node].partition.state().clone())
-                .expect("cannot save the snapshot");
-            node.partition.resume(snapshots.load(0).expect("the saved snapshot must load"));
-        }
-        self.nodes[node_index] = node;
-        // A real caller's connection would break. Here every waiting client retries the same command with the
-        // same id.
-        self.batches.clear();
-        let mut lost: Vec<u64> = self.pending_requests.keys().copied().collect();
-        lost.sort_unstable();
-        for token in lost {
-            self.retry(token);
-        }
-        let owner = self.random.random_range(0..NODE_COUNT);
-        self.assign_exclusively(owner);
-    }
-
     fn retry(&mut self, token: u64) {
         if let Some(PendingRequest { client, request }) = self.pending_requests.remove(&token) {
             self.send(client, request);
@@ -406,9 +407,17 @@ impl World {
     }
 
     fn execute_outputs(&mut self, node_index: usize) {
+        let Node { address, partition, .. } = &self.nodes[node_index];
+        self.observers.get_mut(address).unwrap().on_serving(partition.is_serving(), self.now);
         for output in self.nodes[node_index].partition.take_outputs() {
             match output {
-                Output::Append(records) => self.log.submit(self.nodes[node_index].id, 0, records),
+                Output::Append(records) => {
+                    self.observers
+                        .get_mut(&self.nodes[node_index].address)
+                        .unwrap()
+                        .on_sent(&records, self.now);
+                    self.log.submit(self.nodes[node_index].id, 0, records);
+                }
                 Output::Reply(token, reply) => {
                     self.count_reply(node_index, &reply);
                     self.route_reply(token, reply);

@@ -286,6 +286,14 @@ impl TestCluster {
         self.execute_outputs(node);
     }
 
+    /// Suspends a node for `seconds`, and resumes it.
+    pub(crate) fn pause(&mut self, node: usize, seconds: u32) {
+        let since = self.now;
+        self.now = since.plus_s(seconds);
+        self.nodes[node].partition.on_pause(since, self.now, 7);
+        self.execute_outputs(node);
+    }
+
     /// Advances the clock by `ms` milliseconds and ticks every node.
     pub(crate) fn advance_ms(&mut self, ms: i64) {
         self.advance_to(Timestamp(self.now.0 + ms));

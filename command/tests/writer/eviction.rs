@@ -195,6 +195,8 @@ fn a_closed_opening_is_evicted_after_a_minute_without_events() {
     );
     cluster.expect_unknown(late);
     cluster.append_and_report(0);
+    // Two minutes without a confirmation were an outage, so the owner has taken over again.
+    cluster.read_log(0);
     advance_and_flush(&mut cluster, 120);
     assert_eq!(copies_in_memory(&mut cluster), 1, "a reloaded opening must stay in memory for longer");
     advance_and_flush(&mut cluster, 3_600);

@@ -129,7 +129,8 @@ fn unconfirmed_events_are_discarded_when_the_tenure_ends() {
     cluster.now = Timestamp(cluster.now.0 + 60_000);
     cluster.tick(0);
     cluster.expect_unknown(lost);
-    cluster.read_log(0);
+    // The first takeover has waited for a minute, so it is repeated.
+    cluster.complete_takeover(0);
     cluster.complete_takeover(0);
     let other = cluster.send(0, hold(2, 2, &[0]));
     cluster.append_and_report(0);

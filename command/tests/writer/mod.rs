@@ -9,6 +9,8 @@ mod eviction;
 mod formats;
 mod handover;
 mod keys;
+mod lost_records;
+mod outages;
 mod priority;
 mod refusal_counts;
 mod replies;

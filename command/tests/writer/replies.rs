@@ -114,12 +114,8 @@ fn an_idle_writer_proves_ownership_with_a_heartbeat_before_refusing_a_command() 
 #[test]
 fn a_suspended_writer_does_not_refuse_from_stale_state() {
     let mut cluster = TestCluster::with_open_opening();
-    cluster.read_log(1);
-    cluster.set_wanted(1, true);
     cluster.now = Timestamp(cluster.now.0 + 20_000);
-    cluster.tick(1);
-    cluster.complete_takeover(1);
-    assert!(cluster.is_serving(1));
+    cluster.make_owner(1);
     cluster.send_ok(1, join(9));
     // The old owner knows neither the new ticket nor that it has been replaced.
     let left = cluster.send(0, enter(9));
@@ -127,6 +123,37 @@ fn a_suspended_writer_does_not_refuse_from_stale_state() {
     cluster.append_and_report(0);
     cluster.expect_no_reply(left);
     assert!(!cluster.is_serving(0));
+}
+
+/// Lets instance 1 take over and accept a join, unnoticed by instance 0, which must then not call the ticket unknown.
+fn assert_no_stale_refusal_after_a_competing_takeover(mut cluster: TestCluster) {
+    cluster.send_ok(0, join(8));
+    cluster.complete_takeover(1);
+    cluster.send_ok(1, join(9));
+    let entry = cluster.send(0, enter(9));
+    cluster.append_and_report(0);
+    cluster.expect_no_reply(entry);
+    assert!(!cluster.is_serving(0));
+}
+
+#[test]
+fn a_new_owner_does_not_refuse_from_stale_state_if_a_competing_takeover_lands_late() {
+    let mut cluster = TestCluster::with_open_opening();
+    cluster.read_log(1);
+    cluster.set_wanted(1, true);
+    cluster.set_wanted(0, false);
+    cluster.make_owner(0);
+    assert_no_stale_refusal_after_a_competing_takeover(cluster);
+}
+
+#[test]
+fn an_owner_without_contact_to_its_group_does_not_refuse_from_stale_state() {
+    let mut cluster = TestCluster::with_open_opening();
+    let now = cluster.now;
+    cluster.partition(0).expect_competition(now);
+    cluster.read_log(1);
+    cluster.set_wanted(1, true);
+    assert_no_stale_refusal_after_a_competing_takeover(cluster);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use tracing::{info, warn};
-use usher_log::record::Offset;
+use usher_log::record::{Offset, StoredRecord};
 
 use super::{Interruption, Projection};
 use crate::lineage::{checkpoint_matches_log, find_divergence, is_truncated_at};
@@ -75,14 +75,18 @@ impl Projection {
         Ok(outbox.rewind(self.partition, self.partition_count, stale, to).await?)
     }
 
-    /// Checks whether records that appear to come from a fenced writer instead mean that the log was replaced
-    /// while it was being read. In that case, fails with a checkpoint mismatch.
+    /// Checks whether a takeover, or a record that appears to come from a fenced writer, instead means that the log was
+    /// replaced or lost its end while it was being read. In that case, fails with a checkpoint mismatch.
     pub(super) async fn verify_continuity(
         &self,
         at: Checkpoint,
+        records: &[StoredRecord],
         voids: &[Offset],
     ) -> Result<(), Interruption> {
-        let is_suspect = at.cursor.open && voids.first() == Some(&at.position);
+        let next = records.iter().find(|stored| stored.offset >= at.position);
+        let is_suspect = next.is_some_and(|next| {
+            next.record.stamp().is_takeover() || at.cursor.open && voids.first() == Some(&next.offset)
+        });
         if !is_suspect || matches!(self.store.repair(), Repair::NotNeeded) {
             return Ok(());
         }

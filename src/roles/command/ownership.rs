@@ -20,9 +20,9 @@ use usher_projector::lost_records::ProtectedTopic;
 use usher_reach::database::Database;
 use usher_runtime::RoleError;
 
-use super::SAMPLE_POLL_INTERVAL;
+use super::{SAMPLE_POLL_INTERVAL, stalls};
 use crate::roles::health::OwnerlessPartitions;
-use crate::roles::lost_records::LossMonitor;
+use crate::roles::lost_records::{self, LossMonitor};
 use crate::roles::topic::{self, LogRisks};
 use crate::roles::{servers, versions};
 
@@ -106,6 +106,9 @@ impl OwnershipTask {
         tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
             versions::limit_format_to_members(members, &format, &version_readiness).await;
         }));
+        let reporting = stalls::report_stalls(Arc::downgrade(writers), readiness.clone());
+        tokio::spawn(stop.clone().run_until_cancelled_owned(reporting));
+        let mut damaged = Vec::new();
         let (mut owned, mut all_had_owner) = (Vec::new(), false);
         let mut unknown_members = Some(group.members());
         while !stop.is_cancelled() {
@@ -118,6 +121,15 @@ impl OwnershipTask {
             }
             self.assign(&assigned, *risks.borrow_and_update());
             loop {
+                let now_damaged = writers.writers().damaged_partitions();
+                if now_damaged != damaged {
+                    damaged = now_damaged;
+                    lost_records::report_writer_loss(&damaged, readiness);
+                    break;
+                }
+                if group.is_out_of_contact() {
+                    writers.expect_competition();
+                }
                 let owns = writers.writers().owned_partitions();
                 if owns != owned {
                     info!(target: LOG_TARGET, partitions = ?owns, "this instance now owns these partitions");
@@ -219,8 +231,10 @@ impl OwnershipTask {
     /// partitions at once, so that not even timers decide anything, and refuses commands instead of letting
     /// them wait for an owner.
     fn assign(&self, partitions: &[u32], risks: LogRisks) {
-        if risks.has_lost_records || risks.may_lose_records {
-            let detail = if risks.has_lost_records {
+        let has_lost_records =
+            risks.has_lost_records || !self.writers.writers().damaged_partitions().is_empty();
+        if has_lost_records || risks.may_lose_records {
+            let detail = if has_lost_records {
                 "refusing commands, because the log has lost records"
             } else {
                 "refusing commands, because new records could be lost"

@@ -71,12 +71,17 @@ async fn sales_stop_after_a_broker_loses_records_until_an_operator_has_the_list_
     assert_sold(&client, &cancellation.as_of(), &["S2", "S3"]).await;
     assert!(!site.run("usher projector lost-records").contains('{'));
 
+    let mut follower = site.spawn("usher events --follow");
+    usher_testing::until("the last event", async || follower.output().contains("booking.cancelled")).await;
+
     // As in a power cut, the broker loses what it had not flushed.
     stack.call(&["kill-broker", "1"]);
     std::fs::File::options().write(true).open(segment).unwrap().set_len(durable_bytes).unwrap();
     stack.call(&["start-broker", "1"]);
     let error = wait_for_component_error(roles.command_process(), "records").await;
     assert!(error.contains("usher projector lost-records"), "{error}");
+    assert_eq!(follower.exited().await, Some(3));
+    assert!(follower.output().contains("is no longer in the log"), "{}", follower.output());
     drop(roles);
     let [command, projector] = ["usher command", "usher projector"].map(|role| site.spawn(role));
     wait_for_component_error(&command, "records").await;

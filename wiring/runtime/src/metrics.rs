@@ -34,11 +34,17 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 14] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGE_DESCRIPTIONS: [(&str, &str); 14] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 17] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
     ("usher_connections", "Open connections"),
+    ("usher_events_blocked", "1 while a problem keeps public events from being published"),
+    ("usher_events_lag_records", "Records in the log whose public events are not published yet"),
     ("usher_gate_available", "0 while a protected site's `on_failure` applies"),
+    (
+        "usher_partition_stalled_seconds",
+        "Time for which the partition has had no owner, or only failing commands",
+    ),
     ("usher_projection_deferred", "1 while the view deliberately waits for a stampede to pass"),
     ("usher_projection_lag", "Records in the log that the view has not applied yet"),
     (

@@ -184,13 +184,17 @@ impl ForwardingState {
             self.writers.owner_changed(opening, &Owner::Other(Arc::clone(&address))).await;
             tokio::time::sleep(REPLACED_OWNER_TIMEOUT).await;
         };
-        tokio::select! {
+        let response = tokio::select! {
             response = sending => response,
             () = replaced => {
                 self.forwarder.warn_throttled(&address, "the owner was replaced", "a forwarded command got no response");
                 Err(problems::outcome_unknown())
             }
+        };
+        if response.as_ref().map_or(true, |response| response.status() == StatusCode::SERVICE_UNAVAILABLE) {
+            self.writers.count_failure(channel_key.partition);
         }
+        response
     }
 }
 

@@ -106,6 +106,7 @@ impl<T> Partition<T> {
         now: Timestamp,
         random: u64,
     ) {
+        self.now = now;
         match purpose {
             HashPurpose::Decision { tenure } if tenure == self.tenure.nonce() => {
                 self.decide_hashed(opening, result, now)

@@ -20,6 +20,7 @@ impl<T> Partition<T> {
     /// Appends those of `changes` that the log lacks, if this instance can write now. The
     /// caller retries until they show up in the partition's state.
     pub fn record_keys(&mut self, mut changes: Vec<KeyChange>, now: Timestamp) {
+        self.now = now;
         if !self.is_deciding() || self.pipeline.has_key_changes() {
             return;
         }

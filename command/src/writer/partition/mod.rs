@@ -12,6 +12,7 @@ mod eviction;
 mod following;
 mod hashing;
 mod keys;
+mod outages;
 mod outputs;
 mod ownership;
 mod timers;
@@ -29,6 +30,7 @@ use self::decide::{Backlog, RefusalCounts, WorkingSet};
 use self::eviction::EvictionQueue;
 use self::following::Replay;
 pub use self::hashing::{HashPurpose, HashRequest};
+use self::outages::{LogSilence, Recovery};
 pub use self::outputs::Output;
 use self::outputs::Outputs;
 use self::ownership::TakeoverState;
@@ -74,6 +76,8 @@ pub struct Partition<T> {
     takeover_state: TakeoverState,
     /// The fencing state of the current or latest tenure.
     tenure: TenureState,
+    recovery: Recovery,
+    log_silence: LogSilence,
     backlog: Backlog<T>,
     working_set: WorkingSet,
     pipeline: RecordPipeline,
@@ -96,6 +100,8 @@ impl<T> Partition<T> {
             replay: Replay::default(),
             takeover_state: TakeoverState::new(),
             tenure: TenureState::with_rules(start::tenure_rules(rules)),
+            recovery: Recovery::default(),
+            log_silence: LogSilence::default(),
             backlog: Backlog::new(),
             working_set: WorkingSet::default(),
             pipeline: RecordPipeline::default(),

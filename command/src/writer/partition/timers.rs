@@ -74,6 +74,7 @@ impl<T> Partition<T> {
 
     /// Decides one timer's command. Returns whether an event was appended.
     pub(super) fn decide_timer(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> bool {
+        self.probe_unreachable_log();
         let chained = self.working_copy(opening);
         let now = now.max(chained.last_at);
         let due = chained.opening.due_at(&command, now).unwrap_or(now);

@@ -1,5 +1,6 @@
 //! Checks the invariants from the log and the callers' replies, with code that is independent of the writer.
 
+mod grace;
 mod replies;
 mod views;
 
@@ -51,6 +52,7 @@ pub(crate) fn check_invariants(world: &World) -> Result<CoverageCounts, String> 
     check_hash_chain(&valid)?;
     check_no_duplicate_effects(&valid)?;
     check_no_secrets_logged(&records)?;
+    grace::check_grace_after_outages(world, &valid)?;
     replies::check_replies(world, &records, &valid)?;
     views::check_views(world, &records, &valid)?;
     Ok(coverage_counts(world, &records, &valid))
@@ -63,6 +65,7 @@ fn coverage_counts(world: &World, records: &[StoredRecord], valid: &[ValidRecord
         void_records: (records.len() - valid.len()) as u64,
         replies: world.replies.len() as u64,
         archived_refusals: world.replies.iter().filter(|answer| answer.is_archived_refusal()).count() as u64,
+        outages: world.observers.values().map(|observer| observer.outage_ends.len() as u64).sum(),
         ..world.coverage_counts
     };
     for record in valid {

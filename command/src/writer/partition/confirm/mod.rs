@@ -24,18 +24,25 @@ impl<T> Partition<T> {
         self.pipeline.len()
     }
 
-    /// Sends the records decided so far to the log as one batch. Adds a writer heartbeat record if a reply
-    /// needs a later record to prove ownership.
+    /// Sends the records decided so far to the log as one batch, unless the log is silent. Adds a writer heartbeat
+    /// record if a reply needs a later record to prove ownership.
     pub(super) fn flush(&mut self) {
         if self.is_serving() && self.replies.last_awaited_record() > self.tenure.sent() {
             self.append_heartbeat();
         }
+        if !self.log_silence.holds_back(self.now) {
+            self.send_unsent_records();
+        }
+    }
+
+    pub(super) fn send_unsent_records(&mut self) {
         if let Some(records) = self.pipeline.take_unsent() {
+            self.log_silence.record_sent(self.now);
             self.outputs.push(Output::Append(records));
         }
     }
 
-    fn append_heartbeat(&mut self) {
+    pub(super) fn append_heartbeat(&mut self) {
         let Some(stamp) = self.tenure.next_token() else { return };
         match Record::for_writer(stamp, &Event::WriterAlive(WriterAlive { at: self.now })) {
             Ok(record) => self.pipeline.push(record, RecordEffect::Heartbeat, self.now),
@@ -47,11 +54,13 @@ impl<T> Partition<T> {
 
     /// Handles the delivery reports of appended records.
     pub fn on_delivery_reports(&mut self, reports: Vec<AppendReport>, now: Timestamp, random: u64) {
+        self.now = now;
         let was_over = !self.tenure.is_active();
         // Read the tenure's epoch first: if a delivery report ends the tenure, the records confirmed before
         // that report must still be applied.
         let epoch = self.tenure.epoch();
-        let mut confirmed = self.tenure.confirmed();
+        let confirmed_before = self.tenure.confirmed();
+        let mut confirmed = confirmed_before;
         for report in reports {
             let outcome = report.outcome.as_ref().map(|offset| *offset).map_err(|_| ());
             match self.tenure.on_report(report.tenure, report.n, outcome) {
@@ -75,8 +84,11 @@ impl<T> Partition<T> {
                 Progress::Over => {}
             }
         }
-        if self.is_serving() {
+        if self.is_serving() && confirmed > confirmed_before {
             self.apply_confirmed_records(epoch, confirmed);
+            let silent_since =
+                self.log_silence.record_confirmation(now, self.pipeline.is_awaiting_confirmation());
+            self.end_silence(silent_since, now);
         }
         self.decide_backlog(now);
         self.advance_ownership(now, random);

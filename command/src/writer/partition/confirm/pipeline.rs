@@ -60,6 +60,11 @@ impl RecordPipeline {
         now.0.saturating_sub(self.ownership_proven_at.0) <= OWNERSHIP_PROOF_MS
     }
 
+    /// Whether any record was handed to the log and is not confirmed yet.
+    pub(super) fn is_awaiting_confirmation(&self) -> bool {
+        self.in_flight.len() > self.unsent_records.len()
+    }
+
     pub(crate) fn has_key_changes(&self) -> bool {
         self.in_flight.iter().any(|(effect, _)| matches!(effect, RecordEffect::Keys(_)))
     }

@@ -164,10 +164,10 @@ impl<T> Partition<T> {
     ///
     /// That is the last record in flight, or the next one if ownership has not been proven recently.
     /// Otherwise a paused process could use stale state to refuse what another instance has granted since. An
-    /// owner that is handing over expects a takeover at any moment, so it always waits for the next record.
+    /// owner that expects a takeover at any moment always waits for the next record.
     fn refusal_barrier(&self, now: Timestamp) -> u64 {
         let sent = self.tenure.sent();
-        if self.takeover_state.is_retiring() || !self.pipeline.proves_ownership(now) {
+        if self.takeover_state.expects_takeover(now) || !self.pipeline.proves_ownership(now) {
             sent + 1
         } else {
             sent

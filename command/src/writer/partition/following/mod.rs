@@ -57,6 +57,7 @@ impl<T> Partition<T> {
 
     /// Folds records that were read after an [`Output::Follow`].
     pub fn on_records_read(&mut self, records: Vec<impl Into<DecodedRecord>>, now: Timestamp, random: u64) {
+        self.now = now;
         let records: Vec<DecodedRecord> = records.into_iter().map(Into::into).collect();
         if self.is_serving() || self.replay.is_halted() {
             return;

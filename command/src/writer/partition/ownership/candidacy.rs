@@ -14,6 +14,8 @@ const TAKEOVER_BACKOFF: Backoff =
 const RECENT_TAKEOVER_MS: i64 = 5_000;
 /// How long to wait before taking a partition back from an instance that took it over recently.
 const TAKE_BACK_AFTER_MS: i64 = 1_000;
+/// How long another instance's takeover can be under way before it lands.
+const COMPETITION_MS: i64 = 10_000;
 
 /// The partition's assignment to this instance, and the backoff between takeovers. Every attempt counts as
 /// failed until [`Self::record_success`].
@@ -23,6 +25,8 @@ pub(crate) struct TakeoverState {
     /// Whether this instance is handing over: it decides commands until another instance takes over, but
     /// starts no new takeover.
     is_retiring: bool,
+    /// Until when another instance may take over although this one is neither silent nor handing over.
+    contested_until: Timestamp,
     /// When the latest takeover record was sent.
     attempted_at: Timestamp,
     next_attempt_at: Timestamp,
@@ -31,8 +35,14 @@ pub(crate) struct TakeoverState {
 
 impl TakeoverState {
     pub(crate) fn new() -> Self {
-        let (attempted_at, next_attempt_at) = (Timestamp(0), Timestamp(i64::MIN));
-        Self { is_wanted: false, is_retiring: false, attempted_at, next_attempt_at, failure_count: 0 }
+        Self {
+            is_wanted: false,
+            is_retiring: false,
+            contested_until: Timestamp(0),
+            attempted_at: Timestamp(0),
+            next_attempt_at: Timestamp(i64::MIN),
+            failure_count: 0,
+        }
     }
 
     pub(super) fn set_wanted(&mut self, wanted: bool) {
@@ -49,6 +59,15 @@ impl TakeoverState {
 
     pub(crate) fn is_retiring(&self) -> bool {
         self.is_retiring
+    }
+
+    pub(super) fn expect_competition(&mut self, now: Timestamp) {
+        self.contested_until = Timestamp(now.0 + COMPETITION_MS);
+    }
+
+    /// Whether another instance's takeover can land at any moment.
+    pub(crate) fn expects_takeover(&self, now: Timestamp) -> bool {
+        self.is_retiring || now < self.contested_until
     }
 
     /// The earliest time of the next takeover, or `None` if this instance must not start one.
@@ -75,9 +94,14 @@ impl TakeoverState {
     /// settle first.
     pub(super) fn defer_to_recent_takeover(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if now.ms_since(appended_at) < RECENT_TAKEOVER_MS {
-            let jitter = i64::try_from(random % 500).unwrap_or(0);
-            self.next_attempt_at = self.next_attempt_at.max(Timestamp(now.0 + TAKE_BACK_AFTER_MS + jitter));
+            self.defer(now, random);
         }
+    }
+
+    /// Delays the next attempt by at least a second.
+    pub(super) fn defer(&mut self, now: Timestamp, random: u64) {
+        let jitter = i64::try_from(random % 500).unwrap_or(0);
+        self.next_attempt_at = self.next_attempt_at.max(Timestamp(now.0 + TAKE_BACK_AFTER_MS + jitter));
     }
 
     /// The clock skew that the latest takeover shows, given the log's timestamp of its record.
@@ -87,6 +111,8 @@ impl TakeoverState {
 
     /// Resets the backoff. Returns when the successful takeover was sent.
     pub(super) fn record_success(&mut self) -> Timestamp {
+        // Keep the shortest delay, so that tenures which fail at once do not follow each other without a break.
+        self.next_attempt_at = self.next_attempt_at.min(self.attempted_at + TAKEOVER_BACKOFF.delay(1));
         self.failure_count = 0;
         self.attempted_at
     }

@@ -10,7 +10,7 @@ use usher_log::tenure;
 
 pub(super) use self::candidacy::TakeoverState;
 use super::log_target::{OWNERSHIP, PARTITION};
-use super::{Output, Partition};
+use super::{Output, Partition, Recovery};
 use crate::writer::{Owner, Reply, Takeover, start};
 
 impl<T> Partition<T> {
@@ -49,20 +49,37 @@ impl<T> Partition<T> {
         }
     }
 
+    /// Reports that another instance may take over in the next seconds, without notice.
+    pub fn expect_competition(&mut self, now: Timestamp) {
+        self.takeover_state.expect_competition(now);
+    }
+
     /// Checks the log's end offset. Records beyond those that this writer sent mean that another writer has taken over.
     pub fn on_end_offset(&mut self, end: Offset, now: Timestamp, random: u64) {
         let expected = self.tenure.epoch().map(|epoch| epoch + self.tenure.sent() + 1);
         if self.is_serving() && expected.is_some_and(|expected| end > expected) {
             warn!(target: PARTITION, partition = self.id, end, "another writer has taken the partition over");
             self.end_tenure(now);
-            self.advance_ownership(now, random);
+        }
+        let unreachable_since = self.log_silence.record_reachable();
+        self.end_silence(unreachable_since, now);
+        self.advance_ownership(now, random);
+    }
+
+    /// Reports that the log seems to end before a record that this writer has confirmed. The writer follows the log
+    /// again, which shows whether that record is lost, and holds its takeover back so as not to write over the gap.
+    pub(in crate::writer) fn on_log_shortened(&mut self, now: Timestamp, random: u64) {
+        if self.is_serving() {
+            warn!(target: PARTITION, partition = self.id, "the log ends before a confirmed record; checking it");
+            self.end_tenure(now);
+            self.takeover_state.defer(now, random);
         }
     }
 
-    /// Whether this writer decides new commands. A writer that is releasing the partition only finishes those
-    /// in flight, because it would otherwise never become idle.
+    /// Whether this writer decides new commands. A writer that is releasing the partition, or must take it over again
+    /// after a pause, only finishes those in flight, because it would otherwise never become idle.
     pub(super) fn is_deciding(&self) -> bool {
-        self.takeover_state.is_wanted() && self.is_serving()
+        self.takeover_state.is_wanted() && self.is_serving() && !self.recovery.is_under_way()
     }
 
     /// When to send the next takeover, if one is needed and possible.
@@ -70,15 +87,15 @@ impl<T> Partition<T> {
         self.takeover_state.next_attempt().filter(|_| !self.tenure.is_active() && self.is_caught_up())
     }
 
-    /// Starts a takeover that is due, or ends an unwanted tenure once nothing is in flight.
+    /// Ends a tenure that decides no more commands once nothing is in flight, and starts a takeover that is due.
     pub(super) fn advance_ownership(&mut self, now: Timestamp, random: u64) {
         self.now = now;
+        if self.is_serving() && !self.is_deciding() && self.pipeline.is_empty() {
+            debug!(target: OWNERSHIP, partition = self.id, "ending the tenure");
+            self.end_tenure(now);
+        }
         if self.next_takeover_at().is_some_and(|at| now >= at) {
             self.take_over(now, random);
-        }
-        if !self.takeover_state.is_wanted() && self.is_serving() && self.pipeline.is_empty() {
-            debug!(target: OWNERSHIP, partition = self.id, "handing the partition over");
-            self.end_tenure(now);
         }
     }
 
@@ -92,6 +109,7 @@ impl<T> Partition<T> {
             }
             return self.takeover_state.back_off(now, random);
         }
+        self.recovery.begin(now);
         let stamp = self.tenure.take_over(self.takeover_state.start_attempt(now, random));
         let takeover = WriterClaimed {
             at: now,
@@ -117,6 +135,9 @@ impl<T> Partition<T> {
     /// Handles a takeover record that was read from the log.
     pub(super) fn on_takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
         if self.foreign_takeover().is_some() {
+            if !self.tenure.is_active() {
+                self.recovery = Recovery::default();
+            }
             self.takeover_state.defer_to_recent_takeover(appended_at, now, random);
         }
     }
@@ -126,8 +147,8 @@ impl<T> Partition<T> {
         self.confirmed_state.takeover.as_ref().filter(|takeover| takeover.drew != self.tenure.nonce())
     }
 
-    /// Starts serving if this instance's takeover is the last folded record and its clock is close enough to
-    /// the log's.
+    /// Starts serving if this instance's takeover is the last folded record, still has its grace period ahead, and
+    /// shows that this clock is close enough to the log's.
     pub(super) fn serve_if_ready(&mut self, now: Timestamp) {
         if !self.tenure.on_folded(self.confirmed_state.position, &self.confirmed_state.cursor) {
             return;
@@ -143,7 +164,15 @@ impl<T> Partition<T> {
             return self.end_tenure(now);
         }
         self.outputs.set_error(None);
-        self.pipeline.start(self.takeover_state.record_success());
+        let sent_at = self.takeover_state.record_success();
+        if !self.recovery.try_finish(sent_at, now) {
+            let seconds = now.ms_since(sent_at) / 1_000;
+            warn!(target: OWNERSHIP, partition = self.id, seconds, "the takeover was slow; repeating it to extend deadlines");
+            return self.end_tenure(now);
+        }
+        self.pipeline.start(sent_at);
+        // Another instance may have sent its takeover before it saw this one.
+        self.expect_competition(now);
         self.outputs.unfollow();
         let openings = &self.confirmed_state.openings;
         for (opening, chained) in openings {
@@ -165,6 +194,9 @@ impl<T> Partition<T> {
         self.tenure.end();
         if !self.config.rules.latch {
             return;
+        }
+        if let Some(since) = std::mem::take(&mut self.log_silence).since() {
+            self.recovery.begin(since);
         }
         self.working_set.clear();
         self.pipeline.clear();

@@ -1,0 +1,71 @@
+//! Makes sure that time without service is not held against visitors.
+//!
+//! Only a takeover extends deadlines, and it does so from the time at which it was sent. So after an outage, the owner
+//! takes the partition over again before it runs another timer.
+
+mod recovery;
+mod silence;
+
+use tracing::warn;
+use usher_events::time::Timestamp;
+
+pub(super) use self::recovery::Recovery;
+pub(super) use self::silence::LogSilence;
+use super::Partition;
+use super::log_target::OWNERSHIP;
+
+/// A longer time without service is an outage.
+const OUTAGE_THRESHOLD_MS: i64 = 10_000;
+
+fn is_outage(since: Timestamp, now: Timestamp) -> bool {
+    now.ms_since(since) > OUTAGE_THRESHOLD_MS
+}
+
+impl<T> Partition<T> {
+    /// Reports that the driver has not run between `since` and `now`, for example because the process was suspended.
+    /// Call this before any input with a later time. A short pause has no effect.
+    ///
+    /// Records that were decided before the pause are still sent. The pause may have been the work of deciding them, as
+    /// for a large draw, and discarding them would repeat it.
+    pub fn on_pause(&mut self, since: Timestamp, now: Timestamp, random: u64) {
+        if !is_outage(since, now) || !self.tenure.is_active() {
+            return;
+        }
+        self.log_silence.restart(now);
+        if self.recovery.begin_after_pause(since) {
+            let seconds = now.ms_since(since) / 1_000;
+            warn!(target: OWNERSHIP, partition = self.id, seconds, "the writer was paused; extending deadlines");
+            self.advance_ownership(now, random);
+        }
+    }
+
+    /// Reports that the log has not responded to a request for its end offset, which was made at `asked_at`.
+    pub fn on_log_unreachable(&mut self, asked_at: Timestamp) {
+        if self.is_serving() {
+            self.log_silence.record_unreachable(asked_at);
+        }
+    }
+
+    /// Ends the tenure if the log, which has just responded, was silent for too long. The records that were held back
+    /// meanwhile are discarded with it, because they may expire a deadline that nobody could meet.
+    pub(super) fn end_silence(&mut self, silent_since: Option<Timestamp>, now: Timestamp) {
+        let Some(since) = silent_since.filter(|since| self.is_serving() && is_outage(*since, now)) else {
+            return;
+        };
+        let seconds = now.ms_since(since) / 1_000;
+        warn!(target: OWNERSHIP, partition = self.id, seconds, "the log was silent; extending deadlines");
+        self.recovery.begin(since);
+        self.end_tenure(now);
+    }
+
+    /// While the log is unreachable, sends a record ahead of a timer's, so that the timer's is held back. A broker that
+    /// was only paused would otherwise store it on its return, before any takeover.
+    pub(super) fn probe_unreachable_log(&mut self) {
+        if self.log_silence.needs_probe() {
+            if self.pipeline.is_empty() {
+                self.append_heartbeat();
+            }
+            self.send_unsent_records();
+        }
+    }
+}
