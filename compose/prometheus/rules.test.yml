@@ -23,6 +23,26 @@ tests:
       - eval_time: 5m
         alertname: ViewStandsStill
 
+  - name: a stalled partition and a blocked publisher alert, but an ordinary failover does not
+    interval: 1m
+    input_series:
+      - series: usher_partition_stalled_seconds{partition="1"}
+        values: "0 20 0 45+60x6"
+      - series: usher_events_blocked
+        values: "0 1 0 1x6"
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"}) or vector(0)
+        eval_time: 1m
+        exp_samples: [{ labels: "{}", value: 0 }]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples: [{ labels: '{alertname="PartitionStalled"}', value: 1 }]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="PartitionStalled"}', value: 1 }
+          - { labels: '{alertname="EventsBlocked"}', value: 1 }
+
   - name: a short rush is no reason, five minutes behind the log are one
     interval: 1m
     input_series:

@@ -10,6 +10,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding"
           do: "Check that the process is running, and read the end of its log."
+      - alert: PartitionStalled
+        expr: max by (partition) (usher_partition_stalled_seconds) > 30
+        labels: { severity: page }
+        annotations:
+          summary: "No command has succeeded in partition {{ $labels.partition }} for 30 seconds"
+          do: "Its sales have stopped. Read /health/ready of every `command`, and check Kafka."
       - alert: ViewStandsStill
         expr: max by (projection) (usher_projection_still_seconds) > 60
         for: 1m
@@ -57,6 +63,13 @@ groups:
         annotations:
           summary: "{{ $labels.receiver }} responded with 410 Gone"
           do: "Ask the shop. Then remove the receiver from webhooks.receivers, or update its URL."
+      - alert: EventsBlocked
+        expr: max(usher_events_blocked) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Public events have not been published for five minutes"
+          do: "`events` in the projector's /health/ready names the cause and the remedy."
       - alert: DrawWaits
         expr: max(usher_beacons_overdue) > 0
         for: 2m

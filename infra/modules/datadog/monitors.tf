@@ -23,6 +23,12 @@ locals {
       no_data = true
       text    = "Visitors are waiting but nobody was admitted for five minutes, or a draw is overdue. No data means that the public address does not respond."
     }
+    partition-stalled = {
+      page  = true
+      query = "max(last_1m):max:usher.partition_stalled_seconds{${local.env}} by {partition}"
+      above = 30
+      text  = "No command has succeeded in a partition for 30 seconds, so its sales have stopped. Read /health/ready of every `command`, and check Kafka."
+    }
     view-stands-still = {
       page  = true
       query = "min(last_2m):max:usher.projection_still_seconds{${local.env}} by {projection}"
@@ -58,6 +64,12 @@ locals {
       query = "max(last_5m):max:usher.webhooks_recently_dead{${local.env}} by {receiver}"
       above = 0
       text  = "A webhook became a dead letter in the last 15 minutes. Fix the receiver and resend it (docs/webhooks.md)."
+    }
+    events-blocked = {
+      page  = false
+      query = "min(last_5m):max:usher.events_blocked{${local.env}}"
+      above = 0
+      text  = "Public events have not been published for five minutes. `events` in the projector's /health/ready names the cause and the remedy."
     }
     draw-waits = {
       page  = true

@@ -44,12 +44,14 @@ OPERATORS = {"GreaterThanThreshold": ">", "GreaterThanOrEqualToThreshold": ">=",
 MONITORS = {
     "load balancer errors": ("httpcode_elb_5xx", "> 30", True),
     "queue stalled": ("queues_stalled", "> 0", True),
+    "partition stalled": ("partition_stalled_seconds", "> 30", True),
     "view stands still": ("projection_still_seconds", "> 60", True),
     "view behind": ("projection_lag", "> 10000", False),
     "rule broken": ("rules_broken", "> 0", True),
     "projection stopped": ("projection_stopped", "> 0", True),
     "webhooks failing": ("webhooks_oldest_pending_seconds", "> 600", True),
     "webhooks dead": ("webhooks_recently_dead", "> 0", False),
+    "events blocked": ("events_blocked", "> 0", False),
     "draw waits": ("beacons_overdue", "> 0", True),
     "commands refused": ("mailbox_full", "> 1000", True),
     "log endangered": ("type:log-endangered", "> 0", True),
@@ -135,7 +137,7 @@ def monitors() -> dict[str, dict[str, Any]]:
     return {name.removeprefix("usher-prod: "): it for name, it in root("prod").by("name", "datadog_monitor").items()}
 
 
-@pytest.mark.promise("21 monitors notify Slack", "their monitors are 15 minutes behind")
+@pytest.mark.promise("23 monitors notify Slack", "their monitors are 15 minutes behind")
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
     assert len(monitors) == 21 and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
