@@ -141,6 +141,8 @@ PROPERTIES
   local java=(java "${KAFKA_JVM[@]}" ${KAFKA_OPTS:-} -Djava.io.tmpdir="$home/tmp"
     -Dorg.slf4j.simpleLogger.showDateTime=true
     -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS -cp "$KAFKA_LIBS/*")
+  # A firewall rule can match a broker's outgoing connections only by its group id.
+  [[ -z ${KAFKA_GROUP_ID_BASE:-} ]] || java=(setpriv --regid=$((KAFKA_GROUP_ID_BASE + n)) --keep-groups -- "${java[@]}")
   # Formats the data directory if it is new, then execs the broker, so that one PID covers both steps.
   # shellcheck disable=SC2016 # the inner bash expands the variables
   local script='[[ -f $1/data/meta.properties ]] ||

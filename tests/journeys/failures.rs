@@ -3,6 +3,7 @@
 pub(crate) mod database_failover;
 pub(crate) mod database_logins;
 pub(crate) mod degraded;
+pub(crate) mod lost_machine;
 pub(crate) mod outages;
 pub(crate) mod silence;
 pub(crate) mod three_brokers;

@@ -76,6 +76,12 @@ impl Stack {
         self.dir.path()
     }
 
+    /// The process id of a running server, such as `redis` or `kafka-1`.
+    pub fn pid(&self, server: &str) -> String {
+        let file = std::fs::read_to_string(self.path().join(server).join("pid")).unwrap();
+        file.split_whitespace().next().unwrap().to_owned()
+    }
+
     /// The values of [`ADDRESS_VARIABLES`]. The shared stack supplies the servers that this one did not start.
     pub fn addresses(&self) -> [String; 3] {
         let exports = std::fs::read_to_string(self.path().join("env"))

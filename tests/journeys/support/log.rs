@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use usher_events::event::Event;
 use usher_log::Log;
-use usher_log::record::StoredRecord;
+use usher_log::record::{Record, StoredRecord};
 use usher_log::tenure::{Cursor, Verdict};
 
 use crate::support::crowd::AcknowledgedCommand;
@@ -28,11 +28,22 @@ pub(crate) async fn read_all(log: &dyn Log, partitions: u32) -> Vec<Vec<StoredRe
 
 /// Returns the events in the log, skipping records that a fenced-off former writer appended.
 pub(crate) fn valid_events(partitions: &[Vec<StoredRecord>]) -> Vec<Event> {
+    valid_events_where(partitions, |_| true)
+}
+
+/// Like [`valid_events`], for one opening.
+pub(crate) fn valid_events_of(partitions: &[Vec<StoredRecord>], opening: &str) -> Vec<Event> {
+    valid_events_where(partitions, |record| record.key.as_ref().is_some_and(|key| key.as_str() == opening))
+}
+
+fn valid_events_where(partitions: &[Vec<StoredRecord>], is_wanted: impl Fn(&Record) -> bool) -> Vec<Event> {
     let mut events = Vec::new();
     for records in partitions {
         let mut cursor = Cursor::default();
         for stored in records {
-            if cursor.advance(stored.offset, stored.record.stamp()) != Verdict::Void {
+            if cursor.advance(stored.offset, stored.record.stamp()) != Verdict::Void
+                && is_wanted(&stored.record)
+            {
                 events.push(Arc::unwrap_or_clone(stored.record.event().unwrap()));
             }
         }
