@@ -1,6 +1,6 @@
 //! A machine is lost during a sale: its process is paused, or its packets are dropped, so it closes no connection.
 //!
-//! `docs/operations.md` publishes the pauses that the trial prints.
+//! `docs/outages.md` publishes the pauses that the trial prints.
 
 mod brokers;
 mod deployment;
@@ -100,7 +100,7 @@ async fn a_sale_continues_when_the_leader_of_its_partition_is_paused() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "trial: needs root and nftables, and takes eight minutes"]
+#[ignore = "trial: needs root and nftables, and takes six minutes"]
 async fn a_lost_machine_costs_seconds_and_nobodys_turn() {
     let _permit = machine::exclusive_permit().await;
     if !in_own_network("failures::lost_machine::a_lost_machine_costs_seconds_and_nobodys_turn") {
