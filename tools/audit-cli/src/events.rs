@@ -141,7 +141,7 @@ impl Printer {
         let is_at_cursor = reached.position == from || reached.position < from && !later.is_empty();
         if is_at_cursor && self.after.contradicts(*partition, reached) {
             return Err(self
-                .other_log_error(&format!("has other records before {partition}.{from} than --after"))
+                .other_log_error(&format!("does not match --after at {partition}.{from}"))
                 .into());
         }
         self.translate(*partition, later, from)?;
@@ -205,7 +205,7 @@ impl Printer {
             }
             warn!("the file ends in the middle of a record: it is being written, or was cut off");
         }
-        info!(%position, "reached the end of the log; pass this position to --after to continue");
+        info!(%position, "reached the end of the log; to continue, pass this cursor to --after");
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -46,6 +46,7 @@ pub(super) struct Watermarks {
     batch_lock: Mutex<()>,
     /// Partitions to look up individually, because one without a leader fails a whole batch.
     failing_partitions: Mutex<BTreeSet<Partition>>,
+    latest_ends: Mutex<BTreeMap<Partition, i64>>,
 }
 
 impl Watermarks {
@@ -62,11 +63,23 @@ impl Watermarks {
             pending_lookups: pending,
             batch_lock: in_flight,
             failing_partitions: failing,
+            latest_ends: Mutex::default(),
         })
     }
 
     /// Fetches the start and end offsets of `partition`.
     pub(super) async fn fetch(self: &Arc<Self>, partition: Partition) -> Result<OffsetRange, WatermarkError> {
+        let (start, end) = self.look_up(partition).await?;
+        self.latest_ends.lock().insert(partition, end);
+        Ok((start, end))
+    }
+
+    /// The end offset that the latest lookup of `partition` returned, or 0.
+    pub(super) fn latest_end(&self, partition: Partition) -> u64 {
+        self.latest_ends.lock().get(&partition).map_or(0, |end| u64::try_from(*end).unwrap_or(0))
+    }
+
+    async fn look_up(self: &Arc<Self>, partition: Partition) -> Result<OffsetRange, WatermarkError> {
         let is_failing = self.failing_partitions.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
             return Ok(marks);

@@ -12,7 +12,9 @@ use std::time::{Duration, Instant};
 
 use tracing::{debug, error};
 
+use crate::Partition;
 use crate::kafka::watermarks::Watermarks;
+use crate::record::Offset;
 
 /// The time between two requests for the list of brokers.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -23,17 +25,18 @@ const OUTAGE_THRESHOLD: Duration = Duration::from_secs(10);
 /// Polls the cluster's list of brokers on its own thread. Dropping it waits for the thread to end.
 pub(super) struct BrokerWatch {
     generation: Arc<AtomicU64>,
+    lookups: Arc<Watermarks>,
     thread: Option<(mpsc::Sender<()>, JoinHandle<()>)>,
 }
 
 impl BrokerWatch {
     pub(super) fn start(lookups: Arc<Watermarks>) -> std::io::Result<Self> {
         let (generation, (stop, stopped)) = (Arc::new(AtomicU64::new(0)), mpsc::channel());
-        let counter = Arc::clone(&generation);
+        let (counter, watched) = (Arc::clone(&generation), Arc::clone(&lookups));
         let thread = std::thread::Builder::new().name("usher-brokers".to_owned()).spawn(move || {
             let mut known = KnownBrokers { ids: BTreeSet::new(), listed_at: Instant::now() };
             loop {
-                if lookups.broker_ids().is_some_and(|ids| known.update(ids, Instant::now())) {
+                if watched.broker_ids().is_some_and(|ids| known.update(ids, Instant::now())) {
                     debug!("a broker has left, or the cluster is reachable again; the readers reconnect");
                     counter.fetch_add(1, Ordering::Relaxed);
                 }
@@ -42,7 +45,12 @@ impl BrokerWatch {
                 }
             }
         })?;
-        Ok(Self { generation, thread: Some((stop, thread)) })
+        Ok(Self { generation, lookups, thread: Some((stop, thread)) })
+    }
+
+    /// Where `partition` ended when anybody last asked the brokers.
+    pub(super) fn latest_end(&self, partition: Partition) -> Offset {
+        self.lookups.latest_end(partition)
     }
 
     /// A number that changes whenever the existing consumers must be replaced.

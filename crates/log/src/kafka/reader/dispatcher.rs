@@ -11,7 +11,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use tokio::sync::oneshot;
-use tracing::error;
+use tracing::{error, warn};
 
 use super::broker_watch::BrokerWatch;
 use super::fetcher::Fetcher;
@@ -22,6 +22,9 @@ use crate::{Partition, ReadError};
 
 /// How often client events are handled and idle streams closed.
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(250);
+/// How long a record that exists may take to arrive: longer than a fetch's own timeout. librdkafka waits for ever,
+/// without an error, if a topic was replaced by one with a lower leader epoch.
+const OVERDUE_TIMEOUT: Duration = Duration::from_secs(65);
 
 /// The response to a read request: at least one record, or an error.
 pub(super) type Response = Result<Vec<StoredRecord>, ReadError>;
@@ -82,9 +85,18 @@ struct PendingRequests {
     requests: Vec<Request>,
     /// An offset that the partition is known to reach, so the consumer at its end will get there too.
     known_end_offset: Offset,
+    /// Since when a request for a record that exists has waited, without any response for the partition.
+    overdue_since: Option<Instant>,
 }
 
 impl PendingRequests {
+    /// Returns true, once per [`OVERDUE_TIMEOUT`], if nothing has arrived although a reader waits for a record before `end`.
+    fn is_stuck(&mut self, end: Offset, now: Instant) -> bool {
+        let is_overdue = self.requests.iter().any(|request| request.offset < end);
+        self.overdue_since = is_overdue.then(|| self.overdue_since.unwrap_or(now));
+        self.overdue_since.take_if(|since| now - *since >= OVERDUE_TIMEOUT).is_some()
+    }
+
     fn fail_matching(&mut self, concerns: impl Fn(Offset) -> bool, error: &ReadError) {
         for request in self.requests.extract_if(.., |request| concerns(request.offset)) {
             drop(request.reply.send(Err(error.clone())));
@@ -103,6 +115,7 @@ impl PendingRequests {
             self.requests.extract_if(.., |request| window.contains(request.offset, request.reader_created_at))
         {
             drop(request.reply.send(Ok(window.read(request.offset))));
+            self.overdue_since = None;
         }
         window.evict_oldest();
         if let Err(failure) = pulled {
@@ -139,8 +152,7 @@ impl Dispatcher {
         loop {
             let generation = brokers.generation();
             if std::mem::replace(&mut broker_generation, generation) != generation {
-                self.tail_fetcher.disconnect();
-                self.catch_up_fetcher.disconnect();
+                self.disconnect();
             }
             loop {
                 match inbox.try_recv() {
@@ -159,9 +171,20 @@ impl Dispatcher {
                     partitions.values_mut().for_each(|waiting| waiting.fail_matching(|_| true, &error));
                 }
                 maintained_at = Instant::now();
+                for (&partition, waiting) in &mut partitions {
+                    if waiting.is_stuck(brokers.latest_end(partition), maintained_at) {
+                        warn!(partition, "the partition's records do not arrive; reconnecting");
+                        self.disconnect();
+                    }
+                }
             }
             std::thread::park_timeout(MAINTENANCE_INTERVAL.saturating_sub(maintained_at.elapsed()));
         }
+    }
+
+    fn disconnect(&mut self) {
+        self.tail_fetcher.disconnect();
+        self.catch_up_fetcher.disconnect();
     }
 
     fn serve(&mut self, partition: Partition, waiting: &mut PendingRequests) {
@@ -213,5 +236,20 @@ impl Dispatcher {
         waiting.known_end_offset =
             self.tail_fetcher.stream(partition).map_or(end, |stream| stream.window.end());
         self.tail_fetcher.open_stream(partition, end)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reader_is_stuck_only_if_a_record_that_exists_does_not_arrive() {
+        let (start, (reply, _response)) = (Instant::now(), oneshot::channel());
+        let requests = vec![Request { offset: 7, reader_created_at: start, reply }];
+        let mut waiting = PendingRequests { requests, ..PendingRequests::default() };
+        let checks = [(7, 0), (7, 500), (8, 501), (8, 565), (8, 566), (8, 567)];
+        let stuck = checks.map(|(end, second)| waiting.is_stuck(end, start + Duration::from_secs(second)));
+        assert_eq!(stuck, [false, false, false, false, true, false]);
     }
 }
