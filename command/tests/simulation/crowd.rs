@@ -338,7 +338,7 @@ impl Client {
     /// cancels a booking.
     fn payment_request(&mut self, hold: HoldId, ticket: Ticket, random: &mut StdRng) -> Request {
         let merchant = Actor::Merchant("shop".into());
-        if random.random_bool(0.4)
+        if random.random_bool(0.6)
             && let Some(booking) = self.bookings.choose(random).copied()
         {
             let seat = random.random_bool(0.2).then(|| seat(random.random_range(0..SEAT_COUNT)));

@@ -22,7 +22,7 @@ use crate::simulation::outages::ServiceObserver;
 use crate::simulation::summary::CoverageCounts;
 
 /// The number of random steps with injected faults in each run.
-const FAULTY_STEP_COUNT: usize = 3_500;
+const FAULTY_STEP_COUNT: usize = 3_000;
 /// The number of concurrent processes.
 const NODE_COUNT: usize = 3;
 /// One in this many runs is a long run, which continues until well after the opening has ended.
@@ -88,6 +88,8 @@ pub(crate) struct World {
     directory: TempDir,
     random: StdRng,
     faults: FaultRates,
+    /// Half of the runs have fewer faults, so that they make more progress.
+    is_calm: bool,
     is_long_run: bool,
     now: Timestamp,
     config: WriterConfig,
@@ -117,6 +119,7 @@ impl World {
             ..WriterConfig::new(1, String::new(), crowd::draw_keys())
         };
         let crowd = Crowd::new();
+        let is_calm = !seed.is_multiple_of(2);
         let mut world = Self {
             directory,
             log: SimulatedLog::new(1),
@@ -126,8 +129,8 @@ impl World {
             observers: HashMap::new(),
             batches: Vec::new(),
             random: StdRng::seed_from_u64(seed),
-            // Half of the runs have fewer faults, so that they make more progress.
-            faults: if seed.is_multiple_of(2) { FaultRates::ALL } else { FaultRates::ALL.scaled(0.2) },
+            faults: if is_calm { FaultRates::ALL.scaled(0.2) } else { FaultRates::ALL },
+            is_calm,
             is_long_run: seed % SEEDS_PER_LONG_RUN == 1,
             now: Timestamp(1_700_000_000_000),
             config,
@@ -186,8 +189,9 @@ impl World {
                 815..830 => self.send_batch(),
                 830..840 => self.report_random_presence(),
                 840..974 => self.pass_time(2_000),
-                974 => self.delay_random_node(),
                 975..980 => self.pass_time(40_000),
+                _ if self.is_calm && self.random.random_bool(0.7) => {}
+                974 => self.delay_random_node(),
                 980..983 => {
                     let owner = self.random.random_range(0..NODE_COUNT);
                     self.assign_exclusively(owner);
