@@ -14,9 +14,14 @@ pub fn print(text: &str) -> ExitCode {
     }
 }
 
-/// Prints an error to standard error and returns the failure exit code. For use before logging is set up.
+/// Prints a message to standard error. For use before logging is set up.
 #[allow(clippy::print_stderr, reason = "logging is not set up yet")]
-pub fn fail(text: &str) -> ExitCode {
+pub fn note(text: &str) {
     eprintln!("usher: {text}");
+}
+
+/// Prints an error like [`note`], and returns the failure exit code.
+pub fn fail(text: &str) -> ExitCode {
+    note(text);
     ExitCode::FAILURE
 }

@@ -14,6 +14,7 @@ mod connection;
 mod current;
 mod draw_lists;
 mod encode;
+mod indexer;
 mod large;
 mod lobby;
 mod notices;
@@ -65,6 +66,7 @@ struct Scripts {
     apply_joins: Script,
     mark_numbers_absent: Script,
     write_list_chunk: Script,
+    save_index: Script,
     set_checkpoint: Script,
     resume_halted: Script,
     read_tickets: Script,
@@ -100,8 +102,8 @@ struct OpeningKeys {
     hall_changes: String,
     draw_cohort: String,
     drawn_order: String,
-    /// The keys of the [`super::DrawBlock`] indexes of `draw_cohort` and `drawn_order`. Older releases
-    /// did not write them.
+    /// The keys of the [`super::DrawBlock`] indexes of `draw_cohort` and `drawn_order`. A short list has
+    /// none, and neither has one that was drawn by a release before 0.4.0.
     cohort_index: String,
     order_index: String,
     /// The key that stores the final states of tickets that left or were removed after the queue was archived.
@@ -245,6 +247,7 @@ impl RedisQueues {
                 include_str!("redis/absent.lua")
             )),
             write_list_chunk: Script::new(include_str!("redis/list.lua")),
+            save_index: Script::new(include_str!("redis/index.lua")),
             set_checkpoint: Script::new(include_str!("redis/place.lua")),
             resume_halted: Script::new(include_str!("redis/act.lua")),
             read_tickets: Script::new(concat!(
@@ -348,7 +351,7 @@ impl RedisQueues {
     ) -> Result<(OpeningId, Offset), StoreError> {
         let mut position = self.cached_position(partition, opening);
         loop {
-            match self.apply_from(opening, &events, position).await? {
+            match self.apply_from(partition, opening, &events, position).await? {
                 ApplyOutcome::Applied(position) => return Ok((opening.clone(), position)),
                 // Another projector has already applied some events, so continue after them.
                 ApplyOutcome::PositionMismatch(stored) if stored > position => position = stored,
@@ -419,7 +422,7 @@ impl Store for RedisQueues {
     }
 
     async fn maintain(&self, log: &dyn Log, partition: Partition) {
-        self.run_archiver(log, partition).await;
+        tokio::join!(self.run_archiver(log, partition), self.run_indexer(partition));
     }
 
     async fn keep_ends(&self, ends: &EndOffsets) -> Result<(), StoreError> {

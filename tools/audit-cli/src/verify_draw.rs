@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::Args;
 use serde::de::DeserializeOwned;
@@ -16,6 +16,9 @@ const MAX_DOCUMENT_BYTES: usize = 32 * usher_events::policy::TICKET_CEILING as u
 const EXIT_UNREADABLE: u8 = 2;
 /// Timeout for fetching one document: enough to download the largest lobby at 7 Mbit/s.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(600);
+/// How long to wait for a document that the service cannot serve yet.
+const AVAILABILITY_TIMEOUT: Duration = Duration::from_mins(5);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// Source of the published draw data: a URL or files.
 #[derive(Debug, Args)]
@@ -108,8 +111,26 @@ impl VerifyDraw {
         }
         let opening = self.opening.as_deref().unwrap_or_default().trim_end_matches('/');
         let url = format!("{opening}/{path}");
-        let read = fetcher.get(&url, MAX_DOCUMENT_BYTES, FETCH_TIMEOUT).await;
-        read.map(Vec::from).map_err(|error| InputError::Fetch(url, error))
+        let read = fetch_when_available(fetcher, &url).await;
+        read.map_err(|error| InputError::Fetch(url, error))
+    }
+}
+
+/// Fetches `url`, and retries while the service is busy: the cohort and proofs of a large draw follow its numbers.
+async fn fetch_when_available(fetcher: &Fetcher, url: &str) -> Result<Vec<u8>, FetchError> {
+    let (give_up_at, mut has_waited) = (Instant::now() + AVAILABILITY_TIMEOUT, false);
+    loop {
+        match fetcher.get(url, MAX_DOCUMENT_BYTES, FETCH_TIMEOUT).await {
+            Err(FetchError::Status(status))
+                if matches!(status.as_u16(), 503 | 504) && Instant::now() < give_up_at =>
+            {
+                if !std::mem::replace(&mut has_waited, true) {
+                    terminal::note(&format!("{url} is not available yet; waiting for up to five minutes"));
+                }
+                tokio::time::sleep(RETRY_DELAY).await;
+            }
+            fetched => return fetched.map(Vec::from),
+        }
     }
 }
 
@@ -169,11 +190,34 @@ fn print_results(draw: &Draw, checks: &[CheckResult]) -> ExitCode {
 
 #[cfg(test)]
 mod tests {
+    use std::io::{BufRead, BufReader, Write};
+
     use serde_json::json;
     use usher_events::draw::{commitment, drawn_order, merkle_root};
     use usher_events::ids::{Hash, Ticket};
 
     use super::*;
+
+    #[tokio::test]
+    async fn a_document_that_is_not_available_yet_is_fetched_again() {
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}/draw/cohort", listener.local_addr().unwrap());
+        std::thread::spawn(move || {
+            for (status, connection) in [503, 200, 500].into_iter().zip(listener.incoming()) {
+                let mut connection = connection.unwrap();
+                BufReader::new(&connection).lines().find(|line| line.as_ref().unwrap().is_empty());
+                write!(
+                    connection,
+                    "HTTP/1.1 {status} -\r\nconnection: close\r\ncontent-length: 3\r\n\r\n{status}"
+                )
+                .unwrap();
+            }
+        });
+        let fetcher = Fetcher::new().unwrap();
+        assert_eq!(fetch_when_available(&fetcher, &url).await.unwrap(), b"200");
+        let failure = fetch_when_available(&fetcher, &url).await;
+        assert!(matches!(failure, Err(FetchError::Status(status)) if status == 500), "{failure:?}");
+    }
 
     #[test]
     fn verifies_a_draw_from_files_and_exits_nonzero_on_failure() {

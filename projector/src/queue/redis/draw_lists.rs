@@ -2,17 +2,20 @@
 
 use std::ops::Range;
 use std::sync::Arc;
+use std::time::Duration;
 
 use ::redis::{AsyncCommands, Pipeline, RedisResult};
+use tokio::time::Instant;
 use usher_events::ids::{OpeningId, Ticket};
 
 use super::super::{DrawBlock, DrawList, DrawView, TICKETS_PER_BLOCK};
 use super::read::corrupt_view_error;
-use super::{RedisQueues, encode, view_error};
+use super::{RedisQueues, encode, indexer, view_error};
 use crate::store::ViewError;
 
 /// Maximum number of tickets written or read in one Redis command.
 pub(super) const TICKETS_PER_CHUNK: usize = 32_768;
+const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Where one of a draw's lists is stored.
 enum ListLocation {
@@ -30,7 +33,7 @@ fn byte_range(range: &Range<usize>) -> (isize, isize) {
 
 impl RedisQueues {
     /// Returns the keys of a list and of its index.
-    fn list_keys(&self, opening: &OpeningId, list: DrawList) -> (String, String) {
+    pub(super) fn list_keys(&self, opening: &OpeningId, list: DrawList) -> (String, String) {
         let keys = self.keys(opening);
         match list {
             DrawList::Cohort => (keys.draw_cohort, keys.cohort_index),
@@ -65,22 +68,30 @@ impl RedisQueues {
         Ok(tickets.into())
     }
 
+    /// Reads a list's index. Waits for the projector to store it, and builds it here if that does not happen.
     pub(super) async fn read_draw_index(
         &self,
         opening: &OpeningId,
         list: DrawList,
     ) -> Result<Vec<DrawBlock>, ViewError> {
-        let stored = match self.locate_list(opening, list).await? {
-            ListLocation::Redis(count) => {
-                let key = self.list_keys(opening, list).1;
-                if self.connection.clone().exists(&key).await.map_err(view_error)? {
-                    let values = self.read_ticket_list(&key, 2 * count.div_ceil(TICKETS_PER_BLOCK)).await;
-                    Some(values.map_err(view_error)?)
-                } else {
-                    None
+        let started = Instant::now();
+        let stored = loop {
+            match self.locate_list(opening, list).await? {
+                ListLocation::Redis(count) => {
+                    let key = self.list_keys(opening, list).1;
+                    if self.connection.clone().exists(&key).await.map_err(view_error)? {
+                        let values = self.read_ticket_list(&key, 2 * count.div_ceil(TICKETS_PER_BLOCK)).await;
+                        break Some(values.map_err(view_error)?);
+                    }
+                    if started.elapsed() >= indexer::time_to_wait(count) {
+                        break None;
+                    }
+                    tokio::time::sleep(INDEX_POLL_INTERVAL).await;
+                }
+                ListLocation::Archive(source) => {
+                    break self.archive()?.draw_index(opening, &source, list).await?;
                 }
             }
-            ListLocation::Archive(source) => self.archive()?.draw_index(opening, &source, list).await?,
         };
         match stored {
             Some(values) => Ok(DrawBlock::unpack(&values)),
@@ -114,14 +125,19 @@ impl RedisQueues {
     pub(super) async fn read_ticket_list(&self, key: &str, count: usize) -> RedisResult<Vec<Ticket>> {
         let mut tickets = Vec::with_capacity(count);
         while tickets.len() < count {
-            let end = count.min(tickets.len() + TICKETS_PER_CHUNK);
-            let (first, last) = byte_range(&(tickets.len()..end));
-            let bytes: Vec<u8> = self.connection.clone().getrange(key, first, last).await?;
-            tickets.extend(encode::unpack_tickets(&bytes));
-            if tickets.len() < end {
-                return Err((::redis::ErrorKind::Parse, "a list is shorter than it should be").into());
-            }
+            tickets.extend(self.read_chunk(key, tickets.len(), count).await?);
         }
         Ok(tickets)
+    }
+
+    /// Reads one chunk of a list of `count` tickets, from the ticket at `start`.
+    pub(super) async fn read_chunk(&self, key: &str, start: usize, count: usize) -> RedisResult<Vec<Ticket>> {
+        let range = start..count.min(start + TICKETS_PER_CHUNK);
+        let (first, last) = byte_range(&range);
+        let bytes: Vec<u8> = self.connection.clone().getrange(key, first, last).await?;
+        if bytes.len() < 32 * range.len() {
+            return Err((::redis::ErrorKind::Parse, "a list is shorter than it should be").into());
+        }
+        Ok(encode::unpack_tickets(&bytes))
     }
 }

@@ -3,9 +3,7 @@
 //!
 //! The chunks depend only on the log, so they may be written twice or by two projectors at once, and whatever
 //! a crash leaves behind is reused by the next attempt. Each chunk checks the position that the change
-//! follows, so none is written after publication.
-
-use std::sync::Arc;
+//! follows, so none is written after publication. The lists' indexes follow later, in `indexer.rs`.
 
 use ::redis::{AsyncCommands, Pipeline};
 use usher_events::background::run_exclusively;
@@ -13,9 +11,10 @@ use usher_events::draw::drawn_indices;
 use usher_events::event::BeaconValue;
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::states::OpeningState;
+use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::super::{DrawBlock, DrawView, QueueChange};
+use super::super::{DrawView, QueueChange};
 use super::draw_lists::TICKETS_PER_CHUNK;
 use super::encode::{self, ChangeGroup, StatusField, status_field};
 use super::lobby::Lobby;
@@ -40,6 +39,7 @@ impl From<StoreError> for LargeChangeError {
 
 /// The opening, event and expected log position of a lobby close or draw that is being written.
 struct LargeChangeContext<'a> {
+    partition: Partition,
     opening: &'a OpeningId,
     event: &'a PositionedEvent,
     expected_position: Offset,
@@ -49,12 +49,14 @@ struct LargeChangeContext<'a> {
 impl RedisQueues {
     pub(super) async fn apply_lobby_close_or_draw(
         &self,
+        partition: Partition,
         opening: &OpeningId,
         located: &PositionedEvent,
         step: QueueChange,
         follows: Offset,
     ) -> Result<ApplyOutcome, StoreError> {
         let context = LargeChangeContext {
+            partition,
             opening,
             event: located,
             expected_position: follows,
@@ -85,13 +87,10 @@ impl RedisQueues {
     ) -> Result<ApplyOutcome, LargeChangeError> {
         let mut draw = self.read_draw(context).await?;
         let lobby = self.read_lobby(&context.keys).await?;
-        let cohort = Arc::new(compute(move || lobby.into_cohort()).await?);
+        let cohort = compute(move || lobby.into_cohort()).await?;
         self.check_cohort_size(context, cohort.len(), count).await?;
-        let (keys, shared) = (&context.keys, Arc::clone(&cohort));
-        let index = compute(move || DrawBlock::index(shared.iter()));
-        let (index, ()) =
-            tokio::try_join!(index, self.write_tickets(context, &keys.draw_cohort, cohort.iter()))?;
-        self.write_in_chunks(context, &keys.cohort_index, &DrawBlock::pack(&index)).await?;
+        self.write_tickets(context, &context.keys.draw_cohort, cohort.iter()).await?;
+        self.request_index(context.partition, context.opening, count).await?;
         draw.cohort_root = Some(cohort_root);
         draw.count = Some(count);
         let state = encode_field(context, "state", &OpeningState::Drawing)?;
@@ -121,16 +120,12 @@ impl RedisQueues {
         };
         let randomness = beacon.as_ref().map(|value| value.randomness);
         let shuffle = move |members: &[Ticket]| drawn_indices(&seed, &root, randomness.as_ref(), members);
-        let drawn = Arc::new(compute(move || lobby.draw(cohort, shuffle)).await?);
+        let drawn = compute(move || lobby.draw(cohort, shuffle)).await?;
         self.check_cohort_size(context, drawn.tickets().len(), count).await?;
-        let writes = async {
-            self.write_tickets(context, &keys.drawn_order, drawn.tickets()).await?;
-            self.write_in_chunks(context, &keys.drawn_numbers, &encode::pack_numbers(&drawn.numbers)).await?;
-            self.save_absent_numbers(context, &drawn.absent_numbers).await
-        };
-        let shared = Arc::clone(&drawn);
-        let (index, ()) = tokio::try_join!(compute(move || DrawBlock::index(shared.tickets())), writes)?;
-        self.write_in_chunks(context, &keys.order_index, &DrawBlock::pack(&index)).await?;
+        self.write_tickets(context, &keys.drawn_order, drawn.tickets()).await?;
+        self.write_in_chunks(context, &keys.drawn_numbers, &encode::pack_numbers(&drawn.numbers)).await?;
+        self.save_absent_numbers(context, &drawn.absent_numbers).await?;
+        self.request_index(context.partition, context.opening, count).await?;
         draw.seed = Some(seed);
         draw.beacon_value = beacon;
         draw.order_root = Some(order_root);

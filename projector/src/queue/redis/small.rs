@@ -7,6 +7,7 @@ use ::redis::AsyncCommands;
 use futures::StreamExt;
 use futures::stream::FuturesOrdered;
 use usher_events::ids::OpeningId;
+use usher_log::Partition;
 use usher_log::record::Offset;
 
 use super::super::QueueChange;
@@ -61,6 +62,7 @@ impl RedisQueues {
     /// Applies the events at or after `position`.
     pub(super) async fn apply_from(
         &self,
+        partition: Partition,
         opening: &OpeningId,
         events: &[&PositionedEvent],
         mut position: Offset,
@@ -90,7 +92,7 @@ impl RedisQueues {
             let Some((located, step)) = next_lobby_close_or_draw(&mut rest) else {
                 return Ok(ApplyOutcome::Applied(position));
             };
-            match self.apply_lobby_close_or_draw(opening, located, step, position).await? {
+            match self.apply_lobby_close_or_draw(partition, opening, located, step, position).await? {
                 ApplyOutcome::Applied(new_position) => (position, follows) = (new_position, new_position),
                 stored @ ApplyOutcome::PositionMismatch(_) => return Ok(stored),
             }

@@ -15,14 +15,14 @@ use super::super::{HallChanges, QueueReader};
 use super::{RedisQueues, client};
 use crate::store::{Batch, Checkpoint, PositionedEvent, Store};
 
-const PARTITION: u32 = 3;
-const EVENT_TIME: Timestamp = Timestamp(1_800_000_000_000);
+pub(super) const PARTITION: u32 = 3;
+pub(super) const EVENT_TIME: Timestamp = Timestamp(1_800_000_000_000);
 
-fn opening_id(name: &str) -> OpeningId {
+pub(super) fn opening_id(name: &str) -> OpeningId {
     OpeningId::new(name).unwrap()
 }
 
-fn scheduled_event() -> Event {
+pub(super) fn scheduled_event() -> Event {
     OpeningScheduled {
         titles: Default::default(),
         at: EVENT_TIME,
@@ -60,10 +60,10 @@ fn released_event(showing: &str) -> Event {
 }
 
 /// A unique key prefix for one test. Its keys are deleted on drop.
-struct RedisFixture(String);
+pub(super) struct RedisFixture(String);
 
 impl RedisFixture {
-    fn new() -> Self {
+    pub(super) fn new() -> Self {
         Self(format!("test-{}", Uuid::new_v4().simple()))
     }
 
@@ -73,7 +73,7 @@ impl RedisFixture {
     }
 
     /// Returns a new client of the views, as another process would have.
-    fn queues(&self) -> RedisQueues {
+    pub(super) fn queues(&self) -> RedisQueues {
         RedisQueues::new(Self::client(), &self.0).unwrap()
     }
 }
@@ -88,7 +88,7 @@ impl Drop for RedisFixture {
 }
 
 /// Applies `events` after the store's checkpoint, in batches of `size`.
-async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) {
+pub(super) async fn apply_events(store: &dyn Store, events: &[(&str, Event)], size: usize) {
     for events in events.chunks(size) {
         let follows = store.recover(PARTITION).await.unwrap();
         let mut to = follows;

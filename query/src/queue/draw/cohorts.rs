@@ -12,9 +12,9 @@ use super::cohort::{Cohort, DrawRoots, unreadable};
 
 /// The most memory that the cached cohorts may use. The largest lobby takes 90 MB.
 const MAX_CACHED_BYTES: usize = if cfg!(test) { 10_000 } else { 200_000_000 };
-/// Timeout for reading a lobby's index from the view. The read continues after its request ends, and blocks
-/// other reads, so the request's timeout is not enough.
-const READ_TIMEOUT: Duration = Duration::from_secs(60);
+/// Timeout for reading a lobby's index from the view, which includes waiting for the projector to build it. The read
+/// continues after its request ends, and blocks other reads, so the request's timeout is not enough.
+const READ_TIMEOUT: Duration = Duration::from_mins(4);
 
 struct CachedCohort {
     opening: OpeningId,
