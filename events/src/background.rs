@@ -1,46 +1,31 @@
 //! Helpers for CPU-heavy work on a large lobby that runs alongside request threads.
 //!
-//! The OS scheduler can queue a request thread behind a computing thread for milliseconds at each wake-up, so
-//! the computing thread yields often.
-
-use std::thread;
+//! The work never yields its thread: on a busy core, each yield gives a whole time slice away.
 
 pub use crate::deprecated::background::*;
 use parking_lot::Mutex;
 
-/// Loop iterations between two thread yields. One iteration costs about one hash.
-const STEPS_PER_YIELD: usize = 512;
-/// Slices up to this length are sorted without yielding.
-const MAX_UNYIELDING_SORT_LEN: usize = 4_096;
+/// Slices up to this length are sorted without buckets.
+const MAX_UNBUCKETED_LEN: usize = 4_096;
 
-/// Runs `work` under a process-wide lock. Each job leaves one core free for request threads, and two
-/// concurrent jobs would use that core too.
+/// Runs `work` under a process-wide lock. A job may use all cores, so a second one would only slow both, and
+/// take more time from the request threads.
 pub fn run_exclusively<T>(work: impl FnOnce() -> T) -> T {
     static EXCLUSIVE_WORK_LOCK: Mutex<()> = Mutex::new(());
     let _turn = EXCLUSIVE_WORK_LOCK.lock();
     work()
 }
 
-/// Wraps an iterator so that it periodically yields the thread.
-pub fn yield_periodically<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    items.into_iter().enumerate().map(|(done, item)| {
-        if done.is_multiple_of(STEPS_PER_YIELD) {
-            thread::yield_now();
-        }
-        item
-    })
-}
-
-/// Sorts in place and yields the thread periodically. Items are first bucketed by `head`, which must agree
-/// with their order and should be evenly distributed. Each bucket is then sorted.
+/// Sorts in place. Items are first bucketed by `head`, which must agree with their order and should be evenly
+/// distributed. Each bucket is then sorted, which is faster because it fits into the processor's cache.
 ///
 /// The first pass is an American flag sort (McIlroy, Bostic, McIlroy 1993).
 pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
-    if items.len() <= MAX_UNYIELDING_SORT_LEN {
+    if items.len() <= MAX_UNBUCKETED_LEN {
         return items.sort_unstable();
     }
     let mut counts = [0; 256];
-    yield_periodically(&*items).for_each(|item| counts[usize::from(head(item))] += 1);
+    items.iter().for_each(|item| counts[usize::from(head(item))] += 1);
     let mut end = 0;
     let ends = counts.map(|count| {
         end += count;
@@ -49,7 +34,7 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     let mut next = std::array::from_fn::<_, 256, _>(|bucket| ends[bucket] - counts[bucket]);
     let mut bucket = 0;
     // Each iteration moves one item into its bucket.
-    for _ in yield_periodically(0..items.len()) {
+    for _ in 0..items.len() {
         while next[bucket] == ends[bucket] {
             bucket += 1;
         }
@@ -62,7 +47,6 @@ pub fn sort_in_buckets<T: Ord>(items: &mut [T], head: impl Fn(&T) -> u8) {
     for end in ends {
         let (bucket, after) = rest.split_at_mut(end - begin);
         bucket.sort_unstable();
-        thread::yield_now();
         (rest, begin) = (after, end);
     }
 }

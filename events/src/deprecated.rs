@@ -11,9 +11,13 @@ pub(crate) mod about {
 }
 
 pub(crate) mod background {
-    #[deprecated(note = "renamed to `yield_periodically`")]
+    #[deprecated(note = "iterate directly: yielding starved the work on a busy core")]
+    pub fn yield_periodically<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+        items.into_iter()
+    }
+    #[deprecated(note = "iterate directly: yielding starved the work on a busy core")]
     pub fn giving_way<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-        crate::background::yield_periodically(items)
+        items.into_iter()
     }
     #[deprecated(note = "renamed to `run_exclusively`")]
     pub fn in_turn<T>(work: impl FnOnce() -> T) -> T {

@@ -5,7 +5,7 @@ use std::thread;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::background::{sort_in_buckets, yield_periodically};
+use crate::background::sort_in_buckets;
 use crate::ids::{Hash, Ticket};
 
 /// The tickets in one unit of parallel hashing work. Each unit forms a complete Merkle subtree, so this must
@@ -17,7 +17,7 @@ const TICKETS_PER_SLICE: usize = 1 << 14;
 /// empty.
 pub fn drawn_order(seed: &Hash, cohort_root: &Hash, beacon: Option<&Hash>, cohort: &[Ticket]) -> Vec<Ticket> {
     let order = drawn_indices(seed, cohort_root, beacon, cohort);
-    yield_periodically(order).map(|at| cohort[at as usize]).collect()
+    order.into_iter().map(|at| cohort[at as usize]).collect()
 }
 
 /// Like [`drawn_order`], but returns indices into `cohort`.
@@ -49,13 +49,13 @@ fn sorted_by_key(
 ) -> Vec<u32> {
     let mut heads: Vec<(u64, u32)> =
         map_slices_in_parallel(cohort, hashing_thread_count(cohort.len()), |first, slice| {
-            yield_periodically((first..).zip(slice)).map(|(at, ticket)| (head(&key(ticket)), at)).collect()
+            (first..).zip(slice).map(|(at, ticket)| (head(&key(ticket)), at)).collect()
         });
     sort_in_buckets(&mut heads, |(head, _)| (head >> 56) as u8);
     for same in heads.chunk_by_mut(|one, next| one.0 == next.0).filter(|same| same.len() > 1) {
         same.sort_unstable_by_key(|(_, at)| (key(&cohort[*at as usize]), cohort[*at as usize]));
     }
-    yield_periodically(heads).map(|(_, at)| at).collect()
+    heads.into_iter().map(|(_, at)| at).collect()
 }
 
 fn key_prefix(key: &[u8; 32]) -> u64 {
@@ -69,16 +69,12 @@ pub fn merkle_root(tickets: &[Ticket]) -> Hash {
         return Hash(Sha256::digest([]).into());
     }
     let mut level = map_slices_in_parallel(tickets, hashing_thread_count(tickets.len()), |_, slice| {
-        slice.chunks(TICKETS_PER_SLICE).map(slice_root).collect()
+        slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect()
     });
     while level.len() > 1 {
         level = parent_level(&level);
     }
     level[0]
-}
-
-fn slice_root(tickets: &[Ticket]) -> Hash {
-    subtree_root(yield_periodically(tickets))
 }
 
 /// Computes the Merkle root of one or more tickets on this thread, without storing whole tree levels.
@@ -97,10 +93,10 @@ pub fn subtree_root<'a>(tickets: impl IntoIterator<Item = &'a Ticket>) -> Hash {
     waiting.into_iter().rev().reduce(|right, left| parent_hash(&left, &right)).unwrap_or_default()
 }
 
-/// The number of threads that hash `count` tickets. One core stays free for request threads.
+/// The number of threads that hash `count` tickets.
 fn hashing_thread_count(count: usize) -> usize {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
-    (cores - 1).clamp(1, count.div_ceil(TICKETS_PER_SLICE).max(1))
+    cores.min(count.div_ceil(TICKETS_PER_SLICE).max(1))
 }
 
 /// Runs `work` on slices of `tickets` in parallel and concatenates the results in order. `work` also receives
@@ -261,10 +257,10 @@ mod tests {
             );
         }
         let alone: Vec<Hash> = map_slices_in_parallel(&tickets, 1, |_, slice| {
-            slice.chunks(TICKETS_PER_SLICE).map(slice_root).collect()
+            slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect()
         });
         for threads in 2..6 {
-            let slices = |_, slice: &[Ticket]| slice.chunks(TICKETS_PER_SLICE).map(slice_root).collect();
+            let slices = |_, slice: &[Ticket]| slice.chunks(TICKETS_PER_SLICE).map(subtree_root).collect();
             assert_eq!(map_slices_in_parallel(&tickets, threads, slices), alone, "{threads} threads");
             let indices: Vec<u32> = map_slices_in_parallel(&tickets, threads, |first, slice| {
                 (first..).take(slice.len()).collect()

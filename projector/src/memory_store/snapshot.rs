@@ -129,7 +129,6 @@ impl<P: OpeningView> CapturedPartition<P> {
                 CapturedOpening::Spilled(brief, handle) => (brief, spill_file.copy(&handle)?),
             };
             openings.push(SnapshotEntry { opening, is_current, brief, at: handle.extent() });
-            std::thread::yield_now();
         }
         let common = P::write_shared(openings.iter().map(|written| &written.brief), common, spill_file)?;
         Ok(SnapshotIndex { checkpoint: self.checkpoint, last, stops: self.halt_state, openings, common })

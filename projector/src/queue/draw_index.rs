@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use usher_events::background::{run_exclusively, yield_periodically};
+use usher_events::background::run_exclusively;
 use usher_events::draw::subtree_root;
 use usher_events::ids::{Hash, Ticket};
 
@@ -33,7 +33,7 @@ pub struct DrawBlock {
 impl DrawBlock {
     /// Indexes a list. Hashing a million tickets takes up to a second.
     pub(super) fn index<'a>(tickets: impl IntoIterator<Item = &'a Ticket>) -> Vec<Self> {
-        let (mut tickets, mut blocks) = (yield_periodically(tickets).peekable(), Vec::new());
+        let (mut tickets, mut blocks) = (tickets.into_iter().peekable(), Vec::new());
         while let Some(first) = tickets.peek().map(|first| **first) {
             blocks.push(Self { first, root: subtree_root(tickets.by_ref().take(TICKETS_PER_BLOCK)) });
         }

@@ -199,7 +199,6 @@ impl MemoryQueues {
                 Ok(state.view_mut(opening).map(|queue| queue.assign_drawn_numbers(first, chunk, &mut absent)))
             });
             assigned.ok().flatten()?;
-            std::thread::yield_now();
         }
         Some(absent)
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use usher_events::background::{sort_in_buckets, yield_periodically};
+use usher_events::background::sort_in_buckets;
 use usher_events::draw::{drawn_indices, merkle_root};
 use usher_events::event::BeaconValue;
 use usher_events::ids::{CommandId, Hash, Ticket};
@@ -86,9 +86,9 @@ impl DrawJob {
         let (indexes, tickets) = cohort.indexes_and_tickets();
         let randomness = beacon.as_ref().map(|value| &value.randomness);
         let shuffled = drawn_indices(&seed, &lobby_root, randomness, &tickets);
-        let order: Vec<Ticket> = yield_periodically(&shuffled).map(|at| tickets[*at as usize]).collect();
+        let order: Vec<Ticket> = shuffled.iter().map(|at| tickets[*at as usize]).collect();
         let order_root = merkle_root(&order);
-        let indexes = yield_periodically(shuffled).map(|at| indexes[at as usize]).collect();
+        let indexes = shuffled.into_iter().map(|at| indexes[at as usize]).collect();
         let drawn = DrawResult { seed, order_root, numbering: Arc::new(Numbering::new(indexes)) };
         match beacon {
             Some(beacon) => Command::BringBeacon { beacon, drawn: Some(drawn) },

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::background::yield_periodically;
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
@@ -110,7 +109,7 @@ impl Numbering {
     pub(crate) fn new(order: Vec<TicketIndex>) -> Self {
         let len = order.iter().max().map_or(0, |last| last.position() + 1);
         let mut numbers = vec![0; len];
-        for (number, at) in yield_periodically((1..).zip(&order)) {
+        for (number, at) in (1..).zip(&order) {
             numbers[at.position()] = number;
         }
         Self { drawn_order: order.into(), numbers: numbers.into() }

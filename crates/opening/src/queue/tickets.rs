@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::background::yield_periodically;
 use usher_events::ids::Ticket;
 
 use crate::indexes::TicketIndex;
@@ -127,9 +126,8 @@ impl DrawTickets {
 
     /// The indexes and tickets of everyone in the draw, in joining order.
     pub(crate) fn indexes_and_tickets(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
-        let indexes: Vec<TicketIndex> =
-            yield_periodically(self.members.iter()).map(TicketIndex::from).collect();
-        let tickets = yield_periodically(&indexes).map(|at| *self.tickets.at((*at).into())).collect();
+        let indexes: Vec<TicketIndex> = self.members.iter().map(TicketIndex::from).collect();
+        let tickets = indexes.iter().map(|at| *self.tickets.at((*at).into())).collect();
         (indexes, tickets)
     }
 }

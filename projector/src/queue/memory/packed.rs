@@ -4,7 +4,6 @@
 use serde::de::Error;
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use usher_events::background::yield_periodically;
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
@@ -47,7 +46,7 @@ pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
     let (mut blocks, mut bytes) = (serializer.serialize_seq(Some(chunks.len()))?, Vec::new());
     for chunk in chunks {
         bytes.clear();
-        yield_periodically(chunk).for_each(|item| pack(item, &mut bytes));
+        chunk.iter().for_each(|item| pack(item, &mut bytes));
         blocks.serialize_element(&ByteBlock(&bytes))?;
     }
     blocks.end()
@@ -111,7 +110,7 @@ pub(super) mod entries {
     ) -> Result<CowMap<Ticket, TicketEntry>, D::Error> {
         let blocks = read_blocks::<TICKET_ENTRY_BYTES, D>(deserializer)?;
         let mut entries = CowMap::with_capacity(blocks.iter().map(|block| block.len()).sum());
-        for record in yield_periodically(blocks.into_iter().flatten()) {
+        for record in blocks.into_iter().flatten() {
             let (ticket, entry) = decode_entry(record).ok_or_else(|| D::Error::custom("invalid ticket"))?;
             entries.insert(ticket, entry);
         }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use usher_events::background::{sort_in_buckets, yield_periodically};
+use usher_events::background::sort_in_buckets;
 use usher_events::draw::drawn_indices;
 use usher_events::event::{BeaconValue, TicketState};
 use usher_events::ids::{Hash, Ticket};
@@ -172,7 +172,7 @@ impl Queue {
     /// Returns the lobby's tickets in ascending order.
     pub(super) fn lobby_tickets(&self) -> Arc<[Ticket]> {
         let unnumbered = |entry: &TicketEntry| entry.number == 0 && !entry.state.is_final();
-        let lobby = yield_periodically(self.tickets.iter()).filter(|(_, entry)| unnumbered(entry));
+        let lobby = self.tickets.iter().filter(|(_, entry)| unnumbered(entry));
         let mut cohort: Vec<Ticket> = lobby.map(|(ticket, _)| *ticket).collect();
         sort_in_buckets(&mut cohort, |ticket| ticket.0[0]);
         cohort.into()

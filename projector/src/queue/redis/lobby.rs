@@ -3,7 +3,7 @@
 //! Each ticket stores its lobby index, so the draw writes one list of numbers by index instead of updating
 //! every ticket.
 
-use usher_events::background::{sort_in_buckets, yield_periodically};
+use usher_events::background::sort_in_buckets;
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 
@@ -33,9 +33,8 @@ impl Lobby {
     fn retain(&mut self, also: &[Ticket]) -> Vec<u32> {
         let is_kept =
             |index: usize| !self.state(index).is_final() || also.binary_search(&self.tickets[index]).is_ok();
-        let kept =
-            yield_periodically((0..).take(self.tickets.len())).filter(|index| is_kept(*index as usize));
-        let kept: Vec<u32> = kept.collect();
+        let kept: Vec<u32> =
+            (0..).take(self.tickets.len()).filter(|index| is_kept(*index as usize)).collect();
         for (to, from) in kept.iter().enumerate() {
             self.tickets[to] = self.tickets[*from as usize];
         }
@@ -61,7 +60,7 @@ impl Lobby {
         let lobby_indexes = self.retain(&cohort);
         drop(cohort);
         let order = shuffle(&self.tickets);
-        for (number, member) in yield_periodically((1..).zip(&order)) {
+        for (number, member) in (1..).zip(&order) {
             let index = lobby_indexes[*member as usize] as usize;
             numbers[index] = number;
             absent_numbers.extend((self.state(index) != TicketState::Lobby).then_some(number));
