@@ -4,6 +4,7 @@ mod acceptor;
 mod connection;
 mod connection_limit;
 mod gate;
+mod pacer;
 
 use std::future::Future;
 use std::time::Duration;

@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 use std::future::{Ready, ready};
+use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use axum::Router;
@@ -14,6 +15,7 @@ use futures::future::{BoxFuture, Either};
 use tower::Service;
 
 use super::acceptor::{Acceptor, too_many_connections};
+use super::pacer::{Pacer, is_from_crowd};
 use crate::cors::allow_any_origin;
 use crate::idle_timeout::PendingRequestFlag;
 use crate::middleware::{REQUEST_ID_HEADER, request_id};
@@ -24,12 +26,13 @@ use crate::peer::Peer;
 pub(super) struct ConnectionServiceFactory {
     router: Router,
     readiness: Readiness,
+    pacer: Arc<Pacer>,
 }
 
 impl ConnectionServiceFactory {
     pub(super) fn new(router: Router, readiness: Readiness) -> Self {
         // Finalise the router once, rather than for each request.
-        Self { router: router.with_state(()), readiness }
+        Self { router: router.with_state(()), readiness, pacer: Pacer::new() }
     }
 }
 
@@ -47,6 +50,7 @@ impl Service<IncomingStream<'_, Acceptor>> for ConnectionServiceFactory {
         ready(Ok(Connection {
             router: self.router.clone(),
             readiness: self.readiness.clone(),
+            pacer: Arc::clone(&self.pacer),
             peer: Peer::from_socket_addr(*stream.remote_addr()),
             pending_request: connection.pending_request().clone(),
             is_short_lived: connection.is_short_lived(),
@@ -59,6 +63,7 @@ impl Service<IncomingStream<'_, Acceptor>> for ConnectionServiceFactory {
 pub(super) struct Connection {
     router: Router,
     readiness: Readiness,
+    pacer: Arc<Pacer>,
     peer: Peer,
     pending_request: PendingRequestFlag,
     /// Whether the connection was accepted near the limit, and so may serve only one essential request.
@@ -83,8 +88,26 @@ impl Service<Request> for Connection {
             let is_allowed = !self.is_short_lived || is_essential(&request);
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
         }
+        if is_from_crowd(request.method(), request.uri().path()) {
+            return Either::Right(Box::pin(respond_in_turn(
+                Arc::clone(&self.pacer),
+                self.router.call(request),
+            )));
+        }
+        self.pacer.count_other_request();
         Either::Left(self.router.call(request))
     }
+}
+
+/// Serves one of the crowd's requests. Its response takes a turn too, because responses become ready in bursts.
+async fn respond_in_turn(
+    pacer: Arc<Pacer>,
+    handler: RouteFuture<Infallible>,
+) -> Result<Response, Infallible> {
+    pacer.take_turn().await;
+    let response = handler.await;
+    pacer.take_turn().await;
+    response
 }
 
 /// Serves the request if it is allowed and rejects it otherwise, and then closes an HTTP/1 connection.

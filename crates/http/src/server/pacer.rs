@@ -1,0 +1,194 @@
+//! Keeps the crowd's requests from delaying all others.
+//!
+//! The runtime serves connections in the order in which they became readable, so a hold or a health check would wait
+//! behind thousands of joins before it is even parsed. Instead, the crowd's requests wait here once they are parsed,
+//! and continue in small rounds. A round begins when the runtime has read everything that arrived during the last one.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+
+use axum::http::Method;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::UnixStream;
+use tokio::sync::Semaphore;
+
+/// The turns in one round. Another request waits for about this many.
+const TURNS_PER_ROUND: usize = 64;
+/// A request takes one turn to start, and one to send its response.
+const TURNS_PER_REQUEST: usize = 2;
+/// Beyond this many waiting requests, each arrival lets the oldest continue.
+const MAX_WAITING: usize = 16_384;
+
+/// Whether a request is a join, a heartbeat or a request for a receipt: high in volume, and safe to delay.
+pub(super) fn is_from_crowd(method: &Method, path: &str) -> bool {
+    let Some(rest) = path.strip_prefix("/v1/openings/") else { return false };
+    let mut segments = rest.split('/').skip(1);
+    let (resource, action) = (segments.next(), segments.nth(1));
+    resource == Some("tickets")
+        && matches!((method, action), (&Method::PUT, None) | (&Method::POST, Some("presence" | "receipt")))
+}
+
+/// Hands out turns to the crowd's requests, in their order of arrival.
+#[derive(Debug)]
+pub(super) struct Pacer {
+    turns: Semaphore,
+    waiting_count: AtomicUsize,
+    /// The requests since the last round that are not the crowd's.
+    other_count: AtomicUsize,
+    is_running_rounds: AtomicBool,
+}
+
+/// Counts a request as waiting, also if it is cancelled.
+struct Waiting<'a>(&'a AtomicUsize);
+
+impl Drop for Waiting<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::SeqCst);
+    }
+}
+
+impl Pacer {
+    pub(super) fn new() -> Arc<Self> {
+        Arc::new(Self {
+            turns: Semaphore::new(TURNS_PER_ROUND),
+            waiting_count: AtomicUsize::new(0),
+            other_count: AtomicUsize::new(0),
+            is_running_rounds: AtomicBool::new(false),
+        })
+    }
+
+    /// Counts a request that takes no turn. It earns the crowd one request, so that a flood of others cannot starve it.
+    pub(super) fn count_other_request(&self) {
+        self.other_count.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(super) async fn take_turn(self: &Arc<Self>) {
+        if let Ok(turn) = self.turns.try_acquire() {
+            return turn.forget();
+        }
+        self.waiting_count.fetch_add(1, Ordering::SeqCst);
+        let _waiting = Waiting(&self.waiting_count);
+        if !self.is_running_rounds.swap(true, Ordering::SeqCst) {
+            tokio::spawn(Arc::clone(self).run_rounds());
+        }
+        // The semaphore is never closed.
+        if let Ok(turn) = self.turns.acquire().await {
+            turn.forget();
+        }
+    }
+
+    fn start_round(&self) {
+        let earned = TURNS_PER_REQUEST * self.other_count.swap(0, Ordering::Relaxed);
+        let excess = self.waiting_count.load(Ordering::SeqCst).saturating_sub(MAX_WAITING);
+        let turns = (TURNS_PER_ROUND + earned).max(excess);
+        self.turns.add_permits(turns.saturating_sub(self.turns.available_permits()));
+    }
+
+    /// Runs rounds until no request waits.
+    async fn run_rounds(self: Arc<Self>) {
+        let mut marker = UnixStream::pair().ok();
+        self.other_count.store(0, Ordering::Relaxed);
+        loop {
+            wait_behind_readable_connections(marker.as_mut()).await;
+            self.start_round();
+            self.is_running_rounds.store(false, Ordering::SeqCst);
+            let is_needed = self.waiting_count.load(Ordering::SeqCst) > 0;
+            if !is_needed || self.is_running_rounds.swap(true, Ordering::SeqCst) {
+                return;
+            }
+        }
+    }
+}
+
+/// Makes one end of `marker` readable, and waits until the runtime gets to it. Without sockets, which happens at the
+/// open file limit, it only lets other tasks run.
+async fn wait_behind_readable_connections(marker: Option<&mut (UnixStream, UnixStream)>) {
+    let is_read = match marker {
+        // Read into a larger buffer, so that tokio sees that the socket is drained and waits for the next event.
+        Some((sender, receiver)) => {
+            sender.write_u8(0).await.is_ok() && receiver.read(&mut [0; 2]).await.is_ok()
+        }
+        None => false,
+    };
+    if !is_read {
+        tokio::task::yield_now().await;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use axum::Router;
+    use axum::extract::Request;
+    use tokio::sync::mpsc;
+
+    use super::*;
+
+    #[test]
+    fn only_joins_heartbeats_and_receipts_are_the_crowds() {
+        for (method, path, expected) in [
+            (Method::PUT, "tickets/t", true),
+            (Method::POST, "tickets/t/presence", true),
+            (Method::POST, "tickets/t/receipt", true),
+            (Method::PUT, "tickets/t/entry", false),
+            (Method::DELETE, "tickets/t", false),
+            (Method::PUT, "holds/h", false),
+            (Method::POST, "pause", false),
+        ] {
+            assert_eq!(
+                is_from_crowd(&method, &format!("/v1/openings/tickets/{path}")),
+                expected,
+                "{method} {path}"
+            );
+        }
+    }
+
+    #[tokio::test]
+    async fn a_hold_overtakes_the_joins_that_arrived_before_it() {
+        const JOIN_COUNT: usize = 300;
+        let (started, mut starts) = mpsc::unbounded_channel();
+        let record = move |request: Request| async move { started.send(request.uri().to_string()).unwrap() };
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let address = listener.local_addr().unwrap();
+        tokio::spawn(crate::server::serve(listener, Router::new().fallback(record), std::future::pending()));
+        let mut connections = Vec::new();
+        for _ in 0..=JOIN_COUNT {
+            let mut connection = std::net::TcpStream::connect(address).unwrap();
+            connection.set_nodelay(true).unwrap();
+            connection.write_all(b"GET / HTTP/1.1\r\nhost: a\r\n\r\n").unwrap();
+            starts.recv().await.unwrap();
+            connections.push(connection);
+        }
+        // The server shares this thread, so all requests have arrived before it reads the first.
+        let joins: Vec<_> =
+            (0..JOIN_COUNT).map(|ticket| format!("/v1/openings/a/tickets/{ticket}")).collect();
+        let hold = "/v1/openings/a/holds/h".to_owned();
+        for (connection, path) in connections.iter_mut().zip(joins.iter().chain([&hold])) {
+            connection.write_all(format!("PUT {path} HTTP/1.1\r\nhost: a\r\n\r\n").as_bytes()).unwrap();
+        }
+        let mut order = Vec::new();
+        while order.len() <= JOIN_COUNT {
+            order.push(starts.recv().await.unwrap());
+        }
+        let joins_before_hold = order.iter().position(|path| *path == hold).unwrap();
+        assert!(joins_before_hold <= 2 * TURNS_PER_ROUND, "the hold waited for {joins_before_hold} joins");
+    }
+
+    /// Returns how many of `waiting_count` requests get their turn in a round during which `other_count` others arrive.
+    fn turns_in_one_round(waiting_count: usize, other_count: usize) -> usize {
+        let pacer = Pacer::new();
+        pacer.turns.forget_permits(usize::MAX);
+        pacer.waiting_count.store(waiting_count, Ordering::SeqCst);
+        (0..other_count).for_each(|_| pacer.count_other_request());
+        pacer.start_round();
+        pacer.turns.available_permits()
+    }
+
+    #[test]
+    fn neither_other_requests_nor_ever_more_arrivals_can_starve_the_crowd() {
+        assert_eq!(turns_in_one_round(5_000, 0), TURNS_PER_ROUND);
+        assert_eq!(turns_in_one_round(5_000, 1_000), TURNS_PER_ROUND + 2_000);
+        assert_eq!(turns_in_one_round(MAX_WAITING + 900, 0), 900);
+    }
+}
