@@ -3,6 +3,7 @@
 
 mod apply_errors;
 mod archiving;
+mod batching;
 mod cluster;
 mod commands;
 mod eviction;

@@ -25,7 +25,7 @@ use usher_log::Partition as PartitionId;
 use usher_log::tenure::{Cursor, TenureState};
 use usher_opening::Request;
 
-use self::confirm::{PendingReplies, RecordPipeline};
+use self::confirm::{Linger, PendingReplies, RecordPipeline};
 use self::decide::{Backlog, RefusalCounts, WorkingSet};
 use self::eviction::EvictionQueue;
 use self::following::Replay;
@@ -81,6 +81,7 @@ pub struct Partition<T> {
     backlog: Backlog<T>,
     working_set: WorkingSet,
     pipeline: RecordPipeline,
+    linger: Linger,
     replies: PendingReplies<T>,
     refusal_counts: RefusalCounts,
     eviction_queue: EvictionQueue,
@@ -105,6 +106,7 @@ impl<T> Partition<T> {
             backlog: Backlog::new(),
             working_set: WorkingSet::default(),
             pipeline: RecordPipeline::default(),
+            linger: Linger::default(),
             replies: PendingReplies::new(),
             refusal_counts: RefusalCounts::default(),
             eviction_queue: EvictionQueue::default(),
@@ -134,6 +136,7 @@ impl<T> Partition<T> {
     /// When [`Partition::tick`] next has work to do.
     pub fn next_tick(&self) -> Timestamp {
         let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
+        next = next.min(self.linger.deadline().unwrap_or(Timestamp::MAX));
         if self.is_deciding() {
             if self.has_capacity() {
                 next = next.min(self.working_set.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));

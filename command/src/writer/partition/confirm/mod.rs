@@ -1,5 +1,6 @@
 //! Sending records, applying them once they are confirmed, and releasing the replies that waited for them.
 
+mod linger;
 mod pipeline;
 mod replies;
 
@@ -11,6 +12,7 @@ use usher_log::record::{Offset, Record};
 use usher_log::tenure::{Cursor, FencingToken, Progress};
 use usher_opening::Refusal;
 
+pub(super) use self::linger::Linger;
 pub(super) use self::pipeline::{RecordEffect, RecordPipeline};
 pub(super) use self::replies::{CommandOutcome, PendingReplies};
 use super::log_target::PARTITION;
@@ -24,9 +26,13 @@ impl<T> Partition<T> {
         self.pipeline.len()
     }
 
-    /// Sends the records decided so far to the log as one batch, unless the log is silent. Adds a writer heartbeat
-    /// record if a reply needs a later record to prove ownership.
+    /// Sends the records decided so far to the log as one batch, unless it is waiting for more joins or the log is
+    /// silent. Adds a writer heartbeat record if a reply needs a later record to prove ownership.
     pub(super) fn flush(&mut self) {
+        if self.linger.holds_back(self.pipeline.unsent_count(), self.now) {
+            return;
+        }
+        self.linger.end();
         if self.is_serving() && self.replies.last_awaited_record() > self.tenure.sent() {
             self.append_heartbeat();
         }

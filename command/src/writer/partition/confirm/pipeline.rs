@@ -46,6 +46,10 @@ impl RecordPipeline {
         self.in_flight.push_back((effect, now));
     }
 
+    pub(super) fn unsent_count(&self) -> usize {
+        self.unsent_records.len()
+    }
+
     pub(super) fn take_unsent(&mut self) -> Option<Vec<Record>> {
         (!self.unsent_records.is_empty()).then(|| std::mem::take(&mut self.unsent_records))
     }

@@ -20,7 +20,7 @@ pub(super) use self::working_set::WorkingSet;
 use super::confirm::{CommandOutcome, RecordEffect};
 use super::log_target::DECIDE;
 use super::{Output, Partition, SubmittedCommand};
-use crate::writer::{OpeningWithChainHead, Reply};
+use crate::writer::{OpeningWithChainHead, Priority, Reply};
 
 /// Why an event was not appended.
 #[derive(Debug)]
@@ -37,15 +37,30 @@ impl<T> Partition<T> {
     /// Accepts a command. Its [`Output::Reply`] follows now or later.
     pub fn submit(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         self.now = now;
-        let is_follower = self.outputs.is_owned_elsewhere();
-        if is_follower && let Some(receipt) = self.receipt_from_follower(&submitted) {
+        if let Some(receipt) = self.receipt_from_confirmed_state(&submitted) {
             return self.outputs.push(Output::Reply(submitted.reply_to, receipt));
         }
         self.backlog.push_back(submitted);
-        if is_follower {
+        if self.outputs.is_owned_elsewhere() {
             self.announce_owner();
         }
         self.decide_backlog(now);
+    }
+
+    /// Answers a request for a receipt without a record, if the ticket's number is confirmed. A number never changes,
+    /// and a receipt names its log position, so it stays true even if this instance is behind or no longer the owner.
+    fn receipt_from_confirmed_state(&self, submitted: &SubmittedCommand<T>) -> Option<Reply> {
+        let command = &submitted.request.command;
+        if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {
+            return None;
+        }
+        let chained = self.confirmed_state.openings.get(&submitted.opening)?;
+        let resource = chained.resource(command);
+        matches!(resource, CommandResult::Receipt { number: Some(_), .. }).then(|| Reply::Done {
+            created: false,
+            resource: Box::new(resource),
+            position: self.confirmed_state.position,
+        })
     }
 
     /// Decides a command that reports that visitors of `opening` went away or returned. If no event results,
@@ -88,6 +103,10 @@ impl<T> Partition<T> {
 
     fn decide(&mut self, submitted: Box<SubmittedCommand<T>>, now: Timestamp) {
         let refused = |refusal| CommandOutcome::Refused(Box::new(refusal));
+        let priority = Priority::for_command(&submitted.request.command);
+        if priority == Priority::High {
+            self.linger.end();
+        }
         if let Some(refusal) = self.missing_opening_refusal(&submitted) {
             return self.replies.push(
                 self.refusal_barrier(now),
@@ -124,7 +143,12 @@ impl<T> Partition<T> {
         let sent = self.tenure.sent();
         let (n, as_of, outcome) = match decision {
             Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
-                Ok(()) => (sent + 1, sent + 1, self.success_outcome(&submitted, true)),
+                Ok(()) => {
+                    if priority == Priority::Low {
+                        self.linger.add_join(now, self.pipeline.len() > 1);
+                    }
+                    (sent + 1, sent + 1, self.success_outcome(&submitted, true))
+                }
                 Err(AppendFailure::TooLarge { max_bytes }) => {
                     (sent, sent, refused(Refusal::TooLarge { max_bytes }))
                 }

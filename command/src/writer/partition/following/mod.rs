@@ -9,12 +9,12 @@ use usher_events::event::Event;
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Verdict};
-use usher_opening::{Command, CommandResult, Numbering};
+use usher_opening::Numbering;
 
 pub(super) use self::replay::Replay;
 use super::log_target::{PARTITION, RESUME};
-use super::{HashPurpose, HashRequest, Output, Partition, SubmittedCommand};
-use crate::writer::{DecodedRecord, FoldError, LogLocation, PartitionState, Reply};
+use super::{HashPurpose, HashRequest, Output, Partition};
+use crate::writer::{DecodedRecord, FoldError, LogLocation, PartitionState};
 
 impl<T> Partition<T> {
     /// Starts from `snapshot`, which is trusted once its last record is found in the log. Call this before any record
@@ -165,25 +165,5 @@ impl<T> Partition<T> {
         self.confirmed_state = PartitionState { cursor, ..PartitionState::default() };
         self.replay.restart();
         self.outputs.push(Output::Follow(0));
-    }
-
-    /// Returns the reply to a receipt request, if this follower knows the ticket's number. This spares the
-    /// owner the burst of such requests after a draw.
-    ///
-    /// A number never changes, and a receipt names the log position that it describes, so it stays true even
-    /// if the owner is slightly ahead. A ticket that is unknown here, or has no number yet, may be out of
-    /// date.
-    pub(super) fn receipt_from_follower(&self, submitted: &SubmittedCommand<T>) -> Option<Reply> {
-        let command = &submitted.request.command;
-        if !matches!(command, Command::AskReceipt { .. }) || !self.is_caught_up() {
-            return None;
-        }
-        let chained = self.confirmed_state.openings.get(&submitted.opening)?;
-        let resource = chained.resource(command);
-        matches!(resource, CommandResult::Receipt { number: Some(_), .. }).then(|| Reply::Done {
-            created: false,
-            resource: Box::new(resource),
-            position: self.confirmed_state.position,
-        })
     }
 }
