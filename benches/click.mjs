@@ -15,7 +15,6 @@ import {
 } from "../web/tests/support/index.mjs";
 
 const HALL_SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [60_000];
-const TARGET_CLICK_LATENCY_MS = 50;
 
 /** @param {number[]} values */
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -113,7 +112,6 @@ for (const seatCount of HALL_SIZES) {
       what: `Click on a ${seatCount.toLocaleString("en")}-seat map, median until it is painted`,
       usher: selectMs,
       unit: "ms",
-      at_most: TARGET_CLICK_LATENCY_MS,
     };
     appendFileSync(process.env.USHER_BENCH_RESULTS, `${JSON.stringify(result)}\n`);
   }

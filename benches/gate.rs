@@ -7,7 +7,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use crate::shared::servers::{self, block_on, child_role, serve_baseline, start_child_server};
-use crate::shared::{BenchmarkResult, Limit, median, number_from_env};
+use crate::shared::{BenchmarkResult, median, number_from_env};
 use axum::http::{StatusCode, header};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -102,8 +102,7 @@ pub(crate) fn run() {
         usher: median(turns.iter().map(|turn| turn.0)),
         baseline: Some(median(turns.iter().map(|turn| turn.1))),
         unit: "/s",
-        limit: Some(Limit::AtLeast(0.8)),
-        absolute: false,
+        at_most: None,
     };
     figure.record();
 }

@@ -1,11 +1,12 @@
 //! The benchmarks that are written in Rust. `benches/run` starts them with the servers that they need.
 //!
-//! They share one program because each program takes minutes to link with the shipped settings. A process runs one
+//! They share one program because each optimised program takes minutes to build. A process runs one
 //! benchmark, so that none sees another's memory: `cargo bench --bench suite -- NAME`.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 mod gate;
+mod joins;
 mod million;
 mod onsale;
 mod shared;
@@ -17,7 +18,9 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-const BENCHMARKS: [(&str, fn()); 11] = [
+const BENCHMARKS: [(&str, fn()); 14] = [
+    ("onsale-draw", onsale::draw::run),
+    ("onsale-ordinary", onsale::ordinary::run),
     ("onsale-stampede", onsale::stampede::run),
     ("onsale-forwarding", onsale::forwarding::run),
     ("onsale-scale-out", onsale::scale_out::run),
@@ -27,6 +30,7 @@ const BENCHMARKS: [(&str, fn()); 11] = [
     ("onsale-history", onsale::history::run),
     ("onsale-crowd", onsale::crowd::run),
     ("gate", gate::run),
+    ("joins", joins::run),
     ("million", million::run),
     ("updates", updates::run),
 ];

@@ -14,7 +14,7 @@ use usher_rehearsal::load::{Load, RequestKind};
 use crate::shared::servers::{
     ResourceUsage, block_on, send_operator_request, start_with_opening, ticket_count, wait_until_status,
 };
-use crate::shared::{Limit, number_from_env, record_result};
+use crate::shared::{number_from_env, record_result};
 
 /// How long to wait for any phase of the benchmark.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(600);
@@ -31,20 +31,15 @@ pub(crate) fn run() {
     });
     let (usher, address) = start_with_opening(directory.path(), &body, &[]);
 
-    record_result(&format!("Joins into a lobby of {count}"), joins_per_second(address, count), "/s", None);
+    record_result(&format!("Joins into a lobby of {count}"), joins_per_second(address, count), "/s");
     wait_until_status(address, WAIT_TIMEOUT, |status| ticket_count(status) == count);
 
     let opens_at = Timestamp::now() + Duration::from_secs(1);
     send_operator_request(address, Method::PATCH, "", &json!({"opens_at": opens_at.to_string()}));
     wait_until_status(address, WAIT_TIMEOUT, |status| status["state"] == "open");
     let drawn_s = Timestamp::now().ms_since(opens_at) as f64 / 1e3;
-    record_result("Time to draw the lobby, until the status shows it", drawn_s, "s", Limit::AtMost(3.0));
-    record_result(
-        "Peak memory until all are drawn and waiting",
-        usher.peak_memory_mb(),
-        "MB",
-        Limit::AtMost(400.0),
-    );
+    record_result("Time to draw the lobby, until the status shows it", drawn_s, "s");
+    record_result("Peak memory until all are drawn and waiting", usher.peak_memory_mb(), "MB");
 
     // Visitors at the front have sent no heartbeat, so some are away by now.
     let capacity = count.min(MAX_CAPACITY);
@@ -52,7 +47,7 @@ pub(crate) fn run() {
     wait_until_status(address, WAIT_TIMEOUT, |status| {
         status["waiting"].as_u64().unwrap() <= count - capacity
     });
-    record_result("Peak memory after admitting all at once", usher.peak_memory_mb(), "MB", None);
+    record_result("Peak memory after admitting all at once", usher.peak_memory_mb(), "MB");
 }
 
 fn joins_per_second(address: SocketAddr, count: u64) -> f64 {

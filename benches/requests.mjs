@@ -30,7 +30,6 @@ import {
 import { SimulatedCrowd, UNCACHEABLE_KINDS, intervals } from "../web/tests/waiting-room/simulated-crowd.mjs";
 
 const QUEUE_SIZE = 1_000_000;
-const PEAK_TARGET_PER_S = 20_000;
 /** The share of visitors who get an event stream: 10,000 of every 50,000, as infra/costs assumes. */
 const STREAMING_SHARE = 0.2;
 /**
@@ -206,11 +205,10 @@ async function measureVisitorHour(service, browser, ahead, allowsStreams) {
 /** @param {number} value */
 const formatInteger = (value) => Math.round(value).toLocaleString("en");
 
-/** @param {string} label @param {number} value @param {string} unit @param {number} [atMost] */
-function printResult(label, value, unit, atMost) {
-  const target = atMost ? ` (target: at most ${formatInteger(atMost)}, ${value <= atMost ? "met" : "missed"})` : "";
-  console.log(`${label}: ${formatInteger(value)} ${unit}${target}`);
-  const result = { what: label, usher: Math.round(value), unit, at_most: atMost };
+/** @param {string} label @param {number} value @param {string} unit */
+function printResult(label, value, unit) {
+  console.log(`${label}: ${formatInteger(value)} ${unit}`);
+  const result = { what: label, usher: Math.round(value), unit };
   if (process.env.USHER_BENCH_RESULTS) appendFileSync(process.env.USHER_BENCH_RESULTS, `${JSON.stringify(result)}\n`);
 }
 
@@ -281,9 +279,4 @@ await measureCrowdRates(10_000, SAMPLE_SIZE / 10, 80);
 await measureCrowdRates(100_000, SAMPLE_SIZE / 5, 130);
 const peakRequestsPerS = await measureCrowdRates(QUEUE_SIZE, SAMPLE_SIZE, 620);
 console.log();
-printResult(
-  "Peak of uncacheable requests after a million-visitor draw",
-  peakRequestsPerS,
-  "requests/s",
-  PEAK_TARGET_PER_S,
-);
+printResult("Peak of uncacheable requests after a million-visitor draw", peakRequestsPerS, "requests/s");

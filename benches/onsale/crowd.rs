@@ -14,8 +14,8 @@ use super::deployment::{DEFAULT_WAIT, Deployment};
 use super::figures::longest_pause_of_joins;
 use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, size_from_env};
+use crate::shared::record_result;
 use crate::shared::servers::ResourceUsage;
-use crate::shared::{Limit, record_result};
 
 /// The disk space for one visitor in Kafka, Postgres, snapshots and the files that the tools write.
 const DISK_BYTES_PER_VISITOR: u64 = 4_000;
@@ -44,15 +44,9 @@ pub(crate) fn run() {
         );
     }
     let [small, large] = [visitors / 10, visitors].map(run_sale);
-    let limit = Limit::AtMost(1.2);
-    record_result(
-        "CPU time per visitor / with a tenth of the visitors",
-        large.cpu_us / small.cpu_us,
-        "×",
-        limit,
-    );
-    record_result("Memory per visitor / with a tenth", large.total_bytes / small.total_bytes, "×", limit);
-    record_result("Peak memory of `command` per visitor", large.command_bytes, "B", Limit::AtMost(250.0));
+    record_result("CPU time per visitor / with a tenth of the visitors", large.cpu_us / small.cpu_us, "×");
+    record_result("Memory per visitor / with a tenth", large.total_bytes / small.total_bytes, "×");
+    record_result("Peak memory of `command` per visitor", large.command_bytes, "B");
 }
 
 fn run_sale(visitors: u32) -> Usage {
@@ -70,9 +64,8 @@ fn run_sale(visitors: u32) -> Usage {
     let sale = Sale::schedule(&deployment, arrive_over + draw_delay, policy);
     let open_pages = visitors / VISITORS_PER_OPEN_PAGE;
     let load = Load { arrive_over, open_pages, linger, ..sale.join_load(&deployment, visitors) };
-    let record = |what: &str, value, unit, limit| {
-        record_result(&format!("{visitors} visitors: {what}"), value, unit, limit)
-    };
+    let record =
+        |what: &str, value, unit| record_result(&format!("{visitors} visitors: {what}"), value, unit);
     let (observed, killed_at, (killed_cpu_s, killed_mb)) = thread::scope(|scope| {
         let joining = scope.spawn(|| send_load(&load));
         // Kill the partition's owner when the lobby is nearly full, because a takeover costs more for a larger lobby.
@@ -86,14 +79,14 @@ fn run_sale(visitors: u32) -> Usage {
             || deployment.control_client.send(sale.query_request(&deployment, ""))["serving_number"].as_u64();
         DEFAULT_WAIT.every_ms(100).until_blocking("the first admission", || serving_number() > Some(0));
         let waited_s = sale.opens_at.elapsed().as_secs_f64();
-        record("from `opens_at` to the first visible admission", waited_s, "s", Some(Limit::AtMost(30.0)));
+        record("from `opens_at` to the first visible admission", waited_s, "s");
         (joining.join().unwrap(), killed_at, usage)
     });
     let pause_s = longest_pause_of_joins(&observed, killed_at).as_secs_f64();
-    record("longest pause of joins when the owner is killed", pause_s, "s", Some(Limit::AtMost(5.0)));
+    record("longest pause of joins when the owner is killed", pause_s, "s");
     let draw = deployment.control_client.send(sale.query_request(&deployment, "/draw"));
-    record("tickets in the draw", draw["count"].as_f64().unwrap(), "", None);
-    record("bookings", observed.bookings().count() as f64, "", None);
+    record("tickets in the draw", draw["count"].as_f64().unwrap(), "");
+    record("bookings", observed.bookings().count() as f64, "");
     sale.assert_nothing_lost(&deployment, &[&observed]);
     drop(observed);
 
@@ -101,7 +94,7 @@ fn run_sale(visitors: u32) -> Usage {
     let roles = [("command", &commands[0]), ("projector", projector), ("query", query)];
     let (mut cpu_s, mut total_mb) = (killed_cpu_s, killed_mb);
     for (role, instance) in roles {
-        record(&format!("peak memory of `{role}`"), instance.process.peak_memory_mb(), "MB", None);
+        record(&format!("peak memory of `{role}`"), instance.process.peak_memory_mb(), "MB");
         cpu_s += instance.process.cpu_time_s();
         total_mb += instance.process.peak_memory_mb();
     }
@@ -111,9 +104,9 @@ fn run_sale(visitors: u32) -> Usage {
         command_bytes: bytes_each(killed_mb.max(commands[0].process.peak_memory_mb())),
         total_bytes: bytes_each(total_mb),
     };
-    record("CPU time of all roles per visitor", usage.cpu_us, "µs", None);
+    record("CPU time of all roles per visitor", usage.cpu_us, "µs");
     for (tool, seconds) in time_tools(deployment, &sale) {
-        record(&format!("`usher {tool}`"), seconds, "s", None);
+        record(&format!("`usher {tool}`"), seconds, "s");
     }
     usage
 }

@@ -69,12 +69,22 @@ pub(super) struct Deployment {
 impl Deployment {
     pub(super) fn start(subject: &MeasuredBinary, commands: usize) -> Self {
         let namespace = Namespace::new(&subject.path, size_from_env("USHER_BENCH_PARTITIONS", 16));
+        let spawn = |_| spawn_role(namespace.build_command(&subject.path, &["command"]));
+        let commands = (0..commands).map(spawn).collect();
+        Self::start_with(namespace, subject, commands)
+    }
+
+    /// Starts the other roles beside `commands`, and waits until all are ready.
+    pub(super) fn start_with(
+        namespace: Namespace,
+        subject: &MeasuredBinary,
+        commands: Vec<Instance>,
+    ) -> Self {
         let [projector, query] =
             ["projector", "query"].map(|role| spawn_role(namespace.build_command(&subject.path, &[role])));
         let (measured_binary, control_client) = (subject.clone(), ControlClient::new());
-        let mut deployment =
-            Self { measured_binary, commands: Vec::new(), projector, query, control_client, namespace };
-        deployment.scale_to(commands);
+        let mut deployment = Self { measured_binary, commands, projector, query, control_client, namespace };
+        deployment.scale_to(deployment.commands.len());
         wait_until_ready(deployment.projector.address);
         wait_until_ready(deployment.query.address);
         deployment

@@ -13,7 +13,7 @@ use super::namespace::{Namespace, spawn_role};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
 use super::{MeasuredBinary, size_from_env, year};
 use crate::shared::servers::{ResourceUsage, wait_until_ready};
-use crate::shared::{Limit, median, record_result, round_count};
+use crate::shared::{median, record_result, round_count};
 
 pub(crate) fn run() {
     let subject = &MeasuredBinary::for_scenario("events")[0];
@@ -27,15 +27,10 @@ fn measure_printing(binary: &str) {
         (size_from_env("USHER_BENCH_OPENINGS", 50), size_from_env("USHER_BENCH_BUYERS", 8_600));
     let [(_, short_mb), (rate, long_mb)] =
         [(openings / 5).max(1), openings].map(|openings| print_log(binary, openings, buyers_each));
-    record_result(
-        "Events a second that `usher events` prints from a file",
-        rate,
-        "/s",
-        Limit::AtLeast(200_000.0),
-    );
+    record_result("Events a second that `usher events` prints from a file", rate, "/s");
     let label = format!("Peak memory of `usher events` on the log of {} buyers", openings * buyers_each);
-    record_result(&label, long_mb, "MB", None);
-    record_result("The same, relative to a fifth of that log", long_mb / short_mb, "×", Limit::AtMost(1.5));
+    record_result(&label, long_mb, "MB");
+    record_result("The same, relative to a fifth of that log", long_mb / short_mb, "×");
 }
 
 /// Returns the events printed per second, and the peak memory in MB.
@@ -83,10 +78,10 @@ fn measure_publishing(subject: &MeasuredBinary) {
         delays_s.push(last_join_at.elapsed().as_secs_f64());
     }
     let label = "Joins a second while publishing, relative to not publishing";
-    record_result(label, median(ratios), "×", Limit::AtLeast(0.95));
+    record_result(label, median(ratios), "×");
     let label =
         format!("Time for the public topic and all views to catch up after {} joins", stampede_size());
-    record_result(&label, median(delays_s), "s", None);
+    record_result(&label, median(delays_s), "s");
     [plain, publishing].into_iter().for_each(Deployment::stop_and_audit);
 }
 

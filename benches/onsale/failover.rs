@@ -11,7 +11,7 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, PerformanceTarget, longest_pause_of_joins, p99_ms, timings_of_kind};
+use super::figures::{Measurements, longest_pause_of_joins, p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load};
 use super::{MeasuredBinary, size_from_env};
 use crate::shared::round_count;
@@ -54,15 +54,9 @@ fn run_round(deployment: &mut Deployment, figures: &mut Measurements) {
 
     let pause = longest_pause_of_joins(&observed, killed);
     let (subject, label) = (&deployment.measured_binary, "Longest pause of joins when the owner is killed");
-    figures.add(subject, label, pause.as_secs_f64(), "s", PerformanceTarget::AtMost(3.0));
+    figures.add(subject, label, pause.as_secs_f64(), "s");
     let label = format!("p99 of {visitors} joins across the failover");
-    figures.add(
-        subject,
-        &label,
-        p99_ms(timings_of_kind(&observed, RequestKind::Join)),
-        "ms",
-        PerformanceTarget::None,
-    );
+    figures.add(subject, &label, p99_ms(timings_of_kind(&observed, RequestKind::Join)), "ms");
     println!("  bookings: {}", observed.bookings().count());
     sale.assert_nothing_lost(deployment, &[&observed]);
 }

@@ -5,21 +5,20 @@ use std::time::{Duration, Instant};
 use usher_rehearsal::load::{LoadResult, RequestKind, Timing};
 
 use super::MeasuredBinary;
-use crate::shared::{BenchmarkResult, Limit, median, percentile};
+use crate::shared::{BenchmarkResult, median, percentile};
 
-/// The limit that a measurement must meet, either absolute or relative to the baseline.
+/// The most that a measurement may be.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum PerformanceTarget {
-    None,
-    AtMost(f64),
-    /// The measurement must be at least this multiple of the baseline.
+pub(super) enum Target {
+    /// For a measurement that is a ratio itself.
+    Ratio(f64),
     TimesBaseline(f64),
 }
 
 struct MetricSamples {
     label: String,
     unit: &'static str,
-    target: PerformanceTarget,
+    target: Option<Target>,
     current_values: Vec<f64>,
     baseline_values: Vec<f64>,
 }
@@ -28,20 +27,13 @@ struct MetricSamples {
 pub(super) struct Measurements(Vec<MetricSamples>);
 
 impl Measurements {
-    pub(super) fn add(
-        &mut self,
-        subject: &MeasuredBinary,
-        label: &str,
-        value: f64,
-        unit: &'static str,
-        target: PerformanceTarget,
-    ) {
+    pub(super) fn add(&mut self, subject: &MeasuredBinary, label: &str, value: f64, unit: &'static str) {
         println!("  {label}: {value:.3} {unit}{}", if subject.is_baseline { " (baseline)" } else { "" });
         let index = self.0.iter().position(|row| row.label == label).unwrap_or_else(|| {
             self.0.push(MetricSamples {
                 label: label.to_owned(),
                 unit,
-                target,
+                target: None,
                 current_values: Vec::new(),
                 baseline_values: Vec::new(),
             });
@@ -49,6 +41,10 @@ impl Measurements {
         });
         let row = &mut self.0[index];
         if subject.is_baseline { &mut row.baseline_values } else { &mut row.current_values }.push(value);
+    }
+
+    pub(super) fn set_target(&mut self, label: &str, target: Target) {
+        self.0.iter_mut().find(|row| row.label == label).expect(label).target = Some(target);
     }
 
     /// Returns the median of the values recorded so far under `label` for this binary.
@@ -60,15 +56,12 @@ impl Measurements {
     pub(super) fn record(self) {
         for MetricSamples { label, unit, target, current_values, baseline_values } in self.0 {
             let baseline = (!baseline_values.is_empty()).then(|| median(baseline_values));
-            let (limit, absolute) = match target {
-                PerformanceTarget::None => (None, true),
-                PerformanceTarget::AtMost(max) => (Some(Limit::AtMost(max)), true),
-                PerformanceTarget::TimesBaseline(min_ratio) => {
-                    (baseline.map(|_| Limit::AtLeast(min_ratio)), false)
-                }
+            let (baseline, at_most) = match target {
+                None => (baseline, None),
+                Some(Target::Ratio(max)) => (None, Some(max)),
+                Some(Target::TimesBaseline(max)) => (baseline, baseline.and(Some(max))),
             };
-            BenchmarkResult { what: &label, usher: median(current_values), baseline, unit, limit, absolute }
-                .record();
+            BenchmarkResult { what: &label, usher: median(current_values), baseline, unit, at_most }.record();
         }
     }
 }

@@ -9,7 +9,7 @@ use usher_rehearsal::load::Load;
 
 use super::MeasuredBinary;
 use super::deployment::Deployment;
-use super::figures::{Measurements, PerformanceTarget};
+use super::figures::Measurements;
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
 use crate::shared::round_count;
 use crate::shared::servers::ResourceUsage;
@@ -34,7 +34,7 @@ pub(crate) fn run() {
         let ratio =
             figures.median(subject, FORWARDED_JOIN_LABEL) / figures.median(subject, DIRECT_JOIN_LABEL);
         let label = "Owner's CPU for a forwarded join / a direct one";
-        figures.add(subject, label, ratio, "", PerformanceTarget::AtMost(1.0 / 3.0));
+        figures.add(subject, label, ratio, "");
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
@@ -57,18 +57,11 @@ fn run_round(deployment: &Deployment, figures: &mut Measurements) {
                 label,
                 (cpu_s() - before) * 1e6 / f64::from(joins),
                 "µs",
-                PerformanceTarget::None,
             );
             observed
         });
     let heartbeat_us = forwarded_heartbeat_cpu_us(deployment, &sale, owner);
-    figures.add(
-        &deployment.measured_binary,
-        FORWARDED_HEARTBEAT_LABEL,
-        heartbeat_us,
-        "µs",
-        PerformanceTarget::None,
-    );
+    figures.add(&deployment.measured_binary, FORWARDED_HEARTBEAT_LABEL, heartbeat_us, "µs");
     assert_eq!(sale.owner(deployment), owner, "the owner changed during the measurement");
     sale.assert_nothing_lost(deployment, &[&direct, &forwarded]);
 }

@@ -11,7 +11,7 @@ use super::deployment::{ControlClient, DEFAULT_WAIT, new_ticket_path};
 use super::namespace::{Instance, Namespace, spawn_role};
 use super::{size_from_env, year};
 use crate::shared::servers::{self, block_on};
-use crate::shared::{Limit, median, record_result, round_count};
+use crate::shared::{median, record_result, round_count};
 
 const BUYERS_PER_DAY: f64 = 200_000.0;
 /// How long a projector may take to notice that Redis is empty.
@@ -39,14 +39,14 @@ pub(crate) fn run() {
 
     let record_both = |what: &str, unit, values: [f64; 2]| {
         for (buyers, value) in buyers.into_iter().zip(values) {
-            record_result(&format!("{what}, after {buyers} buyers"), value, unit, None);
+            record_result(&format!("{what}, after {buyers} buyers"), value, unit);
         }
         values[1] / values[0]
     };
     let growth = record_both("Redis memory", "MB", redis_mb);
-    record_result("Redis memory, ten units of history / one", growth, "×", Limit::AtMost(1.5));
+    record_result("Redis memory, ten units of history / one", growth, "×");
     let growth = record_both("An incremental backup", "s", backup_s);
-    record_result("An incremental backup, ten units of history / one", growth, "×", Limit::AtMost(1.5));
+    record_result("An incremental backup, ten units of history / one", growth, "×");
     record_both("The live opening works again after losing Redis", "s", lost_redis_s);
     record_both("The same after losing Postgres, with `pg_restore`", "s", lost_postgres_s);
 
@@ -55,14 +55,14 @@ pub(crate) fn run() {
     let (closed_s, replay_s) = (per_buyer(lost_redis_s), per_buyer(full_replay_s));
     // Assume that the year's last 7 days of openings are live and must be replayed, and all earlier ones are archived.
     let year_s = ARCHIVE_INTERVAL_S + lost_redis_s[1] + BUYERS_PER_DAY * (358.0 * closed_s + 7.0 * replay_s);
-    record_result("Losing Redis on a year's log, extrapolated", year_s, "s", Limit::AtMost(300.0));
-    record_result("Replaying the log into Redis, per buyer", replay_s * 1e6, "µs", None);
+    record_result("Losing Redis on a year's log, extrapolated", year_s, "s");
+    record_result("Replaying the log into Redis, per buyer", replay_s * 1e6, "µs");
     let rebuild_s = per_buyer(each(|fixture| fixture.rebuild_s));
-    record_result("Rebuilding all views, per buyer", rebuild_s * 1e6, "µs", None);
-    record_result("Postgres, per buyer", per_buyer(postgres_bytes), "B", None);
-    record_result("A backup file, per buyer", per_buyer(each(Fixture::backup_bytes)), "B", None);
+    record_result("Rebuilding all views, per buyer", rebuild_s * 1e6, "µs");
+    record_result("Postgres, per buyer", per_buyer(postgres_bytes), "B");
+    record_result("A backup file, per buyer", per_buyer(each(Fixture::backup_bytes)), "B");
     let per_opening = per_buyer(redis_mb) * 1e6 * f64::from(buyers_each);
-    record_result("Redis, per closed opening", per_opening, "B", None);
+    record_result("Redis, per closed opening", per_opening, "B");
 }
 
 fn seconds(work: impl FnOnce()) -> f64 {

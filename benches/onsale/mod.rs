@@ -6,6 +6,7 @@
 
 pub(crate) mod crowd;
 mod deployment;
+pub(crate) mod draw;
 mod driver;
 pub(crate) mod events;
 pub(crate) mod failover;
@@ -13,6 +14,8 @@ mod figures;
 pub(crate) mod forwarding;
 pub(crate) mod history;
 mod namespace;
+pub(crate) mod ordinary;
+mod probes;
 mod sale;
 pub(crate) mod scale_out;
 pub(crate) mod stampede;
@@ -25,7 +28,7 @@ use crate::shared::{number_from_env, servers};
 
 /// The scenarios that also measure the released binary as a baseline, unless `USHER_BENCH_COMPARED` names
 /// others.
-const COMPARED_SCENARIOS: &str = "stampede,forwarding,start";
+const COMPARED_SCENARIOS: &str = "draw,stampede,ordinary,forwarding,start";
 
 /// A usher binary to benchmark: the current build, or a release that serves as the baseline.
 #[derive(Debug, Clone)]

@@ -12,7 +12,7 @@ use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 use usher_testing::OPERATOR_KEY;
 use uuid::Uuid;
 
-use super::deployment::{DEFAULT_WAIT, Deployment, new_ticket_path, send_with_retries};
+use super::deployment::{DEFAULT_WAIT, Deployment, new_ticket_path};
 use super::figures::timings_of_kind;
 use super::size_from_env;
 use crate::shared::servers::{block_on, seating_plan, ticket_count};
@@ -20,7 +20,6 @@ use crate::shared::servers::{block_on, seating_plan, ticket_count};
 pub(super) const DISTANT_OPENING_DELAY: Duration = Duration::from_secs(86_400);
 const SHOWING_COUNT: usize = 16;
 const SEATS_PER_SHOWING: usize = 1_000;
-const LAG_PROBE_INTERVAL: Duration = Duration::from_millis(100);
 
 pub(super) struct Sale {
     pub(super) opening_id: OpeningId,
@@ -113,7 +112,7 @@ impl Sale {
         ))
     }
 
-    fn join_request(&self, deployment: &Deployment) -> RequestBuilder {
+    pub(super) fn join_request(&self, deployment: &Deployment) -> RequestBuilder {
         deployment
             .control_client
             .client
@@ -133,26 +132,6 @@ impl Sale {
                 && views.values().all(|view| view["position"].as_u64().unwrap() >= end)
         });
         last
-    }
-
-    /// Samples, for `duration`, how many milliseconds after its response a join appears in the queue view.
-    /// The probes overlap, so that a stall is counted as often as clients would have seen it.
-    pub(super) fn probe_lag(&self, deployment: &Deployment, duration: Duration) -> Vec<f64> {
-        deployment.control_client.runtime.block_on(async {
-            let (mut ticks, mut probes) = (tokio::time::interval(LAG_PROBE_INTERVAL), Vec::new());
-            for _ in 0..duration.div_duration_f64(LAG_PROBE_INTERVAL) as u32 {
-                ticks.tick().await;
-                // Query `/draw`, because it waits only for the queue view. The status endpoint also waits for
-                // other views.
-                let (join, read) = (self.join_request(deployment), self.query_request(deployment, "/draw"));
-                probes.push(tokio::spawn(async move {
-                    let (joined, at) = (send_with_retries(join).await, Instant::now());
-                    send_with_retries(read.query(&[("after", joined["as_of"].as_str())])).await;
-                    at.elapsed().as_secs_f64() * 1e3
-                }));
-            }
-            futures::future::try_join_all(probes).await.unwrap()
-        })
     }
 
     /// Asserts that the log and the views contain every command that was acknowledged to these loads.

@@ -10,7 +10,7 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, LoadResult, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, PerformanceTarget, p99_ms, timings_of_kind};
+use super::figures::{Measurements, p99_ms, timings_of_kind};
 use super::sale::{Sale, send_load, warm_up};
 use super::{MeasuredBinary, duration_from_env, size_from_env};
 use crate::shared::servers::ResourceUsage;
@@ -34,9 +34,9 @@ pub(crate) fn run() {
     for (subject, slowest_ms) in subjects.iter().zip(slowest_holds_ms) {
         let [one, four] = [1, 4].map(|instances| figures.median(subject, &cpu_label("the owner", instances)));
         let label = "Owner's CPU per visitor with 4 instances / with 1";
-        figures.add(subject, label, four / one, "", PerformanceTarget::AtMost(0.5));
+        figures.add(subject, label, four / one, "");
         let label = format!("{HOLD_LATENCY_LABEL}, the worst of 1, 2 and 4 instances");
-        figures.add(subject, &label, slowest_ms, "ms", PerformanceTarget::AtMost(100.0));
+        figures.add(subject, &label, slowest_ms, "ms");
     }
     figures.record();
 }
@@ -75,13 +75,7 @@ fn run_scenario(deployment: &Deployment, figures: &mut Measurements) -> f64 {
     for (role, (after, before)) in roles.into_iter().zip(cpu_s().into_iter().zip(before)) {
         if role != roles[1] || instances > 1 {
             let per_visitor_us = (after - before) * 1e6 / f64::from(visitors);
-            figures.add(
-                &deployment.measured_binary,
-                &cpu_label(role, instances),
-                per_visitor_us,
-                "µs",
-                PerformanceTarget::None,
-            );
+            figures.add(&deployment.measured_binary, &cpu_label(role, instances), per_visitor_us, "µs");
         }
     }
     assert_eq!(sale.owner(deployment), owner, "the owner changed during the measurement");

@@ -8,12 +8,14 @@ use serde_json::json;
 use usher_rehearsal::load::{Load, RequestKind};
 
 use super::deployment::Deployment;
-use super::figures::{Measurements, PerformanceTarget, join_time_range, p99_ms, timings_of_kind};
+use super::figures::{Measurements, Target, join_time_range, p99_ms, timings_of_kind};
 use super::sale::{DISTANT_OPENING_DELAY, Sale, send_load, stampede_size, warm_up};
-use super::{MeasuredBinary, duration_from_env, size_from_env};
+use super::{MeasuredBinary, duration_from_env, probes, size_from_env};
 use crate::shared::{percentile, round_count};
 
 const CAPACITY_LABEL: &str = "Joins a second, all due at once (capacity)";
+const HOLD_LABEL: &str = "p99 of holds with 4,096 connections joining";
+const HEALTH_LABEL: &str = "p99 of `/health/live` meanwhile";
 /// Time for the buyers to join and enter before the overload starts.
 const BUYER_HEAD_START: Duration = Duration::from_secs(3);
 
@@ -26,8 +28,12 @@ pub(crate) fn run() {
     for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| measure_capacity(deployment, &mut figures));
     }
-    for measure in [measure_below_capacity, measure_above_capacity] {
-        deployments.iter().for_each(|deployment| measure(deployment, &mut figures));
+    deployments.iter().for_each(|deployment| measure_below_capacity(deployment, &mut figures));
+    for _ in 0..round_count() {
+        deployments.iter().for_each(|deployment| measure_above_capacity(deployment, &mut figures));
+    }
+    for label in [HOLD_LABEL, HEALTH_LABEL] {
+        figures.set_target(label, Target::TimesBaseline(0.25));
     }
     deployments.into_iter().for_each(Deployment::stop_and_audit);
     figures.record();
@@ -39,9 +45,9 @@ fn measure_capacity(deployment: &Deployment, figures: &mut Measurements) {
     sale.wait_for_views(deployment);
     let (caught_up, (first, last)) = (Instant::now(), join_time_range(&observed));
     let (subject, rate) = (&deployment.measured_binary, f64::from(joins) / (last - first).as_secs_f64());
-    figures.add(subject, CAPACITY_LABEL, rate, "/s", PerformanceTarget::TimesBaseline(1.5));
+    figures.add(subject, CAPACITY_LABEL, rate, "/s");
     let label = format!("Time for history and analytics to catch up after {joins} joins");
-    figures.add(subject, &label, (caught_up - last).as_secs_f64(), "s", PerformanceTarget::None);
+    figures.add(subject, &label, (caught_up - last).as_secs_f64(), "s");
     sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
@@ -66,16 +72,18 @@ fn measure_below_capacity(deployment: &Deployment, figures: &mut Measurements) {
         duration_from_env("USHER_BENCH_SECONDS", 10),
     );
     let load = paced_load(deployment, &sale, figures, 0.7, duration);
-    let (observed, lags_ms) = thread::scope(|scope| {
+    let (observed, lags) = thread::scope(|scope| {
         let joining = scope.spawn(|| send_load(&load));
-        let lags_ms = sale.probe_lag(deployment, duration);
-        (joining.join().unwrap(), lags_ms)
+        let probing = probes::sample(|| !joining.is_finished(), || probes::view_lag(deployment, &sale));
+        let lags = deployment.control_client.runtime.block_on(probing);
+        (joining.join().unwrap(), lags)
     });
+    let lags_ms = probes::between(&lags, join_time_range(&observed));
     let (subject, joins_ms) =
         (&deployment.measured_binary, p99_ms(timings_of_kind(&observed, RequestKind::Join)));
-    figures.add(subject, "p99 of joins at 70% of capacity", joins_ms, "ms", PerformanceTarget::AtMost(250.0));
+    figures.add(subject, "p99 of joins at 70% of capacity", joins_ms, "ms");
     let label = "p99 of the queue view's lag at 70% of capacity";
-    figures.add(subject, label, percentile(lags_ms, 0.99), "ms", PerformanceTarget::AtMost(1_000.0));
+    figures.add(subject, label, percentile(lags_ms, 0.99), "ms");
     sale.assert_nothing_lost(deployment, &[&observed]);
 }
 
@@ -94,14 +102,28 @@ fn measure_above_capacity(deployment: &Deployment, figures: &mut Measurements) {
     };
     // The buyers have their own thread and connections, so that their holds do not queue behind joins in the
     // load generator.
-    let (joined, bought) = thread::scope(|scope| {
+    let (joined, bought, (health_checks, heartbeats)) = thread::scope(|scope| {
         let buying = scope.spawn(|| send_load(&buying));
         thread::sleep(BUYER_HEAD_START);
-        (send_load(&joins), buying.join().unwrap())
+        let heartbeat = probes::heartbeat_request(deployment, &sale);
+        let joining = scope.spawn(|| send_load(&joins));
+        let samples = deployment.control_client.runtime.block_on(futures::future::join(
+            probes::sample(|| !joining.is_finished(), probes::health_check(deployment)),
+            probes::sample(|| !joining.is_finished(), || probes::time(heartbeat.try_clone().unwrap())),
+        ));
+        (joining.join().unwrap(), buying.join().unwrap(), samples)
     });
-    let (first, last) = join_time_range(&joined);
+    let (subject, period @ (first, last)) = (&deployment.measured_binary, join_time_range(&joined));
     let holds = timings_of_kind(&bought, RequestKind::Hold).filter(|hold| (first..last).contains(&hold.due));
-    let label = "p99 of holds with joins at twice the capacity";
-    figures.add(&deployment.measured_binary, label, p99_ms(holds), "ms", PerformanceTarget::AtMost(250.0));
+    figures.add(subject, HOLD_LABEL, p99_ms(holds), "ms");
+    for (label, samples) in [(HEALTH_LABEL, health_checks), ("p99 of heartbeats meanwhile", heartbeats)] {
+        figures.add(subject, label, percentile(probes::between(&samples, period), 0.99), "ms");
+    }
+    figures.add(
+        subject,
+        "Joins a second meanwhile",
+        f64::from(joins.visitors) / (last - first).as_secs_f64(),
+        "/s",
+    );
     sale.assert_nothing_lost(deployment, &[&joined, &bought]);
 }

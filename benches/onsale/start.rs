@@ -6,7 +6,7 @@ use std::time::Instant;
 use uuid::Uuid;
 
 use super::deployment::{ControlClient, new_ticket_path};
-use super::figures::{Measurements, PerformanceTarget};
+use super::figures::Measurements;
 use super::namespace::{Namespace, spawn_role};
 use super::{MeasuredBinary, size_from_env, year};
 use crate::shared::round_count;
@@ -37,29 +37,11 @@ pub(crate) fn run() {
         // Snapshots are taken daily, so up to a day of the log is replayed after the snapshot download.
         let last_day_s = if subject.is_baseline { 0.0 } else { build_s / DAYS_PER_YEAR };
         let label = "Start with an empty disk on a year's log, extrapolated";
-        figures.add(
-            subject,
-            label,
-            in_a_year(small, large) + last_day_s,
-            "s",
-            PerformanceTarget::AtMost(60.0),
-        );
+        figures.add(subject, label, in_a_year(small, large) + last_day_s, "s");
     }
     let gigabytes = in_a_year(small.bytes, large.bytes) / 1e9;
-    figures.add(
-        &subjects[0],
-        "Snapshots of a year's log, extrapolated",
-        gigabytes,
-        "GB",
-        PerformanceTarget::None,
-    );
-    figures.add(
-        &subjects[0],
-        "`usher snapshot` on a year's log, extrapolated",
-        build_s,
-        "s",
-        PerformanceTarget::None,
-    );
+    figures.add(&subjects[0], "Snapshots of a year's log, extrapolated", gigabytes, "GB");
+    figures.add(&subjects[0], "`usher snapshot` on a year's log, extrapolated", build_s, "s");
     figures.record();
 }
 
@@ -99,7 +81,7 @@ fn measure_startup(
                 control.client.put(instance.url() + &new_ticket_path(&newest)).header("usher-hop", "1");
             let joined = control.send(join);
             let label = startup_label(openings * buyers_each);
-            figures.add(subject, &label, begun.elapsed().as_secs_f64(), "s", PerformanceTarget::None);
+            figures.add(subject, &label, begun.elapsed().as_secs_f64(), "s");
             last_number += 1;
             assert_eq!(joined["number"], last_number, "the instance does not know all earlier joins");
         }

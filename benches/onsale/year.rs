@@ -48,13 +48,33 @@ pub(super) fn write_log_with_pause(
             driver.flush();
             before_newest();
         }
-        schedule_opening(&mut driver, &opening_id(index), buyers_each);
+        let (opens_at, policy) =
+            (driver.now.plus_s(1), Policy { capacity: BUYERS_PER_BATCH, ..Policy::default() });
+        schedule_opening(&mut driver, &opening_id(index), buyers_each, opens_at, policy);
+        driver.advance_to(opens_at);
         for first in (0..buyers_each).step_by(BUYERS_PER_BATCH as usize) {
             sell_to_buyers(&mut driver, &opening_id(index), first..buyers_each.min(first + BUYERS_PER_BATCH));
         }
     }
     driver.flush();
     opening_id(openings - 1)
+}
+
+/// Writes one opening that opens tomorrow, with `visitors` in its lobby who need no heartbeats. Returns its id.
+pub(super) fn write_lobby(log: KafkaLog, visitors: u32) -> OpeningId {
+    let (mut driver, opening) = (WriterDriver::new(log, Timestamp::now()), opening_id(0));
+    let (opens_at, policy) =
+        (Timestamp(driver.now.0 + DAY_MS), Policy { away_after_s: 86_400, ..Policy::default() });
+    schedule_opening(&mut driver, &opening, BUYERS_PER_BATCH, opens_at, policy);
+    for visitor in 1..=visitors {
+        let ticket = Ticket(rand::random());
+        driver.submit(&opening, Actor::Visitor(ticket), Command::Join { ticket });
+        if visitor % BUYERS_PER_BATCH == 0 || visitor == visitors {
+            driver.advance_to(driver.now);
+        }
+    }
+    driver.flush();
+    opening
 }
 
 pub(super) fn opening_id(index: u32) -> OpeningId {
@@ -65,8 +85,14 @@ fn showing_id(index: u32) -> ShowingId {
     ShowingId::new(&format!("showing-{index}")).unwrap()
 }
 
-fn schedule_opening(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32) {
-    let (opens_at, closes_at) = (driver.now.plus_s(1), driver.now + WEEK);
+fn schedule_opening(
+    driver: &mut WriterDriver,
+    opening: &OpeningId,
+    buyers: u32,
+    opens_at: Timestamp,
+    policy: Policy,
+) {
+    let closes_at = driver.now + WEEK;
     let (draw_key_id, seed_commitment) = driver.draw_keys.commit(opening, schedule_id(opening)).unwrap();
     let plan = serde_json::from_value(json!({"seating": seating_plan(SEATS_PER_SHOWING as usize)})).unwrap();
     let showings = (0..(buyers * SEATS_PER_BUYER).div_ceil(SEATS_PER_SHOWING)).map(|index| {
@@ -81,7 +107,7 @@ fn schedule_opening(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32)
         opens_at,
         drains_at: None,
         closes_at,
-        policy: Policy { capacity: BUYERS_PER_BATCH, ..Policy::default() },
+        policy,
         beacon: None,
         plans: [(PlanName::new("hall").unwrap(), plan)].into(),
         showings: showings.collect(),
@@ -89,7 +115,6 @@ fn schedule_opening(driver: &mut WriterDriver, opening: &OpeningId, buyers: u32)
         draw_key_id,
     };
     driver.submit(opening, Actor::Operator("bench".into()), Command::Schedule(Box::new(schedule)));
-    driver.advance_to(opens_at);
 }
 
 fn sell_to_buyers(driver: &mut WriterDriver, opening: &OpeningId, buyers: std::ops::Range<u32>) {

@@ -24,14 +24,6 @@ pub(crate) fn percentile(mut values: Vec<f64>, share: f64) -> f64 {
     values[((values.len() as f64 * share).ceil() as usize).max(1) - 1]
 }
 
-/// The bound that a benchmark result must meet.
-#[derive(Debug, Clone, Copy, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Limit {
-    AtLeast(f64),
-    AtMost(f64),
-}
-
 /// One line of the results file that `benches/run` reads.
 #[derive(Serialize)]
 pub(crate) struct BenchmarkResult<'a> {
@@ -39,10 +31,8 @@ pub(crate) struct BenchmarkResult<'a> {
     pub(crate) usher: f64,
     pub(crate) baseline: Option<f64>,
     pub(crate) unit: &'a str,
-    #[serde(flatten)]
-    pub(crate) limit: Option<Limit>,
-    /// Whether the limit applies to the measured value itself, instead of its ratio to the baseline.
-    pub(crate) absolute: bool,
+    /// The target, which applies to the ratio to the baseline if there is one.
+    pub(crate) at_most: Option<f64>,
 }
 
 impl BenchmarkResult<'_> {
@@ -59,8 +49,8 @@ impl BenchmarkResult<'_> {
 }
 
 /// Records a benchmark result that has no baseline.
-pub(crate) fn record_result(what: &str, usher: f64, unit: &str, limit: impl Into<Option<Limit>>) {
-    BenchmarkResult { what, usher, baseline: None, unit, limit: limit.into(), absolute: true }.record();
+pub(crate) fn record_result(what: &str, usher: f64, unit: &str) {
+    BenchmarkResult { what, usher, baseline: None, unit, at_most: None }.record();
 }
 
 /// Returns the number in the environment variable `name`, or `default` if it is not set.
