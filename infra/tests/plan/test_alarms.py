@@ -139,7 +139,7 @@ def monitors() -> dict[str, dict[str, Any]]:
 
 @pytest.mark.promise("23 monitors notify Slack", "their monitors are 15 minutes behind")
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
-    assert len(monitors) == 21 and monitors["queue stalled"]["notify_no_data"]
+    assert len(monitors) == 23 and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
         assert "@slack-example-tickets" in monitor["message"]
         assert monitor["evaluation_delay"] == 900 if ":aws." in monitor["query"] else not monitor["evaluation_delay"]
