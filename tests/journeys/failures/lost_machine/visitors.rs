@@ -66,6 +66,9 @@ impl VisitorsAtEveryStage {
         let [sale, lobby] =
             [sale, lobby].map(|opening| ApiClient { opening: opening.to_owned(), ..api.clone() });
         lobby.schedule_in(LONG_LOBBY_S, 10, 1).await;
+        // This visitor sends a single heartbeat, and must not be marked as away while the log is being compared.
+        let changed = lobby.patch("/policy", OPERATOR_KEY, json!({"away_after_s": 86_400})).await;
+        assert_eq!(changed.status, 200, "{changed:?}");
         let in_lobby = Visitor::new();
         in_lobby.join(&lobby).await;
         sale.schedule_in(0, 10, 4).await;
