@@ -120,11 +120,17 @@ async fn the_owners_response_is_forwarded_unchanged() {
     for call in calls {
         let call = call.header("x-request-id", "one-and-the-same");
         let (mut direct, mut forwarded) = (owner.send(&call).await, other.send(&call).await);
+        // A new owner appends one record to prove its ownership before a refusal, so the position may be one further.
+        let position_after_direct = direct.body["as_of"].as_str().map(|as_of| {
+            let (partition, offset) = as_of.split_once('.').unwrap();
+            format!("{partition}.{}", offset.parse::<u64>().unwrap() + 1)
+        });
+        if position_after_direct.is_some_and(|next| forwarded.body["as_of"] == next) {
+            forwarded.body["as_of"] = direct.body["as_of"].clone();
+        }
         // Ignore the retry delay, which is randomised for each response.
         for response in [&mut direct, &mut forwarded] {
             response.headers.remove("retry-after").is_some().then(|| response.body["retry_after_s"].take());
-            // A new owner appends a record before each refusal, so the position advances.
-            response.body["as_of"] = response.body["as_of"].is_string().into();
             response.headers.remove("content-length");
             response.headers.remove("date");
             response.raw_body.clear();

@@ -82,7 +82,7 @@ pub(crate) struct World {
     pub(crate) unanswered_count: usize,
     /// Coverage counts of the situations that leave no trace in the log.
     pub(crate) coverage_counts: CoverageCounts,
-    /// What each process has been through, by its address.
+    /// The outages that each process has had, by its address.
     pub(crate) observers: HashMap<String, ServiceObserver>,
     /// The directory for the spill file and snapshots.
     directory: TempDir,
