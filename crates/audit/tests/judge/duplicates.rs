@@ -58,7 +58,8 @@ fn a_shared_external_id_is_reported_with_only_the_overlapping_bookings() {
     let expected =
         serde_json::json!([{"external_id": "x", "showings": showings, "double_bookings": [twice]}]);
     assert_eq!(serde_json::json!(find_duplicates([("two", &second), ("one", &first)])), expected);
-    assert_eq!(find_duplicates([("one", &first), ("rehearsal-1", &second)]), []);
+    assert_eq!(find_duplicates([("one", &first), ("rehearsal-1790000000", &second)]), []);
+    assert_ne!(find_duplicates([("one", &first), ("rehearsal-dinner", &second)]), []);
     set_external_id(&mut second, "y");
     assert_eq!(
         find_duplicates([("one", &first), ("two", &second)]),
