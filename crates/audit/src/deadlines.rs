@@ -43,11 +43,15 @@ pub(crate) fn wheelchair_release_after(
     Some(Timestamp(starts_at.0.saturating_sub(before_ms))).filter(|release| *release > at)
 }
 
-/// Returns whether a slow payment at `at` can still buy seats. It can until the showing ends. A showing without an end
-/// time accepts it while the showing is on sale or has not started.
+/// Returns when a showing ends. One without an end time ends with its sale, but not before it starts.
+pub(crate) fn showing_end(policy: &Policy, showing: &Showing) -> Timestamp {
+    let sale_ms = i64::from(policy.sold_until_s.max(0)) * 1_000;
+    showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0.saturating_add(sale_ms)))
+}
+
+/// Returns whether a slow payment at `at` can still buy seats. It can until the showing ends.
 pub(crate) fn allows_slow_payment(policy: &Policy, showing: &Showing, at: Timestamp) -> bool {
-    let is_upcoming = || at < showing.starts_at || allows_sale(policy, showing.starts_at, at);
-    showing.ends_at.map_or_else(is_upcoming, |ends_at| at < ends_at)
+    at < showing_end(policy, showing)
 }
 
 #[cfg(test)]

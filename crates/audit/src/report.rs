@@ -1,6 +1,6 @@
 //! The audit report: the announced rules, the course of the sale, and the evidence.
 //!
-//! The output is byte-identical for the same opening records, evidence, language and time zone. Nothing may
+//! The output is byte-identical for the same opening records, evidence and options. Nothing may
 //! depend on other openings, because a log extract with one opening must give the same report as the whole
 //! log.
 
@@ -28,12 +28,14 @@ mod proof;
 mod removals;
 mod seats;
 mod staff_actions;
+mod takings;
 mod timeline;
 mod verdict;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
+use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use usher_events::event::{Event, LobbyClosed};
 use usher_events::ids::ActorHeader;
@@ -51,6 +53,7 @@ pub use benefits::{Benefit, BenefitCase, BenefitKind, TemporaryRule};
 pub use figures::ReportFigures;
 pub use limits::{Unprovable, UnprovableKind};
 pub use removals::{Removal, SourceRuling};
+pub use takings::Takings;
 
 const STYLE_SHEET: &str = include_str!("report/page.css");
 /// Maximum number of rows in a table that does not set its own limit.
@@ -69,15 +72,46 @@ pub struct Report<'a> {
     pub version: &'a str,
 }
 
+/// Choices that affect a report's content.
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct ReportOptions {
+    /// Whether to leave out free text typed by staff, which can contain names.
+    pub omit_reasons: bool,
+    /// A time after the last record up to which nothing more happened. Showings end without a record, and their unpaid
+    /// bookings then count as never collected.
+    pub now: Option<Timestamp>,
+}
+
+/// Everything that a report states. It is the JSON output, and the HTML page is rendered from it.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct ReportContent {
+    #[serde(flatten)]
+    pub figures: ReportFigures,
+    pub takings: Takings,
+}
+
 impl<'a> Report<'a> {
+    /// Computes the report's content.
+    pub fn content(&self, options: ReportOptions) -> ReportContent {
+        let takings = Takings::of(self, options.now);
+        ReportContent { figures: ReportFigures::from_report(self, options.omit_reasons), takings }
+    }
+
+    /// Renders the result of [`Self::content`] as an HTML page.
+    pub fn render(&self, content: &ReportContent) -> String {
+        ReportPage::new(*self, content).html()
+    }
+
     /// Returns the report's machine-readable figures.
     pub fn figures(&self) -> ReportFigures {
-        ReportFigures::from_report(self, false)
+        self.content(ReportOptions::default()).figures
     }
 
     /// Renders the report as an HTML page.
     pub fn html(&self) -> String {
-        ReportPage::new(*self, self.figures()).html()
+        self.render(&self.content(ReportOptions::default()))
     }
 
     /// Returns the same report without free text typed by staff, which can contain names.
@@ -91,14 +125,16 @@ impl<'a> Report<'a> {
 pub struct WithoutReasons<'a>(Report<'a>);
 
 impl WithoutReasons<'_> {
+    const OPTIONS: ReportOptions = ReportOptions { omit_reasons: true, now: None };
+
     /// Returns the report's machine-readable figures.
     pub fn figures(&self) -> ReportFigures {
-        ReportFigures::from_report(&self.0, true)
+        self.0.content(Self::OPTIONS).figures
     }
 
     /// Renders the report as an HTML page.
     pub fn html(&self) -> String {
-        ReportPage::new(self.0, self.figures()).html()
+        self.0.render(&self.0.content(Self::OPTIONS))
     }
 }
 
@@ -107,7 +143,8 @@ struct ReportPage<'a> {
     report: Report<'a>,
     history: &'a History,
     clock: &'a TimeFormatter,
-    figures: ReportFigures,
+    figures: &'a ReportFigures,
+    takings: &'a Takings,
     policy_changes: Vec<policy::SettingChange<'a>>,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
     opened_at: Timestamp,
@@ -131,12 +168,13 @@ fn actor_without_reason(actor: &str) -> String {
 }
 
 impl<'a> ReportPage<'a> {
-    fn new(report: Report<'a>, figures: ReportFigures) -> Self {
+    fn new(report: Report<'a>, content: &'a ReportContent) -> Self {
         Self {
             report,
             history: report.history,
             clock: report.clock,
-            figures,
+            figures: &content.figures,
+            takings: &content.takings,
             policy_changes: policy::setting_changes(report.history),
             opened_at: report.history.began_at(),
         }
@@ -163,8 +201,8 @@ impl<'a> ReportPage<'a> {
                     (self.verdict_header())
                     main {
                         (self.halls_figure()) (self.violations_section()) (self.checks_section()) (self.benefits_section()) (self.timeline_section())
-                        (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.money_section())
-                        (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
+                        (self.order_section()) (self.draw_section()) (self.removals_section()) (self.seats_section()) (self.takings_section())
+                        (self.money_section()) (self.staff_actions_section()) (self.incidents_section()) (self.proof_section())
                     }
                 }
             }

@@ -5,10 +5,11 @@ use std::process::ExitCode;
 
 use clap::Args;
 use usher_audit::history::History;
-use usher_audit::report::Report;
+use usher_audit::report::{Report, ReportOptions};
 use usher_audit::rule_checker::Rule;
 use usher_audit::validation::RecordClass;
 use usher_config::Config;
+use usher_events::time::Timestamp;
 use usher_text::terminal;
 
 use super::{AuditError, EXIT_VIOLATION, Lang, OpeningOptions, evidence, reading};
@@ -31,10 +32,24 @@ pub struct Options {
     /// Leave out free text typed by staff, such as reasons and messages, which can contain names.
     #[arg(long)]
     omit_reasons: bool,
+    /// Count unpaid bookings as never collected if their showing ended by this time, e.g. `2026-12-16T02:00:00+09:00`.
+    /// Default: now, or the time of the last record with `--as-of` or an extract.
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    at: Option<Timestamp>,
+}
+
+fn parse_time(text: &str) -> Result<Timestamp, &'static str> {
+    Timestamp::parse_rfc3339(text)
+        .map_err(|_| "expected a time with its offset, such as 2026-12-16T02:00:00+09:00")
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, AuditError> {
     let (OpeningOptions { source, opening, .. }, mut history) = (&options.of, History::default());
+    // Part of a log may lack later payments, so it says nothing about the present.
+    let is_whole_log = source.as_of.is_none() && reading::open_if_extract(config, source)?.is_none();
+    let mut report_options = ReportOptions::default();
+    report_options.omit_reasons = options.omit_reasons;
+    report_options.now = options.at.or_else(|| is_whole_log.then(Timestamp::now));
     let note = |seen: &RecordClass<'_>| reading::apply_to_history(&mut history, seen);
     let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
     if history.records == 0 {
@@ -58,11 +73,10 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
         language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
     };
-    let redacted = options.omit_reasons.then(|| report.without_reasons());
-    let figures = redacted.map_or_else(|| report.figures(), |report| report.figures());
-    super::write_json(&figures, options.json.as_deref())?;
+    let content = report.content(report_options);
+    super::write_json(&content, options.json.as_deref())?;
     if let Some(file) = &options.html {
-        super::write_file(file, &redacted.map_or_else(|| report.html(), |report| report.html()))?;
+        super::write_file(file, &report.render(&content))?;
     }
-    Ok(if figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
+    Ok(if content.figures.held { ExitCode::SUCCESS } else { EXIT_VIOLATION.into() })
 }

@@ -138,6 +138,8 @@ value-after-start = { $time } after the start of the showing
 ## Table columns
 
 column-amount = Amount
+column-bookings = Bookings
+column-collected-on = Collected at the venue on
 column-count = Count
 column-due = Refund due since
 column-event = Event
@@ -385,13 +387,28 @@ holders-caption = It was taken { $n } times. Grey is held, dark is booked, and t
 gaps-title = Time from one holder of a seat to the next
 gaps-caption = In these halls, a freed seat was taken again { $times } (within 30 seconds: { $soon }).
 
+## Takings
+
+takings-question = What are the takings?
+takings-answer = { $n ->
+    [one] 1 booking stands.
+   *[other] { $n } bookings stand.
+}
+takings-online = Paid online
+takings-collected = Collected at the venue
+takings-due = Still due
+takings-free = Nothing to pay
+takings-revenue = Revenue
+takings-never = Never collected
+takings-note = Amounts are the prices of the seats that are still booked. Sales channels count as paid online, and the box office as collected at the venue. An unpaid booking is still due until its showing ends. If that was by { $time }, it was never collected, and is not revenue.
+
 ## Payments
 
 money-question = What happened to the payments?
 payments-held = Each payment was settled once.
 payments-broken = Not every payment was settled as promised.
 money-all = Reported
-money-kept = Customers’ current bookings
+money-kept = Paid for customers’ current bookings
 money-channel = Of these, sold by sales channel { $name }
 money-house = Booked by staff
 money-due = Refunds due

@@ -132,6 +132,8 @@ value-after-start = 회차 시작 { $time } 후
 ## Table columns
 
 column-amount = 금액
+column-bookings = 예매
+column-collected-on = 현장 수납일
 column-count = 건수
 column-due = 환불 발생 시각
 column-event = 내용
@@ -370,13 +372,25 @@ holders-caption = { $n }번 배정되었습니다. 회색은 선점, 짙은 색�
 gaps-title = 좌석이 풀린 뒤 다시 선점되기까지 걸린 시간
 gaps-caption = 위 회차에서 풀린 좌석이 다시 선점된 것은 { $times }이며, 그중 { $soon }번은 30초 이내였습니다.
 
+## Takings
+
+takings-question = 매출은 얼마인가?
+takings-answer = 유지 중인 예매는 { $n }건입니다.
+takings-online = 온라인 결제
+takings-collected = 현장 수납
+takings-due = 결제 예정
+takings-free = 결제할 금액 없음
+takings-revenue = 매출
+takings-never = 미수납
+takings-note = 금액은 취소되지 않은 좌석의 가격입니다. 판매 창구 판매분은 온라인 결제에, 매표소 판매분은 현장 수납에 포함합니다. 결제하지 않은 예매는 회차가 끝날 때까지 결제 예정입니다. { $time }까지 회차가 끝났다면 미수납이며 매출에서 제외합니다.
+
 ## Payments
 
 money-question = 결제는 어떻게 처리되었나?
 payments-held = 모든 결제가 한 번씩 처리되었습니다.
 payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
 money-all = 보고된 결제
-money-kept = 유지 중인 고객 예매
+money-kept = 유지 중인 고객 예매의 결제
 money-channel = 그중 판매 창구 { $name } 판매분
 money-house = 직원 예매
 money-due = 환불 예정

@@ -34,7 +34,7 @@ pub struct PaymentTotals {
 }
 
 impl PaymentTotals {
-    fn add_payment(&mut self, amounts: &CurrencyTotals) {
+    pub(super) fn add_payment(&mut self, amounts: &CurrencyTotals) {
         self.count += 1;
         add_totals(&mut self.amounts, amounts);
     }
@@ -77,7 +77,8 @@ pub struct ReportFigures {
     pub sold_out_at: Option<Timestamp>,
     /// All payments received. The amounts are the sum of `kept`, `house`, `back` and `refunded`.
     pub payments: PaymentTotals,
-    /// Payments for visitors' and sales channels' bookings that have not been cancelled.
+    /// Payments for visitors' and sales channels' bookings that have not been cancelled. Unpaid bookings and the box
+    /// office are left out: [`Takings`](super::Takings) has the revenue.
     pub kept: PaymentTotals,
     /// Payments for each sales channel's bookings that have not been cancelled, by channel name. They are included in
     /// `kept`.
@@ -202,8 +203,8 @@ fn channel_totals(report: &Report<'_>) -> BTreeMap<String, PaymentTotals> {
     all
 }
 
-/// Returns what was paid for the seats that are still booked, or `None` if the booking is cancelled.
-fn total_still_booked(history: &History, booking: &Booking) -> Option<CurrencyTotals> {
+/// Returns the price of the seats that are still booked, or `None` if the booking is cancelled.
+pub(super) fn total_still_booked(history: &History, booking: &Booking) -> Option<CurrencyTotals> {
     let (seats, mut total) = (history.paid_per_seat(booking), CurrencyTotals::new());
     seats.iter().for_each(|(_, paid)| add_totals(&mut total, &currency_totals(paid.as_ref())));
     (!seats.is_empty()).then_some(total)

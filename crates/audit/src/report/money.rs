@@ -18,7 +18,7 @@ enum RefundCause<'a> {
 
 impl ReportPage<'_> {
     /// Formats amounts with one line per currency.
-    fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
+    pub(super) fn format_amounts(&self, sums: &CurrencyTotals) -> Markup {
         html! {
             @if sums.is_empty() { "–" }
             @for (currency, amount) in sums { div { (self.report.language.format_money(currency, *amount)) } }

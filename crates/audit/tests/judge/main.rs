@@ -16,6 +16,7 @@ mod requeues;
 mod staff;
 mod stories;
 mod takeovers;
+mod takings;
 mod venue_payments;
 mod what_if;
 

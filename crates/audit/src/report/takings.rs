@@ -1,0 +1,124 @@
+//! The takings: what the bookings that stand are worth, and how much of that has been paid.
+
+use std::collections::BTreeMap;
+
+use maud::{Markup, html};
+use serde::Serialize;
+use usher_events::time::{Timestamp, rfc3339};
+
+use super::figures::{PaymentTotals, total_still_booked};
+use super::{Report, ReportPage};
+use crate::deadlines::showing_end;
+use crate::formatting::format_count;
+use crate::history::{Booking, BookingFollowUp, History};
+
+/// Maximum number of days that the page lists. The JSON has all of them.
+const MAX_LISTED_DAYS: usize = 400;
+
+/// The bookings that stand, from every seller, by how they were paid. Amounts are the prices of the seats that are
+/// still booked.
+#[derive(Debug, Clone, Default, Serialize)]
+#[non_exhaustive]
+pub struct Takings {
+    /// The time that divides `due` from `never_collected`: that of the last record, or the later end of a showing with
+    /// unpaid bookings.
+    #[serde(with = "rfc3339")]
+    pub at: Timestamp,
+    /// The number of bookings that stand: those in `revenue` and `never_collected`.
+    pub bookings: usize,
+    /// The sum of `paid_online`, `collected`, `due` and `free`.
+    pub revenue: PaymentTotals,
+    /// Bookings that the shop or a sales channel reported as paid.
+    pub paid_online: PaymentTotals,
+    /// Box office sales, and visitors' bookings whose payment staff recorded at the venue.
+    pub collected: PaymentTotals,
+    /// `collected`, by the day of the payment in the report's time zone.
+    pub collected_by_day: BTreeMap<String, PaymentTotals>,
+    /// Unpaid bookings for showings that have not ended.
+    pub due: PaymentTotals,
+    /// Bookings that visitors confirmed, and that cost nothing or have no price.
+    pub free: PaymentTotals,
+    /// Unpaid bookings for showings that have ended.
+    pub never_collected: PaymentTotals,
+}
+
+impl Takings {
+    /// Adds up the takings. A showing counts as ended if it ended by `now`, or by the last record if that is later.
+    pub(super) fn of(report: &Report<'_>, now: Option<Timestamp>) -> Self {
+        let history = report.history;
+        let mut takings = Self { at: history.last.0.at, ..Self::default() };
+        let now = now.map_or(takings.at, |now| now.max(takings.at));
+        let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
+        for booking in &history.sales.bookings {
+            let Some(total) = total_still_booked(history, booking) else { continue };
+            takings.bookings += 1;
+            let part = if let Some(at) = collected_at(history, booking) {
+                takings.collected_by_day.entry(report.clock.day(at)).or_default().add_payment(&total);
+                &mut takings.collected
+            } else if !history.sales.is_unpaid(booking) {
+                &mut takings.paid_online
+            } else if total.values().all(|amount| *amount == 0) {
+                &mut takings.free
+            } else {
+                let shown = history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing);
+                let end = shown.map(|shown| showing_end(&policy, &shown.showing));
+                if let Some(end) = end.filter(|end| *end <= now) {
+                    // Storing `now` instead would make every run of the report differ.
+                    takings.at = takings.at.max(end);
+                    takings.never_collected.add_payment(&total);
+                    continue;
+                }
+                &mut takings.due
+            };
+            part.add_payment(&total);
+            takings.revenue.add_payment(&total);
+        }
+        takings
+    }
+}
+
+/// Returns when a booking was paid at the venue, if it was.
+fn collected_at(history: &History, booking: &Booking) -> Option<Timestamp> {
+    if history.sales.hold_by_index(booking.hold).is_house() {
+        return Some(booking.when.at);
+    }
+    let mut follow_ups = history.sales.later.get(&booking.id)?.iter();
+    follow_ups.find(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_))).map(|(when, ..)| when.at)
+}
+
+impl ReportPage<'_> {
+    pub(super) fn takings_section(&self) -> Markup {
+        let takings = self.takings;
+        if takings.bookings == 0 {
+            return html! {};
+        }
+        let mut parts = vec![
+            ("takings-online", &takings.paid_online),
+            ("takings-collected", &takings.collected),
+            ("takings-due", &takings.due),
+        ];
+        parts.extend((takings.free.count > 0).then_some(("takings-free", &takings.free)));
+        parts.extend([("takings-revenue", &takings.revenue), ("takings-never", &takings.never_collected)]);
+        let cells = |totals: &PaymentTotals| {
+            html! { td.n { (format_count(totals.count)) } td.n { (self.format_amounts(&totals.amounts)) } }
+        };
+        let part_row = |(id, totals): (&str, &PaymentTotals)| {
+            html! { th.total[id == "takings-revenue"] scope="row" { (t!(self, id)) } (cells(totals)) }
+        };
+        let day_row = |(day, totals): (&String, &PaymentTotals)| {
+            html! { th scope="row" { time { (day) } } (cells(totals)) }
+        };
+        let days = takings.collected_by_day.iter();
+        self.section(
+            "takings",
+            &t!(self, "takings-answer", n = takings.bookings),
+            html! {
+                div.pair {
+                    (self.table("sum", &["bookings", "count", "amount"], parts.len(), parts.into_iter(), part_row))
+                    div { (self.table("sum", &["collected-on", "count", "amount"], MAX_LISTED_DAYS, days, day_row)) }
+                }
+                p.note { (t!(self, "takings-note", time = self.date_time(takings.at))) }
+            },
+        )
+    }
+}
