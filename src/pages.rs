@@ -45,6 +45,9 @@ struct StaticFile {
 /// The URL path of the organiser's logo.
 const LOGO_PATH: &str = "/web/logo";
 const CONSOLE_PAGE: &str = "console/console.html";
+const CONSOLE_SCRIPT: &str = "console/console.js";
+/// Served in place of every module of the console, which only a console from release 0.4.0 or older requests.
+const CONSOLE_RELOAD_SCRIPT: &str = "console/reload.js";
 const DOOR_WORKER_SCRIPT: &str = "console/door-worker.js";
 const TICKET_WORKER_SCRIPT: &str = "seats/ticket-worker.js";
 const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-policy");
@@ -64,7 +67,7 @@ static WEB_FOLDERS: [(&str, Dir<'_>); 7] = [
 ];
 
 /// The embedded files of `web/`, each named by its URL below `/web/` rather than by its source path.
-static SOURCE_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
+static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let sources: Vec<_> = WEB_FOLDERS.iter().flat_map(|(folder, dir)| source_files(folder, dir)).collect();
     let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
     let served = |path: &str, text: &'static str| {
@@ -83,20 +86,8 @@ static SOURCE_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
 });
 
 fn source_text(name: &str) -> Option<&'static str> {
-    SOURCE_FILES.iter().find(|file| file.name == name).map(|file| &*file.text)
+    StaticFile::find(name).map(|file| &*file.text)
 }
-
-/// The files as they are served: a script includes the `@inline` modules that it imports.
-static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
-    let served = |file: &'static StaticFile| {
-        let inlined = bundle::inline(&file.name, &source_text).unwrap_or_else(|error| {
-            tracing::warn!(file = file.name, %error, "failed to inline a module; browsers will load it separately");
-            None
-        });
-        StaticFile::new(&file.name, file.content_type, inlined.map_or(Cow::Borrowed(&*file.text), Cow::Owned))
-    };
-    SOURCE_FILES.iter().map(served).collect()
-});
 
 /// The text files in `dir` and its subfolders, each with its path relative to `web/`.
 fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
@@ -106,9 +97,9 @@ fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'stat
     files.chain(dir.dirs().flat_map(|subfolder| source_files(folder, subfolder))).collect()
 }
 
-/// The scripts that visitors' pages start with or import on demand.
-const ENTRY_SCRIPTS: [&str; 3] =
-    ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
+/// The scripts that the pages start with or import on demand.
+const ENTRY_SCRIPTS: [&str; 4] =
+    [CONSOLE_SCRIPT, "openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
 
 /// Each entry script bundled with its imports. Under `/web/v-{hash}/` the bundle is served at the entry
 /// script's URL, so that a release without bundles can still answer that URL with a working script.
@@ -116,14 +107,14 @@ static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
     let bundled = |entry| match bundle::bundle(entry, &source_text) {
         Ok(text) => Some(StaticFile::new(entry, JS_CONTENT_TYPE, text)),
         Err(error) => {
-            tracing::warn!(entry, %error, "failed to bundle a script; browsers will load each module separately");
+            tracing::warn!(entry, %error, "failed to bundle a script");
             None
         }
     };
     ENTRY_SCRIPTS.into_iter().filter_map(bundled).collect()
 });
 
-/// The URL segment `v-{hash}`, with a hash of all static files. Visitors' pages load their files from
+/// The URL segment `v-{hash}`, with a hash of all static files. Pages load their files from
 /// `/web/v-{hash}/`, which relative imports inherit.
 static ASSET_VERSION: LazyLock<String> = LazyLock::new(|| {
     let files = STATIC_FILES.iter().chain(SCRIPT_BUNDLES.iter());
@@ -151,49 +142,11 @@ impl StaticFile {
     }
 }
 
-/// Returns the served names of the scripts that `file` imports.
-fn imported_scripts(file: &StaticFile) -> impl Iterator<Item = String> {
-    let folder = file.name.split('/').next().unwrap_or_default();
-    let paths = file.text.split(" from \"").skip(1).filter_map(|rest| rest.split('"').next());
-    paths.filter_map(move |path| match path.split_once('/')? {
-        (".", name) => Some(format!("{folder}/{name}")),
-        ("..", name) => Some(name.to_owned()),
-        _ => None,
-    })
-}
-
-/// Returns all scripts that a page imports, directly or indirectly. Listing them in its head loads them in
-/// parallel rather than one import level at a time.
-fn required_modules(page: &str) -> Vec<&'static str> {
-    let script =
-        page.split("<script type=\"module\" src=\"/web/").nth(1).and_then(|rest| rest.split('"').next());
-    let mut found: Vec<&'static str> =
-        script.and_then(StaticFile::find).map(|file| &*file.name).into_iter().collect();
-    let mut at = 0;
-    while let Some(file) = found.get(at).and_then(|name| StaticFile::find(name)) {
-        for name in imported_scripts(file).filter_map(|name| StaticFile::find(&name).map(|file| &*file.name))
-        {
-            if !found.contains(&name) {
-                found.push(name);
-            }
-        }
-        at += 1;
-    }
-    found
-}
-
-/// Renders an HTML page: adds module preloads or versioned URLs, and fills in the organiser's branding and
+/// Renders an HTML page: adds the version to its URLs, and fills in the organiser's branding and
 /// site URLs from the settings.
 fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
-    let mut text = StaticFile::find(name).map(|file| file.text.to_string()).unwrap_or_default();
-    let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
-    // The console uses unversioned URLs, because its offline service worker caches files under those.
-    if name == CONSOLE_PAGE {
-        let links: String = required_modules(&text).into_iter().map(link).collect();
-        text = text.replace("</head>", &format!("{links}</head>"));
-    } else {
-        text = text.replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION));
-    }
+    let source = source_text(name).unwrap_or_default();
+    let mut text = source.replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION));
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
         ("sign-in-url", &settings.sign_in_url),
@@ -251,8 +204,15 @@ pub(crate) fn router(settings: &Pages) -> Router {
 fn send_asset(path: &str, headers: &HeaderMap) -> Response {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
-    let bundle = SCRIPT_BUNDLES.iter().find(|bundle| !version.is_empty() && bundle.name == name);
-    let Some(file) = bundle.or_else(|| StaticFile::find(name)) else {
+    let is_console_script =
+        name != DOOR_WORKER_SCRIPT && name.strip_prefix("console/").is_some_and(|file| file.ends_with(".js"));
+    let bundle = SCRIPT_BUNDLES.iter().find(|bundle| bundle.name == name);
+    let file = if is_console_script {
+        if name == CONSOLE_SCRIPT { bundle } else { StaticFile::find(CONSOLE_RELOAD_SCRIPT) }
+    } else {
+        bundle.filter(|_| !version.is_empty()).or_else(|| StaticFile::find(name))
+    };
+    let Some(file) = file else {
         return Problem::not_found("there is no such page").into_response();
     };
     let mut response = send_file(file, headers);
@@ -281,6 +241,8 @@ fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
         CONSOLE_PAGE => {
             ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
+        // An older door's service worker cannot cache such a response, so it keeps its working copy of the module.
+        CONSOLE_RELOAD_SCRIPT => ([(header::VARY, "*")], response).into_response(),
         DOOR_WORKER_SCRIPT => ([("service-worker-allowed", "/console")], response).into_response(),
         TICKET_WORKER_SCRIPT => ([("service-worker-allowed", "/openings/")], response).into_response(),
         _ => response,
@@ -359,8 +321,8 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn visitor_pages_reference_only_files_that_are_cached_as_immutable() {
-        for name in ["openings/openings.html", "waiting-room/waiting-room.html"] {
+    async fn pages_reference_only_files_that_are_cached_as_immutable() {
+        for name in ["openings/openings.html", "waiting-room/waiting-room.html", CONSOLE_PAGE] {
             let page = render_page(name, &Pages::default()).text;
             let paths: Vec<_> =
                 quoted_strings_after(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
@@ -444,22 +406,22 @@ mod tests {
     #[test]
     fn every_entry_script_can_be_bundled() {
         for entry in ENTRY_SCRIPTS {
-            bundle::bundle(entry, &|name| StaticFile::find(name).map(|file| &*file.text)).unwrap();
+            bundle::bundle(entry, &source_text).unwrap();
         }
     }
 
-    #[test]
-    fn the_console_preloads_every_script_that_it_imports() {
-        let page = render_page(CONSOLE_PAGE, &Pages::default()).text;
-        let named: Vec<_> = quoted_strings_after(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
-        assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
-        for name in &named {
-            for part in imported_scripts(StaticFile::find(name).unwrap()) {
-                assert!(
-                    named.contains(&part.as_str()),
-                    "{name} imports {part}, which the console does not preload"
-                );
-            }
+    #[tokio::test]
+    async fn the_console_is_one_script_and_a_request_for_one_of_its_modules_reloads_the_page() {
+        let text_at = async |path| {
+            let body = get_path(path, None).await.into_body();
+            String::from_utf8(axum::body::to_bytes(body, usize::MAX).await.unwrap().into()).unwrap()
+        };
+        for path in ["/web/console/console.js", "/web/v-another/console/console.js"] {
+            let text = text_at(path).await;
+            assert!(text.contains("class Shell") && !text.contains("\nimport "), "{path}");
+        }
+        for path in ["/web/console/hall.js", "/web/v-another/console/desk.js"] {
+            assert_eq!(text_at(path).await, source_text(CONSOLE_RELOAD_SCRIPT).unwrap(), "{path}");
         }
     }
 

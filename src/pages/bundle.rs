@@ -6,7 +6,9 @@
 //! ```js
 //! import { a, b as c } from "./file.js";
 //! import * as all from "../folder/file.js";
+//! import a from "./file.js";
 //! export { a, b };
+//! export default ...
 //! export const a = ...      // one name; also `class`, `function` and `async function`
 //! ```
 
@@ -40,7 +42,7 @@ pub(super) fn bundle<'a>(
     entry: &str,
     source: &dyn Fn(&str) -> Option<&'a str>,
 ) -> Result<String, BundleError> {
-    let mut bundle = Bundle::new(source, |_| true);
+    let mut bundle = Bundle::new(source);
     let exports = bundle.add(entry)?;
     // Bind the entry's exports to `$`-prefixed aliases, so that other modules cannot see their names.
     let each = |form: fn(&str) -> String| exports.iter().map(|name| form(name)).collect::<String>();
@@ -49,37 +51,8 @@ pub(super) fn bundle<'a>(
     Ok(format!("{}const {{ {locals}}} = $modules[\"{entry}\"];\nexport {{ {aliases}}};\n", bundle.text))
 }
 
-/// Replaces the imports of `@inline` modules in `module` with those modules. Returns `None` if it has no such import.
-///
-/// Inlining keeps pages from requesting a newly added module, which the previous release's instances cannot serve
-/// during a rolling release.
-pub(super) fn inline<'a>(
-    module: &str,
-    source: &dyn Fn(&str) -> Option<&'a str>,
-) -> Result<Option<String>, BundleError> {
-    let text = source(module).ok_or_else(|| BundleError::Missing { module: module.to_owned() })?;
-    let folder = module.split('/').next().unwrap_or_default();
-    let mut bundle = Bundle::new(source, is_marked_inline);
-    let mut lines = Vec::new();
-    for line in logical_lines(text) {
-        match line.strip_prefix("import ").and_then(|statement| parse_import(statement, folder)) {
-            Some((pattern, imported)) if source(&imported).is_some_and(is_marked_inline) => {
-                lines.push(bundle.import(&pattern, &imported)?);
-            }
-            _ => lines.push(line),
-        }
-    }
-    Ok((!bundle.added_modules.is_empty()).then(|| format!("{}{}\n", bundle.text, lines.join("\n"))))
-}
-
-fn is_marked_inline(source: &str) -> bool {
-    source.lines().take(2).any(|line| line == "// @inline")
-}
-
 struct Bundle<'s, 'a> {
     load_source: &'s dyn Fn(&str) -> Option<&'a str>,
-    /// Decides from a module's source whether it is copied into the bundle. Other modules stay imports.
-    should_copy: fn(&str) -> bool,
     text: String,
     /// The chain of imports that led to the current module.
     import_chain: Vec<String>,
@@ -87,23 +60,15 @@ struct Bundle<'s, 'a> {
 }
 
 impl<'s, 'a> Bundle<'s, 'a> {
-    fn new(load_source: &'s dyn Fn(&str) -> Option<&'a str>, should_copy: fn(&str) -> bool) -> Self {
+    fn new(load_source: &'s dyn Fn(&str) -> Option<&'a str>) -> Self {
         let text = "const $modules = {};\n".to_owned();
-        Self { load_source, should_copy, text, import_chain: Vec::new(), added_modules: Vec::new() }
+        Self { load_source, text, import_chain: Vec::new(), added_modules: Vec::new() }
     }
 
     /// Makes `module` available in the bundle, and returns the statement that binds its exports to `pattern`.
     fn import(&mut self, pattern: &str, module: &str) -> Result<String, BundleError> {
         if !self.added_modules.iter().any(|added| added == module) {
-            if (self.load_source)(module).is_none_or(self.should_copy) {
-                self.add(module)?;
-            } else {
-                let alias = format!("$import{}", self.added_modules.len());
-                self.text += &format!(
-                    "import * as {alias} from \"../{module}\";\n$modules[\"{module}\"] = {alias};\n"
-                );
-                self.added_modules.push(module.to_owned());
-            }
+            self.add(module)?;
         }
         Ok(format!("const {pattern} = $modules[\"{module}\"];"))
     }
@@ -129,6 +94,9 @@ impl<'s, 'a> Bundle<'s, 'a> {
             if let Some(rest) = line.strip_prefix("import ") {
                 let (pattern, imported) = parse_import(rest, folder).ok_or_else(unsupported)?;
                 block.push(self.import(&pattern, &imported)?);
+            } else if let Some(value) = line.strip_prefix("export default ") {
+                exports.push("default".to_owned());
+                block.push(format!("const $default = {value}"));
             } else if let Some(rest) = line.strip_prefix("export ") {
                 let (names, declaration) = parse_export(rest).ok_or_else(unsupported)?;
                 exports.extend(names.into_iter().map(str::to_owned));
@@ -138,7 +106,9 @@ impl<'s, 'a> Bundle<'s, 'a> {
             }
         }
         self.added_modules.extend(self.import_chain.pop());
-        block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", exports.join(", ")));
+        let properties: Vec<_> =
+            exports.iter().map(|name| if name == "default" { "default: $default" } else { name }).collect();
+        block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", properties.join(", ")));
         // Rewrite dynamic imports, because in the bundle they are relative to the entry's folder.
         self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
         Ok(exports)
@@ -169,6 +139,7 @@ fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
         Some(name) => name.to_owned(),
         // Refuse comments in an import list: once its lines are joined, `//` would hide the rest.
         None if bindings.starts_with('{') && !bindings.contains('/') => bindings.replace(" as ", ": "),
+        None if bindings.chars().all(is_in_name) => format!("{{ default: {bindings} }}"),
         None => return None,
     };
     match path.split_once('/')? {
@@ -178,9 +149,12 @@ fn parse_import(statement: &str, folder: &str) -> Option<(String, String)> {
     }
 }
 
+fn is_in_name(letter: char) -> bool {
+    letter.is_alphanumeric() || matches!(letter, '_' | '$')
+}
+
 /// Parses an export statement into its exported names and the declaration without `export`.
 fn parse_export(statement: &str) -> Option<(Vec<&str>, &str)> {
-    let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
     let (names, declaration) = if let Some(list) = statement.strip_prefix('{') {
         (list.strip_suffix("};")?.split(',').map(str::trim).collect(), "")
     } else {
@@ -232,30 +206,17 @@ export { $Z as Z, };
     }
 
     #[test]
-    fn only_modules_marked_inline_are_copied_into_their_importer() {
+    fn a_default_export_is_bound_to_the_name_that_imports_it() {
         let source = |name: &str| match name {
-            "a/entry.js" => {
-                Some("import { x } from \"./old.js\";\nimport { y } from \"./new.js\";\nexport let z;")
-            }
-            "a/new.js" => Some("// @inline\nimport { x } from \"./old.js\";\nexport const y = x;"),
-            "a/old.js" => Some("export const x = 1;"),
-            _ => None,
+            "a/entry.js" => Some("import texts from \"./en.js\";"),
+            _ => Some("export default {\n};"),
         };
-        let expected = r#"const $modules = {};
-import * as $import0 from "../a/old.js";
-$modules["a/old.js"] = $import0;
-{ // a/new.js
-// @inline
-const { x } = $modules["a/old.js"];
-const y = x;
-$modules["a/new.js"] = { y };
-}
-import { x } from "./old.js";
-const { y } = $modules["a/new.js"];
-export let z;
-"#;
-        assert_eq!(inline("a/entry.js", &source).unwrap().unwrap(), expected);
-        assert_eq!(inline("a/new.js", &source), Ok(None));
+        let text = bundle("a/entry.js", &source).unwrap();
+        assert!(
+            text.contains("const $default = {\n};\n$modules[\"a/en.js\"] = { default: $default };"),
+            "{text}"
+        );
+        assert!(text.contains("const { default: texts } = $modules[\"a/en.js\"];"), "{text}");
     }
 
     #[test]
@@ -268,11 +229,10 @@ export let z;
     #[test]
     fn unsupported_syntax_cycles_and_missing_modules_are_rejected() {
         for line in [
-            "import one from \"./one.js\";",
+            "import one, { x } from \"./one.js\";",
             "import {",
             "import {\n  x, // a comment\n} from \"./one.js\";",
             "export let x = 1;",
-            "export default 1;",
             "export const { x } = y;",
             "export { x as y };",
             "export { x } from \"./one.js\";",

@@ -1,11 +1,11 @@
 //! Maps source files in `web/` to URLs that stay the same when a file is moved or renamed.
 //!
 //! During a rolling release, any request of a page may reach an instance of the other release, so both must use the
-//! same URLs. A URL has the file's top folder and its name, but no subfolder: `console/door/door.js` is served as
-//! `/web/console/door.js`. A renamed file declares its published name in a comment in its first two lines:
+//! same URLs. A URL has the file's top folder and its name, but no subfolder: `console/door/door-worker.js` is served as
+//! `/web/console/door-worker.js`. A renamed file declares its published name in a comment in its first two lines:
 //!
-//! ```js
-//! // @served-as desk.js
+//! ```css
+//! /* @served-as night.css */
 //! ```
 //!
 //! Source files refer to each other by source path. [`UrlMap::rewrite`] replaces those paths with URLs.

@@ -1,10 +1,10 @@
 // @ts-check
 // The console's entry point: sets up the language, the theme and sign-in. The console uses only the public API.
 
-import { Desk as ApiClient, Refused as ApiError, explained as errorMessage } from "./shell/api-client.js";
+import { ApiClient, ApiError, errorMessage } from "./shell/api-client.js";
 import { byId, field, form, html } from "./widgets/markup.js";
-import { notice as showNotice } from "./shell/notices.js";
-import { doorShift as doorSession, theme } from "./shell/saved-settings.js";
+import { showNotice } from "./shell/notices.js";
+import { doorSession, theme } from "./shell/saved-settings.js";
 import { Shell } from "./shell/shell.js";
 import { languageButtons } from "../shared/language.js";
 import { messages } from "./shell/messages/shell.messages.js";

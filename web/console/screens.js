@@ -1,6 +1,18 @@
 // @ts-check
 // The registry of the console's screens, with the permission that each requires.
 
+import * as dashboard from "./dashboard/dashboard.js";
+import * as door from "./door/door.js";
+import * as find from "./find/find.js";
+import * as hall from "./hall/hall.js";
+import * as keys from "./keys/keys.js";
+import * as lists from "./lists/lists.js";
+import * as webhooks from "./monitoring/webhooks.js";
+import * as newOpening from "./new-opening/new-opening.js";
+import * as report from "./report/report.js";
+import * as rules from "./rules/rules.js";
+import * as changeShowing from "./showings/change-showing.js";
+import * as sources from "./sources/sources.js";
 import { en } from "./shell/messages/shell.en.js";
 import { ko } from "./shell/messages/shell.ko.js";
 
@@ -11,7 +23,7 @@ import { ko } from "./shell/messages/shell.ko.js";
  * @typedef {object} Screen
  * @property {[string, string]} name In English and in Korean
  * @property {string} right The permission that a key needs to open the screen
- * @property {() => Promise<{mount: Mount}>} load
+ * @property {Mount} mount
  * @property {string} [hides] The parts of the frame to hide: `call` (the status banner) and `dock` (the footer)
  * @property {boolean} [unlisted] Whether the screen is left out of the navigation and reached only by links
  * @property {boolean} [anyOpening] Whether the screen also works when no opening is selected
@@ -22,49 +34,26 @@ import { ko } from "./shell/messages/shell.ko.js";
 export const SCREENS = new Map(
   Object.entries(
     /** @type {Record<string, Screen>} */ ({
-      tonight: {
-        name: [en.dashboardScreen, ko.dashboardScreen],
-        right: "see",
-        load: () => import("./dashboard/dashboard.js"),
-      },
-      hall: { name: [en.hallScreen, ko.hallScreen], right: "see", load: () => import("./hall/hall.js") },
-      find: { name: [en.findScreen, ko.findScreen], right: "see", load: () => import("./find/find.js") },
-      lists: { name: [en.listsScreen, ko.listsScreen], right: "see", load: () => import("./lists/lists.js") },
-      door: {
-        name: [en.doorScreen, ko.doorScreen],
-        right: "check-in",
-        load: () => import("./door/door.js"),
-        hides: "call dock",
-      },
-      webhooks: {
-        name: [en.webhooksScreen, ko.webhooksScreen],
-        right: "see",
-        load: () => import("./monitoring/webhooks.js"),
-      },
-      report: {
-        name: [en.reportScreen, ko.reportScreen],
-        right: "see",
-        load: () => import("./report/report.js"),
-        hides: "dock",
-      },
-      rules: { name: [en.rulesScreen, ko.rulesScreen], right: "manage", load: () => import("./rules/rules.js") },
-      keys: {
-        name: [en.keysScreen, ko.keysScreen],
-        right: "see",
-        load: () => import("./keys/keys.js"),
-        anyOpening: true,
-      },
-      sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", load: () => import("./sources/sources.js") },
+      tonight: { name: [en.dashboardScreen, ko.dashboardScreen], right: "see", mount: dashboard.mount },
+      hall: { name: [en.hallScreen, ko.hallScreen], right: "see", mount: hall.mount },
+      find: { name: [en.findScreen, ko.findScreen], right: "see", mount: find.mount },
+      lists: { name: [en.listsScreen, ko.listsScreen], right: "see", mount: lists.mount },
+      door: { name: [en.doorScreen, ko.doorScreen], right: "check-in", mount: door.mount, hides: "call dock" },
+      webhooks: { name: [en.webhooksScreen, ko.webhooksScreen], right: "see", mount: webhooks.mount },
+      report: { name: [en.reportScreen, ko.reportScreen], right: "see", mount: report.mount, hides: "dock" },
+      rules: { name: [en.rulesScreen, ko.rulesScreen], right: "manage", mount: rules.mount },
+      keys: { name: [en.keysScreen, ko.keysScreen], right: "see", mount: keys.mount, anyOpening: true },
+      sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", mount: sources.mount },
       change: {
         name: [en.editShowingScreen, ko.editShowingScreen],
         right: "manage",
-        load: () => import("./showings/change-showing.js"),
+        mount: changeShowing.mount,
         unlisted: true,
       },
       "new-opening": {
         name: [en.newOpeningScreen, ko.newOpeningScreen],
         right: "manage",
-        load: () => import("./new-opening/new-opening.js"),
+        mount: newOpening.mount,
         hides: "dock",
         unlisted: true,
         anyOpening: true,

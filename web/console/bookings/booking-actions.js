@@ -1,18 +1,12 @@
 // @ts-check
-// @served-as booking-deeds.js
 // Box office actions on a booking, shared by all screens that show one.
 
-import { seatsIn as checkedInSeats } from "../door/arrivals.js";
-import { choice as selectInput } from "../widgets/draft-fields.js";
+import { checkedInSeats } from "../door/arrivals.js";
+import { selectInput } from "../widgets/draft-fields.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, html, redraw } from "../widgets/markup.js";
-import { ask as confirmDialog, reasonField } from "../widgets/dialogs.js";
-import {
-  moment as formatDateTime,
-  placeNames,
-  sums as formatTotals,
-  when as formatShortTime,
-} from "../localization/localization.js";
+import { confirmDialog, reasonField } from "../widgets/dialogs.js";
+import { formatDateTime, placeNames, formatTotals, formatShortTime } from "../localization/localization.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";
 
@@ -178,12 +172,3 @@ export async function markRefunded(shell, refund, amount, owedFor) {
   });
   return isConfirmed ? shell.send(messages.markedRefunded, "PUT", `/refunds/${refund}/payment`) : null;
 }
-
-/** @deprecated Use `STAFF_TICKET`. */
-export const HOUSE = STAFF_TICKET;
-/** @deprecated Use `checkInSummary`. */
-export const arrivalOf = checkInSummary;
-/** @deprecated Use `awaitingPaymentText`. */
-export const awaitedUntil = awaitingPaymentText;
-/** @deprecated Use `markRefunded`. */
-export const markPaidBack = markRefunded;

@@ -1,20 +1,13 @@
 // @ts-check
-// @served-as ticket-deeds.js
 // Box office actions on a booking's admission ticket: print it, resend it or replace its code.
 
 import { referenceOf } from "./booking-actions.js";
 import { venuePaymentText } from "./venue-payment.js";
 import { typeCounts } from "../prices/fares.js";
-import { linkField, pageOf as openingPageUrl } from "../shell/links.js";
-import { button, facts as definitionList, html } from "../widgets/markup.js";
-import { ask as confirmDialog, choose as showDialog, reasonField } from "../widgets/dialogs.js";
-import {
-  moment as formatDateTime,
-  placeNames,
-  sums as formatTotals,
-  showingName,
-  titled as localizedTitle,
-} from "../localization/localization.js";
+import { linkField, openingPageUrl } from "../shell/links.js";
+import { button, definitionList, html } from "../widgets/markup.js";
+import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
+import { formatDateTime, placeNames, formatTotals, showingName, localizedTitle } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/bookings.messages.js";

@@ -1,11 +1,10 @@
 // @ts-check
-// @inline
 // Paying at the venue: a booking's payment status, and the dialog that records the payment.
 
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { money, placeNames, when as formatShortTime } from "../localization/localization.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { money, placeNames, formatShortTime } from "../localization/localization.js";
 import { showingLabelOf } from "../showings/showing-label.js";
-import { HOUSE as STAFF_TICKET } from "./booking-actions.js";
+import { STAFF_TICKET } from "./booking-actions.js";
 import { messages } from "./messages/bookings.messages.js";
 
 /**

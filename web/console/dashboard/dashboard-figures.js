@@ -1,17 +1,16 @@
 // @ts-check
-// @served-as tonight-figures.js
 // The dashboard's detail section: all counts, queue flow, view lag, and sales by showing and category.
 
-import { OLD_MS as STALE_AFTER_MS } from "../monitoring/alarms.js";
-import { ceiling as axisMaximum, curve as drawLineChart } from "../widgets/chart.js";
-import { facts as definitionList, html, table } from "../widgets/markup.js";
+import { STALE_AFTER_MS } from "../monitoring/alarms.js";
+import { axisMaximum, drawLineChart } from "../widgets/chart.js";
+import { definitionList, html, table } from "../widgets/markup.js";
 import {
-  clock as formatTime,
-  moment as formatDateTime,
+  formatTime,
+  formatDateTime,
   number,
-  second as formatTimeWithSeconds,
+  formatTimeWithSeconds,
   showingName,
-  sums as formatTotals,
+  formatTotals,
 } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
@@ -146,6 +145,3 @@ export function detailedFigures(shell) {
     shell.showings.length > 0 && titledPanel("sales", messages.salesTitle, salesTable(shell)),
   ];
 }
-
-/** @deprecated Use `detailedFigures`. */
-export const figures = detailedFigures;

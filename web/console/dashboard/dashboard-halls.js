@@ -1,12 +1,11 @@
 // @ts-check
-// @served-as tonight-halls.js
 // The dashboard's hall tiles: one per showing, with its seat map and the number of free seats.
 
-import { small as drawOverview } from "../hall/hall-drawing.js";
-import { LiveSeats, categoryOf as categoryTitle } from "../hall/live-seats.js";
+import { drawOverview } from "../hall/hall-drawing.js";
+import { LiveSeats, categoryTitle } from "../hall/live-seats.js";
 import { html, redraw } from "../widgets/markup.js";
-import { moment as formatDateTime, number, showingName } from "../localization/localization.js";
-import { listed as listedShowings } from "../showings/showing-search.js";
+import { formatDateTime, number, showingName } from "../localization/localization.js";
+import { listedShowings } from "../showings/showing-search.js";
 import { messages } from "./messages/dashboard.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
@@ -96,6 +95,3 @@ export function hallTiles(shell) {
   }
   return { list, refresh };
 }
-
-/** @deprecated Use `hallTiles`. */
-export const halls = hallTiles;

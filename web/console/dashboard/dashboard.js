@@ -1,19 +1,13 @@
 // @ts-check
-// @served-as tonight.js
 // The dashboard screen: the sale's progress and the service's health.
 
-import {
-  OLD_MS as STALE_AFTER_MS,
-  ageOf as viewAgeMs,
-  alarmOf as activeAlarm,
-  isSilent as isReceiverFailing,
-} from "../monitoring/alarms.js";
-import { ceiling as axisMaximum, curve as drawLineChart, fitted as scaleSeries } from "../widgets/chart.js";
-import { facts as definitionList, html, redraw } from "../widgets/markup.js";
-import { number, sums as formatTotals, when as formatShortTime } from "../localization/localization.js";
+import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing } from "../monitoring/alarms.js";
+import { axisMaximum, drawLineChart, scaleSeries } from "../widgets/chart.js";
+import { definitionList, html, redraw } from "../widgets/markup.js";
+import { number, formatTotals, formatShortTime } from "../localization/localization.js";
 import { searchField } from "../showings/showing-search.js";
-import { figures as detailedFigures } from "./dashboard-figures.js";
-import { halls as hallTiles } from "./dashboard-halls.js";
+import { detailedFigures } from "./dashboard-figures.js";
+import { hallTiles } from "./dashboard-halls.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
 

@@ -14,10 +14,3 @@ export const checkedInSeats = (entries, seats) => seats.filter((seat) => checkIn
  * @param {CheckIn[]} entries @param {string[]} seats */
 export const hasDuplicateCheckIn = (entries, seats) =>
   entries.length > 1 && seats.some((seat) => checkInsFor(entries, seat).length > 1);
-
-/** @deprecated Use `checkInsFor`. */
-export const entriesFor = checkInsFor;
-/** @deprecated Use `checkedInSeats`. */
-export const seatsIn = checkedInSeats;
-/** @deprecated Use `hasDuplicateCheckIn`. */
-export const cameTwice = hasDuplicateCheckIn;

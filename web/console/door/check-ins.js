@@ -1,32 +1,21 @@
 // @ts-check
-// @served-as door-book.js
 // Check-ins for one showing. The server decides while it is reachable. Offline, the door decides from its stored
 // booking list, records its check-ins and payments locally, and uploads them when the connection returns.
 
 import { uuid } from "../../shared/digest.js";
-import { entriesFor as checkInsFor, seatsIn as checkedInSeats } from "./arrivals.js";
+import { checkInsFor, checkedInSeats } from "./arrivals.js";
 import { allBookings } from "./door-list.js";
-import { Refused as ApiError } from "../shell/api-client.js";
+import { ApiError } from "../shell/api-client.js";
 import { readCode } from "./door-code.js";
+import { GuestList, normalizeReference } from "./guest-list.js";
 import { OfflinePayments } from "./offline-payments.js";
-import { discard as deleteStored, keep as putStored, kept as listStored } from "../shell/storage.js";
-import { kindOf as problemKind } from "../localization/problems.js";
+import { problemKind } from "../localization/problems.js";
 
 /**
  * @typedef {import("./arrivals.js").CheckIn} CheckIn
+ * @typedef {import("./guest-list.js").DoorBooking} DoorBooking
  * @typedef {import("./offline-payments.js").DoorPayment} DoorPayment
  * @typedef {import("../localization/localization.js").Price} Price
- *
- * @typedef {object} DoorBooking A booking, as the door stores it
- * @property {string} [id] Missing if the booking is known only from its code
- * @property {string} reference
- * @property {string[]} former The references of its replaced codes
- * @property {boolean} cancelled
- * @property {import("../localization/localization.js").Place[]} places
- * @property {CheckIn[]} entries
- * @property {Price} [due] What is left to pay at the venue
- * @property {number} [count]
- *   The seat count of a booking that is known only from its code, which has seat labels but no ids
  *
  * @typedef {{code: string} | {reference: string}} Credential
  * @typedef {{id: string, at: string, door: string, seats?: string[], showing: string, shown: Credential, reference: string,
@@ -39,9 +28,6 @@ import { kindOf as problemKind } from "../localization/problems.js";
 
 /** The timeout of the door's requests. It is short, because guests are waiting at the door. */
 const REQUEST_TIMEOUT_MS = 5_000;
-const LIST_RETENTION_MS = 14 * 86_400_000;
-/** The format version of stored booking lists. A list with another version is downloaded again. */
-const LIST_FORMAT_VERSION = 2;
 /** @type {Record<string, Outcome>} */
 const OUTCOME_BY_PROBLEM_KIND = {
   "already-in": "already",
@@ -53,8 +39,6 @@ const OUTCOME_BY_PROBLEM_KIND = {
   "nothing-due": "already-paid",
 };
 
-/** @param {string} reference */
-const normalizeReference = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
 /** @param {unknown} error */
 const isUnavailable = (error) =>
   error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
@@ -96,16 +80,8 @@ function withOfflineCheckIns(guest, records) {
 }
 
 export class CheckInRegister {
-  /** When the booking list was last downloaded; 0 if never. */
-  listedAt = 0;
   /** When the server became unreachable; 0 while online. */
   aloneSince = 0;
-  /** The showing's ticket types, for their translated names. @type {import("../prices/fares.js").TicketType[]} */
-  types = [];
-  /** The bookings as the server last reported them, by normalised reference. @type {Map<string, DoorBooking>} */
-  #bookings = new Map();
-  /** @type {JsonWebKey[]} */
-  #verificationKeys = [];
   /** The log position of this door's last command. A downloaded list must include it. */
   #lastCommandPosition = "";
   /** Ids of bookings that a check-in response updated during a list download. Their rows in that list are stale.
@@ -120,37 +96,12 @@ export class CheckInRegister {
     this.#shell = shell;
     this.#opening = shell.opening;
     this.#showing = showing;
+    this.list = new GuestList(shell.opening, showing);
     this.payments = new OfflinePayments(shell.opening);
   }
 
-  get #listStorageKey() {
-    return `door/${this.#opening}/${this.#showing}`;
-  }
   get #offlineKeyPrefix() {
     return `usher-door/${this.#opening}/`;
-  }
-
-  /** Restores this showing's booking list from IndexedDB, and deletes outdated lists. */
-  async recall() {
-    for (const list of await listStored("door/")) {
-      if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS)
-        await deleteStored(list.name);
-      else if (list.name === this.#listStorageKey)
-        ({ guests: this.#bookings, keys: this.#verificationKeys, types: this.types, listedAt: this.listedAt } = list);
-    }
-  }
-
-  /** Saves the booking list. A failure is only logged, so that a phone with full storage can still check tickets. */
-  #saveList() {
-    const list = {
-      name: this.#listStorageKey,
-      version: LIST_FORMAT_VERSION,
-      guests: this.#bookings,
-      keys: this.#verificationKeys,
-      types: this.types,
-      listedAt: this.listedAt,
-    };
-    return putStored(list.name, list).catch((error) => reportError(error));
   }
 
   /** This browser's offline check-ins, for all showings. Each has its own storage key, so that tabs do not overwrite
@@ -169,7 +120,7 @@ export class CheckInRegister {
   /** All bookings, including the offline check-ins that have not been uploaded yet. */
   get guests() {
     const { unsent } = this;
-    return [...this.#bookings.values()].map((guest) => withOfflineCheckIns(guest, unsent));
+    return this.list.all.map((guest) => withOfflineCheckIns(guest, unsent));
   }
 
   /** Applies this browser's pending check-ins and payments to a booking. @param {DoorBooking} booking */
@@ -183,7 +134,7 @@ export class CheckInRegister {
    * @param {DoorBooking} guest */
   #mayBeUnpaid({ due, count }) {
     if (count === undefined || this.#shell.status.rules.payment !== "none") return Boolean(due);
-    const listedPlaces = [...this.#bookings.values()].flatMap(({ id, places }) => (id ? places : []));
+    const listedPlaces = this.list.all.flatMap(({ id, places }) => (id ? places : []));
     return listedPlaces.length === 0 || listedPlaces.some(({ price }) => price?.amount);
   }
 
@@ -202,26 +153,28 @@ export class CheckInRegister {
     localStorage.removeItem(this.#offlineStorageKey(record));
   }
 
-  /** @param {any} booking A row of the bookings list, or the response to a check-in @returns {DoorBooking} */
-  #storeBooking({ booking, reference, former_references: formerReferences, state, places, check_ins: entries, due }) {
+  /** @param {any} booking A row of the bookings list, or the response to a check-in
+   * @param {number} [seenAt] @returns {DoorBooking} */
+  #storeBooking(
+    { booking, reference, former_references: formerReferences, state, places, check_ins: entries, due },
+    seenAt,
+  ) {
     const name = reference ?? booking;
     /** @type {string[]} */
-    const former = formerReferences ?? this.#bookings.get(normalizeReference(name))?.former ?? [];
+    const former = formerReferences ?? this.list.find(name)?.former ?? [];
     const cancelled = state === "cancelled" || places.length === 0;
     const guest = { id: booking, reference: name, former, cancelled, places, entries, due };
-    for (const old of former) this.#bookings.delete(normalizeReference(old));
-    this.#bookings.set(normalizeReference(name), guest);
+    this.list.set(guest, seenAt);
     return guest;
   }
 
   /** Merges the fields from a partial server response into a stored booking.
    * @param {DoorBooking} guest @param {Partial<DoorBooking>} change */
   async #amendBooking(guest, change) {
-    const key = normalizeReference(guest.reference);
-    const amended = { ...(this.#bookings.get(key) ?? guest), ...change };
-    this.#bookings.set(key, amended);
+    const amended = { ...(this.list.find(guest.reference) ?? guest), ...change };
+    this.list.set(amended);
     if (amended.id) this.#idsUpdatedDuringDownload.add(amended.id);
-    await this.#saveList();
+    await this.list.save();
     return this.#withPendingChanges(amended);
   }
 
@@ -242,7 +195,7 @@ export class CheckInRegister {
     const url = `/v1/openings/${this.#opening}/bookings/${booking}/payment`;
     const response = await this.#shell.desk.request("PUT", url, { amount }, { id, timeoutMs: REQUEST_TIMEOUT_MS });
     this.#lastCommandPosition = response.as_of;
-    const stored = [...this.#bookings.values()].find((guest) => guest.id === booking);
+    const stored = this.list.all.find((guest) => guest.id === booking);
     if (stored) await this.#amendBooking(stored, { due: undefined });
   }
 
@@ -265,7 +218,8 @@ export class CheckInRegister {
    * @returns {Promise<Verdict>} */
   async check(credential, door, seats, { refusesUnpaid = false } = {}) {
     const [id, showing] = [uuid(), this.#showing];
-    const claims = "code" in credential ? await readCode(credential.code, this.#verificationKeys) : null;
+    await this.list.followOtherTabs();
+    const claims = "code" in credential ? await readCode(credential.code, this.list.verificationKeys) : null;
     if ("code" in credential && claims?.opening !== this.#opening) return { outcome: "invalid" };
     const reference = "code" in credential ? (claims?.reference ?? "") : credential.reference;
     const key = normalizeReference(reference);
@@ -274,7 +228,7 @@ export class CheckInRegister {
       try {
         const response = await this.#sendCheckIn(id, { ...credential, showing, door, seats }, refusesUnpaid);
         const guest = this.#storeBooking(response);
-        await this.#saveList();
+        await this.list.save();
         return { outcome: "admitted", guest, entry: guest.entries.find((entry) => entry.check_in === id) };
       } catch (error) {
         if (isRejection(error)) return this.#refusedCheckIn(error, reference);
@@ -283,9 +237,9 @@ export class CheckInRegister {
     }
 
     if (claims && claims.showing !== showing) return { outcome: "elsewhere", showing: claims.showing };
-    if ([...this.#bookings.values()].some(({ former }) => former.some((old) => normalizeReference(old) === key)))
+    if (this.list.all.some(({ former }) => former.some((old) => normalizeReference(old) === key)))
       return { outcome: "replaced" };
-    const storedBooking = this.#bookings.get(key) ?? (claims?.signed && bookingFromCode(claims));
+    const storedBooking = this.list.find(key) ?? (claims?.signed && bookingFromCode(claims));
     if (!storedBooking) return { outcome: "unlisted" };
     // A restore from backup can lose a booking and give its reference to a new one, which the old code must not admit.
     if (claims?.booking && storedBooking.id && claims.booking !== storedBooking.id) return { outcome: "unknown" };
@@ -305,15 +259,15 @@ export class CheckInRegister {
     };
     // Reuse the request's id, so that the check-in counts once if only the response was lost.
     this.#saveOffline({ ...entry, id, showing, shown: credential, reference: guest.reference });
-    this.#bookings.set(key, storedBooking);
-    await this.#saveList();
+    if (!this.list.find(key)) this.list.set(storedBooking, 0);
+    await this.list.save();
     return { outcome: "admitted", guest: this.#withPendingChanges(storedBooking), entry: { ...entry, check_in: id } };
   }
 
   /** @param {ApiError} error @param {string} reference @returns {Promise<Verdict>} */
   async #refusedCheckIn(error, reference) {
     const [outcome, { at, door, showing, booking: id, places, due }] = [checkInOutcome(error), error.document];
-    const guest = this.#bookings.get(normalizeReference(reference));
+    const guest = this.list.find(reference);
     if (outcome !== "unpaid") return { outcome, guest, entry: { at, door, seats: [] }, showing };
     // Store the booking even if the downloaded list lacks it, so that the guest can still pay if the network fails now.
     const unlisted = { reference: reference.toUpperCase(), former: [], cancelled: false, places, entries: [] };
@@ -326,7 +280,9 @@ export class CheckInRegister {
     if (!booking || !amount) return { outcome: "already-paid", guest };
     const payment = { id: uuid(), booking, reference, amount, at: new Date(this.#shell.now()).toISOString() };
     // Another tab of this browser may have taken the payment since the ticket was scanned.
-    const pending = this.#withPendingChanges(guest);
+    await this.list.followOtherTabs();
+    const isPaid = this.list.find(reference)?.id === booking && !this.list.find(reference)?.due;
+    const pending = this.#withPendingChanges(isPaid ? { ...guest, due: undefined } : guest);
     if (!pending.due) return { outcome: "already-paid", guest: pending, unrecorded: amount };
     /** @type {Verdict} */
     const paid = { outcome: "paid", guest: { ...guest, due: undefined }, paid: amount };
@@ -359,7 +315,7 @@ export class CheckInRegister {
     if (!this.#mustDecideOffline(normalizeReference(reference))) {
       try {
         await this.#sendCheckIn(id);
-        return await this.#saveList();
+        return await this.list.save();
       } catch (error) {
         this.#goOffline(error);
       }
@@ -380,11 +336,12 @@ export class CheckInRegister {
 
   /** Uploads this door's offline payments and check-ins, and downloads those of the other doors. */
   async catchUp() {
+    await this.list.followOtherTabs();
     try {
       for (const payment of this.payments.unsent) await this.#uploadPayment(payment);
       for (const record of this.unsent) await this.#uploadCheckIn(record);
       // Longer lists are downloaded less often: every 20 s for a thousand bookings.
-      const isDue = Math.abs(this.#shell.now() - this.listedAt) >= Math.min(this.#bookings.size * 20, 60_000);
+      const isDue = Math.abs(this.#shell.now() - this.list.listedAt) >= Math.min(this.list.all.length * 20, 60_000);
       if (isDue || this.aloneSince) await this.#downloadList();
       this.aloneSince = 0;
     } catch (error) {
@@ -419,7 +376,7 @@ export class CheckInRegister {
       if (response.seats.length === 0) refused = "cancelled";
       else if (normalizeReference(response.reference ?? response.booking) !== normalizeReference(record.reference))
         refused = "replaced";
-      await this.#saveList();
+      await this.list.save();
     } catch (error) {
       if (!isRejection(error)) throw error;
       // `id-reused` means that the online attempt, which listed no seats, was recorded and only its response was lost.
@@ -430,26 +387,25 @@ export class CheckInRegister {
   }
 
   async #downloadList() {
-    const shell = this.#shell;
+    const [shell, requestedAt] = [this.#shell, Date.now()];
     this.#idsUpdatedDuringDownload.clear();
     const bookings = await allBookings(shell.desk, this.#opening, {
       showing: this.#showing,
       ...(this.#lastCommandPosition && { after: this.#lastCommandPosition }),
     });
     for (const booking of bookings.filter((row) => !this.#idsUpdatedDuringDownload.has(row.booking)))
-      this.#storeBooking(booking);
-    this.types = await shell.ticketTypes({ showing: this.#showing, places: bookings.flatMap(({ places }) => places) });
+      this.#storeBooking(booking, requestedAt);
+    this.list.types = await shell.ticketTypes({
+      showing: this.#showing,
+      places: bookings.flatMap(({ places }) => places),
+    });
     try {
-      this.#verificationKeys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
+      this.list.verificationKeys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
     } catch (error) {
       // A server without receipt keys issues no ticket codes either, so no keys are needed.
       if (!isRejection(error)) throw error;
     }
-    this.listedAt = shell.now();
-    await this.#saveList();
+    this.list.listedAt = shell.now();
+    await this.list.save();
   }
 }
-
-/** @deprecated Use `CheckInRegister`. */
-export const DoorBook = CheckInRegister;
-/** @typedef {CheckInRegister} DoorBook */

@@ -3,20 +3,22 @@
 
 import { button, html } from "../widgets/markup.js";
 import { messages } from "./messages/door.messages.js";
-import { BarcodeDetector } from "../../qr/decode.js";
 
-const canReadCodes = BarcodeDetector !== undefined;
+/** @typedef {typeof import("../../qr/decode.js").BarcodeDetector} QrReader */
 
+/** The reader is not in the console's bundle, because the setting `pages.qr_reader` replaces it. */
+const QR_READER_URL = "/web/qr/decode.js";
 const SCAN_EVERY_MS = 120;
 /** A code that stays in view counts once. It counts again after this many consecutive frames without a code. */
 const EMPTY_FRAMES_BEFORE_RESCAN = 25;
 
 /** Shows the rear camera in `video` and calls `onCode` for each scanned code. Returns a function that stops the camera.
+ * @param {QrReader} BarcodeDetector
  * @param {HTMLVideoElement} video
  * @param {(code: string) => Promise<unknown>} onCode
  * @param {() => void} onEnded Called when the stream ends, including when the phone's screen lock stops it
  * @returns {Promise<() => void>} */
-async function startScanning(video, onCode, onEnded) {
+async function startScanning(BarcodeDetector, video, onCode, onEnded) {
   const reader = BarcodeDetector && new BarcodeDetector({ formats: ["qr_code"] });
   const stream = await navigator.mediaDevices.getUserMedia({
     video: { facingMode: "environment", width: { ideal: 1280 } },
@@ -53,6 +55,12 @@ async function startScanning(video, onCode, onEnded) {
 
 /** The camera preview and the button that turns it on. @param {(code: string) => Promise<unknown>} onCode */
 export function cameraPanel(onCode) {
+  // Staff can still type references if the reader cannot be loaded.
+  /** @type {Promise<QrReader>} */
+  const reader = import(QR_READER_URL).then(
+    ({ BarcodeDetector }) => BarcodeDetector,
+    () => undefined,
+  );
   const video = /** @type {HTMLVideoElement} */ (html("video", { "aria-hidden": "true", hidden: true }));
   const hint = html("p", { role: "status" });
   let stop = () => {};
@@ -61,7 +69,7 @@ export function cameraPanel(onCode) {
     async () => {
       startButton.hidden = true;
       try {
-        stop = await startScanning(video, onCode, () => {
+        stop = await startScanning(await reader, video, onCode, () => {
           [startButton.hidden, video.hidden, hint.textContent] = [false, true, ""];
         });
         // The user left the screen while the browser was asking for camera permission.
@@ -74,12 +82,8 @@ export function cameraPanel(onCode) {
     },
     { name: "camera" },
   );
-  if (!canReadCodes && isSecureContext) {
-    startButton.hidden = true;
-    hint.textContent = messages.noQrReader;
-  }
+  void reader.then((BarcodeDetector) => {
+    if (!BarcodeDetector && isSecureContext) [startButton.hidden, hint.textContent] = [true, messages.noQrReader];
+  });
   return { node: html("div", { class: "camera" }, video, startButton, hint), stop: () => stop() };
 }
-
-/** @deprecated Use `cameraPanel`. */
-export const cameraOf = cameraPanel;

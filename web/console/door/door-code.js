@@ -46,6 +46,3 @@ export async function readCode(code, keys) {
     return null;
   }
 }
-
-/** @deprecated Use `extractCode`. */
-export const codeIn = extractCode;

@@ -1,10 +1,10 @@
 // @ts-check
 // A showing's printable guest list, for checking guests in on paper.
 
-import { seatsIn as checkedInSeats } from "./arrivals.js";
+import { checkedInSeats } from "./arrivals.js";
 import { typeCounts } from "../prices/fares.js";
 import { button, html, table } from "../widgets/markup.js";
-import { moment as formatDateTime, money, placeNames, showingName } from "../localization/localization.js";
+import { formatDateTime, money, placeNames, showingName } from "../localization/localization.js";
 import { byPosition } from "./seat-order.js";
 import { messages } from "./messages/door.messages.js";
 import { units } from "../localization/messages/units.messages.js";

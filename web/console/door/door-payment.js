@@ -1,8 +1,7 @@
 // @ts-check
-// @inline
 // Paying at the door: the payment note and the payment buttons of a check-in result.
 
-import { seatsIn as checkedInSeats } from "./arrivals.js";
+import { checkedInSeats } from "./arrivals.js";
 import { button, html } from "../widgets/markup.js";
 import { money } from "../localization/localization.js";
 import { messages } from "./messages/door.messages.js";

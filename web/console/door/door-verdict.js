@@ -1,24 +1,26 @@
 // @ts-check
 // The door screen's texts for each check-in result, and the dialogs with which staff correct a scan.
 
-import { seatsIn as checkedInSeats } from "./arrivals.js";
+import { checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
 import { expectedPlaces } from "./door-payment.js";
 import { typeCounts } from "../prices/fares.js";
 import { html } from "../widgets/markup.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
+import { confirmDialog } from "../widgets/dialogs.js";
 import {
-  clock as formatTime,
-  moment as formatDateTime,
+  formatTime,
+  formatDateTime,
   money,
   placeNames,
   showingName,
-  when as formatShortTime,
+  formatShortTime,
 } from "../localization/localization.js";
+import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/door.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
+ * @typedef {import("../shell/shell.js").Showing} Showing
  * @typedef {import("./check-ins.js").Verdict} Verdict
  * @typedef {import("./check-ins.js").DoorBooking} DoorBooking
  * @typedef {import("../prices/fares.js").TicketType} TicketType
@@ -46,13 +48,22 @@ function partyArrivalText(guest) {
   return arrived < total || guest.entries.length > 1 ? messages.partlyCheckedIn(arrived, total) : "";
 }
 
-/** Where and when a guest with a ticket for another showing should go. @param {Shell["showings"][number]} showing */
-const directions = ({ hall, starts_at: startsAt, time_zone: zone }) =>
-  [hall, formatShortTime(startsAt, zone)].filter(Boolean).join(", ");
+/** Where and when a guest with a ticket for another showing should go. Venues reuse hall names and start times, so
+ * another venue is named first.
+ * @param {Showing} booked @param {Showing} [atDoor] */
+function directions(booked, atDoor) {
+  const isOtherVenue = Boolean(booked.venue) && booked.venue !== atDoor?.venue;
+  const place = isOtherVenue ? showingPlace(booked) : booked.hall;
+  return [
+    isOtherVenue ? messages.wrongVenue : messages.wrongShowing,
+    [place, formatShortTime(booked.starts_at, booked.time_zone)].filter(Boolean).join(", "),
+    messages.ticketIsFor(showingLabel(booked)),
+  ];
+}
 
 /** The texts for a check-in result: `[headline, large text, explanation]`.
- * @param {Shell} shell @param {Verdict} verdict */
-export function verdictTexts(shell, verdict) {
+ * @param {Shell} shell @param {Verdict} verdict @param {Showing} [atDoor] The door's own showing */
+export function verdictTexts(shell, verdict, atDoor) {
   const { outcome, guest, entry, showing } = verdict;
   const [otherShowing, places] = [
     shell.showings.find((candidate) => candidate.showing === showing),
@@ -82,7 +93,7 @@ export function verdictTexts(shell, verdict) {
       ];
     case "elsewhere":
       return otherShowing
-        ? [messages.wrongShowing, directions(otherShowing), messages.ticketIsFor(showingLabel(otherShowing))]
+        ? directions(otherShowing, atDoor)
         : [messages.wrongShowing, "", messages.ticketIsFor(showing ?? "")];
     case "cancelled":
       return [messages.bookingCancelled, "", toBoxOffice];
@@ -131,12 +142,3 @@ export const askToUndo = (shell, guest, entry) =>
     no: messages.keepCheckIn,
     yes: messages.undoCheckIn,
   });
-
-/** @deprecated Use `showingLabel`. */
-export const nameOf = showingLabel;
-/** @deprecated Use `checkInPlaces`. */
-export const placesOf = checkInPlaces;
-/** @deprecated Use `shortPlaceNames`. */
-export const namesOf = shortPlaceNames;
-/** @deprecated Use `verdictTexts`. */
-export const wordsOf = verdictTexts;

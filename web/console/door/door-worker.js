@@ -1,54 +1,88 @@
 // @ts-check
-// A service worker that caches the console's files, so that the door screen can be reloaded offline. It tries the
-// network first, and never caches API responses.
+// A service worker that caches the console's files, so that the door screen can be reloaded offline. The page is
+// fetched network first, and API responses are never cached.
 
 const CACHE_NAME = "usher-console";
+const PAGE_PATH = "/console";
+const QR_READER_PATH = "/web/qr/decode.js";
+const VERSIONED_FILE_PATTERN = /^\/web\/v-\w+\//;
 /** After this timeout the cached file is used, and the network is skipped for the same time again. */
 const FETCH_TIMEOUT_MS = 4_000;
+const DOWNLOAD_TIMEOUT_MS = 120_000;
 let offlineUntil = 0;
+let cacheWriteQueue = Promise.resolve();
 
-/** The cache key for a URL, or null if it is not one of the console's files. @param {string} url */
-function cacheKeyOf(url) {
-  const { origin, pathname } = new URL(url);
-  if (origin !== location.origin) return null;
-  return /^\/console\/?$/.test(pathname) ? "/console" : pathname.startsWith("/web/") ? pathname : null;
-}
+/** @param {string} path */
+const fromCache = (path) => caches.match(path, { cacheName: CACHE_NAME, ignoreVary: true });
 
-/** @param {string} name */
-async function networkFirst(name) {
-  const cache = await caches.open(CACHE_NAME);
-  const cached = await cache.match(name, { ignoreVary: true });
-  if (cached && Date.now() < offlineUntil) return cached;
+/** @param {string} path */
+async function networkFirst(path) {
+  const cached = await fromCache(path);
+  if (!cached) return fetch(path);
+  if (Date.now() < offlineUntil) return cached;
   try {
-    const response = await fetch(name, { signal: cached ? AbortSignal.timeout(FETCH_TIMEOUT_MS) : null });
-    if (!response.ok) return cached ?? response;
-    // Respond from the cache, because the fetch timeout would abort `response` while a slow device is still reading it.
-    await cache.put(name, response);
-    return (await cache.match(name, { ignoreVary: true })) ?? Response.error();
+    const response = await fetch(path, { signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
+    // Read the body now, because the timeout would abort it while a slow device is still reading it.
+    return response.ok ? new Response(await response.blob(), response) : cached;
   } catch {
     offlineUntil = Date.now() + FETCH_TIMEOUT_MS;
-    return cached ?? Response.error();
+    return cached;
   }
 }
 
-addEventListener("fetch", (/** @type {any} */ event) => {
-  const name = cacheKeyOf(event.request.url);
-  if (name && event.request.method === "GET") event.respondWith(networkFirst(name));
-});
-
-/** Caches a file and, recursively, the scripts and style sheets that it references.
- * @param {string} name @param {Set<string>} seen */
-async function precache(name, seen) {
-  if (seen.has(name)) return;
-  seen.add(name);
-  const response = await networkFirst(name);
-  if (!response.ok) throw new Error(`${name} cannot be kept`);
-  const references = [...(await response.text()).matchAll(/(?:from |src=|href=)["']([./][^"']+\.(?:js|css))["']/g)];
-  await Promise.all(references.map(([, path]) => precache(new URL(path, location.origin + name).pathname, seen)));
+/** Downloads a file, unless it is versioned and already cached. @param {string} path */
+async function download(path) {
+  const isVersioned = VERSIONED_FILE_PATTERN.test(path);
+  const response =
+    (isVersioned && (await fromCache(path))) ||
+    (await fetch(path, { signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) }));
+  // During a rolling release, another release may respond. Its file is not marked immutable and must not be cached.
+  if (!response.ok || (isVersioned && !response.headers.get("cache-control")?.includes("immutable")))
+    throw new Error(`${path} is not available`);
+  return response;
 }
+
+/** The files that the page links to, or that the QR reader imports. @param {string} path @param {Response} response */
+async function referencesOf(path, response) {
+  if (VERSIONED_FILE_PATTERN.test(path)) return [];
+  const pattern = path === PAGE_PATH ? /(?:src|href)="(\/web\/[^"]+)"/g : /from ["'](\.[^"']+)["']/g;
+  const references = [...(await response.clone().text()).matchAll(pattern)];
+  const paths = references.map(([, name]) => new URL(name, location.origin + path).pathname);
+  if (path === PAGE_PATH && !paths.every((name) => VERSIONED_FILE_PATTERN.test(name)))
+    throw new Error("the page is from a release without versioned files");
+  return paths;
+}
+
+/** Caches all files of one release. The page comes last, so that the cached page never lacks a file. */
+async function cacheRelease() {
+  const paths = new Set([PAGE_PATH, QR_READER_PATH]);
+  /** @type {[string, Response][]} */
+  const files = [];
+  for (const path of paths) {
+    const response = await download(path);
+    for (const reference of await referencesOf(path, response)) paths.add(reference);
+    files.unshift([path, response]);
+  }
+  const cache = await caches.open(CACHE_NAME);
+  for (const [path, response] of files) await cache.put(path, response);
+  const outdated = (await cache.keys()).filter(({ url }) => !paths.has(new URL(url).pathname));
+  await Promise.all(outdated.map((request) => cache.delete(request, { ignoreVary: true })));
+}
+
+addEventListener("fetch", (/** @type {any} */ event) => {
+  const { origin, pathname } = new URL(event.request.url);
+  if (event.request.method !== "GET" || origin !== location.origin) return;
+  if (/^\/console\/?$/.test(pathname)) {
+    event.respondWith(networkFirst(PAGE_PATH));
+    // If caching fails, the previous copy stays and the next page load tries again.
+    cacheWriteQueue = cacheWriteQueue.then(cacheRelease).catch(() => {});
+    event.waitUntil(cacheWriteQueue);
+  } else if (VERSIONED_FILE_PATTERN.test(pathname))
+    event.respondWith(fromCache(pathname).then((cached) => cached ?? fetch(event.request)));
+  else if (pathname.startsWith("/web/")) event.respondWith(networkFirst(pathname));
+});
 
 // The page that registers this worker was loaded before it existed, so its files must be cached explicitly.
 addEventListener("install", (/** @type {any} */ event) => {
-  const seen = new Set();
-  event.waitUntil(Promise.all(["/console", "/web/console/door/door.js"].map((name) => precache(name, seen))));
+  event.waitUntil(cacheRelease().then(() => Reflect.get(globalThis, "skipWaiting")()));
 });

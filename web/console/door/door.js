@@ -1,26 +1,19 @@
 // @ts-check
 // The door screen: scans admission tickets and tells staff whether to let the guests in.
 
-import { cameTwice as hasDuplicateCheckIn, seatsIn as checkedInSeats } from "./arrivals.js";
-import { DoorBook as CheckInRegister, seatsOf } from "./check-ins.js";
-import { cameraOf as cameraPanel } from "./door-camera.js";
-import { codeIn as extractCode } from "./door-code.js";
+import { hasDuplicateCheckIn, checkedInSeats } from "./arrivals.js";
+import { CheckInRegister, seatsOf } from "./check-ins.js";
+import { cameraPanel } from "./door-camera.js";
+import { extractCode } from "./door-code.js";
 import { doorList, doorListLinks } from "./door-list.js";
 import { expectedPlaces, paymentButtons, paymentNote } from "./door-payment.js";
-import {
-  askToUndo,
-  askWhoIsHere,
-  nameOf as showingLabel,
-  namesOf as shortPlaceNames,
-  placesOf as checkInPlaces,
-  wordsOf as verdictTexts,
-} from "./door-verdict.js";
+import { askToUndo, askWhoIsHere, showingLabel, shortPlaceNames, checkInPlaces, verdictTexts } from "./door-verdict.js";
 import { selectedShowing, showingChooser } from "./showing-chooser.js";
 import { typeCounts } from "../prices/fares.js";
-import { small as drawOverview } from "../hall/hall-drawing.js";
+import { drawOverview } from "../hall/hall-drawing.js";
 import { loggedField } from "../widgets/logged-field.js";
-import { button, form, html, redraw, story as timelineList } from "../widgets/markup.js";
-import { clock as formatTime, money, number, second as formatTimeWithSeconds } from "../localization/localization.js";
+import { button, form, html, redraw, timelineList } from "../widgets/markup.js";
+import { formatTime, money, number, formatTimeWithSeconds } from "../localization/localization.js";
 import { messages } from "./messages/door.messages.js";
 
 /** @typedef {import("../shell/shell.js").Shell} Shell */
@@ -51,9 +44,9 @@ async function registerWorker() {
 
 /** @param {Shell} shell @param {CheckInRegister} register */
 function networkStatusText(shell, register) {
-  if (!register.aloneSince) return register.listedAt ? messages.listSaved : "";
+  if (!register.aloneSince) return register.list.listedAt ? messages.listSaved : "";
   const [since, unsent] = [formatTime(register.aloneSince, shell.zone), register.unsent.length];
-  if (!register.listedAt) return messages.offlineWithoutList;
+  if (!register.list.listedAt) return messages.offlineWithoutList;
   return messages.offlineSince(since, unsent);
 }
 
@@ -126,7 +119,7 @@ export async function mount(section, shell) {
   // Put the showing in the URL, so that a later reload stays on the showing whose list is stored on this device.
   history.replaceState(history.state, "", shell.link("door", { showing: showing.showing }));
   const register = new CheckInRegister(shell, showing.showing);
-  await register.recall();
+  await register.list.restore(shell.now());
 
   const [count, networkStatus, conflicts, latest] = ["in", "net", "mistakes", "latest"].map((name) =>
     html("div", { class: name }),
@@ -228,7 +221,7 @@ export async function mount(section, shell) {
       });
     const places = checkInPlaces({ guest, entry });
     const admitPartOfParty = async () => {
-      const seats = await askWhoIsHere(places, register.types);
+      const seats = await askWhoIsHere(places, register.list.types);
       if (seats.length > 0)
         await enqueueCorrection(() =>
           register.undo(guest, id).then(() => register.check({ reference: guest.reference }, doorName(), seats)),
@@ -250,12 +243,12 @@ export async function mount(section, shell) {
     redraw(result, html("b", {}, "…"));
     const verdict = await decide();
     const [[headline, largeText, explanation], isAdmitted] = [
-      verdictTexts(shell, verdict),
+      verdictTexts(shell, verdict, showing),
       verdict.outcome === "admitted",
     ];
     const places = isAdmitted ? checkInPlaces(verdict) : [];
     const isWaiting = ["unpaid", "already-paid"].includes(verdict.outcome);
-    const types = typeCounts(register.types, isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places);
+    const types = typeCounts(register.list.types, isWaiting && verdict.guest ? expectedPlaces(verdict.guest) : places);
     const note = paymentNote(verdict, register.aloneSince > 0);
     result.dataset.result = verdict.outcome;
     redraw(

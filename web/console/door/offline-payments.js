@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The payments that a door took while offline. They stay in this browser until they are uploaded.
 
 /**

@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // The door screen's menu of showings, which lists the current and upcoming showings first.
 
 import { html } from "../widgets/markup.js";
-import { language, when as formatShortTime } from "../localization/localization.js";
-import { listed as listedShowings, searchField } from "../showings/showing-search.js";
+import { language, formatShortTime } from "../localization/localization.js";
+import { listedShowings, searchField } from "../showings/showing-search.js";
 import { showingNameParts } from "../../shared/showing-name.js";
 import { messages } from "./messages/door.messages.js";
 

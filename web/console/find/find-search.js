@@ -2,18 +2,13 @@
 // Searches by booking reference, queue ticket, payment reference or seat. A query can match more than one of these, so
 // each is tried.
 
-import { HOUSE as STAFF_TICKET, referenceOf } from "../bookings/booking-actions.js";
-import { Refused as ApiError } from "../shell/api-client.js";
-import { codeIn as extractCode, readCode } from "../door/door-code.js";
-import { kindOf as problemKind } from "../localization/problems.js";
-import {
-  moment as formatDateTime,
-  placeNames,
-  showingName,
-  when as formatShortTime,
-} from "../localization/localization.js";
-import { seatsCalled as findSeatsByName } from "../hall/seat-search.js";
-import { listed as listedShowings, matching as matchingShowings } from "../showings/showing-search.js";
+import { STAFF_TICKET, referenceOf } from "../bookings/booking-actions.js";
+import { ApiError } from "../shell/api-client.js";
+import { extractCode, readCode } from "../door/door-code.js";
+import { problemKind } from "../localization/problems.js";
+import { formatDateTime, placeNames, showingName, formatShortTime } from "../localization/localization.js";
+import { findSeatsByName } from "../hall/seat-search.js";
+import { listedShowings, matchingShowings } from "../showings/showing-search.js";
 import { messages } from "./messages/find.messages.js";
 
 /**
@@ -141,8 +136,3 @@ export async function search(shell, text) {
     .filter((match, index) => all.findIndex((other) => idOf(other) === idOf(match)) === index)
     .slice(0, MAX_MATCHES);
 }
-
-/** @deprecated Use `MAX_MATCHES`. */
-export const MOST = MAX_MATCHES;
-/** @deprecated Use `resolveScannedCode`. */
-export const withoutCode = resolveScannedCode;

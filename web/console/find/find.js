@@ -2,42 +2,27 @@
 // The find screen: looks up a visitor's bookings and history, and suggests what staff should tell them.
 
 import {
-  HOUSE as STAFF_TICKET,
-  arrivalOf as checkInSummary,
-  awaitedUntil as awaitingPaymentText,
+  STAFF_TICKET,
+  checkInSummary,
+  awaitingPaymentText,
   cancelBooking,
   cancelSeat,
-  markPaidBack as markRefunded,
+  markRefunded,
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
-import { without as ignoreApiError } from "../shell/api-client.js";
-import { cameraOf as cameraPanel } from "../door/door-camera.js";
+import { ignoreApiError } from "../shell/api-client.js";
+import { cameraPanel } from "../door/door-camera.js";
 import { typeCounts } from "../prices/fares.js";
-import { MOST as MAX_MATCHES, search, withoutCode as resolveScannedCode } from "./find-search.js";
-import {
-  acts as actionList,
-  button,
-  facts as definitionList,
-  form,
-  html,
-  redraw,
-  story as timelineList,
-} from "../widgets/markup.js";
+import { MAX_MATCHES, search, resolveScannedCode } from "./find-search.js";
+import { actionList, button, definitionList, form, html, redraw, timelineList } from "../widgets/markup.js";
 import { removeTicket } from "../sources/removals.js";
-import {
-  language,
-  moment as formatDateTime,
-  money,
-  number,
-  placeNames,
-  sums as formatTotals,
-} from "../localization/localization.js";
+import { language, formatDateTime, money, number, placeNames, formatTotals } from "../localization/localization.js";
 import { replaceCode, showTicket } from "../bookings/ticket-actions.js";
 import { paymentText, recordPayment, recordPaymentLabel } from "../bookings/venue-payment.js";
 import en from "../../languages/en.js";
 import ko from "../../languages/ko.js";
-import { story as describeHistory } from "../../waiting-room/story.js";
+import { describeHistory } from "../../waiting-room/story.js";
 import { showingLabel, showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/find.messages.js";
 

@@ -1,7 +1,7 @@
 // @ts-check
 // Draws seating plans as SVG: a small read-only overview, or a detailed interactive map.
 
-import { drawn as drawAreas } from "../../seats/areas.js";
+import { drawAreas } from "../../seats/areas.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { Hall, extentOf } from "../../seats/hall.js";
 import { messages } from "./messages/hall.messages.js";
@@ -173,12 +173,3 @@ export function drawDetailed(hall, classify, seats = hall.seats) {
   show(classify);
   return { svg, show, groups };
 }
-
-/** @deprecated Use `MAX_DETAILED_SEATS`. */
-export const LEGIBLE = MAX_DETAILED_SEATS;
-/** @deprecated Use `seatPath`. */
-export const outline = seatPath;
-/** @deprecated Use `drawOverview`. */
-export const small = drawOverview;
-/** @deprecated Use `drawDetailed`. */
-export const large = drawDetailed;

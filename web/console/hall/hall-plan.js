@@ -2,8 +2,8 @@
 // The console's interactive seat map, operated by pointer or arrow keys. A large hall is shown as an overview, plus a
 // detailed map of the area that the user clicked.
 
-import { LEGIBLE as MAX_DETAILED_SEATS, large as drawDetailed, small as drawOverview } from "./hall-drawing.js";
-import { categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
+import { MAX_DETAILED_SEATS, drawDetailed, drawOverview } from "./hall-drawing.js";
+import { categoryTitle, seatStateLabels } from "./live-seats.js";
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/hall.messages.js";
 import { nearest } from "../../seats/hall.js";

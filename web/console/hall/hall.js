@@ -1,16 +1,16 @@
 // @ts-check
 // The hall screen: shows who has each seat, and offers the box office's actions on it.
 
-import { overridden as withOverrides } from "../prices/fares.js";
-import { outline as seatPath } from "./hall-drawing.js";
+import { withOverrides } from "../prices/fares.js";
+import { seatPath } from "./hall-drawing.js";
 import { HallPlan } from "./hall-plan.js";
-import { LiveSeats, categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
+import { LiveSeats, categoryTitle, seatStateLabels } from "./live-seats.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
-import { moment as formatDateTime, number, showingName, sums as formatTotals } from "../localization/localization.js";
-import { moving as startMove } from "./seat-move.js";
+import { formatDateTime, number, showingName, formatTotals } from "../localization/localization.js";
+import { startMove } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
-import { seatsListed as parseSeatList } from "./seat-search.js";
-import { listed as listedShowings, searchField } from "../showings/showing-search.js";
+import { parseSeatList } from "./seat-search.js";
+import { listedShowings, searchField } from "../showings/showing-search.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { showingLabel } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";

@@ -1,7 +1,7 @@
 // @ts-check
 // A showing's current seat states. The first request loads all seats, and later ones load only the changes.
 
-import { Refused as ApiError } from "../shell/api-client.js";
+import { ApiError } from "../shell/api-client.js";
 import { messages } from "./messages/hall.messages.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
@@ -61,8 +61,3 @@ export class LiveSeats {
     return changed;
   }
 }
-
-/** @deprecated Use `seatStateLabels`. */
-export const looks = seatStateLabels;
-/** @deprecated Use `categoryTitle`. */
-export const categoryOf = categoryTitle;

@@ -1,12 +1,11 @@
 // @ts-check
-// @served-as seat-deeds.js
 // Box office actions on selected seats: hold, extend, release, block and put on sale.
 
 import { faresOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { html } from "../widgets/markup.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { sums as formatTotals } from "../localization/localization.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatTotals } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
@@ -62,18 +61,3 @@ export const putOnSale = ({ shell, showing, seats }) =>
   shell.send(`${messages.seatsOnSale} ${seatNames(seats)}`, "PATCH", `/showings/${showing}/seats`, {
     free: idsOf(seats),
   });
-
-/** @deprecated Use `seatNames`. */
-export const namesOf = seatNames;
-/** @deprecated Use `totalPrice`. */
-export const totalOf = totalPrice;
-/** @deprecated Use `holdSeats`. */
-export const hold = holdSeats;
-/** @deprecated Use `extendHold`. */
-export const extend = extendHold;
-/** @deprecated Use `releaseHold`. */
-export const release = releaseHold;
-/** @deprecated Use `blockSeats`. */
-export const block = blockSeats;
-/** @deprecated Use `putOnSale`. */
-export const free = putOnSale;

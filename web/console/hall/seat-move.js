@@ -4,11 +4,11 @@
 import { referenceOf } from "../bookings/booking-actions.js";
 import { faresOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
-import { acts as actionList, button, form, html, redraw } from "../widgets/markup.js";
+import { actionList, button, form, html, redraw } from "../widgets/markup.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
 import { units } from "../localization/messages/units.messages.js";
-import { idsOf, namesOf as seatNames, totalOf as totalPrice } from "./seat-actions.js";
+import { idsOf, seatNames, totalPrice } from "./seat-actions.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
@@ -86,6 +86,3 @@ export function startMove(shell, { booking, from, look: stateOf, list: priceList
     },
   };
 }
-
-/** @deprecated Use `startMove`. */
-export const moving = startMove;

@@ -2,33 +2,20 @@
 // The panel beside the seat map: who has the selected seats, their history, and the actions that the key allows.
 
 import {
-  HOUSE as STAFF_TICKET,
-  arrivalOf as checkInSummary,
-  awaitedUntil as awaitingPaymentText,
+  STAFF_TICKET,
+  checkInSummary,
+  awaitingPaymentText,
   cancelBooking,
   cancelSeat,
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
 import { faresOf, typeCounts } from "../prices/fares.js";
-import { categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
-import { acts as actionList, button, facts as definitionList, html, story as timelineList } from "../widgets/markup.js";
-import {
-  moment as formatDateTime,
-  second as formatTimeWithSeconds,
-  sums as formatTotals,
-  when as formatShortTime,
-} from "../localization/localization.js";
-import {
-  block as blockSeats,
-  extend as extendHold,
-  free as putOnSale,
-  hold as holdSeats,
-  namesOf as seatNames,
-  release as releaseHold,
-  totalOf as totalPrice,
-} from "./seat-actions.js";
-import { book as bookSeats } from "./seat-sale.js";
+import { categoryTitle, seatStateLabels } from "./live-seats.js";
+import { actionList, button, definitionList, html, timelineList } from "../widgets/markup.js";
+import { formatDateTime, formatTimeWithSeconds, formatTotals, formatShortTime } from "../localization/localization.js";
+import { blockSeats, extendHold, putOnSale, holdSeats, seatNames, releaseHold, totalPrice } from "./seat-actions.js";
+import { bookSeats } from "./seat-sale.js";
 import { showTicket } from "../bookings/ticket-actions.js";
 import { recordPayment, recordPaymentLabel, venuePaymentText } from "../bookings/venue-payment.js";
 import { messages } from "./messages/hall.messages.js";

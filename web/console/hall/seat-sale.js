@@ -1,18 +1,14 @@
 // @ts-check
 // The box office's sale dialog, in which staff enter each seat's ticket type and the amount paid.
 
-import {
-  amountOf as amountText,
-  priceOf as parsePrice,
-  unclearAmount as invalidAmountMessage,
-} from "../prices/amounts.js";
-import { choice as selectInput } from "../widgets/draft-fields.js";
+import { amountText, parsePrice, invalidAmountMessage } from "../prices/amounts.js";
+import { selectInput } from "../widgets/draft-fields.js";
 import { currencyOf, faresOf, typeTitle } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { sums as formatTotals } from "../localization/localization.js";
-import { idsOf, namesOf as seatNames } from "./seat-actions.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatTotals } from "../localization/localization.js";
+import { idsOf, seatNames } from "./seat-actions.js";
 import { uuid } from "../../shared/digest.js";
 import { showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/hall.messages.js";
@@ -122,6 +118,3 @@ export async function bookSeats({ shell, showing, seats, prices }, staffHold) {
   });
   if (booked) shell.tell(messages.booked(booked.reference));
 }
-
-/** @deprecated Use `bookSeats`. */
-export const book = bookSeats;

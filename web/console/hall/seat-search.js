@@ -24,8 +24,3 @@ export function parseSeatList(hall, text) {
   const found = names.map((name) => findSeatsByName(hall, name));
   return { seats: [...new Set(found.flat())], unclear: names.filter((_, index) => found[index].length !== 1) };
 }
-
-/** @deprecated Use `findSeatsByName`. */
-export const seatsCalled = findSeatsByName;
-/** @deprecated Use `parseSeatList`. */
-export const seatsListed = parseSeatList;

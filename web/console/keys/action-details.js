@@ -1,9 +1,8 @@
 // @ts-check
-// @inline
 // Formats the details of staff actions in the console's language. The API sends them as terse English text, followed by
 // the reason that staff typed (see projector/src/booking/staff_actions.rs).
 
-import { moment as formatDateTime, showingName } from "../localization/localization.js";
+import { formatDateTime, showingName } from "../localization/localization.js";
 import { allRules } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
 import { messages } from "./messages/action-log.messages.js";

@@ -1,10 +1,9 @@
 // @ts-check
-// @served-as acts.js
 // The list of staff actions recorded in the log: who did what, and when.
 
 import { detailText } from "./action-details.js";
-import { html, story as timelineList } from "../widgets/markup.js";
-import { when as formatShortTime } from "../localization/localization.js";
+import { html, timelineList } from "../widgets/markup.js";
+import { formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/action-log.messages.js";
 
 /** @param {string} event */
@@ -23,8 +22,3 @@ export function actionLog({ watch: monitor, zone, showings }) {
     ),
   ];
 }
-
-/** @deprecated Use `actionLabel`. */
-export const deedOf = actionLabel;
-/** @deprecated Use `actionLog`. */
-export const whoDidWhat = actionLog;

@@ -1,10 +1,10 @@
 // @ts-check
 // The keys screen: lists, creates and withdraws staff keys, and shows the actions taken with them.
 
-import { deedOf as actionLabel, whoDidWhat as actionLog } from "./action-log.js";
+import { actionLabel, actionLog } from "./action-log.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
-import { ask as confirmDialog, choose as showDialog } from "../widgets/dialogs.js";
-import { when as formatShortTime } from "../localization/localization.js";
+import { confirmDialog, showDialog } from "../widgets/dialogs.js";
+import { formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/keys.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

@@ -2,10 +2,10 @@
 // The columns and filters of each list on the lists screen.
 
 import {
-  HOUSE as STAFF_TICKET,
-  arrivalOf as checkInSummary,
-  awaitedUntil as awaitingPaymentText,
-  markPaidBack as markRefunded,
+  STAFF_TICKET,
+  checkInSummary,
+  awaitingPaymentText,
+  markRefunded,
   referenceOf,
   releaseUnpaid,
 } from "../bookings/booking-actions.js";
@@ -17,8 +17,8 @@ import {
   recordPaymentLabel,
 } from "../bookings/venue-payment.js";
 import { button, html } from "../widgets/markup.js";
-import { moment as formatDateTime, number, placeNames, sums as formatTotals } from "../localization/localization.js";
-import { listed as listedShowings } from "../showings/showing-search.js";
+import { formatDateTime, number, placeNames, formatTotals } from "../localization/localization.js";
+import { listedShowings } from "../showings/showing-search.js";
 import { showingLabel, showingLabelOf } from "../showings/showing-label.js";
 import { messages } from "./messages/lists.messages.js";
 
@@ -191,6 +191,3 @@ export function listDefinitions(shell) {
     },
   };
 }
-
-/** @deprecated Use `listDefinitions`. */
-export const listsOf = listDefinitions;

@@ -3,16 +3,12 @@
 
 import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
-import { without as ignoreApiError } from "../shell/api-client.js";
-import { listsOf as listDefinitions, showingChoices } from "./list-columns.js";
+import { ignoreApiError } from "../shell/api-client.js";
+import { listDefinitions, showingChoices } from "./list-columns.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { button, field, form, html, redraw, table } from "../widgets/markup.js";
-import { moment as formatDateTime, number, showingName, sums as formatTotals } from "../localization/localization.js";
-import {
-  listed as listedShowings,
-  onlyListed as listedShowingsParam,
-  searchField,
-} from "../showings/showing-search.js";
+import { formatDateTime, number, showingName, formatTotals } from "../localization/localization.js";
+import { listedShowings, listedShowingsParam, searchField } from "../showings/showing-search.js";
 import { messages } from "./messages/lists.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

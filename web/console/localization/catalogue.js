@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Joins a feature's English and Korean messages. It imports nothing, so that any module can have a catalogue.
 
 /** Returns an object whose properties are read in the page's current language, which staff can switch at any time.

@@ -1,5 +1,4 @@
 // @ts-check
-// @served-as say.js
 // Formats numbers, money, times and names in the console's language. Texts are in each feature's `messages` folder.
 
 import { money as formatMoney } from "../../shared/money.js";
@@ -18,10 +17,6 @@ export const localize = (en, ko) => (language() === "ko" ? ko : en);
 
 /** @param {number} value */
 export const number = (value) => value.toLocaleString(language());
-
-/** @deprecated Use `units`.
- * @param {number} count @param {string} en The singular noun @param {string} ko */
-export const formatCount = (count, en, ko) => number(count) + localize(` ${en}${count === 1 ? "" : "s"}`, ko);
 
 /** @param {number} count */
 export const formatPeople = (count) => units.people(count);
@@ -100,22 +95,3 @@ export function placeNames(places) {
     })
     .join(", ");
 }
-
-/** @deprecated Use `localize`. */
-export const say = localize;
-/** @deprecated Use `units`. */
-export const counted = formatCount;
-/** @deprecated Use `formatPeople`. */
-export const people = formatPeople;
-/** @deprecated Use `formatTotals`. */
-export const sums = formatTotals;
-/** @deprecated Use `localizedTitle`. */
-export const titled = localizedTitle;
-/** @deprecated Use `formatTime`. */
-export const clock = formatTime;
-/** @deprecated Use `formatTimeWithSeconds`. */
-export const second = formatTimeWithSeconds;
-/** @deprecated Use `formatDateTime`. */
-export const moment = formatDateTime;
-/** @deprecated Use `formatShortTime`. */
-export const when = formatShortTime;

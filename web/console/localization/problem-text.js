@@ -1,11 +1,10 @@
 // @ts-check
-// @inline
 // Turns the API's problem documents into messages for staff. The API's own `title` and `detail` are never shown,
 // because they are in English and use the internal names of fields and settings.
 
 import { lookUp } from "./catalogue.js";
 import { placeNames } from "./localization.js";
-import { kindOf as problemKind } from "./problems.js";
+import { problemKind } from "./problems.js";
 import { allRules } from "../rules/rule-meanings.js";
 import { ruleName, ruleValue } from "../rules/rule-text.js";
 import { messages } from "./messages/problems.messages.js";

@@ -75,12 +75,3 @@ export function toLocalTime(ms, zone) {
   const [, secondOccurrence] = possibleTimestamps(local, zone);
   return secondOccurrence === undefined ? { local } : { local, later: ms >= secondOccurrence };
 }
-
-/** @deprecated Use `utcOffsetMs`. */
-export const ahead = utcOffsetMs;
-/** @deprecated Use `possibleTimestamps`. */
-export const instants = possibleTimestamps;
-/** @deprecated Use `toTimestamp`. */
-export const instant = toTimestamp;
-/** @deprecated Use `toLocalTime`. */
-export const timeOf = toLocalTime;

@@ -1,8 +1,8 @@
 // @ts-check
 // The alarms that turn the status banner red. Each needs immediate attention, and only the first active one is shown.
 
-import { number, people as formatPeople, when as formatShortTime } from "../localization/localization.js";
-import { concentration as dominantSource, liveTickets } from "../sources/source-report.js";
+import { number, formatPeople, formatShortTime } from "../localization/localization.js";
+import { dominantSource, liveTickets } from "../sources/source-report.js";
 import { messages } from "./messages/monitoring.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -209,14 +209,3 @@ export function activeAlarm(sale) {
   ];
   return alarms.map((alarm) => alarm(sale)).find(Boolean) || null;
 }
-
-/** @deprecated Use `STALE_AFTER_MS`. */
-export const OLD_MS = STALE_AFTER_MS;
-/** @deprecated Use `viewAgeMs`. */
-export const ageOf = viewAgeMs;
-/** @deprecated Use `isReceiverFailing`. */
-export const isSilent = isReceiverFailing;
-/** @deprecated Use `currentPause`. */
-export const pauseOf = currentPause;
-/** @deprecated Use `activeAlarm`. */
-export const alarmOf = activeAlarm;

@@ -1,11 +1,10 @@
 // @ts-check
-// @served-as watch.js
 // Polls the data that the console needs besides an opening's status, and tracks how long conditions have lasted.
 
-import { without as ignoreApiError } from "../shell/api-client.js";
+import { ignoreApiError } from "../shell/api-client.js";
 import { Flow } from "../flow.js";
 import { paceOf, soldOverTime } from "./pace.js";
-import { onlyListed as listedShowingsParam } from "../showings/showing-search.js";
+import { listedShowingsParam } from "../showings/showing-search.js";
 import { SourceReport } from "../sources/source-report.js";
 
 /**
@@ -171,6 +170,3 @@ export class SaleMonitor {
     );
   }
 }
-
-/** @deprecated Use `SaleMonitor`. */
-export const Watch = SaleMonitor;

@@ -1,9 +1,9 @@
 // @ts-check
 // The webhooks screen: each receiver's delivery status and dead letters.
 
-import { isSilent as isReceiverFailing } from "./alarms.js";
+import { isReceiverFailing } from "./alarms.js";
 import { button, html, redraw, table } from "../widgets/markup.js";
-import { number, when as formatShortTime } from "../localization/localization.js";
+import { number, formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/monitoring.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

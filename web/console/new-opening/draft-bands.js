@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The price bands of a draft's halls: their prices, and the showings that they apply to.
 
 import { bandFieldset } from "../prices/band-editor.js";

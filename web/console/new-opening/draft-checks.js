@@ -1,12 +1,11 @@
 // @ts-check
-// @inline
 // Checks that concern a draft's programme as a whole: overlapping showings, and probable mistakes.
 
 import { placeOf, showingLabel } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { unpricedHalls } from "./hall-prices.js";
 import { shortList } from "../widgets/long-lists.js";
-import { instant as toTimestamp } from "../localization/venue-time.js";
+import { toTimestamp } from "../localization/venue-time.js";
 import { messages } from "./messages/new-opening.messages.js";
 
 /** @typedef {import("./draft.js").Draft} Draft */

@@ -3,13 +3,13 @@
 
 import { seatsOf } from "./draft.js";
 import { hallName, placeOf } from "./draft-names.js";
-import { choice as selectInput, files as fileInput, input as boundInput } from "../widgets/draft-fields.js";
+import { selectInput, fileInput, boundInput } from "../widgets/draft-fields.js";
 import { layoutForm } from "./draft-layout.js";
 import { draftCopy, draftImport } from "./draft-schedule.js";
 import { blankShowing, showingFields } from "./draft-showings.js";
-import { faultList as fileErrorList, ignoredText, isQuestion as needsAnswer } from "../plans/file-errors.js";
+import { fileErrorList, ignoredText, needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
-import { kindNames, preview as hallPreview } from "../plans/hall-preview.js";
+import { kindNames, hallPreview } from "../plans/hall-preview.js";
 import {
   addHallFromFile,
   clearLayout,
@@ -20,7 +20,7 @@ import {
   uploadOf,
 } from "./hall-sources.js";
 import { lazyDetails } from "../widgets/long-lists.js";
-import { button, facts as definitionList, field, form, html } from "../widgets/markup.js";
+import { button, definitionList, field, form, html } from "../widgets/markup.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

@@ -1,8 +1,8 @@
 // @ts-check
 // The form that defines a hall by its number of rows and seats per row.
 
-import { choice as selectInput } from "../widgets/draft-fields.js";
-import { MOST_ROWS, MOST_SEATS, planOf as buildPlan } from "../plans/hall-layout.js";
+import { selectInput } from "../widgets/draft-fields.js";
+import { MOST_ROWS, MOST_SEATS, buildPlan } from "../plans/hall-layout.js";
 import { kindNames } from "../plans/hall-preview.js";
 import { button, field, html } from "../widgets/markup.js";
 import { messages } from "./messages/new-opening.messages.js";
@@ -150,6 +150,3 @@ export function layoutForm(context, hall, layout) {
     ),
   );
 }
-
-/** @deprecated Use `rebuildPlan`. */
-export const rebuild = rebuildPlan;

@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // Names a draft's halls and showings.
 
-import { moment as formatDateTime, say as localize, showingName } from "../localization/localization.js";
+import { formatDateTime, localize, showingName } from "../localization/localization.js";
 import { showingPlace } from "../../shared/showing-name.js";
-import { instant as toTimestamp } from "../localization/venue-time.js";
+import { toTimestamp } from "../localization/venue-time.js";
 
 /**
  * @typedef {import("./draft.js").Draft} Draft

@@ -2,19 +2,19 @@
 // The new-opening wizard's "Prices" step. Prices are typed per category, ticket type and band, or imported from a
 // table. Halls that share their prices have one editor.
 
-import { amountInput, priceOf as parsePrice, unclearAmount as invalidAmountMessage } from "../prices/amounts.js";
+import { amountInput, parsePrice, invalidAmountMessage } from "../prices/amounts.js";
 import { bandsEditor } from "./draft-bands.js";
 import { placeOf } from "./draft-names.js";
-import { seatsOf, typedPrices as editablePrices } from "./draft.js";
-import { base64, choice as selectInput, currencies, files as fileInput } from "../widgets/draft-fields.js";
-import { faultList as fileErrorList, ignoredText } from "../plans/file-errors.js";
+import { seatsOf, editablePrices } from "./draft.js";
+import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
+import { fileErrorList, ignoredText } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
-import { money, number, sums as formatTotals } from "../localization/localization.js";
+import { money, number, formatTotals } from "../localization/localization.js";
 import { copySheet, setBand, sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { readPriceTable } from "../prices/price-table.js";
-import { typeFault as ticketTypesError, typesEditor } from "../prices/ticket-types.js";
+import { ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

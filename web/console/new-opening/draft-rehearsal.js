@@ -2,8 +2,8 @@
 // The new-opening wizard's "Check" step: rehearses the draft with simulated visitors, and shows whether every rule
 // held.
 
-import { Refused as ApiError } from "../shell/api-client.js";
-import { bodyOf as requestBody } from "./draft.js";
+import { ApiError } from "../shell/api-client.js";
+import { requestBody } from "./draft.js";
 import { field, form, html, redraw, table } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/load-test.messages.js";
@@ -117,6 +117,3 @@ export function rehearsalStep(context) {
     progressArea,
   ];
 }
-
-/** @deprecated Use `verdictText`. */
-export const verdictOf = verdictText;

@@ -2,7 +2,7 @@
 // The new-opening wizard's "Rules" step: the policy and its later phases.
 
 import { appliesTo } from "./draft.js";
-import { read as readInput } from "../widgets/edits.js";
+import { readInput } from "../widgets/edits.js";
 import { html } from "../widgets/markup.js";
 import { phasesEditor, phasesTitle } from "../rules/phases-editor.js";
 import { disableInactive } from "../rules/policy.js";

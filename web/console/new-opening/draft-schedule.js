@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Imports and copies showings in a draft.
 
 import { hallName } from "./draft-names.js";
@@ -7,7 +6,7 @@ import { lazyDetails } from "../widgets/long-lists.js";
 import { sheetOf } from "../prices/price-sheets.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
 import { scheduleImport } from "../schedule/schedule-import.js";
-import { instant as toTimestamp, timeOf as toLocalTime } from "../localization/venue-time.js";
+import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
 import { messages } from "../schedule/messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

@@ -1,9 +1,8 @@
 // @ts-check
-// @inline
 // The form fields for the showings in one of a draft's halls. A hall with many showings lists one day at a time.
 
 import { hallName } from "./draft-names.js";
-import { choice as selectInput, input as boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
+import { selectInput, boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
 import { externalIdLabel } from "../showings/external-ids.js";
 import { groupBy } from "../widgets/group-by.js";
 import { button, field, html } from "../widgets/markup.js";

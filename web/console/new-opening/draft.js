@@ -1,21 +1,21 @@
 // @ts-check
 // The draft of an unpublished opening: its data, its validation, and the request that publishes it.
 
-import { amountsOf as amountTexts, priceOf as parsePrice } from "../prices/amounts.js";
+import { amountTexts, parsePrice } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
 import { isForMembers, overlapText } from "./draft-checks.js";
 import { displayTitle, hallName, placeOf, showingLabel } from "./draft-names.js";
-import { isQuestion as needsAnswer } from "../plans/file-errors.js";
+import { needsAnswer } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
-import { planOf as buildPlan } from "../plans/hall-layout.js";
+import { buildPlan } from "../plans/hall-layout.js";
 import { bandPrices, detailsOf, priceErrors, seatsOf } from "./hall-prices.js";
-import { phaseFaults as phaseErrors, phasesOf } from "../rules/phases.js";
-import { consistent as withoutInactiveRules, policyFaults as policyErrors } from "../rules/policy.js";
+import { phaseErrors, phasesOf } from "../rules/phases.js";
+import { withoutInactiveRules, policyErrors } from "../rules/policy.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { allRules } from "../rules/rule-meanings.js";
 import { number } from "../localization/localization.js";
-import { typedTypes as editableTypes } from "../prices/ticket-types.js";
-import { instant as toTimestamp } from "../localization/venue-time.js";
+import { editableTypes } from "../prices/ticket-types.js";
+import { toTimestamp } from "../localization/venue-time.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -332,22 +332,3 @@ export function requestBody(draft) {
     }),
   };
 }
-
-/** @deprecated Use `blankDraft`. */
-export const blank = blankDraft;
-/** @deprecated Use `withDefaults`. */
-export const completed = withDefaults;
-/** @deprecated Use `uniqueId`. */
-export const unused = uniqueId;
-/** @deprecated Use `draftId`. */
-export const idOf = draftId;
-/** @deprecated Use `displayTitle`. */
-export const titleOf = displayTitle;
-/** @deprecated Use `hallName`. */
-export const nameOf = hallName;
-/** @deprecated Use `editablePrices`. */
-export const typedPrices = editablePrices;
-/** @deprecated Use `validateDraft`. */
-export const lacks = validateDraft;
-/** @deprecated Use `requestBody`. */
-export const bodyOf = requestBody;

@@ -1,12 +1,11 @@
 // @ts-check
-// @inline
 // Works out and validates the prices of a draft's halls from their price sheets.
 
-import { priceOf as parsePrice, pricesOf as parsePrices } from "../prices/amounts.js";
+import { parsePrice, parsePrices } from "../prices/amounts.js";
 import { placeOf } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { bandError, findBand, overridesOf, priceListFor, sheetOf } from "../prices/price-sheets.js";
-import { typeFault as ticketTypesError } from "../prices/ticket-types.js";
+import { ticketTypesError } from "../prices/ticket-types.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { messages as priceMessages } from "../prices/messages/prices.messages.js";
 

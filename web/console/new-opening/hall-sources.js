@@ -1,18 +1,17 @@
 // @ts-check
-// @inline
 // Sets the seats of a draft's halls from a form, a file, an earlier opening or another hall. A hall that was created by
 // a schedule import has no seats until then.
 
 import { hallName, placeOf } from "./draft-names.js";
-import { slug, typedPrices as editablePrices, unused as uniqueId } from "./draft.js";
-import { base64, choice as selectInput, files as fileInput } from "../widgets/draft-fields.js";
-import { rebuild as rebuildPlan } from "./draft-layout.js";
+import { slug, editablePrices, uniqueId } from "./draft.js";
+import { base64, selectInput, fileInput } from "../widgets/draft-fields.js";
+import { rebuildPlan } from "./draft-layout.js";
 import { blankShowing } from "./draft-showings.js";
-import { isQuestion as needsAnswer } from "../plans/file-errors.js";
-import { hallOf, large as drawDetailed } from "../hall/hall-drawing.js";
+import { needsAnswer } from "../plans/file-errors.js";
+import { hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
 import { button, field, html } from "../widgets/markup.js";
-import { titled as localizedTitle } from "../localization/localization.js";
+import { localizedTitle } from "../localization/localization.js";
 import { nameKey, sharePrices, sheetOf } from "../prices/price-sheets.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/programme.messages.js";

@@ -2,40 +2,40 @@
 // The wizard that creates an opening step by step. Until it is published, the opening is a draft in this browser and
 // reserves no id.
 
-import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
-import { priceOf as parsePrice } from "../prices/amounts.js";
-import { without as ignoreApiError } from "../shell/api-client.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
+import { parsePrice } from "../prices/amounts.js";
+import { ignoreApiError } from "../shell/api-client.js";
 import {
-  blank as blankDraft,
-  bodyOf as requestBody,
-  completed as withDefaults,
-  idOf as draftId,
-  lacks as validateDraft,
-  nameOf as hallName,
+  blankDraft,
+  requestBody,
+  withDefaults,
+  draftId,
+  validateDraft,
+  hallName,
   seatsOf,
-  titleOf as displayTitle,
+  displayTitle,
   warnings,
 } from "./draft.js";
-import { choice as selectInput, input as boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
+import { selectInput, boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
 import { doubts } from "./draft-checks.js";
 import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
-import { rehearsalStep, verdictOf as verdictText } from "./draft-rehearsal.js";
+import { rehearsalStep, verdictText } from "./draft-rehearsal.js";
 import { rulesStep } from "./draft-rules.js";
 import { acceptsDuplicates, duplicateWarnings } from "../showings/external-ids.js";
-import { discard as deleteStored, keep as putStored, kept as listStored } from "../shell/storage.js";
+import { SharedRecord, deleteStored, listStored } from "../shell/storage.js";
 import { groupBy } from "../widgets/group-by.js";
 import { bandPrices } from "./hall-prices.js";
 import { shortList } from "../widgets/long-lists.js";
 import { findBand, sheetOf } from "../prices/price-sheets.js";
 import { rememberBands } from "../prices/remembered-bands.js";
-import { hasShop, pageOf as openingPageUrl, showFansLink } from "../shell/links.js";
-import { button, field, form, html, redraw, story as timelineList } from "../widgets/markup.js";
+import { hasShop, openingPageUrl, showFansLink } from "../shell/links.js";
+import { button, field, form, html, redraw, timelineList } from "../widgets/markup.js";
 import { phaseText } from "../rules/phases.js";
-import { Incomplete as PartialPublishError, publishOpening } from "./publishing.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { moment as formatDateTime, showingName, sums as formatTotals } from "../localization/localization.js";
-import { instant as toTimestamp } from "../localization/venue-time.js";
+import { PartialPublishError, publishOpening } from "./publishing.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatDateTime, showingName, formatTotals } from "../localization/localization.js";
+import { toTimestamp } from "../localization/venue-time.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/new-opening.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -324,7 +324,8 @@ export async function mount(section, shell) {
   history.replaceState(history.state, "", shell.link("new-opening", { draft: key, step: shell.asked.get("step") }));
   const drafts = /** @type {Draft[]} */ (await listStored(DRAFT_KEY_PREFIX));
   const empty = blankDraft(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop());
-  const draft = withDefaults(drafts.find((candidate) => candidate.key === key) ?? empty, empty);
+  const record = new SharedRecord(DRAFT_KEY_PREFIX + key);
+  const draft = withDefaults((await record.read()) ?? empty, empty);
   const steps = wizardSteps(draft);
   const currentStep = steps.find(({ step }) => step === shell.asked.get("step")) ?? steps[0];
   // Use POST to reach a `command` instance. Other roles may lack the claim issuer setting, and would report no issuer.
@@ -367,9 +368,18 @@ export async function mount(section, shell) {
     );
   }
 
+  /** Loads the draft again if another tab has changed it, and returns whether it had. */
+  function followOtherTab() {
+    const isOutdated = record.isChangedElsewhere && !leaveController.signal.aborted;
+    if (isOutdated) void shell.mount();
+    return isOutdated;
+  }
+
   function store() {
+    if (followOtherTab()) shell.tell(messages.changedInOtherTab, true);
+    if (record.isChangedElsewhere) return;
     if (REHEARSED_STEPS.includes(currentStep.step)) draft.rehearsal = undefined;
-    putStored(DRAFT_KEY_PREFIX + key, draft).catch(() => shell.tell(messages.storageFull, true));
+    record.write(draft).catch(() => shell.tell(messages.storageFull, true));
   }
 
   /** @type {StepContext} */
@@ -438,7 +448,8 @@ export async function mount(section, shell) {
   // Cancel drag events, or the browser would navigate away from the console to display a dropped file.
   for (const name of ["dragover", "drop"])
     addEventListener(name, (event) => event.preventDefault(), { signal: leaveController.signal });
+  addEventListener("focus", followOtherTab, { signal: leaveController.signal });
   section.append(list, page);
   show();
-  return { leave: () => leaveController.abort() };
+  return { refresh: followOtherTab, leave: () => leaveController.abort() };
 }

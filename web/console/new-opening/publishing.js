@@ -1,8 +1,8 @@
 // @ts-check
 // Publishes an opening: in one request if it fits, otherwise in several.
 
-import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
-import { kindOf as problemKind } from "../localization/problems.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
+import { problemKind } from "../localization/problems.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/new-opening.messages.js";
 
@@ -74,6 +74,3 @@ export async function publishOpening(shell, opening, body) {
     return publishInParts(shell, url, body);
   });
 }
-
-/** @deprecated Use `PartialPublishError`. */
-export const Incomplete = PartialPublishError;

@@ -14,6 +14,3 @@ export function causeText({ cause, problem, values = [] }) {
   const role = cause === "which-hall-column" && messages.columnRoles[values[0]];
   return template.replace(/\{(\d)\}/g, (_, position) => role || (values[position] ?? ""));
 }
-
-/** @deprecated Use `causeText`. */
-export const causeOf = causeText;

@@ -1,8 +1,7 @@
 // @ts-check
-// @served-as file-faults.js
 // Shows the errors of an imported file, with controls for those that the user can resolve by answering a question.
 
-import { causeOf as causeText } from "./file-causes.js";
+import { causeText } from "./file-causes.js";
 import { button, field, html } from "../widgets/markup.js";
 import { money, number } from "../localization/localization.js";
 import { messages } from "./messages/plans.messages.js";
@@ -120,10 +119,3 @@ export function ignoredText({ lines, columns = [] } = { lines: [] }) {
     .filter(Boolean)
     .join("; ");
 }
-
-/** @deprecated Use `fileErrorText`. */
-export const faultText = fileErrorText;
-/** @deprecated Use `needsAnswer`. */
-export const isQuestion = needsAnswer;
-/** @deprecated Use `fileErrorList`. */
-export const faultList = fileErrorList;

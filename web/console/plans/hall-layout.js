@@ -23,7 +23,8 @@ import { messages } from "./messages/plans.messages.js";
  * @typedef {{row: number, position: number, number: number}} GridCell
  */
 
-export const [MOST_ROWS, MOST_SEATS] = [100, 100];
+export const MOST_ROWS = 100;
+export const MOST_SEATS = 100;
 const ROW_NAME_ALPHABETS = {
   letters: "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
   "without-i-o": "ABCDEFGHJKLMNPQRSTUVWXYZ",
@@ -185,6 +186,3 @@ export function buildPlan(layout) {
     throw error;
   }
 }
-
-/** @deprecated Use `buildPlan`. */
-export const planOf = buildPlan;

@@ -1,7 +1,7 @@
 // @ts-check
 // The preview of a draft's hall: a drawing coloured by category, and seat counts.
 
-import { LEGIBLE as MAX_DETAILED_SEATS, hallOf, large as drawDetailed } from "../hall/hall-drawing.js";
+import { MAX_DETAILED_SEATS, hallOf, drawDetailed } from "../hall/hall-drawing.js";
 import { html } from "../widgets/markup.js";
 import { number } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
@@ -82,6 +82,3 @@ export function hallPreview(plan) {
     ],
   };
 }
-
-/** @deprecated Use `hallPreview`. */
-export const preview = hallPreview;

@@ -1,9 +1,9 @@
 // @ts-check
 // Imports seating plans for an opening that is already published.
 
-import { Refused as ApiError } from "../shell/api-client.js";
+import { ApiError } from "../shell/api-client.js";
 import { base64 } from "../widgets/draft-fields.js";
-import { faultList as fileErrorList, faultText as fileErrorText, isQuestion as needsAnswer } from "./file-errors.js";
+import { fileErrorList, fileErrorText, needsAnswer } from "./file-errors.js";
 import { hallOf } from "../hall/hall-drawing.js";
 import { button, field, html } from "../widgets/markup.js";
 import { messages } from "./messages/plans.messages.js";
@@ -104,6 +104,3 @@ export function planFileFields(shell) {
     },
   };
 }
-
-/** @deprecated Use `planFileFields`. */
-export const planFiles = planFileFields;

@@ -3,7 +3,7 @@
 
 import { html } from "../widgets/markup.js";
 import { messages } from "./messages/prices.messages.js";
-import { digitsOf as minorUnitDigits } from "../../shared/money.js";
+import { minorUnitDigits } from "../../shared/money.js";
 
 /** @typedef {import("../localization/localization.js").Price} Price */
 
@@ -50,14 +50,3 @@ export const amountInput = (amounts, key, attributes) =>
     ...attributes,
     oninput: ({ target }) => amounts.set(key, target.value),
   });
-
-/** @deprecated Use `parsePrice`. */
-export const priceOf = parsePrice;
-/** @deprecated Use `amountText`. */
-export const amountOf = amountText;
-/** @deprecated Use `amountTexts`. */
-export const amountsOf = amountTexts;
-/** @deprecated Use `parsePrices`. */
-export const pricesOf = parsePrices;
-/** @deprecated Use `invalidAmountMessage`. */
-export const unclearAmount = invalidAmountMessage;

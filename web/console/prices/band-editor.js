@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The inputs for a price band's prices, by ticket type and category.
 
 import { amountInput } from "./amounts.js";

@@ -1,7 +1,7 @@
 // @ts-check
 // Price lists and ticket types in the console. Fares are computed by the same code as on the visitors' pages.
 
-import { number, titled as localizedTitle } from "../localization/localization.js";
+import { number, localizedTitle } from "../localization/localization.js";
 import { Fares } from "../../seats/fares.js";
 
 /**
@@ -61,6 +61,3 @@ export function typeCounts(types, places) {
     })
     .join(", ");
 }
-
-/** @deprecated Use `withOverrides`. */
-export const overridden = withOverrides;

@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // A price sheet holds the prices of one or several halls as staff type them: the standard prices, and named bands such
 // as "morning". The API has no bands; a showing gets its band's prices as overrides.
 
-import { amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices } from "./amounts.js";
-import { ticketTypesOf, typedTypes as editableTypes } from "./ticket-types.js";
+import { amountTexts, parsePrice, parsePrices } from "./amounts.js";
+import { ticketTypesOf, editableTypes } from "./ticket-types.js";
 import { messages } from "./messages/prices.messages.js";
 
 /**

@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // Reads one price table for several halls.
 
 import { base64 } from "../widgets/draft-fields.js";
 import { priceListFor } from "./price-sheets.js";
-import { typeFault as ticketTypesError } from "./ticket-types.js";
+import { ticketTypesError } from "./ticket-types.js";
 
 /** @typedef {import("./fares.js").Prices} Prices */
 

@@ -1,9 +1,8 @@
 // @ts-check
-// @inline
 // Stores an opening's price bands in this browser, so that the next schedule import needs no price table. The server
 // stores only each showing's prices. Storage errors are ignored, because the console then asks for the bands again.
 
-import { keep as putStored, kept as listStored } from "../shell/storage.js";
+import { putStored, listStored } from "../shell/storage.js";
 
 /** @typedef {Record<string, Record<string, import("./fares.js").Prices>>} BandsByPlan */
 

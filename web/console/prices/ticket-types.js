@@ -1,7 +1,7 @@
 // @ts-check
 // The editor of ticket types, for a draft's hall and for a showing on sale.
 
-import { amountInput, amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices } from "./amounts.js";
+import { amountInput, amountTexts, parsePrice, parsePrices } from "./amounts.js";
 import { button, field, html } from "../widgets/markup.js";
 import { en } from "./messages/prices.en.js";
 import { ko } from "./messages/prices.ko.js";
@@ -140,8 +140,3 @@ export function typesEditor(types, categories, keepsDefault = false) {
   show();
   return editor;
 }
-
-/** @deprecated Use `editableTypes`. */
-export const typedTypes = editableTypes;
-/** @deprecated Use `ticketTypesError`. */
-export const typeFault = ticketTypesError;

@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // The report's sales by film, day and ticket type, from which a cinema settles with distributors.
 
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { field, html, redraw } from "../widgets/markup.js";
-import { language, number, titled as localizedTitle } from "../localization/localization.js";
+import { language, number, localizedTitle } from "../localization/localization.js";
 import { openingFigures, ticketTable } from "./ticket-table.js";
 import { messages } from "./messages/report.messages.js";
 

@@ -1,24 +1,24 @@
 // @ts-check
 // The report screen: the ticket sales, visitor funnel, sell-through and refusals of an opening.
 
-import { curve as drawLineChart } from "../widgets/chart.js";
+import { drawLineChart } from "../widgets/chart.js";
 import { allBookings } from "../door/door-list.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { extractPanel } from "./extract.js";
 import { filmSalesPanel } from "./film-sales.js";
-import { small as drawOverview } from "../hall/hall-drawing.js";
+import { drawOverview } from "../hall/hall-drawing.js";
 import { button, html, redraw } from "../widgets/markup.js";
 import {
-  moment as formatDateTime,
+  formatDateTime,
   number,
-  sums as formatTotals,
+  formatTotals,
   showingName,
-  titled as localizedTitle,
-  when as formatShortTime,
+  localizedTitle,
+  formatShortTime,
 } from "../localization/localization.js";
-import { listed as listedShowings, searchField } from "../showings/showing-search.js";
+import { listedShowings, searchField } from "../showings/showing-search.js";
 import { openingFigures, sumFigures, ticketFigures, ticketTable } from "./ticket-table.js";
-import { byVenue as groupByVenue } from "./venue-groups.js";
+import { groupByVenue } from "./venue-groups.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/report.messages.js";
 import { lookUp } from "../localization/catalogue.js";

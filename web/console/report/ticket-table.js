@@ -1,9 +1,8 @@
 // @ts-check
-// @inline
 // The table of ticket counts and amounts that the report uses for each grouping, such as by film or by day.
 
 import { html, table } from "../widgets/markup.js";
-import { number, sums as formatTotals } from "../localization/localization.js";
+import { number, formatTotals } from "../localization/localization.js";
 import { messages } from "./messages/report.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

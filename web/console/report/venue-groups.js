@@ -21,6 +21,3 @@ export function groupByVenue(rows, showings, language) {
     .sort(([a], [b]) => Number(!a) - Number(!b) || compare(a, b))
     .map(([venue, venueRows]) => ({ venue, rows: venueRows }));
 }
-
-/** @deprecated Use `groupByVenue`. */
-export const byVenue = groupByVenue;

@@ -1,17 +1,10 @@
 // @ts-check
 // The editor for later phases, in a draft and in a published opening.
 
-import { choice as selectInput, timeField } from "../widgets/draft-fields.js";
-import { read as readInput } from "../widgets/edits.js";
+import { selectInput, timeField } from "../widgets/draft-fields.js";
+import { readInput } from "../widgets/edits.js";
 import { button, field, form, html, redraw } from "../widgets/markup.js";
-import {
-  MAX_PHASES,
-  MAX_SEATS,
-  phaseFaults as phaseErrors,
-  phaseName,
-  phasesOf,
-  typedPhases as editablePhases,
-} from "./phases.js";
+import { MAX_PHASES, MAX_SEATS, phaseErrors, phaseName, phasesOf, editablePhases } from "./phases.js";
 import { messages } from "./messages/rules.messages.js";
 
 /**

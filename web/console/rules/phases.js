@@ -1,9 +1,9 @@
 // @ts-check
 // Validates an opening's later phases, and converts them between the editor's format and the API's.
 
-import { groupsFault as groupsError } from "./policy.js";
+import { groupsError } from "./policy.js";
 import { messages } from "./messages/rules.messages.js";
-import { instant as toTimestamp, timeOf as toLocalTime } from "../localization/venue-time.js";
+import { toTimestamp, toLocalTime } from "../localization/venue-time.js";
 
 /**
  * @typedef {{starts_at: string, join: string, groups: string[], max_seats: number | null}} Phase
@@ -78,8 +78,3 @@ export function phaseText({ join, groups, max_seats: maxSeats }) {
   const audience = join === "claim" ? messages.membersMayJoin(members) : messages.anyoneMayJoin;
   return maxSeats === null ? `${audience}.` : messages.withSeatLimit(audience, maxSeats);
 }
-
-/** @deprecated Use `editablePhases`. */
-export const typedPhases = editablePhases;
-/** @deprecated Use `phaseErrors`. */
-export const phaseFaults = phaseErrors;

@@ -42,10 +42,3 @@ export const policyErrors = ({ max_per_source: inLobby, max_per_source_after_dra
   [afterDraw !== null && afterDraw < inLobby && messages.limitAfterDrawTooLow(inLobby), groupsError(groups)].filter(
     (text) => text !== false,
   );
-
-/** @deprecated Use `withoutInactiveRules`. */
-export const consistent = withoutInactiveRules;
-/** @deprecated Use `groupsError`. */
-export const groupsFault = groupsError;
-/** @deprecated Use `policyErrors`. */
-export const policyFaults = policyErrors;

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Formats policy rules and their values in the console's language, so that staff never see the API's field names.
 
 import { lookUp } from "../localization/catalogue.js";

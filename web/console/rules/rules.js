@@ -2,23 +2,23 @@
 // The rules screen, on which an operator changes a published opening's policy, times, halls and showings.
 
 import { relayUrl } from "./beacon.js";
-import { whoDidWhat as actionLog } from "../keys/action-log.js";
+import { actionLog } from "../keys/action-log.js";
 import {
-  changes as editedValues,
+  editedValues,
   patchOf,
-  read as readInput,
-  show as syncForm,
+  readInput,
+  syncForm,
   timeField,
   titleFields,
-  titlesOf as titleValues,
+  titleValues,
   venueFields,
 } from "../widgets/edits.js";
 import { acceptsDuplicates } from "../showings/external-ids.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { field, form, html, redraw } from "../widgets/markup.js";
 import { phasesForm, phasesTitle } from "./phases-editor.js";
-import { planFiles as planFileFields } from "../plans/plan-files.js";
-import { disableInactive, policyFaults as policyErrors, policyPatch } from "./policy.js";
+import { planFileFields } from "../plans/plan-files.js";
+import { disableInactive, policyErrors, policyPatch } from "./policy.js";
 import { allRules } from "./rule-meanings.js";
 import { scheduleSections } from "../schedule/published-schedule.js";
 import { admit } from "../shell/sale-actions.js";

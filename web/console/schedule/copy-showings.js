@@ -1,10 +1,9 @@
 // @ts-check
-// @inline
 // Computes the showings that copying a day or a week would add. It has no side effects.
 
 import { addDays, daysBetween, programmeDay } from "./programme-days.js";
 import { groupBy } from "../widgets/group-by.js";
-import { instants as possibleTimestamps, wallClock } from "../localization/venue-time.js";
+import { possibleTimestamps, wallClock } from "../localization/venue-time.js";
 
 /**
  * @typedef {import("./schedule-preview.js").ScheduledShowing} ScheduledShowing

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The days of a programme. As in cinemas' listings, a showing after midnight belongs to the evening before.
 
 import { language } from "../localization/localization.js";

@@ -1,21 +1,20 @@
 // @ts-check
-// @inline
 // Describes a published opening's halls for a schedule import, and asks staff for any halls and band prices that the
 // schedule file uses but the opening does not have yet.
 
-import { amountsOf as amountTexts, pricesOf as parsePrices } from "../prices/amounts.js";
+import { amountTexts, parsePrices } from "../prices/amounts.js";
 import { bandFieldset } from "../prices/band-editor.js";
-import { base64, choice as selectInput, currencies, files as fileInput } from "../widgets/draft-fields.js";
-import { currencyOf, overridden as withOverrides, priceListOf } from "../prices/fares.js";
-import { faultList as fileErrorList } from "../plans/file-errors.js";
+import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
+import { currencyOf, withOverrides, priceListOf } from "../prices/fares.js";
+import { fileErrorList } from "../plans/file-errors.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, form, html } from "../widgets/markup.js";
-import { planFiles as planFileFields } from "../plans/plan-files.js";
+import { planFileFields } from "../plans/plan-files.js";
 import { bandError, bandNamed, priceListFor, setBand } from "../prices/price-sheets.js";
 import { readPriceTable } from "../prices/price-table.js";
 import { recallBands } from "../prices/remembered-bands.js";
-import { typedTypes as editableTypes } from "../prices/ticket-types.js";
+import { editableTypes } from "../prices/ticket-types.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/schedule.messages.js";

@@ -1,11 +1,10 @@
 // @ts-check
-// @inline
 // Imports and copies showings in a published opening.
 
-import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
-import { moment as formatDateTime, number } from "../localization/localization.js";
+import { formatDateTime, number } from "../localization/localization.js";
 import { PublishedHalls } from "./published-halls.js";
 import { rememberBands } from "../prices/remembered-bands.js";
 import { scheduleCopy } from "./schedule-copy.js";

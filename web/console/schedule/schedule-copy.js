@@ -1,9 +1,8 @@
 // @ts-check
-// @inline
 // The form that copies a day or a week of a draft's or a published opening's showings.
 
 import { MAX_SHOWINGS, copyShowings, localStart, showingsToCopy } from "./copy-showings.js";
-import { choice as selectInput } from "../widgets/draft-fields.js";
+import { selectInput } from "../widgets/draft-fields.js";
 import { field, form, html } from "../widgets/markup.js";
 import { addDays, programmeDay } from "./programme-days.js";
 import { number } from "../localization/localization.js";

@@ -1,8 +1,7 @@
 // @ts-check
-// @inline
 // Shows a schedule file's errors and questions in the console's language.
 
-import { faultList as fileErrorList } from "../plans/file-errors.js";
+import { fileErrorList } from "../plans/file-errors.js";
 import { formatDay } from "./programme-days.js";
 import { messages } from "./messages/schedule-causes.messages.js";
 

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Imports a schedule file into a draft or a published opening. The server parses the file and compares it with the
 // existing showings.
 

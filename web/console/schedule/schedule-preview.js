@@ -1,18 +1,11 @@
 // @ts-check
-// @inline
 // Shows what an import or a copy would do to an opening's showings, with the button that does it.
 
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
-import { button, facts as definitionList, html, table } from "../widgets/markup.js";
+import { button, definitionList, html, table } from "../widgets/markup.js";
 import { formatDay } from "./programme-days.js";
-import {
-  clock as formatTime,
-  moment as formatDateTime,
-  number,
-  showingName,
-  titled as localizedTitle,
-} from "../localization/localization.js";
+import { formatTime, formatDateTime, number, showingName, localizedTitle } from "../localization/localization.js";
 import { showingPlace } from "../../shared/showing-name.js";
 import { messages } from "./messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";

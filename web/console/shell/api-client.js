@@ -1,5 +1,4 @@
 // @ts-check
-// @served-as desk.js
 // The console's API client. The staff key is sent only in a header: it never appears in a URL or in the DOM.
 
 import { problemText } from "../localization/problem-text.js";
@@ -102,13 +101,3 @@ export class ApiClient {
     return response;
   }
 }
-
-/** @deprecated Use `ApiError`. */
-export const Refused = ApiError;
-/** @typedef {ApiError} Refused */
-/** @deprecated Use `errorMessage`. */
-export const explained = errorMessage;
-/** @deprecated Use `ignoreApiError`. */
-export const without = ignoreApiError;
-/** @deprecated Use `ApiClient`. */
-export const Desk = ApiClient;

@@ -1,10 +1,9 @@
 // @ts-check
-// @served-as dock.js
 // The console's footer: a timeline of the sale, and the pause, message and close buttons.
 
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { close, message, pause, resume } from "./sale-actions.js";
-import { when as formatShortTime } from "../localization/localization.js";
+import { formatShortTime } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/sale-status.messages.js";
 
@@ -85,6 +84,3 @@ export function renderFooter(shell) {
     ),
   );
 }
-
-/** @deprecated Use `renderFooter`. */
-export const showDock = renderFooter;

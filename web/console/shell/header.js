@@ -1,11 +1,10 @@
 // @ts-check
-// @served-as top.js
 // The console's header: the opening selector, and links to the screens that the key may access.
 
 import { showFansLink } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
-import { doorShift as doorSession } from "./saved-settings.js";
-import { say as localize, titled as localizedTitle, when as formatShortTime } from "../localization/localization.js";
+import { doorSession } from "./saved-settings.js";
+import { localize, localizedTitle, formatShortTime } from "../localization/localization.js";
 import { SCREENS } from "../screens.js";
 import { messages } from "./messages/shell.messages.js";
 
@@ -90,6 +89,3 @@ export function renderHeader(shell) {
   wallLink.setAttribute("href", shell.link("tonight", { wall: 1 }));
   redraw(wallLink, messages.wallDisplay);
 }
-
-/** @deprecated Use `renderHeader`. */
-export const showTop = renderHeader;

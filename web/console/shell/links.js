@@ -2,9 +2,9 @@
 // Links that staff share with visitors.
 
 import { button, field, html } from "../widgets/markup.js";
-import { choose as showDialog } from "../widgets/dialogs.js";
+import { showDialog } from "../widgets/dialogs.js";
 import { messages } from "./messages/shell.messages.js";
-import { onward as organiserUrl } from "../../shared/onward.js";
+import { organiserUrl } from "../../shared/onward.js";
 
 /** @param {string} opening */
 export const openingPageUrl = (opening) => `${location.origin}/openings/${opening}`;
@@ -41,6 +41,3 @@ export const showFansLink = (opening) =>
     fields: [linkField(messages.linkLabel, openingPageUrl(opening))],
     no: messages.close,
   });
-
-/** @deprecated Use `openingPageUrl`. */
-export const pageOf = openingPageUrl;

@@ -8,6 +8,3 @@ export function showNotice(elementId, text, isError = elementId === "trouble") {
   byId(elementId).classList.toggle("refused", isError && text !== "");
   redraw(byId(elementId), text && html("span", {}, text));
 }
-
-/** @deprecated Use `showNotice`. */
-export const notice = showNotice;

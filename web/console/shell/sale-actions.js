@@ -1,11 +1,10 @@
 // @ts-check
-// @served-as sale-deeds.js
 // Operator actions that affect the whole sale. Pausing needs no confirmation, because it can be undone.
 
 import { loggedField } from "../widgets/logged-field.js";
 import { button, html } from "../widgets/markup.js";
-import { ask as confirmDialog, choose as showDialog, reasonField } from "../widgets/dialogs.js";
-import { people as formatPeople, titled as localizedTitle } from "../localization/localization.js";
+import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
+import { formatPeople, localizedTitle } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
 import { en } from "./messages/sale-status.en.js";
 import { ko } from "./messages/sale-status.ko.js";

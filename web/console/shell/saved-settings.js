@@ -1,5 +1,4 @@
 // @ts-check
-// @served-as remembered.js
 // Settings that survive a reload. If the browser blocks storage, the user has to enter them again.
 
 /** @param {() => Storage} storage @param {string} name */
@@ -24,6 +23,3 @@ export const theme = storedSetting(() => localStorage, "usher:theme");
 /** A door's key and opening, stored until the tab closes, because staff cannot sign in again while offline. Keys of
  * other roles are never stored. */
 export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift");
-
-/** @deprecated Use `doorSession`. */
-export const doorShift = doorSession;

@@ -1,18 +1,18 @@
 // @ts-check
 // The application shell that all screens share: the signed-in key, the selected opening, routing and the refresh loop.
 
-import { Refused as ApiError, explained as errorMessage } from "./api-client.js";
-import { showDock as renderFooter } from "./footer.js";
-import { overridden as withOverrides, priceListOf } from "../prices/fares.js";
+import { ApiError, errorMessage } from "./api-client.js";
+import { renderFooter } from "./footer.js";
+import { withOverrides, priceListOf } from "../prices/fares.js";
 import { hallOf } from "../hall/hall-drawing.js";
-import { showLine as renderBanner } from "./status-banner.js";
+import { renderBanner } from "./status-banner.js";
 import { byId, html, saveFile } from "../widgets/markup.js";
-import { notice as showNotice } from "./notices.js";
+import { showNotice } from "./notices.js";
 import { OpeningsList } from "./openings-list.js";
-import { doorShift as doorSession } from "./saved-settings.js";
+import { doorSession } from "./saved-settings.js";
 import { SCREENS } from "../screens.js";
-import { showTop as renderHeader } from "./header.js";
-import { Watch as SaleMonitor } from "../monitoring/sale-monitor.js";
+import { renderHeader } from "./header.js";
+import { SaleMonitor } from "../monitoring/sale-monitor.js";
 import { messages } from "./messages/shell.messages.js";
 
 /**
@@ -221,13 +221,9 @@ export class Shell {
     if (!screen) return;
     if (!this.isLoaded && !screen.anyOpening) return this.#showNoOpening();
     if (!activeScreen.mounted) {
-      const { mount } = await screen.load().catch((error) => {
-        throw error instanceof TypeError ? new ApiError(0) : error;
-      });
-      if (activeScreen !== this.#activeScreen) return;
       const section = html("section", { id: this.screen });
       byId("main").replaceChildren(section);
-      activeScreen.mounted = (await mount(section, this)) ?? {};
+      activeScreen.mounted = (await screen.mount(section, this)) ?? {};
       if (activeScreen !== this.#activeScreen) return void activeScreen.mounted.leave?.();
     }
     await activeScreen.mounted.refresh?.();

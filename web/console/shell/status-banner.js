@@ -1,14 +1,13 @@
 // @ts-check
-// @served-as line.js
 // The status banner at the top of the console. It shows either that all is well, or the most urgent alarm with a button
 // to act on it.
 
-import { alarmOf as activeAlarm, pauseOf as currentPause } from "../monitoring/alarms.js";
+import { activeAlarm, currentPause } from "../monitoring/alarms.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
-import { explain as infoDialog } from "../widgets/dialogs.js";
+import { infoDialog } from "../widgets/dialogs.js";
 import { admit, message, resume } from "./sale-actions.js";
-import { clock as formatTime, people as formatPeople, when as formatShortTime } from "../localization/localization.js";
+import { formatTime, formatPeople, formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/sale-status.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -149,6 +148,3 @@ export function renderBanner(shell) {
     html("span", { class: "deed" }, bannerAction(name, shell)),
   );
 }
-
-/** @deprecated Use `renderBanner`. */
-export const showLine = renderBanner;

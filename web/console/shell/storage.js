@@ -1,6 +1,10 @@
 // @ts-check
-// @served-as kept.js
 // Stores drafts and door lists in IndexedDB, because an arena's plan exceeds the `localStorage` quota.
+
+import { uuid } from "../../shared/digest.js";
+
+/** Each shared record's revision is in `localStorage`, which a tab can check without waiting for a transaction. */
+const REVISION_PREFIX = "usher-revision/";
 
 /** @type {Promise<IDBDatabase> | undefined} */
 let database;
@@ -27,19 +31,63 @@ async function inTransaction(mode, makeRequest) {
   });
 }
 
+/** @param {string} name */
+function revisionOf(name) {
+  try {
+    return localStorage.getItem(REVISION_PREFIX + name);
+  } catch {
+    return null;
+  }
+}
+
+/** @param {string} name @param {string | null} revision */
+function setRevision(name, revision) {
+  try {
+    if (revision) localStorage.setItem(REVISION_PREFIX + name, revision);
+    else localStorage.removeItem(REVISION_PREFIX + name);
+  } catch {
+    // `localStorage` is full or blocked. The record itself can still be saved, but other tabs will not notice.
+  }
+}
+
 /** @param {string} name @param {unknown} value */
 export const putStored = (name, value) => inTransaction("readwrite", (store) => store.put(value, name));
 
 /** @param {string} name */
-export const deleteStored = (name) => inTransaction("readwrite", (store) => store.delete(name));
+export function deleteStored(name) {
+  setRevision(name, null);
+  return inTransaction("readwrite", (store) => store.delete(name));
+}
 
 /** All stored values whose keys start with `prefix`. @param {string} prefix @returns {Promise<any[]>} */
 export const listStored = (prefix) =>
   inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
 
-/** @deprecated Use `putStored`. */
-export const keep = putStored;
-/** @deprecated Use `deleteStored`. */
-export const discard = deleteStored;
-/** @deprecated Use `listStored`. */
-export const kept = listStored;
+/** A stored value that several tabs may have open. Check `isChangedElsewhere` before overwriting it. */
+export class SharedRecord {
+  /** The revision that this tab last read or wrote. @type {string | null} */
+  #revision = null;
+
+  /** @param {string} name */
+  constructor(name) {
+    this.name = name;
+  }
+
+  /** Whether another tab has written or deleted the value since this one last read or wrote it. */
+  get isChangedElsewhere() {
+    return revisionOf(this.name) !== this.#revision;
+  }
+
+  read() {
+    this.#revision = revisionOf(this.name);
+    return inTransaction("readonly", (store) => store.get(this.name));
+  }
+
+  /** @param {unknown} value */
+  async write(value) {
+    await putStored(this.name, value);
+    // Publish the revision only now, or another tab could read the old value under the new revision.
+    setRevision(this.name, uuid());
+    this.#revision = revisionOf(this.name);
+  }
+}

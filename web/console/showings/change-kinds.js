@@ -1,14 +1,14 @@
 // @ts-check
 // The kinds of change to a showing, each with its form fields, its consequences and its PATCH body.
 
-import { reprice as priceChange } from "./change-prices.js";
-import { changes as editedValues, patchOf, timeField, titleFields, venueFields } from "../widgets/edits.js";
+import { priceChange } from "./change-prices.js";
+import { editedValues, patchOf, timeField, titleFields, venueFields } from "../widgets/edits.js";
 import { acceptsDuplicates } from "./external-ids.js";
-import { hallOf, small as drawOverview } from "../hall/hall-drawing.js";
+import { hallOf, drawOverview } from "../hall/hall-drawing.js";
 import { field, html } from "../widgets/markup.js";
-import { planFiles as planFileFields } from "../plans/plan-files.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { moment as formatDateTime, showingName } from "../localization/localization.js";
+import { planFileFields } from "../plans/plan-files.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatDateTime, showingName } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/showings.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -163,6 +163,3 @@ export const changeKinds = (shell, showing, prices) => ({
   ...(showing.cancelled ? { reopen: reopeningChange(shell) } : { cancel: cancellationChange(shell) }),
   plan: planReplacement(shell),
 });
-
-/** @deprecated Use `changeKinds`. */
-export const kindsOf = changeKinds;

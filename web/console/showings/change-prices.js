@@ -1,23 +1,12 @@
 // @ts-check
 // The form that changes prices and ticket types for one showing, or for all showings in its hall.
 
-import {
-  amountInput,
-  amountsOf as amountTexts,
-  priceOf as parsePrice,
-  pricesOf as parsePrices,
-  unclearAmount as invalidAmountMessage,
-} from "../prices/amounts.js";
-import { choice as selectInput, currencies } from "../widgets/draft-fields.js";
-import { currencyOf, overridden as withOverrides, typeTitle } from "../prices/fares.js";
+import { amountInput, amountTexts, parsePrice, parsePrices, invalidAmountMessage } from "../prices/amounts.js";
+import { selectInput, currencies } from "../widgets/draft-fields.js";
+import { currencyOf, withOverrides, typeTitle } from "../prices/fares.js";
 import { field, html } from "../widgets/markup.js";
 import { money } from "../localization/localization.js";
-import {
-  ticketTypesOf,
-  typeFault as ticketTypesError,
-  typedTypes as editableTypes,
-  typesEditor,
-} from "../prices/ticket-types.js";
+import { ticketTypesOf, ticketTypesError, editableTypes, typesEditor } from "../prices/ticket-types.js";
 import { messages } from "./messages/showings.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -132,6 +121,3 @@ export function priceChange(shell, showing, plan) {
         .map((target) => [target.showing, { prices: pricesFor(target) }]),
   };
 }
-
-/** @deprecated Use `priceChange`. */
-export const reprice = priceChange;

@@ -1,14 +1,13 @@
 // @ts-check
-// @served-as change.js
 // The screen that changes a showing. It previews the consequences and the affected bookings first.
 
-import { kindsOf as changeKinds } from "./change-kinds.js";
-import { Refused as ApiError, explained as errorMessage } from "../shell/api-client.js";
-import { show as syncForm, titlesOf as titleValues } from "../widgets/edits.js";
+import { changeKinds } from "./change-kinds.js";
+import { ApiError, errorMessage } from "../shell/api-client.js";
+import { syncForm, titleValues } from "../widgets/edits.js";
 import { form, html, redraw } from "../widgets/markup.js";
 import { reasonField } from "../widgets/dialogs.js";
-import { moment as formatDateTime, showingName, sums as formatTotals } from "../localization/localization.js";
-import { onlyListed as listedShowingsParam } from "./showing-search.js";
+import { formatDateTime, showingName, formatTotals } from "../localization/localization.js";
+import { listedShowingsParam } from "./showing-search.js";
 import { messages } from "./messages/showings.messages.js";
 
 /** @type {import("../screens.js").Mount} */

@@ -1,9 +1,9 @@
 // @ts-check
 // Detects showings with the same external id, which would sell the same physical seats twice.
 
-import { without as ignoreApiError } from "../shell/api-client.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
-import { moment as formatDateTime, showingName, titled as localizedTitle } from "../localization/localization.js";
+import { ignoreApiError } from "../shell/api-client.js";
+import { confirmDialog } from "../widgets/dialogs.js";
+import { formatDateTime, showingName, localizedTitle } from "../localization/localization.js";
 import { messages } from "./messages/showings.messages.js";
 
 /**

@@ -1,8 +1,7 @@
 // @ts-check
-// @inline
 // Labels that tell staff which showing a table row, a dialog or a seat map belongs to.
 
-import { moment as formatDateTime, showingName } from "../localization/localization.js";
+import { formatDateTime, showingName } from "../localization/localization.js";
 
 /** A showing's film, venue, hall and start. @param {import("../shell/shell.js").Showing} showing */
 export const showingLabel = (showing) =>

@@ -2,7 +2,7 @@
 // An opening may have thousands of showings. Screens then list the next ones that match a search.
 
 import { field, html } from "../widgets/markup.js";
-import { language, moment as formatDateTime, number } from "../localization/localization.js";
+import { language, formatDateTime, number } from "../localization/localization.js";
 import { messages } from "./messages/showings.messages.js";
 
 /**
@@ -132,12 +132,3 @@ export function searchField(shell, onChange) {
   updateCount();
   return html("div", { class: "showing-search" }, field(messages.searchLabel, input), count);
 }
-
-/** @deprecated Use `hasManyShowings`. */
-export const hasMany = hasManyShowings;
-/** @deprecated Use `matchingShowings`. */
-export const matching = matchingShowings;
-/** @deprecated Use `listedShowings`. */
-export const listed = listedShowings;
-/** @deprecated Use `listedShowingsParam`. */
-export const onlyListed = listedShowingsParam;

@@ -2,7 +2,7 @@
 // Dialogs with which an operator removes one queue ticket, or all tickets of a source.
 
 import { field, html } from "../widgets/markup.js";
-import { ask as confirmDialog } from "../widgets/dialogs.js";
+import { confirmDialog } from "../widgets/dialogs.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/sources.messages.js";
 import { units } from "../localization/messages/units.messages.js";

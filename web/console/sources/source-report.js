@@ -1,7 +1,7 @@
 // @ts-check
 // Polls the report of the sources with the most queue tickets, and detects a source with a suspicious share.
 
-import { without as ignoreApiError } from "../shell/api-client.js";
+import { ignoreApiError } from "../shell/api-client.js";
 
 /**
  * @typedef {{source: string, tickets: number, signed_in: number, removed: number, rule: "limited" | "exempt" | "blocked", held_seats?: number}} Source
@@ -74,6 +74,3 @@ export class SourceReport {
     Object.assign(existing, changed, liveTickets(changed) === 0 && { held_seats: 0 });
   }
 }
-
-/** @deprecated Use `dominantSource`. */
-export const concentration = dominantSource;

@@ -2,10 +2,10 @@
 // The sources screen: lists the sources with the most queue tickets, and lets an operator exempt, block or remove them.
 
 import { button, html, redraw, table } from "../widgets/markup.js";
-import { ask as confirmDialog, reasonField } from "../widgets/dialogs.js";
+import { confirmDialog, reasonField } from "../widgets/dialogs.js";
 import { removeSource } from "./removals.js";
 import { number } from "../localization/localization.js";
-import { concentration as dominantSource, liveTickets } from "./source-report.js";
+import { dominantSource, liveTickets } from "./source-report.js";
 import { messages } from "./messages/sources.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 

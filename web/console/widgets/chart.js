@@ -54,10 +54,3 @@ export function scaleSeries(points, target = null) {
   const ahead = target && to > now ? [last, [to, value + ((target[1] - value) * (to - now)) / (target[0] - now)]] : [];
   return { past: scale(points), ahead: scale(ahead) };
 }
-
-/** @deprecated Use `axisMaximum`. */
-export const ceiling = axisMaximum;
-/** @deprecated Use `drawLineChart`. */
-export const curve = drawLineChart;
-/** @deprecated Use `scaleSeries`. */
-export const fitted = scaleSeries;

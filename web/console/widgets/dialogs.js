@@ -1,5 +1,4 @@
 // @ts-check
-// @served-as question.js
 // Confirmation dialogs. They list the consequences and put the harmless button first, with the focus. If an action
 // affects many people, the user must type their number to confirm.
 
@@ -112,10 +111,3 @@ export function reasonField() {
 
 /** @param {string} title @param {(string | false)[]} lines */
 export const infoDialog = (title, lines) => showDialog({ title, lines, no: messages.close });
-
-/** @deprecated Use `showDialog`. */
-export const choose = showDialog;
-/** @deprecated Use `confirmDialog`. */
-export const ask = confirmDialog;
-/** @deprecated Use `infoDialog`. */
-export const explain = infoDialog;

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The buttons that download a table of the API as xlsx or CSV.
 
 import { button } from "./markup.js";

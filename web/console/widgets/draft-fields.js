@@ -2,11 +2,7 @@
 // Form controls for editing a draft opening, including file inputs with drag and drop.
 
 import { field, html } from "./markup.js";
-import {
-  ahead as utcOffsetMs,
-  instant as toTimestamp,
-  instants as possibleTimestamps,
-} from "../localization/venue-time.js";
+import { utcOffsetMs, toTimestamp, possibleTimestamps } from "../localization/venue-time.js";
 import { messages } from "./messages/widgets.messages.js";
 
 /** @typedef {import("../new-opening/draft.js").StepContext} StepContext */
@@ -123,10 +119,3 @@ export function fileInput({ shell }, name, onFile) {
     dropping: { ondrop: (/** @type {DragEvent} */ { dataTransfer }) => handleFiles([...(dataTransfer?.files ?? [])]) },
   };
 }
-
-/** @deprecated Use `boundInput`. */
-export const input = boundInput;
-/** @deprecated Use `selectInput`. */
-export const choice = selectInput;
-/** @deprecated Use `fileInput`. */
-export const files = fileInput;

@@ -5,7 +5,7 @@
 import { externalIdLabel } from "../showings/external-ids.js";
 import { field, html } from "./markup.js";
 import { messages } from "./messages/widgets.messages.js";
-import { instants as possibleTimestamps, wallClock } from "../localization/venue-time.js";
+import { possibleTimestamps, wallClock } from "../localization/venue-time.js";
 
 /** Each input's latest server value, as JSON. An input with a different value counts as edited.
  * @type {WeakMap<HTMLInputElement, string>} */
@@ -126,12 +126,3 @@ export function patchOf(form, { titles }) {
   }
   return patch;
 }
-
-/** @deprecated Use `readInput`. */
-export const read = readInput;
-/** @deprecated Use `syncForm`. */
-export const show = syncForm;
-/** @deprecated Use `editedValues`. */
-export const changes = editedValues;
-/** @deprecated Use `titleValues`. */
-export const titlesOf = titleValues;

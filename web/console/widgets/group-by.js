@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // A replacement for `Map.groupBy`, which Safari lacks before version 17.4.
 
 /** @template Item, Key @param {Iterable<Item>} items @param {(item: Item) => Key} keyOf @returns {Map<Key, Item[]>} */

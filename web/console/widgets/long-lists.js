@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Widgets that keep a screen short and fast when it has hundreds of items.
 
 import { html } from "./markup.js";

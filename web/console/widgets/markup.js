@@ -145,10 +145,3 @@ export function redraw(target, ...children) {
   );
   if (replacement instanceof HTMLElement) replacement.focus({ preventScroll: true });
 }
-
-/** @deprecated Use `definitionList`. */
-export const facts = definitionList;
-/** @deprecated Use `timelineList`. */
-export const story = timelineList;
-/** @deprecated Use `actionList`. */
-export const acts = actionList;

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { alarmOf } from "../../console/monitoring/alarms.js";
+import { activeAlarm } from "../../console/monitoring/alarms.js";
 
 const NOW = Date.parse("2026-03-01T11:00:00Z");
 const secondsAgo = (seconds) => new Date(NOW - seconds * 1_000).toISOString();
 
 /** Returns the name of the alarm, or null, for a healthy opening with the given overrides. */
 const alarmName = (watch, status = {}) =>
-  alarmOf({
+  activeAlarm({
     now: () => NOW,
     status: {
       state: "open",

@@ -2,17 +2,17 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { priceOf } from "../../console/prices/amounts.js";
-import { cameTwice, seatsIn } from "../../console/door/arrivals.js";
-import { blank, completed, warnings } from "../../console/new-opening/draft.js";
-import { faresOf, overridden, priceListOf } from "../../console/prices/fares.js";
+import { parsePrice } from "../../console/prices/amounts.js";
+import { hasDuplicateCheckIn, checkedInSeats } from "../../console/door/arrivals.js";
+import { blankDraft, withDefaults, warnings } from "../../console/new-opening/draft.js";
+import { faresOf, withOverrides, priceListOf } from "../../console/prices/fares.js";
 import { byPosition } from "../../console/door/seat-order.js";
-import { typeFault, typedTypes } from "../../console/prices/ticket-types.js";
-import { byVenue } from "../../console/report/venue-groups.js";
+import { ticketTypesError, editableTypes } from "../../console/prices/ticket-types.js";
+import { groupByVenue } from "../../console/report/venue-groups.js";
 import { krw } from "../support/fixtures.mjs";
 
 test("an entered price is parsed in major units, and ambiguous input is rejected", () => {
-  const parseAmounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);
+  const parseAmounts = (currency, ...texts) => texts.map((text) => parsePrice(text, currency)?.amount ?? null);
   assert.deepEqual(parseAmounts("EUR", "50", "19,9", " 19.99 ", "0", "1,000.00"), [5_000, 1_990, 1_999, 0, 100_000]);
   assert.deepEqual(parseAmounts("EUR", "1.000", "1,000", "-5", "1e3"), [null, null, null, null]);
   assert.deepEqual(parseAmounts("KRW", "27000", "27,000", "27.000", "27,00"), [27_000, 27_000, null, null]);
@@ -35,7 +35,7 @@ test("a seat offers the ticket types priced for its category, and showing prices
   });
   const faresWith = (overrides) =>
     seats.map(({ seat_guid: id }) =>
-      faresOf(overridden(plan, overrides), id)
+      faresOf(withOverrides(plan, overrides), id)
         .map(({ type, price }) => `${type} ${price?.amount}`)
         .join(),
     );
@@ -49,7 +49,7 @@ test("a seat offers the ticket types priced for its category, and showing prices
 
 test("a ticket type needs a unique name and, unless it is the default, a price", () => {
   const validate = (name, prices) =>
-    typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
+    ticketTypesError(editableTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
   assert.deepEqual(
     [validate("Youth", { Front: krw(0) }), validate(" ", {}), validate("Adult ", {}), validate("Youth", {})],
     [
@@ -63,13 +63,13 @@ test("a ticket type needs a unique name and, unless it is the default, a price",
 
 test("separate check-ins for different seats of one booking are not reported as duplicates", () => {
   const checkIns = (...lists) => lists.map((seats) => ({ seats }));
-  assert.deepEqual(seatsIn(checkIns(["A2"]), ["A1", "A2"]), ["A2"]);
+  assert.deepEqual(checkedInSeats(checkIns(["A2"]), ["A1", "A2"]), ["A2"]);
   assert.deepEqual(
     [
       [["A1"], ["A2"]],
       [["A1"], ["A1"]],
       [["A1"], []],
-    ].map((lists) => cameTwice(checkIns(...lists), ["A1", "A2"])),
+    ].map((lists) => hasDuplicateCheckIn(checkIns(...lists), ["A1", "A2"])),
     [false, true, true],
   );
 });
@@ -92,16 +92,16 @@ test("the report groups showings by region and venue, then by time", () => {
     ["beach", 4, "Haeundae", "Busan"],
     ["early", 2, "Gangnam", "Seoul"],
   ].map(([showing, day, venue, region]) => ({ showing, starts_at: `2035-01-0${day}T10:00:00Z`, venue, region }));
-  const groups = byVenue(showings, showings, "en").map(
+  const groups = groupByVenue(showings, showings, "en").map(
     ({ venue, rows }) => `${venue}: ${rows.map(({ showing }) => showing)}`,
   );
   assert.deepEqual(groups, ["Busan · Haeundae: beach", "Seoul · Gangnam: early,late", ": tent"]);
 });
 
 test("a new draft requires payment only if a shop is configured, and an old draft gets warnings", () => {
-  for (const hasShop of [true, false]) assert.deepEqual(warnings(blank("key", "UTC", hasShop), hasShop), []);
+  for (const hasShop of [true, false]) assert.deepEqual(warnings(blankDraft("key", "UTC", hasShop), hasShop), []);
   assert.deepEqual(
-    [true, false].map((hasShop) => blank("key", "UTC", hasShop).policy.payment),
+    [true, false].map((hasShop) => blankDraft("key", "UTC", hasShop).policy.payment),
     ["merchant", "none"],
   );
   const stored = {
@@ -109,7 +109,7 @@ test("a new draft requires payment only if a shop is configured, and an old draf
     showings: [{ hall: "hall", titles: { en: "", ko: "" } }],
     policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 },
   };
-  const migrated = completed(stored, blank("key", "UTC", false));
+  const migrated = withDefaults(stored, blankDraft("key", "UTC", false));
   assert.deepEqual(
     [migrated.poster, migrated.policy.max_payment_s, migrated.showings[0].ends],
     ["", null, { local: "" }],

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { rebuild } from "../../console/new-opening/draft-layout.js";
-import { blankLayout, planOf } from "../../console/plans/hall-layout.js";
+import { rebuildPlan } from "../../console/new-opening/draft-layout.js";
+import { blankLayout, buildPlan } from "../../console/plans/hall-layout.js";
 
 const buildLayout = ({ kinds, ...input }) => {
   const blank = blankLayout("Hall");
   return { ...blank, rows: "3", seats: "4", ...input, kinds: { ...blank.kinds, ...kinds } };
 };
-const generatedRows = (input) => planOf(buildLayout(input)).plan.seating.zones[0].rows;
+const generatedRows = (input) => buildPlan(buildLayout(input)).plan.seating.zones[0].rows;
 const seatIds = (input) =>
   generatedRows(input)
     .map(({ seats }) => seats.map((seat) => seat.seat_guid).join(" "))
@@ -65,7 +65,7 @@ test("an invalid layout returns a message that names the problem", () => {
       "The category S has no seats",
     ],
   ])
-    assert.equal(planOf(buildLayout(input)).problem, problem);
+    assert.equal(buildPlan(buildLayout(input)).problem, problem);
 });
 
 test("prices survive a category rename, and are deleted with their category or seat", () => {
@@ -77,7 +77,7 @@ test("prices survive a category rename, and are deleted with their category or s
     ],
   });
   const hall = { plan: null, amounts: new Map(), seatAmounts: new Map(), types: [] };
-  rebuild(hall, input);
+  rebuildPlan(hall, input);
   const amounts = new Map([
     ["Rest", "1"],
     ["Front", "2"],
@@ -104,7 +104,7 @@ test("prices survive a category rename, and are deleted with their category or s
     },
   ]) {
     change();
-    rebuild(hall, input);
+    rebuildPlan(hall, input);
   }
   assert.deepEqual(
     [hall.amounts, hall.types[0].amounts, hall.seatAmounts].map((prices) => Object.fromEntries(prices)),

@@ -75,7 +75,7 @@ test("Korean text appears only in Korean catalogues", () => {
 test("no module passes a pair of translations inline", () => {
   const isInlinePair = (/** @type {any} */ node) =>
     node.type === "CallExpression" &&
-    ["localize", "say", "formatCount", "counted"].includes(node.callee.name) &&
+    node.callee.name === "localize" &&
     literalTexts(descendants(node.arguments)).length > 0;
   const found = modules.filter(
     ({ path, nodes }) => path !== "localization/localization.js" && nodes.some(isInlinePair),

@@ -25,7 +25,7 @@ import {
   waitForState,
   waitForText,
 } from "../support/index.mjs";
-import { instants } from "../../console/localization/venue-time.js";
+import { possibleTimestamps } from "../../console/localization/venue-time.js";
 
 const { service, browser } = await startBrowserAndService();
 
@@ -34,7 +34,7 @@ const NEXT_YEAR = new Date().getFullYear() + 1;
 const lastSunday = (month) => `${NEXT_YEAR}-${month}-${31 - new Date(`${NEXT_YEAR}-${month}-31`).getUTCDay()}`;
 
 test("a local time maps to one instant, to none in a DST gap, and to two in a DST overlap", () => {
-  const toUtc = (local, zone) => instants(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
+  const toUtc = (local, zone) => possibleTimestamps(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
   assert.deepEqual(toUtc("2026-01-01T00:00", "Asia/Kathmandu"), ["12-31T18:15"]);
   assert.deepEqual(toUtc("2026-03-08T02:30", "America/New_York"), []);
   assert.deepEqual(toUtc("2026-03-08T03:00", "America/New_York"), ["03-08T07:00"]);

@@ -3,12 +3,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fitted } from "../../console/widgets/chart.js";
-import { blank, bodyOf } from "../../console/new-opening/draft.js";
+import { scaleSeries } from "../../console/widgets/chart.js";
+import { blankDraft, requestBody } from "../../console/new-opening/draft.js";
 import { duplicatesIn } from "../../console/showings/external-ids.js";
 import { paceOf } from "../../console/monitoring/pace.js";
-import { phaseFaults, phasesOf, typedPhases } from "../../console/rules/phases.js";
-import { policyFaults, policyPatch } from "../../console/rules/policy.js";
+import { phaseErrors, phasesOf, editablePhases } from "../../console/rules/phases.js";
+import { policyErrors, policyPatch } from "../../console/rules/policy.js";
 
 const MINUTE_MS = 60_000;
 const OPENS_AT_MS = Date.parse("2026-03-01T11:00:00Z");
@@ -16,7 +16,7 @@ const minutesAfterOpening = (/** @type {number} */ minutes) =>
   new Date(OPENS_AT_MS + minutes * MINUTE_MS).toISOString();
 
 test("disabling a policy rule also disables the rules that depend on it, and no others", () => {
-  const current = { ...blank("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
+  const current = { ...blankDraft("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
   assert.deepEqual(policyPatch(current, { capacity: 7, groups: ["fans"] }), { capacity: 7 });
   assert.deepEqual(policyPatch(current, { join: "anyone" }), { join: "anyone", groups: [] });
   assert.deepEqual(policyPatch(current, { max_per_source: null }), {
@@ -29,14 +29,19 @@ test("disabling a policy rule also disables the rules that depend on it, and no 
     waitlist_enter_within_s: null,
   });
   assert.deepEqual(
-    [100, 101].map((limit) => policyFaults({ ...current, max_per_source: limit }).length),
+    [100, 101].map((limit) => policyErrors({ ...current, max_per_source: limit }).length),
     [0, 1],
   );
 
   const time = { local: "2026-03-01T20:00" };
-  const draft = { ...blank("key", "UTC", false), opens: time, closes: time, policy: { ...current, join: "anyone" } };
+  const draft = {
+    ...blankDraft("key", "UTC", false),
+    opens: time,
+    closes: time,
+    policy: { ...current, join: "anyone" },
+  };
   assert.deepEqual(
-    Object.entries(bodyOf(draft).policy).find(([name]) => name === "groups"),
+    Object.entries(requestBody(draft).policy).find(([name]) => name === "groups"),
     ["groups", []],
   );
 });
@@ -50,7 +55,7 @@ test("sales phases keep their exact times, are sent in order, and report validat
     groups: ["fans"],
     max_seats: null,
   }));
-  const [first, second] = typedPhases(stored, zone);
+  const [first, second] = editablePhases(stored, zone);
   assert.deepEqual(phasesOf([second, first], zone), stored);
   assert.deepEqual(phasesOf([{ ...second, starts: { local: "2026-10-25T12:00" }, join: "anyone" }], zone), [
     { starts_at: "2026-10-25T11:00:00.000Z", join: "anyone", groups: [], max_seats: null },
@@ -66,7 +71,7 @@ test("sales phases keep their exact times, are sent in order, and report validat
     { ...second, maxSeats: 0 },
   ];
   assert.deepEqual(
-    phaseFaults(phaseInputs, zone, OPENS_AT_MS, Date.parse("2026-12-01T00:00Z")),
+    phaseErrors(phaseInputs, zone, OPENS_AT_MS, Date.parse("2026-12-01T00:00Z")),
     [
       "2: another phase starts at the same time",
       "3: it needs a start time",
@@ -140,14 +145,14 @@ test("a chart's time axis fits its data, and a distant forecast takes at most ha
     [1_000, 0],
     [1_100, 40],
   ];
-  assert.deepEqual(fitted(points), {
+  assert.deepEqual(scaleSeries(points), {
     past: [
       [0, 0],
       [100, 40],
     ],
     ahead: [],
   });
-  assert.deepEqual(fitted(points, [1_125, 50]), {
+  assert.deepEqual(scaleSeries(points, [1_125, 50]), {
     past: [
       [0, 0],
       [80, 40],
@@ -157,7 +162,7 @@ test("a chart's time axis fits its data, and a distant forecast takes at most ha
       [100, 50],
     ],
   });
-  assert.deepEqual(fitted(points, [11_100, 140]), {
+  assert.deepEqual(scaleSeries(points, [11_100, 140]), {
     past: [
       [0, 0],
       [50, 40],
@@ -167,5 +172,5 @@ test("a chart's time axis fits its data, and a distant forecast takes at most ha
       [100, 41],
     ],
   });
-  assert.deepEqual(fitted([[1_000, 5]]).past, [[0, 5]]);
+  assert.deepEqual(scaleSeries([[1_000, 5]]).past, [[0, 5]]);
 });

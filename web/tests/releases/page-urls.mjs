@@ -1,10 +1,12 @@
 // @ts-check
-// Finds the URLs of all files that the pages can request. To record those of a release:
+// Finds the URLs of all files that the pages can request, and the names that they import from each.
+// To record those of a release:
 //
 //     PAGES_BINARY=$(.ci/released COMMIT) node web/tests/releases/page-urls.mjs > web/tests/releases/COMMIT.txt
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
+import { parsers } from "prettier/plugins/acorn";
 import { Service } from "../support/index.mjs";
 
 const PAGES = ["/", "/console", "/openings/concert"];
@@ -24,17 +26,26 @@ function referencedPaths(url, text) {
     .map((path) => new URL(path, url).pathname);
 }
 
-/** Follows every reference from the pages of the instance at `base`, and returns the sorted paths.
+/** A module's top-level statements. @param {string} text @returns {Promise<any[]>} */
+export const statementsOf = async (text) => (await parsers.acorn.parse(text, /** @type {any} */ ({}))).body;
+
+/** Follows every reference from the pages of the instance at `base`, and returns each path with its imported names.
  * @param {string} base */
 export async function pageUrls(base) {
-  const paths = new Set(PAGES);
-  for (const path of paths) {
+  const paths = new Map(PAGES.map((path) => [path, new Set()]));
+  for (const path of paths.keys()) {
     const url = new URL(path, base);
     const response = await fetch(url);
     assert.equal(response.status, 200, path);
-    for (const reference of referencedPaths(url, await response.text())) paths.add(reference);
+    const text = await response.text();
+    for (const reference of referencedPaths(url, text)) if (!paths.has(reference)) paths.set(reference, new Set());
+    for (const { type, source, specifiers } of path.endsWith(".js") ? await statementsOf(text) : []) {
+      if (type !== "ImportDeclaration") continue;
+      for (const { imported } of specifiers)
+        if (imported) paths.get(new URL(source.value, url).pathname)?.add(imported.name);
+    }
   }
-  return [...paths].sort();
+  return [...paths].map(([path, names]) => [path, ...[...names].sort()].join(" ")).sort();
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the booking and ticket actions.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the booking and ticket actions.
 
 /** @type {typeof import("./bookings.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the dashboard.
 
 /** @type {typeof import("./dashboard.en.js").en} */

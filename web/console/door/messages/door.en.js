@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the door screen.
 
 export const en = {
@@ -33,6 +32,7 @@ export const en = {
   /** @param {string} door @param {string} seats */
   alreadyCheckedInAdvice: (door, seats) => `${seats || "They"} checked in at “${door}”. Did they only step out?`,
   wrongShowing: "Wrong showing",
+  wrongVenue: "Wrong venue",
   /** @param {string} showing */
   ticketIsFor: (showing) => `This ticket is for ${showing}.`,
   bookingCancelled: "Cancelled",

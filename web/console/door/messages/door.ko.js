@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the door screen.
 
 /** @type {typeof import("./door.en.js").en} */
@@ -29,6 +28,7 @@ export const ko = {
   alreadyCheckedIn: "이미 입장함",
   alreadyCheckedInAdvice: (door, seats) => `${seats} 입장한 곳: ${door}. 잠시 나갔던 분인가요?`,
   wrongShowing: "다른 회차",
+  wrongVenue: "다른 극장",
   ticketIsFor: (showing) => `이 티켓의 회차: ${showing}`,
   bookingCancelled: "취소된 예매",
   codeReplaced: "재발급 전 티켓",

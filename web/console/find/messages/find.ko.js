@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the search screen.
 
 /** @type {typeof import("./find.en.js").en} */

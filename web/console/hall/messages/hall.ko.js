@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the hall screen.
 
 /** @type {typeof import("./hall.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the activity log.
 
 /** @type {typeof import("./action-log.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the keys screen.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the keys screen.
 
 /** @type {typeof import("./keys.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the lists screen.
 
 /** @type {typeof import("./lists.en.js").en} */

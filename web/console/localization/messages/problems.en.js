@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages for the API's errors.
 
 const OUTDATED = "The request was not understood. Check what you entered, or reload the page.";

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages for the API's errors.
 
 const OUTDATED = "요청을 처리할 수 없습니다. 입력한 내용을 확인하거나 페이지를 새로고침하세요.";

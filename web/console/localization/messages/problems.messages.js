@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 
 import { catalogue } from "../catalogue.js";
 import { en } from "./problems.en.js";

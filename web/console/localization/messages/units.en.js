@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Counts with their English nouns, such as "2 seats".
 
 /** @param {string} singular @returns {(count: number) => string} */

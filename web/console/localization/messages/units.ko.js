@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Counts with their Korean counters, such as "2석".
 
 /** @param {string} suffix @returns {(count: number) => string} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the alarms and the webhooks screen.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the alarms and the webhooks screen.
 
 /** @type {typeof import("./monitoring.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the load test.
 
 /** @type {typeof import("./load-test.en.js").en} */

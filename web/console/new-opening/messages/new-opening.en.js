@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the new opening wizard.
 
 export const en = {
@@ -187,6 +186,7 @@ export const en = {
   keepDraft: "Keep draft",
   deleteDraft: "Delete draft",
   continueDraft: "Or continue a draft",
+  changedInOtherTab: "This draft was changed in another tab. Check it, and repeat your last change.",
   storageFull: "This browser has no space left to save the draft.",
   incompleteTitle: "Not ready to publish",
   nextPrefix: "Next: ",

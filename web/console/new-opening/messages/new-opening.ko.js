@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the new opening wizard.
 
 /** @type {typeof import("./new-opening.en.js").en} */
@@ -159,6 +158,7 @@ export const ko = {
   keepDraft: "초안 유지",
   deleteDraft: "초안 삭제",
   continueDraft: "또는 초안 이어서 쓰기",
+  changedInOtherTab: "다른 탭에서 이 초안을 수정했습니다. 내용을 확인한 뒤 마지막 변경을 다시 입력하세요.",
   storageFull: "브라우저에 초안을 저장할 공간이 없습니다.",
   incompleteTitle: "아직 공개할 수 없습니다",
   nextPrefix: "다음: ",

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of a draft's layouts, showings and price bands.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of a draft's layouts, showings and price bands.
 
 /** @type {typeof import("./programme.en.js").en} */

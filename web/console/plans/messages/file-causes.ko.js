@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the file import errors.
 
 /** @typedef {keyof typeof import("../../schedule/messages/schedule-causes.en.js").en.causes} ScheduleCause */

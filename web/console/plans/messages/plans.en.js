@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the seating plan editor and import.
 
 export const en = {

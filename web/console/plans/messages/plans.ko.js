@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the seating plan editor and import.
 
 /** @type {typeof import("./plans.en.js").en} */

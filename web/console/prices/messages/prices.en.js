@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the price and ticket type editors.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the price and ticket type editors.
 
 /** @type {typeof import("./prices.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the report screen.
 
 /** @type {typeof import("./report.en.js").en} */

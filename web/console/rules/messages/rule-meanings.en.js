@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the rule labels and explanations.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the rule labels and explanations.
 
 /** @type {typeof import("./rule-meanings.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English short names of the policy rules and their values, for errors and the activity log.
 
 export const en = {

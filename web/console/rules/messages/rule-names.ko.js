@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean short names of the policy rules and their values, for errors and the activity log.
 
 /** @type {typeof import("./rule-names.en.js").en} */

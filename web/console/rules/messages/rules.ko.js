@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the rules screen.
 
 /** @type {typeof import("./rules.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the errors and questions that only schedule files have.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the errors and questions that only schedule files have.
 
 /** @type {typeof import("./schedule-causes.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of importing and copying showings.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of importing and copying showings.
 
 /** @type {typeof import("./schedule.en.js").en} */

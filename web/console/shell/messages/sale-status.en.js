@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the status banner, the footer and their actions.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the status banner, the footer and their actions.
 
 /** @type {typeof import("./sale-status.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 
 import { catalogue } from "../../localization/catalogue.js";
 import { en } from "./sale-status.en.js";

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the sign-in page and the header.
 
 export const en = {

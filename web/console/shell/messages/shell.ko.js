@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the sign-in page and the header.
 
 /** @type {typeof import("./shell.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the showing search and editor.
 
 export const en = {

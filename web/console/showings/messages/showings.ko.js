@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the showing search and editor.
 
 /** @type {typeof import("./showings.en.js").en} */

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the sources screen.
 
 /** @type {typeof import("./sources.en.js").en} */

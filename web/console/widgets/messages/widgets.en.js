@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The English messages of the shared form fields and dialogs.
 
 export const en = {

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // The Korean messages of the shared form fields and dialogs.
 
 /** @type {typeof import("./widgets.en.js").en} */

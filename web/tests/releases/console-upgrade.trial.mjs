@@ -1,0 +1,149 @@
+// Upgrades `usher serve` from the release in RELEASED_BINARY while its console and an offline door are open.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { after, test } from "node:test";
+import {
+  BINARY,
+  DESKTOP,
+  MERCHANT_KEY,
+  OPERATOR_KEY,
+  closeContexts,
+  createApiKey,
+  forward,
+  hallsWithTicketTypes,
+  joinAndBook,
+  launchBrowser,
+  listen,
+  newContext,
+  openConsole,
+  pollOpening,
+  scanAtDoor,
+  serviceAt,
+  signIn,
+  startServer,
+  tempDir,
+  waitForState,
+  waitForText,
+  waitUntil,
+} from "../support/index.mjs";
+
+const RELEASED_BINARY = process.env.RELEASED_BINARY;
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released 0de062d)");
+const browser = await launchBrowser();
+after(() => browser.close());
+
+async function serve(t, binary, dir = tempDir()) {
+  const env = {
+    USHER_HTTP__LISTEN: "127.0.0.1:0",
+    USHER_DATA__DIR: dir,
+    USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY,
+    USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY,
+  };
+  const server = await startServer(binary, ["serve"], env, / listening .*?(127\.0\.0\.1:\d+)\D/);
+  t.after(() => server.stop());
+  await server.waitUntil("usher is ready", async () => (await fetch(`${server.base}/health/ready`)).ok);
+  return server;
+}
+
+/** A proxy whose `choose` returns the upstream of a path, or nothing to simulate an outage. */
+async function startProxy(t, choose) {
+  const proxy = await listen((request, response) => {
+    const upstream = proxy.choose(request.url);
+    if (upstream) forward(response, upstream.base + request.url, { agent: false });
+    else response.destroy();
+  });
+  t.after(proxy.close);
+  return Object.assign(proxy, { choose });
+}
+
+const isBundled = (page) => page.locator("script[src^='/web/v-']").waitFor({ state: "attached" });
+
+test("an open console reloads after the upgrade, and keeps its draft", async (t) => {
+  const [old, current] = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
+  const proxy = await startProxy(t, () => old);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openConsole(context, proxy, { screen: "new-opening" });
+  await page.fill("[name=en]", "Night Ferry");
+  const draftUrl = page.url();
+
+  // The screen's own module still comes from the older release, but the modules that it imports do not.
+  proxy.choose = (path) => (path === "/web/console/keys.js" ? old : current);
+  await page.click("#screens [data-screen=keys]");
+  await isBundled(page);
+  await page.goto(draftUrl);
+  await signIn(page, OPERATOR_KEY);
+  assert.equal(await page.inputValue("[name=en]"), "Night Ferry");
+  await closeContexts(context);
+});
+
+test("the console loads while the two releases take turns to respond", async (t) => {
+  const servers = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
+  const proxy = await startProxy(t, () => null);
+  for (const [page, script] of [
+    [0, 0],
+    [0, 1],
+    [1, 0],
+  ]) {
+    const first = { "/console": servers[page], "console.js": servers[script] };
+    let turn = 0;
+    proxy.choose = (path) => {
+      const name = Object.keys(first).find((end) => path.split("?")[0].endsWith(end));
+      if (!name) return servers[turn++ % 2];
+      const server = first[name];
+      first[name] = servers[1];
+      return server;
+    };
+    const context = await newContext(browser, DESKTOP);
+    await openConsole(context, proxy, { screen: "keys" });
+    await closeContexts(context);
+  }
+});
+
+test("a door keeps its offline scans through the upgrade, and then reloads offline as the new release", async (t) => {
+  const dir = tempDir();
+  let server = await serve(t, RELEASED_BINARY, dir);
+  const [proxy, api] = [await startProxy(t, () => server), serviceAt(server.base)];
+  const opening = await api.schedule({ opensInS: 0, policy: { payment: "merchant" }, halls: hallsWithTicketTypes() });
+  await waitForState(api, opening, "", "open");
+  const book = (seat) => joinAndBook(api, opening, [seat], { payment: randomUUID() });
+  const [before, during] = await Promise.all([book("C1"), book("C2")]);
+  const [context, key] = [await newContext(browser, DESKTOP), await createApiKey(api, "north", "door")];
+  const page = await openConsole(context, proxy, { screen: "door", opening, showing: "evening" }, key);
+  await waitForText(page, ".in", "0 of 2");
+  await page.waitForSelector(".fragile", { state: "detached" });
+  await server.stop();
+  assert.equal(await scanAtDoor(page, before.reference), "admitted");
+
+  // Only the console's modules are upgraded yet. The older worker must not cache what it gets for them.
+  const [old, current] = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
+  proxy.choose = (path) =>
+    !path.startsWith("/v1/") && (/\/console\/(?!console|door-worker)/.test(path) ? current : old);
+  await page.reload();
+  await waitForText(page, ".net", "waiting to sync: 1");
+  proxy.choose = () => null;
+  await page.reload();
+  assert.equal(await scanAtDoor(page, during.reference), "admitted");
+
+  proxy.choose = (path) => !path.startsWith("/v1/") && current;
+  const cachedPaths = () =>
+    page.evaluate(async () => (await (await caches.open("usher-console")).keys()).map(({ url }) => url));
+  // The older worker skips the network for a few seconds after a failure.
+  await waitUntil("the new worker has replaced the cached files", async () => {
+    await page.reload();
+    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    return !(await cachedPaths()).some((url) => url.endsWith("/desk.js"));
+  });
+  proxy.choose = () => null;
+  await page.reload();
+  await isBundled(page);
+  await waitForText(page, ".net", "waiting to sync: 2");
+  assert.equal(await scanAtDoor(page, before.reference), "already");
+
+  server = await serve(t, BINARY, dir);
+  proxy.choose = () => server;
+  await pollOpening(serviceAt(server.base), opening, "/bookings", ({ bookings }) =>
+    bookings.every(({ check_ins: entries }) => entries.length === 1),
+  );
+  await closeContexts(context);
+});
