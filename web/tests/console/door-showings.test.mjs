@@ -73,6 +73,23 @@ test("the door offers the next showings first, and sends a guest to the hall on 
   await closeContexts(context);
 });
 
+test("the door names the venue of a ticket for another venue with the same hall name and time", async () => {
+  const { plans, details } = oneSmallHall();
+  const [film, venues] = [{ title: "Winter Train", plan: "small", starts_at: inHours(2) }, ["Gangnam", "Hongdae"]];
+  const showings = venues.map((venue) => ({ ...film, showing: venue.toLowerCase(), venue }));
+  const chain = await service.schedule({
+    opensInS: 0,
+    halls: { plans: { small: { ...plans.small, name: "Hall 1" } }, details, showings },
+  });
+  const { reference } = await joinAndBook(service, chain, ["B3"], { showing: "hongdae" });
+  const context = await newContext(browser, SMALL_PHONE);
+  const door = await openConsole(context, service, { screen: "door", opening: chain, showing: "gangnam" });
+  assert.equal(await scanAtDoor(door, reference), "elsewhere");
+  await waitForText(door, ".result", /^Wrong venueHongdae · Hall 1, /);
+  await assertAccessible(door, "door-wrong-venue-phone");
+  await closeContexts(context);
+});
+
 test("a seat search that names a hall finds seats only in that hall", async () => {
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "find", opening });
