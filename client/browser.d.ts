@@ -17,12 +17,16 @@ export interface Store<State> {
   subscribe(listener: (state: State) => void): () => void;
   /** Returns the current state, which is the same object until the state changes. Do not modify it. */
   getSnapshot(): State;
+  /** Returns the state before anything has loaded, for React's server-side rendering and hydration. */
+  getServerSnapshot(): State;
 }
 
 export interface Activity {
   /** Whether a command is in flight. Disable the buttons meanwhile. */
   isBusy: boolean;
-  /** The last command's error, which its promise also rejects with. It is cleared when the next command starts. */
+  /** The last command's error, which its promise also rejects with. It is cleared when the next command starts on
+   * either store, and when it no longer applies: the phase, the selected showing or the holds have changed, the sale has
+   * opened, or usher responds again after a temporary failure. */
   error: UsherError | null;
 }
 
@@ -74,12 +78,13 @@ export interface Queue extends Store<QueueState> {
   leave(): Promise<void>;
   /** The server's time, in milliseconds since 1970. */
   now(): number;
-  /** Permanently stops this store and its seats store. The visitor's place stays stored for the next `createQueue`. */
+  /** Permanently stops this store and its seats store. The visitor's place stays stored for the next `createQueue`.
+   * Later commands fail with `queue-closed`, so do not call this in the cleanup of an effect that can run again. */
   close(): void;
 }
 
-/** Creates a visitor's queue store. It sends no request before the first subscription or command, so it is safe in
- * server-side rendering. */
+/** Creates a visitor's queue store. It sends no request before the first subscription or command. Without a DOM, a
+ * subscription that ends at once, as in a server-side render, starts nothing either. */
 export function createQueue(options: QueueOptions): Queue;
 
 export interface Seat {
@@ -124,6 +129,15 @@ export interface Hall {
   areas: Record<string, unknown>[];
 }
 
+/** Something that staff have changed, with the value that this device last saw before. */
+export type BookingChange =
+  | { kind: "film"; previous: Pick<Showing, "title" | "titles"> }
+  | { kind: "time"; previous: Pick<Showing, "starts_at" | "ends_at"> }
+  | { kind: "venue" | "hall"; previous: string }
+  | { kind: "seats"; previous: Place[] }
+  /** The admission code was replaced too, and earlier copies of the ticket are void. */
+  | { kind: "reference"; previous: string };
+
 export interface Hold {
   id: string;
   showing: string;
@@ -133,6 +147,8 @@ export interface Hold {
   isPaying: boolean;
   /** The deadline of a slow payment, such as a bank transfer. */
   payBy: string | null;
+  /** Changes to the showing since the seats were held. */
+  changes: BookingChange[];
 }
 
 export interface Booking {
@@ -144,6 +160,10 @@ export interface Booking {
   places: Place[];
   /** The admission code, and its QR code as an SVG path to stroke in a square of `size` units. */
   code: { text: string; qr: string; size: number } | null;
+  /** Whether the showing has ended. */
+  isPast: boolean;
+  /** The latest change of each kind. Show them on the ticket. */
+  changes: BookingChange[];
   /** True if the booking comes from this device's storage, and usher has not confirmed it since the page loaded. */
   isSavedCopy: boolean;
 }
@@ -156,13 +176,17 @@ export interface SeatsState extends Activity {
   hall: Hall | null;
   /** An unchanged seat keeps its object identity, so memoised components rerender only the seats that changed. */
   seats: Seat[];
-  /** How many more seats the visitor may hold. */
+  /** How many more seats the visitor may hold: in this visit, or in the next one once it is over. */
   seatsAllowed: number;
+  /** Whether to offer `queue.join`. False while the visitor has a place, when the sale takes no more visitors, and for
+   * a person with an entry claim who has had their turn or their seats. */
+  canJoin: boolean;
   /** The visitor's live holds. A hold leaves the list when it expires, is released or is booked. */
   holds: Hold[];
   /** The visitor's last hold, if it expired or was released other than by calling `release`. The next hold clears it.
    * If `wasPaying` is true, a late payment may still book its seats, and is refunded otherwise. */
   lostHold: { showing: string; places: Place[]; wasPaying?: boolean } | null;
+  /** Upcoming bookings first, starting with the next one, then cancelled ones, then past ones. */
   bookings: Booking[];
   /** Whether a hold saved on this device is still being fetched. Until then, `holds` and `bookings` may lack it. */
   isLoadingHolds: boolean;

@@ -7,8 +7,10 @@ export class UsherError extends Error {
   constructor(status: number, body?: unknown, options?: { cause?: unknown });
   /** The HTTP status, or 0 if there was no response. */
   readonly status: number;
-  /** The problem's name, such as `seats-taken`. Without a problem document, it is `no-response` or `bad-response`. */
-  readonly kind: NameOf<components["schemas"]["ProblemType"]> | "no-response" | "bad-response" | (string & {});
+  /** The problem's name, such as `seats-taken`. Without a problem document, it is `no-response` or `bad-response`.
+   * After `queue.close()`, it is `queue-closed`. */
+  readonly kind:
+    NameOf<components["schemas"]["ProblemType"]> | "no-response" | "bad-response" | "queue-closed" | (string & {});
   /** The problem document with the details, such as `alternative` or `refund`. Empty if there is none. */
   readonly problem: Partial<components["schemas"]["Problem"]>;
   /** Whether the failure is temporary. The request may have taken effect, so repeat it with the same ids. */

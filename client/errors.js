@@ -22,7 +22,7 @@ export class UsherError extends Error {
     /** @type {string} */
     this.kind = isProblem ? body.type.slice(PROBLEM_PREFIX.length) : status === 0 ? "no-response" : "bad-response";
     this.problem = isProblem ? body : {};
-    this.isRetryable = status === 0 || status === 429 || status >= 500;
+    this.isRetryable = (status === 0 && !isProblem) || status === 429 || status >= 500;
   }
 }
 

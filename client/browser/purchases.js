@@ -1,34 +1,17 @@
 // @ts-check
 // Keeps a visitor's holds and bookings up to date, and describes them as plain data.
 
+import { Changes } from "../../web/seats/changes.js";
 import { HoldSchedule } from "../../web/seats/hold-schedule.js";
 import { Holds } from "../../web/seats/holds.js";
+import { hasEnded, inTicketOrder } from "../../web/seats/ticket-order.js";
 import { Problem } from "../../web/shared/session.js";
+import { StoredList } from "../../web/shared/stored-list.js";
 import { UsherError } from "../errors.js";
+import { reuse } from "./store.js";
 
 /** @import { Booking, Hold } from "../browser.js" */
 /** @typedef {any} HoldRecord An element of `Holds.all`. */
-
-/** @param {HoldRecord} record @returns {Hold} */
-export const describeHold = ({ hold, showing, places, expiresAt, paying, payBy }) => ({
-  id: hold,
-  showing,
-  places,
-  expiresAt,
-  isPaying: Boolean(paying),
-  payBy: payBy ?? null,
-});
-
-/** @param {HoldRecord} record @returns {Booking} */
-export const describeBooking = ({ booking, showing, places, code }) => ({
-  id: booking.booking,
-  reference: booking.reference,
-  state: booking.state,
-  showing,
-  places,
-  code: code && booking.state === "booked" ? { text: code.code, qr: code.qr, size: code.size } : null,
-  isSavedCopy: false,
-});
 
 /** Ignores an API error from reading a hold or booking, because `HoldSchedule` repeats the read later.
  * @param {unknown} error */
@@ -39,27 +22,86 @@ function ignoreProblem(error) {
 export class Purchases {
   #queue;
   #onChange;
-  /** The bookings as this device last saw them. @type {Booking[]} */
-  #savedBookings = [];
+  #auditorium;
+  #changes;
+  /** The bookings as this device last saw them. @type {StoredList<Booking>} */
+  #copies;
+  /** What this tab last saved of each booking. @type {Map<string, Booking>} */
+  #lastSaved = new Map();
+  #hasLoaded = false;
 
   /**
    * @param {import("./queue.js").QueueController} queue
+   * @param {import("../../web/seats/auditorium.js").Auditorium} auditorium
    * @param {() => void} onChange
    */
-  constructor(queue, onChange) {
+  constructor(queue, auditorium, onChange) {
     this.#queue = queue;
+    this.#auditorium = auditorium;
     this.#onChange = onChange;
+    this.#changes = new Changes(queue.session, auditorium);
+    this.#copies = new StoredList(queue.session, "bookings", ({ id }) => id);
     this.holds = new Holds(queue.session, queue.onTrouble);
     this.schedule = new HoldSchedule(queue.session, this.holds);
   }
 
-  /** @returns {Booking[]} */
+  /** @param {HoldRecord} record @returns {Hold} */
+  describeHold = (record) => ({
+    id: record.hold,
+    showing: record.showing,
+    places: record.places,
+    expiresAt: record.expiresAt,
+    isPaying: Boolean(record.paying),
+    payBy: record.payBy ?? null,
+    changes: this.#changes.ofPurchase(record),
+  });
+
+  /** @param {HoldRecord} record @returns {Booking} */
+  describeBooking = (record) => {
+    const { booking, showing, places, code } = record;
+    return {
+      id: booking.booking,
+      reference: booking.reference,
+      state: booking.state,
+      showing,
+      places,
+      code: code && booking.state === "booked" ? { text: code.code, qr: code.qr, size: code.size } : null,
+      isPast: this.isPast(record),
+      changes: this.#changes.ofPurchase(record),
+      isSavedCopy: false,
+    };
+  };
+
+  isPast = (/** @type {{showing: string}} */ { showing }) =>
+    hasEnded(this.#auditorium.showingOf(showing), this.#queue.session.now(), this.#queue.visit.status?.rules);
+
+  /** The current bookings, each of which is also saved on this device. @returns {Booking[]} */
   get bookings() {
-    return this.holds.all.flatMap((record) => {
-      if (record.booking) return [describeBooking(record)];
-      const saved = this.#savedBookings.find(({ id }) => id === record.bookingId);
-      return saved ? [{ ...saved, isSavedCopy: true }] : [];
+    const bookings = this.holds.all.flatMap((record) => {
+      if (record.booking) {
+        const booking = this.describeBooking(record);
+        this.#save(booking);
+        return [booking];
+      }
+      const saved = this.#hasLoaded && record.bookingId && this.#copies.get(record.bookingId);
+      return saved
+        ? [{ ...saved, isPast: saved.isPast || this.isPast(saved), changes: saved.changes ?? [], isSavedCopy: true }]
+        : [];
     });
+    return inTicketOrder(bookings, ({ showing, state, isPast }) => ({
+      showing: this.#auditorium.showingOf(showing),
+      isCancelled: state === "cancelled",
+      isPast,
+    }));
+  }
+
+  /** Saves only what has changed in this tab, so that an idle tab does not overwrite a newer copy.
+   * @param {Booking} booking */
+  #save(booking) {
+    const last = this.#lastSaved.get(booking.id);
+    if (reuse(last, booking) === last) return;
+    this.#lastSaved.set(booking.id, booking);
+    this.#copies.put(booking);
   }
 
   get isLoading() {
@@ -70,14 +112,15 @@ export class Purchases {
    * @param {string} [asOf] */
   load(asOf) {
     this.holds.adopt(asOf);
-    this.#savedBookings = this.#queue.session.recall("bookings") ?? [];
+    this.#hasLoaded = true;
     this.#onChange();
-    this.review(false);
+    void this.review(false);
   }
 
-  /** @param {boolean} isBusy */
-  review(isBusy) {
-    for (const record of this.schedule.startReview(isBusy)) void this.reload(record);
+  /** @param {boolean} isBusy @param {(record: HoldRecord) => boolean} [isSkipped] */
+  review(isBusy, isSkipped = () => false) {
+    const due = this.schedule.startReview(isBusy).filter((record) => !isSkipped(record));
+    return Promise.all(due.map((record) => this.reload(record)));
   }
 
   /** @param {HoldRecord} record */
@@ -89,25 +132,15 @@ export class Purchases {
       if (record.state !== before && this.holds.all.at(-1) === record) this.holds.rememberLost(record);
       if (visit.status) this.schedule.forgetIfFinal(record, visit.status);
     }
-    // A late payment has booked the expired hold, so stop reporting it as `lostHold`.
-    if (before === "expired" && record.booking) this.holds.forgetLost();
-    if (record.booking) this.noteBooking(record);
+    if (record.booking && record.code === undefined) this.loadCode(record);
     this.#onChange();
     // Reload the queue ticket, because the visit may have ended with the hold.
     if (before === "live" && record.state !== "live") await visit.refreshTicket(record.asOf);
   }
 
-  /** Saves a booking on this device at once, and again when its admission code has loaded.
-   * @param {HoldRecord} record */
-  noteBooking(record) {
-    const save = () => {
-      const copies = this.bookings;
-      this.#savedBookings = copies;
-      this.#queue.session.remember("bookings", copies);
-      this.#onChange();
-    };
-    save();
-    if (record.code === undefined) this.holds.showAtDoor(record).then(save, ignoreProblem);
+  /** Loads a booking's admission code, unless it is known. @param {HoldRecord} record */
+  loadCode(record) {
+    this.holds.showAtDoor(record).then(this.#onChange, ignoreProblem);
   }
 
   /**

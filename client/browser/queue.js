@@ -4,7 +4,7 @@
 import { Session } from "../../web/shared/session.js";
 import { aheadNow } from "../../web/waiting-room/place.js";
 import { Visit } from "../../web/waiting-room/visit.js";
-import { Store, reuse, toUsherError } from "./store.js";
+import { Store, closedError, reuse, toUsherError } from "./store.js";
 
 /** @import { Queue, QueueOptions, QueueState } from "../browser.js" */
 /** @import { Problem } from "../../web/shared/session.js" */
@@ -12,9 +12,33 @@ import { Store, reuse, toUsherError } from "./store.js";
 /** @type {WeakMap<Queue, QueueController>} Lets `createSeats` reach the protocol objects behind a queue. */
 export const controllers = new WeakMap();
 
+/** @type {Omit<QueueState, "isBusy" | "error">} */
+const INITIAL_STATE = {
+  phase: "loading",
+  status: null,
+  ticket: null,
+  number: null,
+  estimatedNumber: null,
+  ahead: null,
+  eta: null,
+  deadline: null,
+  isWaitlisted: false,
+  hasDeclined: false,
+  isSaved: true,
+  connectionError: null,
+};
+
+/** Whether the visitor or the sale has moved on, so that an earlier refusal says nothing about the next command.
+ * @param {Pick<QueueState, "phase" | "status">} before @param {Pick<QueueState, "phase" | "status">} after */
+export const hasMovedOn = (before, after) =>
+  before.phase !== "loading" &&
+  (before.phase !== after.phase || (before.status?.state !== "open" && after.status?.state === "open"));
+
 export class QueueController {
   /** Called with each opening status, including the stored copy that is used during an outage. */
   onStatus = (/** @type {any} */ _status) => {};
+  /** This queue's store, and its seats store if it has one. @type {Pick<Store<any>, "clearError">[]} */
+  stores = [];
   #closeController = new AbortController();
   closed = this.#closeController.signal;
   /** @type {QueueState["connectionError"]} */
@@ -28,10 +52,15 @@ export class QueueController {
     if (typeof baseUrl !== "string" || !opening) throw new TypeError("`createQueue` needs `baseUrl` and `opening`.");
     this.session = new Session(opening, { baseUrl: baseUrl.replace(/\/+$/, ""), retryForMs });
     /** @type {Store<Omit<QueueState, "isBusy" | "error">>} */
-    this.store = new Store(
-      (previous) => this.#read(previous),
-      () => this.#start(),
-    );
+    this.store = new Store({
+      initial: INITIAL_STATE,
+      read: (previous) => this.#read(previous),
+      start: () => this.#start(),
+      outdatesError: hasMovedOn,
+      closed: this.closed,
+      onUseAfterClose: this.reportClosed,
+    });
+    this.stores.push(this.store);
     const { publish } = this.store;
     const announce = (/** @type {any} */ status) => {
       this.onStatus(status);
@@ -56,19 +85,33 @@ export class QueueController {
   }
 
   onTrouble = (/** @type {Problem | null} */ problem) => {
+    // Requests fail after `close()` without being sent, which says nothing about the connection.
+    if (this.closed.aborted) return;
     this.#connectionError = problem && toUsherError(problem);
+    if (!problem) this.clearErrors({ onlyIfRetryable: true });
     this.store.publish();
   };
 
+  reportClosed = () => {
+    if (this.#connectionError?.kind !== "queue-closed") this.#connectionError = closedError();
+    this.store.publish();
+  };
+
+  /** @param {{onlyIfRetryable?: boolean}} [options] */
+  clearErrors(options) {
+    for (const store of this.stores) store.clearError(options);
+  }
+
   /** Calls `listener` when another tab stores a new value under the session's key plus `suffix`.
    * @param {string} suffix @param {() => void} listener */
-  onOtherTab(suffix, listener) {
+  #onOtherTab(suffix, listener) {
     const onStorage = (/** @type {StorageEvent} */ { key }) => key === this.session.key + suffix && listener();
     globalThis.addEventListener?.("storage", onStorage, { signal: this.closed });
   }
 
   /** Runs a command, and has the other tabs reload the queue ticket. @template T @param {() => Promise<T>} command */
   run(command) {
+    this.clearErrors();
     return this.store.run(
       async () => {
         const result = await command();
@@ -110,7 +153,7 @@ export class QueueController {
   async #start() {
     const { session, visit } = this;
     let secretLoaded = session.begin();
-    this.onOtherTab("", () => {
+    this.#onOtherTab("", () => {
       const formerTicket = session.ticket;
       secretLoaded = session.begin().then(() => {
         // A different ticket means that the other tab has joined again, so forget the finished visit's place.
@@ -118,7 +161,7 @@ export class QueueController {
         this.store.publish();
       });
     });
-    this.onOtherTab(":ticket-as-of", () =>
+    this.#onOtherTab(":ticket-as-of", () =>
       secretLoaded.then(() => visit.refreshTicket(session.recall("ticket-as-of"))),
     );
     await secretLoaded;
@@ -162,6 +205,7 @@ export function createQueue(options) {
   const queue = {
     subscribe: store.subscribe,
     getSnapshot: store.getSnapshot,
+    getServerSnapshot: store.getServerSnapshot,
     join: ({ claim } = {}) => controller.join(claim),
     enter: () => controller.run(() => visit.enter(onTrouble)),
     decline: () => controller.run(() => visit.decline(onTrouble)),

@@ -1,11 +1,12 @@
 // @ts-check
 // The seats store: the selected showing's live seats, and the visitor's holds and bookings.
 
+import { Allowance, takesJoins } from "../../web/seats/allowance.js";
 import { Auditorium } from "../../web/seats/auditorium.js";
 import { pause } from "../../web/shared/session.js";
 import { UsherError } from "../errors.js";
-import { Purchases, describeBooking, describeHold } from "./purchases.js";
-import { controllers } from "./queue.js";
+import { Purchases } from "./purchases.js";
+import { controllers, hasMovedOn } from "./queue.js";
 import { SeatList } from "./seat-list.js";
 import { Store, reuse } from "./store.js";
 
@@ -16,6 +17,26 @@ import { Store, reuse } from "./store.js";
 const TICK_MS = 1_000;
 /** How long a hold command waits for the list of showings to load. */
 const SHOWINGS_TIMEOUT_MS = 15_000;
+/** How long a refused command waits for the holds to reload before it rejects. */
+const REVIEW_TIMEOUT_MS = 1_500;
+
+/** @type {State} */
+const INITIAL_STATE = {
+  showings: [],
+  showing: null,
+  hall: null,
+  seats: [],
+  seatsAllowed: 0,
+  canJoin: false,
+  holds: [],
+  lostHold: null,
+  bookings: [],
+  isLoadingHolds: false,
+};
+
+/** What a refused command was about. Once that changes, its error no longer applies. @param {State} state */
+const subjectOf = ({ showing, holds, seatsAllowed }) =>
+  [showing?.showing, seatsAllowed, holds.map(({ id }) => id)].join();
 
 class SeatsController {
   #seatList = new SeatList();
@@ -27,12 +48,16 @@ class SeatsController {
   constructor(queue) {
     this.queue = queue;
     /** @type {Store<State>} */
-    this.store = new Store(
-      (previous) => this.#read(previous),
-      () => this.#start(),
-    );
+    this.store = new Store({
+      initial: INITIAL_STATE,
+      read: (previous) => this.#read(previous),
+      start: () => this.#start(),
+      outdatesError: (before, after) => before.showing !== null && subjectOf(before) !== subjectOf(after),
+      closed: queue.closed,
+      onUseAfterClose: queue.reportClosed,
+    });
+    queue.stores.push(this.store);
     const { publish } = this.store;
-    this.purchases = new Purchases(queue, publish);
     /** @type {Auditorium} */
     this.auditorium = new Auditorium(queue.session, queue.visit.feed, {
       onHall: publish,
@@ -46,10 +71,19 @@ class SeatsController {
       // Failed seat requests are expected while the status has `seats_stale`, and say nothing about the connection.
       onTrouble: (/** @type {Problem | null} */ problem) => queue.visit.status?.seats_stale || queue.onTrouble(problem),
     });
+    /** @type {Purchases} */
+    this.purchases = new Purchases(queue, this.auditorium, publish);
+    this.allowance = new Allowance(queue.session, this.purchases.holds, this.auditorium);
   }
 
   get #isInside() {
     return this.queue.ticket?.state === "inside";
+  }
+
+  get #canJoin() {
+    const { status, place } = this.queue.visit;
+    if (!status || !takesJoins(status) || place.isLive) return false;
+    return !place.isOver || this.allowance.mayRejoin(status.rules, this.queue.ticket.state);
   }
 
   get #reservesWheelchairSpaces() {
@@ -65,19 +99,22 @@ class SeatsController {
    */
   run(command) {
     const { queue, auditorium, purchases, store } = this;
+    queue.clearErrors();
     return store.run(
       async () => {
         const record = await command();
         queue.onTrouble(null);
-        queue.session.remember("holds-as-of", record.asOf);
         if (!queue.visit.feed.live) void auditorium.refresh(record.asOf);
-        if (record.booking) purchases.noteBooking(record);
+        if (record.booking) purchases.loadCode(record);
+        store.publish();
         // A booking can end the visit.
         if (record.booking && this.#isInside) await queue.visit.refreshTicket(record.asOf);
         return record;
       },
       async (/** @type {Problem} */ { kind, document }) => {
-        purchases.review(true);
+        const reviewed = new AbortController();
+        void purchases.review(true, purchases.isPast).then(() => reviewed.abort());
+        await pause(REVIEW_TIMEOUT_MS, reviewed.signal);
         if (["gone", "not-inside", "wrong-state"].includes(kind)) await queue.visit.refreshTicket(document.as_of);
         if (kind === "seats-taken") await auditorium.refresh(document.as_of);
       },
@@ -112,8 +149,13 @@ class SeatsController {
     if (queue.closed.aborted) return;
     queue.onStatus = (status) => auditorium.follow(status, !queue.visit.place.isOver);
     if (queue.visit.status) queue.onStatus(queue.visit.status);
-    queue.store.subscribe(() => this.#onQueueChange());
-    queue.onOtherTab(":holds-as-of", () => purchases.load(queue.session.recall("holds-as-of")));
+    let queueState = queue.store.getSnapshot();
+    queue.store.subscribe((next) => {
+      if (hasMovedOn(queueState, next)) store.clearError();
+      queueState = next;
+      this.#onQueueChange();
+    });
+    purchases.holds.followOtherTabs((/** @type {string} */ asOf) => purchases.load(asOf), queue.closed);
     purchases.load();
 
     const timer = setInterval(() => this.#tick(), TICK_MS);
@@ -157,7 +199,8 @@ class SeatsController {
     this.#wasStreaming = feed.live;
     auditorium.hurries = this.#isInside;
     if (["admitted", "inside"].includes(this.queue.ticket?.state)) auditorium.ensureShowings();
-    if (purchases.schedule.isReviewDue(status)) purchases.review(store.isBusy);
+    if (purchases.schedule.isReviewDue(status))
+      void purchases.review(store.isBusy, (record) => record.booking && purchases.isPast(record));
     if (store.isBusy) return;
     for (const record of purchases.schedule.startPoll(status, this.#isInside)) void purchases.reload(record);
   }
@@ -165,11 +208,12 @@ class SeatsController {
   /** @param {State} [previous] @returns {State} */
   #read(previous) {
     const { auditorium, purchases } = this;
-    const { status } = this.queue.visit;
-    const holds = purchases.holds.live.map(describeHold);
+    const { status, place } = this.queue.visit;
+    const { lost } = purchases.holds;
+    const holds = purchases.holds.live.map(purchases.describeHold);
     const { bookings } = purchases;
     const own = [...holds, ...bookings.filter(({ state }) => state === "booked")];
-    const seatsAllowed = Math.max((status?.rules.max_seats ?? 0) - own.flatMap(({ places }) => places).length, 0);
+    const seatsAllowed = status ? this.allowance.seats(status.rules, place.isOver) : 0;
     const ownHere = own.filter(({ showing }) => showing === auditorium.showing).flatMap(({ places }) => places);
     const isSaleOver = auditorium.isOff || status?.state === "closed";
     const obstacle = isSaleOver ? "sale-over" : !this.#isInside ? "not-inside" : seatsAllowed ? null : "seat-limit";
@@ -185,8 +229,12 @@ class SeatsController {
       hall: this.#seatList.hall,
       seats: this.#seatList.seats,
       seatsAllowed,
+      canJoin: this.#canJoin,
       holds: reuse(previous?.holds, holds),
-      lostHold: purchases.holds.lost ?? null,
+      lostHold: reuse(
+        previous?.lostHold,
+        lost ? { showing: lost.showing, places: lost.places, wasPaying: lost.wasPaying } : null,
+      ),
       bookings: reuse(previous?.bookings, bookings),
       isLoadingHolds: purchases.isLoading && !this.store.isBusy,
     };
@@ -208,7 +256,7 @@ export function createSeats(queue) {
 /** @param {SeatsController} controller @returns {Seats} */
 function seatsOf(controller) {
   const { store, auditorium, queue } = controller;
-  const { holds } = controller.purchases;
+  const { holds, describeHold, describeBooking } = controller.purchases;
   const take = async (/** @type {{showing?: string}} */ request) => {
     const record = await holds.take({ ...request, showing: request.showing ?? (await controller.selectedShowing()) });
     holds.forgetLost();
@@ -217,6 +265,7 @@ function seatsOf(controller) {
   return {
     subscribe: store.subscribe,
     getSnapshot: store.getSnapshot,
+    getServerSnapshot: store.getServerSnapshot,
     select(showing) {
       if (!auditorium.showingOf(showing)) throw new RangeError(`No showing ${showing}. Use an id from \`showings\`.`);
       void auditorium.look(showing);

@@ -16,48 +16,78 @@ export const toUsherError = ({ status, document }) => new UsherError(status, doc
 export const reuse = (previous, next) =>
   JSON.stringify(previous) === JSON.stringify(next) ? /** @type {T} */ (previous) : next;
 
+export const closedError = () =>
+  new UsherError(0, {
+    type: "urn:usher:problem:queue-closed",
+    detail:
+      "`close()` has stopped this queue for good. Create the queue outside your components, and do not close it in an " +
+      "effect's cleanup, which React's StrictMode runs at once.",
+  });
+
+/**
+ * @template {object} State
+ * @typedef {object} Source
+ * @property {State} initial The state before anything is known, which is the same on a server and in every browser.
+ * @property {(previous?: State) => State} read Computes the current state.
+ * @property {() => Promise<void>} start Runs once, before the first subscription or command.
+ * @property {(before: State, after: State) => boolean} outdatesError Whether the last command's error no longer applies.
+ * @property {AbortSignal} closed
+ * @property {() => void} onUseAfterClose
+ */
+
 /** @template {object} State */
 export class Store {
   /** @type {Set<(state: any) => void>} */
   #listeners = new Set();
   /** @type {any} */
   #snapshot;
+  #serverSnapshot;
   /** @type {Promise<void> | undefined} */
   #started;
   #commandCount = 0;
   /** @type {UsherError | null} */
   #error = null;
-  #read;
-  #start;
+  #source;
 
-  /**
-   * @param {(previous?: State) => State} read Computes the current state.
-   * @param {() => Promise<void>} start Runs once, before the first subscription or command.
-   */
-  constructor(read, start) {
-    this.#read = read;
-    this.#start = start;
+  /** @param {Source<State>} source */
+  constructor(source) {
+    this.#source = source;
+    this.#serverSnapshot = { ...source.initial, isBusy: false, error: null };
   }
 
   get isBusy() {
     return this.#commandCount > 0;
   }
 
-  start = () => (this.#started ??= this.#start());
+  start = () => (this.#started ??= this.#source.start());
 
   /** @returns {State & import("../browser.js").Activity} */
   getSnapshot = () => (this.#snapshot ??= this.#compute());
 
+  getServerSnapshot = () => this.#serverSnapshot;
+
   subscribe = (/** @type {(state: State & import("../browser.js").Activity) => void} */ listener) => {
+    if (this.#source.closed.aborted) this.#source.onUseAfterClose();
     listener(this.getSnapshot());
     this.#listeners.add(listener);
-    void this.start();
+    // A server-side render subscribes only to read the state, and has unsubscribed before a timer can fire.
+    if (globalThis.document) void this.start();
+    else if (!this.#started) setTimeout(() => this.#listeners.size > 0 && this.start());
     return () => void this.#listeners.delete(listener);
   };
+
+  /** Clears the last command's error, or only a temporary one. */
+  clearError({ onlyIfRetryable = false } = {}) {
+    if (!this.#error || (onlyIfRetryable && !this.#error.isRetryable)) return;
+    this.#error = null;
+    this.publish();
+  }
 
   /** Notifies the listeners if the state has changed. */
   publish = () => {
     const [previous, next] = [this.getSnapshot(), this.#compute()];
+    if (previous.error && previous.error === next.error && this.#source.outdatesError(previous, next))
+      next.error = this.#error = null;
     if (Object.entries(next).every(([key, value]) => Reflect.get(previous, key) === value)) return;
     this.#snapshot = next;
     for (const listener of this.#listeners) {
@@ -79,15 +109,18 @@ export class Store {
    * @param {(refusal: Problem) => Promise<unknown>} onRefusal Brings the state up to date before the command rejects.
    */
   async run(command, onRefusal) {
+    const { closed } = this.#source;
     this.#commandCount += 1;
     this.#error = null;
     this.publish();
     try {
+      if (closed.aborted) throw closedError();
       await this.start();
       return await command();
     } catch (error) {
       if (error instanceof Problem && !error.passing) await onRefusal(error);
-      const failure = error instanceof Problem ? toUsherError(error) : error;
+      const isCutShort = closed.aborted && error instanceof Problem && error.passing;
+      const failure = isCutShort ? closedError() : error instanceof Problem ? toUsherError(error) : error;
       if (failure instanceof UsherError) this.#error = failure;
       throw failure;
     } finally {
@@ -97,6 +130,6 @@ export class Store {
   }
 
   #compute() {
-    return { ...this.#read(this.#snapshot), isBusy: this.isBusy, error: this.#error };
+    return { ...this.#source.read(this.#snapshot), isBusy: this.isBusy, error: this.#error };
   }
 }

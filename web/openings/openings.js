@@ -4,6 +4,7 @@
 import { storedTickets } from "./stored-tickets.js";
 import { element, say as setText } from "../seats/element.js";
 import { beginning as formatStart } from "../seats/showings.js";
+import { hasEnded } from "../seats/ticket-order.js";
 import { current as fetchCurrentOpenings } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
 import { dress as applyBranding, organiser } from "../shared/organiser.js";
@@ -76,7 +77,7 @@ function ticketRow(ticket) {
     showing && formatStart(languageTag, showing),
     showing && showingName(languageTag, showing),
     [seats, reference].filter(Boolean).join(" · "),
-    payment?.text,
+    payment?.isDue && hasEnded(showing, Date.now()) ? null : payment?.text,
   ];
   return element(
     "li",

@@ -1,12 +1,15 @@
 // @ts-check
 // Reads the admission tickets that any opening's page has saved on this device.
 
+import { hasEnded, inTicketOrder } from "../seats/ticket-order.js";
+
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
 /** A ticket stays listed for this long after its showing. */
 const LISTED_AFTER_END_MS = 86_400_000;
 
-/** @param {string} key @returns {SavedTicket[]} */
+/** A key has one ticket or a list of them: see stored-list.js.
+ * @param {string} key @returns {SavedTicket | SavedTicket[]} */
 function readTickets(key) {
   try {
     return JSON.parse(localStorage.getItem(key) ?? "[]");
@@ -17,7 +20,7 @@ function readTickets(key) {
 
 function ticketStorageKeys() {
   try {
-    return Object.keys(localStorage).filter((key) => /^usher:.+:tickets$/.test(key));
+    return Object.keys(localStorage).filter((key) => /^usher:[^:]+:tickets(:|$)/.test(key));
   } catch {
     // The browser blocks access to storage, so there are no saved tickets.
     return [];
@@ -25,7 +28,7 @@ function ticketStorageKeys() {
 }
 
 /**
- * The saved tickets, sorted by their showing's start. A booking that was also saved from its link is listed once, in
+ * The saved tickets, the next one first. A booking that was also saved from its link is listed once, in
  * its most recently saved version.
  * @param {number} now
  */
@@ -33,8 +36,8 @@ export function storedTickets(now) {
   const all = ticketStorageKeys()
     .flatMap(readTickets)
     .sort((a, b) => a.savedAt - b.savedAt);
-  const startOf = (/** @type {SavedTicket} */ { showing }) => Date.parse(showing?.starts_at ?? "");
-  return [...new Map(all.map((ticket) => [`${ticket.opening} ${ticket.reference}`, ticket])).values()]
-    .filter(({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_AFTER_END_MS > now)
-    .sort((a, b) => startOf(a) - startOf(b));
+  const listed = [...new Map(all.map((ticket) => [`${ticket.opening} ${ticket.reference}`, ticket])).values()].filter(
+    ({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_AFTER_END_MS > now,
+  );
+  return inTicketOrder(listed, (ticket) => ({ ...ticket, isPast: hasEnded(ticket.showing, now) }));
 }

@@ -14,6 +14,7 @@ export class Auditorium {
   #hallRequests = new Map();
   #seatFeed = null;
   #showings;
+  #showingsById = new Map();
   #status = null;
   #needsHall = true;
   #isStopped = false;
@@ -36,6 +37,7 @@ export class Auditorium {
     Object.assign(this, { session, feed, onHall, onSeats, onTrouble });
     this.#showings = new Showings(session, {
       onShowings: () => {
+        this.#showingsById = new Map(this.showings.map((details) => [details.showing, details]));
         this.#applyShowingChanges();
         this.#selectShowing();
         onShowings();
@@ -55,6 +57,11 @@ export class Auditorium {
     return this.#showings.list;
   }
 
+  /** The log position of `showings`. @returns {string | undefined} */
+  get showingsAsOf() {
+    return this.#showings.asOf;
+  }
+
   /** Requests the list of showings from the writer if no view can supply it. Call this only for admitted visitors. */
   ensureShowings() {
     void this.#showings.ensure();
@@ -71,6 +78,8 @@ export class Auditorium {
   follow(status, needsHall) {
     const hasRecovered = this.#status?.seats_stale && !status.seats_stale;
     this.#status = status;
+    // The next visit starts with a new choice.
+    if (this.#needsHall && !needsHall) this.session.forget("picked");
     this.#needsHall = needsHall;
     this.#showings.follow(status);
     if (!needsHall || !this.showing) this.#selectShowing();
@@ -122,12 +131,14 @@ export class Auditorium {
    * @param {string[]} showingIds
    * @returns {Promise<Record<string, number>>} */
   async seatsLeft(showingIds) {
-    if (showingIds.length === 0) return {};
-    const only =
-      this.showings.length > MAX_SHOWINGS_PER_REQUEST && showingIds.length <= MAX_SHOWINGS_PER_REQUEST
-        ? `&only=${showingIds.join(",")}`
-        : "";
-    return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true${only}`)).seats_left;
+    const url = `${this.session.base}/showings?seats_left=true`;
+    if (this.showings.length <= MAX_SHOWINGS_PER_REQUEST) return (await this.session.request("GET", url)).seats_left;
+    const left = {};
+    for (let first = 0; first < showingIds.length; first += MAX_SHOWINGS_PER_REQUEST) {
+      const only = showingIds.slice(first, first + MAX_SHOWINGS_PER_REQUEST).join(",");
+      Object.assign(left, (await this.session.request("GET", `${url}&only=${only}`)).seats_left);
+    }
+    return left;
   }
   /** The shortest polling interval that the server allows a waiting page. */
   get pollAfterMs() {
@@ -154,7 +165,7 @@ export class Auditorium {
   }
   /** @returns {import("./showings.js").Showing | undefined} */
   showingOf(name) {
-    return this.showings.find(({ showing }) => showing === name);
+    return this.#showingsById.get(name);
   }
 
   /** Whether the visitor chose the selected showing, as opposed to getting it by default. */

@@ -1,43 +1,109 @@
 // @ts-check
-// Detects changes that staff have made since this device first saw a showing, hold or booking. The first snapshot is
-// stored, so that a change is also reported after a reload.
+// Detects what staff have changed in a showing, a hold or a booking, for the page and the SDK. The device stores the
+// values that it last saw, and the ones that those replaced, so that a change is still reported after a reload.
 
-import { beginning as formatStart } from "./showings.js";
+import { isOlder, newest } from "../shared/as-of.js";
 
-/** @typedef {{startsAt?: string, venue?: string, hall?: string, seats?: string[], reference?: string}} Snapshot */
+/**
+ * @typedef {import("./showings.js").Showing} Showing
+ * @typedef {import("../../client/browser.js").BookingChange} Change
+ * @typedef {Change["kind"]} Kind
+ * @typedef {Partial<Record<Kind, any>>} Values A value is left out while it is unknown.
+ * @typedef {{last: Values, previous: Values, showingAsOf?: string, purchaseAsOf?: string}} Seen
+ */
+
+/** @param {{seat: string}[]} places */
+const seatIds = (places) => JSON.stringify(places.map(({ seat }) => seat).sort());
+
+/** Whether a value has changed in a way that matters to a visitor. Details that were only added do not count.
+ * @type {Record<Kind, (before: any, now: any) => boolean>} */
+const DIFFERS = {
+  film: (before, now) => before.title !== now.title,
+  time: (before, now) =>
+    before.starts_at !== now.starts_at || Boolean(before.ends_at && now.ends_at && before.ends_at !== now.ends_at),
+  venue: (before, now) => before !== "" && before !== now,
+  hall: (before, now) => before !== now,
+  seats: (before, now) => seatIds(before) !== seatIds(now),
+  reference: (before, now) => before !== now,
+};
+const KINDS = /** @type {Kind[]} */ (Object.keys(DIFFERS));
+
+/** @param {Showing} showing @returns {Values} */
+const valuesOf = ({ title, titles, starts_at, ends_at, venue, hall }) => ({
+  film: { title, titles },
+  time: { starts_at, ends_at },
+  venue: venue ?? "",
+  hall: hall ?? undefined,
+});
+
+/** Converts the snapshot that releases before 0.5.0 stored. @param {any} snapshot @returns {Seen} */
+const fromSnapshot = ({ startsAt, venue, hall, seats, reference }) => ({
+  last: {
+    time: startsAt && { starts_at: startsAt },
+    venue,
+    hall,
+    seats: seats?.map((/** @type {string} */ seat) => ({ seat, zone: "", row: "", number: "" })),
+    reference: reference || undefined,
+  },
+  previous: {},
+});
 
 export class Changes {
-  /** @type {Map<string, Snapshot>} */
-  #firstSnapshotById = new Map();
+  #session;
+  #auditorium;
 
-  /** @param {import("../shared/session.js").Session} session */
-  constructor(session) {
-    this.session = session;
+  /**
+   * @param {import("../shared/session.js").Session} session
+   * @param {Pick<import("./auditorium.js").Auditorium, "showingOf" | "showingsAsOf">} auditorium
+   */
+  constructor(session, auditorium) {
+    this.#session = session;
+    this.#auditorium = auditorium;
+  }
+
+  /** The changes to a showing since this device first displayed it. @param {Showing} showing */
+  ofShowing(showing) {
+    return this.#compare(`showing:${showing.showing}`, valuesOf(showing));
+  }
+
+  /** The changes to a hold or booking. @param {any} record An element of `Holds.all` or `Holds.found`. */
+  ofPurchase({ hold, booking, showing, places, asOf, isFound }) {
+    if (booking?.state === "cancelled") return [];
+    const details = this.#auditorium.showingOf(showing);
+    const reference = (!isFound && booking?.reference) || undefined;
+    const current = { ...(details && valuesOf(details)), seats: places, reference };
+    return this.#compare(hold ?? booking.booking, current, { asOf, areSeatsOwnChoice: !booking });
   }
 
   /**
-   * Returns a message for each difference from the first snapshot.
-   * @param {{words: any, tag: string}} language
-   * @param {string} id Identifies the showing, hold or booking.
-   * @param {import("./showings.js").Showing} showing
-   * @param {{seats: string[], reference: string}} [booking]
-   * @returns {string[]}
+   * @param {string} id
+   * @param {Values} current
+   * @param {{asOf?: string, areSeatsOwnChoice?: boolean}} [purchase] Only the visitor can swap a hold's seats.
+   * @returns {Change[]}
    */
-  of({ words, tag }, id, showing, booking) {
-    const { starts_at: startsAt, venue = "", hall } = showing;
-    // During an outage the hall's name may be unknown. Leave it out, so that it is not reported as a change of hall.
-    const current = { startsAt, venue, ...(hall && { hall }), ...booking };
-    const stored = this.#firstSnapshotById.get(id) ?? this.session.recall(`seen:${id}`) ?? {};
-    const firstSeen = { ...current, ...stored };
-    if (Object.keys(firstSeen).length > Object.keys(stored).length) this.session.remember(`seen:${id}`, firstSeen);
-    this.#firstSnapshotById.set(id, firstSeen);
-    return [
-      firstSeen.startsAt !== current.startsAt &&
-        words.timeChanged(formatStart(tag, { ...showing, starts_at: firstSeen.startsAt })),
-      firstSeen.venue && firstSeen.venue !== current.venue && words.venueChanged(firstSeen.venue),
-      hall && firstSeen.hall !== hall && words.hallChanged(firstSeen.hall),
-      booking && String([...firstSeen.seats].sort()) !== String([...booking.seats].sort()) && words.seatsChanged,
-      booking && firstSeen.reference !== booking.reference && words.newCode,
-    ].filter(Boolean);
+  #compare(id, current, { asOf, areSeatsOwnChoice } = {}) {
+    const stored = this.#session.recall(`seen:${id}`) ?? {};
+    const storedJson = JSON.stringify(stored);
+    /** @type {Seen} */
+    const seen = stored.last ? stored : fromSnapshot(stored);
+    const { showingsAsOf } = this.#auditorium;
+    const known = KINDS.filter((kind) => current[kind] !== undefined);
+    // Another tab may have seen a newer state than this one, which must not count as a change back.
+    const isShowingStale = isOlder(showingsAsOf, seen.showingAsOf);
+    const isPurchaseStale = isOlder(asOf, seen.purchaseAsOf);
+    for (const kind of known) {
+      if (isPurchaseStale || (isShowingStale && kind !== "seats" && kind !== "reference")) continue;
+      const isChanged = seen.last[kind] !== undefined && DIFFERS[kind](seen.last[kind], current[kind]);
+      if (isChanged && !(kind === "seats" && areSeatsOwnChoice)) seen.previous[kind] = seen.last[kind];
+      seen.last[kind] = current[kind];
+    }
+    if (JSON.stringify(seen) !== storedJson) {
+      seen.showingAsOf = newest(seen.showingAsOf, showingsAsOf);
+      seen.purchaseAsOf = newest(seen.purchaseAsOf, asOf);
+      this.#session.remember(`seen:${id}`, seen);
+    }
+    return known
+      .filter((kind) => seen.previous[kind] !== undefined && DIFFERS[kind](seen.previous[kind], current[kind]))
+      .map((kind) => ({ kind, previous: seen.previous[kind] }));
   }
 }

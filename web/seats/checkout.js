@@ -174,10 +174,7 @@ export class Checkout {
     // A hold that the visitor released on this page has already been removed from `holds.all`.
     if (["expired", "released"].includes(holdRecord.state) && this.holds.all.includes(holdRecord))
       this.#handleEndedHold(holdRecord, previousState);
-    if (previousState === "expired" && holdRecord.booking) {
-      this.page.notice(null);
-      this.holds.forgetLost();
-    }
+    if (previousState === "expired" && holdRecord.booking) this.page.notice(null);
     if (previousState !== "unknown" && !hadBooking && holdRecord.booking) await this.#handleBookedHold(holdRecord);
     else if (holdRecord.booking) this.#loadDoorCode(holdRecord);
     this.page.showAll();
@@ -196,10 +193,23 @@ export class Checkout {
       this.page.notice(this.page.words.expired(this.#seatNames(holdRecord)));
   }
 
-  /** Reloads all holds and bookings, to pick up changes made by staff or the shop. */
-  review() {
+  /** Takes over what another tab has held, booked or released. */
+  async followOtherTab(asOf) {
+    const known = new Set(this.holds.all);
+    this.holds.adopt(asOf);
+    await Promise.all([this.review(this.page.wallet.isPast), this.page.onTicket(asOf)]);
+    if (this.holds.live.some((holdRecord) => !known.has(holdRecord))) this.page.onHeldElsewhere();
+    this.page.showAll();
+    this.page.update();
+  }
+
+  /** Reloads all holds and bookings that are not skipped, to pick up changes made by staff or the shop. */
+  review(isSkipped = () => false) {
     return Promise.all([
-      ...this.#schedule.startReview(this.busy).map((holdRecord) => this.look(holdRecord)),
+      ...this.#schedule
+        .startReview(this.busy)
+        .filter((holdRecord) => !isSkipped(holdRecord))
+        .map((holdRecord) => this.look(holdRecord)),
       ...this.holds.found
         .filter(({ booking }) => booking.state !== "cancelled")
         .map(({ code }) => this.find(code.code)),
@@ -208,7 +218,7 @@ export class Checkout {
 
   /** Runs periodically: warns in a hold's last minute, and polls for expiry and for payments at the merchant's site. */
   tick(isInside) {
-    if (this.#schedule.isReviewDue(this.page.status)) this.review();
+    if (this.#schedule.isReviewDue(this.page.status)) this.review(this.page.wallet.isPast);
     const now = this.session.now();
     const live = isInside ? this.holds.live : [];
     for (const holdRecord of live) {

@@ -19,6 +19,7 @@ const MAX_STICKY_MENUS = 4;
  * @property {import("./auditorium.js").Auditorium} auditorium
  * @property {import("./checkout.js").Checkout} checkout
  * @property {(holdRecord: any) => string[]} changesOf
+ * @property {(holdRecord: any) => boolean} isPast
  */
 
 /**

@@ -6,6 +6,8 @@
 const PAYMENT_POLL_MS = 5_000;
 /** Bookings and slow payments are polled slowly, because they rarely change and many pages stay open showing one. */
 const REVIEW_EVERY_MS = 30_000;
+/** For this long after a hold has expired during its payment, the shop's confirmation is expected at any moment. */
+const LATE_PAYMENT_POLLED_FOR_MS = 600_000;
 
 /**
  * @typedef {{poll_after_ms: number, rules: {payment: string, late_payment_grace_s?: number}}} Status
@@ -57,6 +59,10 @@ export class HoldSchedule {
     const due = [
       ...live.filter(
         ({ expiresAt }) => status.rules.payment === "merchant" || Date.parse(expiresAt) < this.clock.now(),
+      ),
+      ...this.holds.all.filter(
+        ({ state, wasPaying, expiresAt }) =>
+          state === "expired" && wasPaying && this.clock.now() - Date.parse(expiresAt) < LATE_PAYMENT_POLLED_FOR_MS,
       ),
       // Also retry the holds and bookings that failed to load during an outage.
       ...this.holds.all.filter(

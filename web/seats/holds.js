@@ -5,6 +5,7 @@
 import { isOlder, newest } from "../shared/as-of.js";
 import { uuid } from "../shared/digest.js";
 import { Problem } from "../shared/session.js";
+import { StoredList } from "../shared/stored-list.js";
 
 /** A view that shows a hold as live for so long after its deadline has probably stalled. */
 const OVERDUE_MS = 10_000;
@@ -30,10 +31,12 @@ export class Holds {
   /** The last hold that ended ahead of time, as `{showing, places, wasPaying}`, until the visitor moves on. */
   lost;
   #replacedLink = null;
+  #stored;
 
   constructor(session, onTrouble) {
     Object.assign(this, { session, onTrouble });
-    this.all = (session.recall("holds") ?? []).map((kept) => ({ ...kept, state: "unknown", seats: [], places: [] }));
+    this.#stored = new StoredList(session, "holds", ({ hold }) => hold);
+    this.all = this.#stored.items.map((kept) => ({ ...kept, state: "unknown", seats: [], places: [] }));
     this.lost = session.recall("lost");
   }
 
@@ -49,9 +52,19 @@ export class Holds {
   /** Whether the current queue ticket has held seats, after which it cannot decline its turn. */
   get hasHeldSeats() { return this.session.recall("held") === true; }
 
-  #keep() {
-    this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying, paymentId }) => (
-      { hold, secret, body, bookingId, code, wasPaying, paymentId })));
+  /** Changes and stores `fields` of one hold. Its other fields stay as stored, since another tab may know better. */
+  #keep(kept, fields = {}) {
+    const { hold, secret, person, body } = Object.assign(kept, fields);
+    this.#stored.put({ hold, secret, person, body, ...this.#stored.get(hold), ...fields });
+  }
+
+  /** Makes the other tabs call `adopt`. */
+  #tellOtherTabs({ asOf }) { this.session.remember("holds-as-of", asOf); }
+
+  /** Calls `listener` with a log position whenever another tab has changed a hold or a booking. */
+  followOtherTabs(listener, signal) {
+    const onStorage = ({ key }) => key === `${this.session.key}:holds-as-of` && listener(this.session.recall("holds-as-of"));
+    globalThis.addEventListener?.("storage", onStorage, { signal });
   }
 
   #send({ secret }, method, path, body) {
@@ -60,9 +73,9 @@ export class Holds {
 
   /** Holds what `body` asks for: `{showing, seats, ticket_types}` or `{showing, best}`. */
   async take(body) {
-    const kept = { hold: uuid(), secret: this.session.secret, body, state: "unknown", showing: body.showing, seats: [], places: [] };
+    const kept = { hold: uuid(), secret: this.session.secret, person: this.session.person, body, state: "unknown", showing: body.showing, seats: [], places: [] };
     this.all.push(kept);
-    this.#keep();
+    this.#keep(kept);
     try {
       this.#told(kept, await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body));
     } catch (problem) {
@@ -72,6 +85,7 @@ export class Holds {
       throw problem;
     }
     this.session.remember("held", true);
+    this.#tellOtherTabs(kept);
     return kept;
   }
 
@@ -83,8 +97,7 @@ export class Holds {
     this.extensionsLeft = left ?? this.extensionsLeft;
     if (payBy && kept.secret === this.session.secret) this.session.remember("slow-payment", true);
     if (kept.wasPaying || !(paying || payBy)) return;
-    kept.wasPaying = true;
-    this.#keep();
+    this.#keep(kept, { wasPaying: true });
   }
 
   /** Staff may have moved the booking, cancelled a part or replaced its code: the hold knows nothing of that. */
@@ -92,15 +105,19 @@ export class Holds {
     const { showing, seats, places } = booking;
     // Only the view says when it was paid.
     kept.paidAt = booking.paid_at ?? kept.paidAt;
-    Object.assign(kept, { booking, bookingId: booking.booking, state: "booked", showing, seats, places, asOf: booking.as_of });
-    if (kept.code && kept.code.of !== contentOf(booking)) kept.code = undefined;
-    this.#keep();
+    Object.assign(kept, { booking, state: "booked", showing, seats, places, asOf: booking.as_of });
+    const isCodeOutdated = kept.code && kept.code.of !== contentOf(booking);
+    this.#keep(kept, { bookingId: booking.booking, isBooked: true, ...(isCodeOutdated && { code: undefined }) });
+    // A late payment has booked the seats after all.
+    if (this.lost?.wasPaying && (this.lost.hold ?? kept.hold) === kept.hold) this.forgetLost();
   }
 
   /** Sends a change. Reads that are under way may be from before it, and are dropped. */
-  async #change(kept, method, path, body) {
+  async #change(kept, method, path, body, onDone = () => {}) {
     const answer = await this.#send(kept, method, path, body);
     kept.changes = (kept.changes ?? 0) + 1;
+    onDone(answer);
+    this.#tellOtherTabs({ asOf: answer.as_of });
     return answer;
   }
 
@@ -112,19 +129,26 @@ export class Holds {
 
   /** Takes over the holds that another tab has stored. `look` then loads them, as of `asOf` or later. */
   adopt(asOf) {
-    this.all = (this.session.recall("holds") ?? []).map((stored) => {
+    this.all = this.#stored.items.map((stored) => {
       const kept = this.all.find(({ hold }) => hold === stored.hold) ?? { state: "unknown", seats: [], places: [] };
       return Object.assign(kept, stored, { paying: stored.wasPaying, asOf: newest(kept.asOf, asOf) });
     });
+    this.lost = this.session.recall("lost");
   }
 
+  /** Forgets a hold that has ended. A booking stays on the device, even if this tab has not heard of it. */
   forget(kept) {
     this.all = this.all.filter((other) => other !== kept);
-    this.#keep();
+    if (this.#stored.get(kept.hold)?.isBooked) return;
+    this.#stored.delete(kept.hold);
+    this.session.forget(`seen:${kept.hold}`);
   }
 
-  rememberLost({ showing, places, wasPaying }) {
-    this.lost = { showing, places, wasPaying };
+  /** The visitor has seen that a booking was cancelled, and moves on. */
+  dismiss(kept) { this.#keep(kept, { isDismissed: true }); }
+
+  rememberLost({ hold, showing, places, wasPaying }) {
+    this.lost = { hold, showing, places, wasPaying };
     this.session.remember("lost", this.lost);
   }
 
@@ -136,7 +160,7 @@ export class Holds {
   /** Whether a saved ticket is no longer this device's. */
   isGone({ id, link }) {
     // Another tab may have booked since this one was loaded.
-    return link ? link === this.#replacedLink : !this.session.recall("holds")?.some(({ bookingId }) => bookingId === id);
+    return link ? link === this.#replacedLink : !this.#stored.items.some(({ bookingId }) => bookingId === id);
   }
 
   async extend(kept) {
@@ -150,29 +174,29 @@ export class Holds {
    * @returns {Promise<void>}
    */
   async startPayment(kept) {
-    // One that has ended cannot begin again.
-    if (!kept.paying || !kept.paymentId) kept.paymentId = uuid();
-    // Going back to the shop must continue its order, not open a second one.
-    this.#keep();
+    // One that has ended cannot begin again. Going back to the shop must continue its order, not open a second one.
+    if (!kept.paying || !kept.paymentId) this.#keep(kept, { paymentId: uuid() });
     this.#told(kept, await this.#change(kept, "PUT", `/holds/${kept.hold}/payments/${kept.paymentId}`, {}));
   }
 
   /** After a failed payment, the next attempt is a new one, even if the shop has not ended the last. */
   forgetPayments() {
-    for (const kept of this.all) kept.paymentId = undefined;
-    this.#keep();
+    for (const kept of this.all) if (kept.paymentId) this.#keep(kept, { paymentId: undefined });
   }
 
   async release(kept) {
-    this.#told(kept, await this.#change(kept, "DELETE", `/holds/${kept.hold}`));
-    this.forget(kept);
+    // Other tabs must find it forgotten, or they would report it as lost.
+    await this.#change(kept, "DELETE", `/holds/${kept.hold}`, undefined, (answer) => {
+      this.#told(kept, answer);
+      this.forget(kept);
+    });
     return kept.asOf;
   }
 
   /** Books where nothing is paid. */
   async confirm(kept) {
-    kept.bookingId ??= uuid();
-    this.#keep();
+    // Another tab may have begun to book this hold.
+    this.#keep(kept, { bookingId: this.#stored.get(kept.hold)?.bookingId ?? kept.bookingId ?? uuid() });
     const body = { hold: kept.hold, payment_reference: `none-${kept.hold}` };
     this.#toldBooking(kept, await this.#change(kept, "PUT", `/bookings/${kept.bookingId}`, body));
   }
@@ -183,13 +207,12 @@ export class Holds {
     const of = contentOf(kept.booking);
     try {
       const { code, qr, qr_size: size } = await this.#send(kept, "POST", `/bookings/${kept.bookingId}/code`, {});
-      if (of === contentOf(kept.booking)) kept.code = { code, qr, size, of };
+      if (of === contentOf(kept.booking)) this.#keep(kept, { code: { code, qr, size, of } });
     } catch (problem) {
       // This usher gives none: the reference does it, too.
       if (problem.status !== 404) throw problem;
-      kept.code = null;
+      this.#keep(kept, { code: null });
     }
-    this.#keep();
   }
 
   /** Finds a ticket by its code. */
@@ -208,6 +231,7 @@ export class Holds {
 
   async cancel(kept) {
     this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`));
+    this.#keep(kept, { isOwnCancellation: true });
   }
 
   /** Finds out what has become of a hold, and of its booking: from the view, and as far as

@@ -1,39 +1,73 @@
 // @ts-check
-// The steps in which a visitor narrows the showings down to one: film, venue, date and time.
+// Arranges an opening's showings as a cinema lists them: by day, then by film, then by venue and hall.
 
-import { dayOf } from "./showings.js";
+import { zoneOf } from "./showings.js";
 import { showingNameParts } from "../shared/showing-name.js";
-import { called as titleInLanguage } from "../shared/words.js";
 
 /**
  * @typedef {import("./showings.js").Showing} Showing
- * @typedef {"film" | "venue" | "date"} Step
- * @typedef {{showing: Showing, text: string} & Record<Step, string>} Entry `text` is what a search matches.
- * @typedef {{value: string, label: string, entries: Entry[]}} Option
+ *
+ * @typedef {object} Entry
+ * @property {Showing} showing
+ * @property {string} film The original title; empty if the opening's titles only name halls.
+ * @property {string} venue With its region.
+ * @property {string} day The programme day, such as `2035-03-01`.
+ * @property {string} date The calendar date, which is the day after `day` for a showing after midnight.
+ * @property {string} text What a search matches.
+ *
+ * @typedef {{film: string, places: Entry[][]}} Film Each place is one hall's showings, in order of time.
  */
 
-/** @type {Step[]} */
-export const STEPS = ["film", "venue", "date"];
+/** A showing before this hour belongs to the evening before. Must match query/src/staff/report/totals.rs. */
+const DAY_START_HOUR = 5;
+const DAY_MS = 86_400_000;
 
 const normalizeForSearch = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
 
+/** Creating a format is slow, so each time zone has one. @type {Map<string | undefined, Intl.DateTimeFormat>} */
+const wallClocks = new Map();
+
+/** @param {Showing} showing */
+function daysOf(showing) {
+  const timeZone = zoneOf(showing);
+  const clock =
+    wallClocks.get(timeZone) ??
+    new Intl.DateTimeFormat("en-US", {
+      timeZone,
+      year: "numeric",
+      month: "numeric",
+      day: "numeric",
+      hour: "numeric",
+      hourCycle: "h23",
+    });
+  wallClocks.set(timeZone, clock);
+  const parts = clock.formatToParts(Date.parse(showing.starts_at));
+  const { year, month, day, hour } = Object.fromEntries(parts.map(({ type, value }) => [type, Number(value)]));
+  const midnight = Date.UTC(year, month - 1, day);
+  const isoDate = (/** @type {number} */ ms) => new Date(ms).toISOString().slice(0, 10);
+  return { date: isoDate(midnight), day: isoDate(hour < DAY_START_HOUR ? midnight - DAY_MS : midnight) };
+}
+
 /**
- * Sorts the showings by start time, and gives each the values by which the steps group it: film, venue and date.
+ * Sorts the showings by start time, and gives each the values by which it is grouped.
  * @param {Showing[]} showings
- * @param {string} tag
  * @returns {Entry[]}
  */
-export function programme(showings, tag) {
+export function programme(showings) {
   // An opening for a single event may use hall names as its showings' titles. Do not offer those as films.
-  const hasFilms = !showings.every((showing) => showing.hall && !showingNameParts(tag, { ...showing, venue: "" }).hall);
+  const hasFilms = !showings.every((showing) => showing.hall && !showingNameParts("", { ...showing, venue: "" }).hall);
+  /** @type {Map<string, ReturnType<typeof daysOf>>} */
+  const daysByStart = new Map();
   return showings
     .map((showing) => ({ showing, at: Date.parse(showing.starts_at) }))
     .sort((a, b) => a.at - b.at)
-    .map(({ showing }) => {
-      const { title, titles = {}, region, hall } = showing;
-      const [venue, date] = [[region, showing.venue].filter(Boolean).join(" · "), dayOf(tag, showing)];
-      const text = normalizeForSearch([title, ...Object.values(titles), venue, hall, date].join(" "));
-      return { showing, film: hasFilms ? title : "", venue, date, text };
+    .map(({ showing, at }) => {
+      const { title, titles = {}, region, hall, time_zone: zone } = showing;
+      const days = daysByStart.get(`${at} ${zone}`) ?? daysOf(showing);
+      daysByStart.set(`${at} ${zone}`, days);
+      const venue = [region, showing.venue].filter(Boolean).join(" · ");
+      const text = normalizeForSearch([title, ...Object.values(titles), venue, hall].join(" "));
+      return { showing, film: hasFilms ? title : "", venue, text, ...days };
     });
 }
 
@@ -52,47 +86,35 @@ export function search(entries, query) {
   return entries.filter(({ text }) => matchers.every((matches) => matches(text)));
 }
 
-/**
- * @param {Entry[]} entries
- * @param {Step} step
- * @param {string} tag
- * @returns {Option[]}
- */
-function optionsOf(entries, step, tag) {
-  /** @type {Map<string, Option>} */
-  const options = new Map();
+/** @param {Entry[]} entries @param {(entry: Entry) => string} keyOf */
+function groups(entries, keyOf) {
+  /** @type {Map<string, Entry[]>} */
+  const byKey = new Map();
   for (const entry of entries) {
-    const value = entry[step];
-    const label = step === "film" && value ? titleInLanguage(tag, entry.showing) : value;
-    const option = options.get(value) ?? { value, label, entries: /** @type {Entry[]} */ ([]) };
-    // Some of a film's showings may lack the translation.
-    if (label !== value) option.label = label;
-    option.entries.push(entry);
-    options.set(value, option);
+    const key = keyOf(entry);
+    if (!byKey.has(key)) byKey.set(key, []);
+    byKey.get(key)?.push(entry);
   }
-  const { compare } = new Intl.Collator(tag, { numeric: true });
-  return [...options.values()].sort((a, b) => (step === "venue" ? compare(a.label, b.label) : 0));
+  return [...byKey.values()];
 }
 
 /**
- * Applies the visitor's choices, and returns the next step that has more than one option. Choosing an option that has
- * only one showing selects that showing, and skips the remaining steps.
+ * Groups one day's entries by film and hall, up to `limit` showings. Films with more showings come first.
  * @param {Entry[]} entries
- * @param {Partial<Record<Step, string>>} choices
  * @param {string} tag
- * @returns {{settled: {step: Step, label: string, isSkipped: boolean}[], step: Step | "time", options: Option[]}}
+ * @param {number} limit
+ * @returns {Film[]}
  */
-export function nextStep(entries, choices, tag) {
-  const settled = [];
-  let remaining = entries;
-  for (const step of STEPS) {
-    const options = optionsOf(remaining, step, tag);
-    const isSkipped = options.length === 1;
-    const chosen = options.find((option) => isSkipped || (option.value === choices[step] && option.entries.length > 1));
-    if (!chosen) return { settled, step, options };
-    if (chosen.label || !isSkipped) settled.push({ step, label: chosen.label, isSkipped });
-    remaining = chosen.entries;
-  }
-  const options = remaining.map((entry) => ({ value: entry.showing.showing, label: "", entries: [entry] }));
-  return { settled, step: "time", options };
+export function films(entries, tag, limit) {
+  const { compare } = new Intl.Collator(tag, { numeric: true });
+  const placeOf = (/** @type {Entry} */ { venue, showing }) => [venue, showing.hall ?? showing.plan].join("\n");
+  const listed = groups(entries, ({ film }) => film)
+    .sort((a, b) => b.length - a.length || compare(a[0].film, b[0].film))
+    .flatMap((ofFilm) => groups(ofFilm, placeOf).sort((a, b) => compare(placeOf(a[0]), placeOf(b[0]))))
+    .flat()
+    .slice(0, limit);
+  return groups(listed, ({ film }) => film).map((ofFilm) => ({
+    film: ofFilm[0].film,
+    places: groups(ofFilm, (entry) => `${placeOf(entry)}\n${entry.showing.title}`),
+  }));
 }

@@ -3,9 +3,11 @@
 // module is loaded only once there is a booking.
 
 import { element, fill as renderIfChanged } from "./element.js";
-import { stub as ticketCard } from "./ticket-panel.js";
+import { hasEnded, inTicketOrder } from "./ticket-order.js";
+import { ticketCard, ticketList } from "./ticket-panel.js";
 import { LANGUAGES } from "../shared/language.js";
 import { ticketCode } from "../shared/onward.js";
+import { StoredList } from "../shared/stored-list.js";
 import { localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /**
@@ -16,6 +18,9 @@ import { localMoment as formatLocalDateTime } from "../shared/words.js";
 
 const WORKER_URL = "/web/seats/ticket-worker.js";
 const LAZY_IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((tag) => `languages/${tag}.js`)];
+
+/** @template {Ticket} Item @param {Item} ticket */
+const storageId = ({ id, link }) => link ?? id;
 
 async function storePage() {
   try {
@@ -37,18 +42,19 @@ export class SavedTickets {
   /** The saved copies to display for tickets that the server has not confirmed since this page loaded.
    * @type {SavedTicket[]} */
   shown;
+  /** @type {StoredList<SavedTicket>} */
+  #stored;
 
   /** @param {import("../shared/session.js").Session} session */
   constructor(session) {
     this.session = session;
+    this.#stored = new StoredList(session, "tickets", storageId);
     // Show a ticket that came from a shared link only when the page is opened by that link, which is needed to verify
     // it.
-    this.shown = this.#storedTickets.filter(({ link }) => !link || link === ticketCode());
-  }
-
-  /** @returns {SavedTicket[]} */
-  get #storedTickets() {
-    return this.session.recall("tickets") ?? [];
+    const copies = this.#stored.items
+      .filter(({ link }) => !link || link === ticketCode())
+      .map((copy) => ({ ...copy, isPast: copy.isPast || hasEnded(copy.showing, session.now()) }));
+    this.shown = inTicketOrder(copies, (copy) => copy);
   }
 
   /**
@@ -60,14 +66,11 @@ export class SavedTickets {
     const current = JSON.stringify(tickets);
     if (current === this.#lastTicketsJson && !this.shown.some(isGone)) return;
     this.#lastTicketsJson = current;
-    const isStillNeeded = (/** @type {Ticket} */ copy) =>
-      !isGone(copy) && !tickets.some(({ id, link }) => (link ? link === copy.link : !copy.link && id === copy.id));
+    const confirmed = new Set(tickets.map(storageId));
     const { opening } = this.session;
-    this.shown = this.shown.filter(isStillNeeded);
-    this.session.remember("tickets", [
-      ...this.#storedTickets.filter(isStillNeeded),
-      ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() })),
-    ]);
+    this.shown = this.shown.filter((copy) => !isGone(copy) && !confirmed.has(storageId(copy)));
+    for (const copy of this.#stored.items.filter(isGone)) this.#stored.delete(storageId(copy));
+    for (const ticket of tickets) this.#stored.put({ ...ticket, opening, title, titles, savedAt: this.session.now() });
     if (this.#isPageStored || tickets.length === 0) return;
     this.#isPageStored = true;
     void storePage();
@@ -78,7 +81,7 @@ export class SavedTickets {
     const area = /** @type {HTMLElement} */ (document.getElementById("saved"));
     area.hidden = this.shown.length === 0;
     renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () =>
-      this.shown.map((ticket) => {
+      ticketList({ words, tag }, area, this.shown, (ticket) => {
         const copy = ticketCard(words, { ...ticket, id: `saved-${ticket.id}` });
         (copy.querySelector(".code") ?? copy.firstElementChild)?.after(
           element("p", {

@@ -31,7 +31,7 @@ export function choice({ words, tag, hall, chosen, fareOf, orphans, instead, mos
     return offers.length < 2 ? null : typeMenu({ words, tag }, { seat, fares: hall.fares, offers, type: fareOf(seat).type }, (type) => setType(seat, type));
   };
   fill($("chosen"), [tag, hall.fares.types, chosen.map((seat) => [seat.id, hall.offers(seat)])], () => chosen.map((seat) => element("li", {}, button(
-    `remove-${seat.id}`, `${seat.label} ×`, () => remove(seat), { class: "chip", "aria-label": words.remove(seat.label) },
+    `remove-${seat.id}`, seat.label, () => remove(seat), { class: "chip", "aria-label": words.remove(seat.label) },
   ), menu(seat))));
   say($("choice-total"), cost(tag, chosen.map(fareOf)));
   $("wheelchair").parentElement.hidden = !asksWheelchair;

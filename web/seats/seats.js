@@ -1,7 +1,9 @@
 // The seat window: what the visitor chooses in the hall that is looked at. It shows
 // the map, or what is held and booked already.
 
+import { Allowance } from "./allowance.js";
 import { Best } from "./best.js";
+import { changeNotices } from "./change-notices.js";
 import { Checkout } from "./checkout.js";
 import { RESERVED, alternative, orphans } from "./choice.js";
 import { say } from "./element.js";
@@ -14,6 +16,7 @@ import { categoryName, seatList, seatName } from "./seat-names.js";
 import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
 import { showTickets } from "./ticket-panel.js";
+import { Wallet } from "./wallet.js";
 import { money } from "../shared/money.js";
 import { takePayment, ticketCode } from "../shared/onward.js";
 import { clock, localMoment, time } from "../shared/words.js";
@@ -46,9 +49,12 @@ export class SeatWindow {
 
   /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
    * that the page shows something else; `sure` asks before what cannot be taken back. */
-  constructor({ session, auditorium, changes, onTrouble, onTicket, onChange, sure }) {
-    Object.assign(this, { session, auditorium, changes, onTrouble, onTicket, onChange, sure });
+  constructor({ session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure }) {
+    Object.assign(this, { session, auditorium, changes, programme, onTrouble, onTicket, onChange, sure });
     this.checkout = new Checkout(session, this);
+    this.allowance = new Allowance(session, this.#holds, auditorium);
+    this.wallet = new Wallet(session, this.#holds, auditorium);
+    this.#holds.followOtherTabs((asOf) => this.checkout.followOtherTab(asOf));
     if (session.recall("tickets")?.length) this.#loadSaved();
     this.best = new Best(({ best, ...more }) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }, more));
     this.prices = new Prices(() => this.update());
@@ -73,21 +79,19 @@ export class SeatWindow {
   /** Whether a hold or its booking is still being fetched. */
   get isAsking() { return this.#holds.all.some(({ state, booking }) => !booking && ["unknown", "booked"].includes(state)); }
   get isTicketDelayed() { return this.#holds.all.some(({ state, booking, isDelayed }) => isDelayed && !booking && state === "booked"); }
-  get booked() { return this.#holds.booked.filter((kept) => !this.#isCancelled(kept)); }
+  get booked() { return this.wallet.upcoming; }
+  get hasOnlyPastTickets() { return this.wallet.isAllPast && !this.isAsking && !this.awaitsPayment; }
   /** Whether a ticket is shown that was sent here. */
   get hasFound() { return this.#holds.found.length > 0; }
   /** Whether nothing is left of what was booked. */
-  get allCancelled() { return this.#holds.booked.length > 0 && this.booked.length === 0; }
-  /** Whose seats the hall shows alone: what is held or booked last. */
-  get own() { return this.#holds.live.at(-1) ?? this.booked.at(-1) ?? null; }
-
-  /** A cancelled showing's bookings are void at once, though the server cancels them one by one. */
-  #isCancelled({ booking, showing }) { return booking.state === "cancelled" || Boolean(this.auditorium.showingOf(showing)?.cancelled); }
+  get allCancelled() { return this.wallet.current.length > 0 && this.booked.length === 0; }
+  /** Whose seats the hall shows alone: what is held last, or the next ticket. */
+  get own() { return this.#holds.live.at(-1) ?? this.booked[0] ?? null; }
 
   /** A visitor who gets in line again keeps their tickets, but is done with cancelled bookings. */
   startOver() {
     this.#chooses = true;
-    this.#holds.booked.filter((kept) => this.#isCancelled(kept)).forEach((kept) => this.#holds.forget(kept));
+    this.wallet.dismissCancelled();
     this.#holds.found = [];
     this.#holds.forgetLost();
   }
@@ -126,12 +130,11 @@ export class SeatWindow {
     const showing = this.auditorium.showingOf(kept.showing);
     if (!showing) return [];
     if (showing.cancelled) return [this.words.showingCancelled];
-    if (kept.booking?.state === "cancelled") return [];
-    return this.changes.of(this, kept.hold ?? kept.booking.booking, showing, kept.booking && { seats: kept.seats, reference: kept.isFound ? "" : kept.booking.reference });
+    return changeNotices(this, this.changes.ofPurchase(kept), showing);
   }
 
   #announce(purchases) {
-    const sentences = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.#isCancelled(kept) ? [this.words.cancelled] : [])]);
+    const sentences = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.wallet.isCancelled(kept) ? [this.words.cancelled] : [])]);
     const news = [...new Set(sentences)].join(" ");
     if (news && news !== this.#announced) this.say(news);
     this.#announced = news;
@@ -143,6 +146,7 @@ export class SeatWindow {
   render(scene, status, tag, words) {
     const hasLeft = this.scene === "inside" && scene !== "inside";
     Object.assign(this, { scene, status, tag, words });
+    this.wallet.rules = status.rules;
     if (hasLeft) this.review();
     if (!this.#begun && this.auditorium.showings.length > 0) this.#begin();
     this.auditorium.hurries = scene === "inside";
@@ -159,7 +163,7 @@ export class SeatWindow {
     const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { second: { does: "turnOver", text: next } } : {};
     const kept = this.#holds.live.at(-1);
-    if (chooses || !kept) return { name: chooses ? "map" : "mine", ...second };
+    if (chooses || !kept) return { name: !chooses ? "mine" : this.programme.isOpen ? "programme" : "map", ...second };
     return { name: "mine", ...second, ...this.#holdScreen(kept) };
   }
 
@@ -189,14 +193,14 @@ export class SeatWindow {
   #render() {
     const { words, tag, status, checkout, auditorium } = this;
     const { hall } = auditorium;
-    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: (kept) => this.#changesOf(kept) };
+    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: (kept) => this.#changesOf(kept), isPast: this.wallet.isPast };
     const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
-    const tickets = showTickets(context, this.#holds.booked, (kept) => this.#isCancelled(kept));
+    const tickets = showTickets(context, this.#holds.booked, this.wallet.isCancelled);
     if (tickets.length > 0) this.#loadSaved();
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
     say($("hold-lost"), this.#lostHold());
     showHeld(context, holds, (kept) => this.#isBeingPaid(kept));
-    this.#announce([...holds, ...this.#holds.booked]);
+    this.#announce([...holds, ...this.wallet.current]);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("seat-window").classList.toggle("no-map", !hall);
@@ -251,6 +255,7 @@ export class SeatWindow {
       $(id).lastElementChild.textContent = text;
     }
     say($("zoom-whole"), asSections ? null : words.whole);
+    $("zoom-whole").classList.toggle("as-icon", !this.#section);
     say($("map-help"), asSections ? words.tapSection : words.mapHelp);
     if (asSections) return this.map.render({ words, tag, only, isFree });
     this.map.name(words);
@@ -306,10 +311,7 @@ export class SeatWindow {
   }
 
   /** How many more seats the visitor may have. */
-  get room() {
-    const had = [...this.#holds.live, ...this.booked].flatMap(({ seats }) => seats).length;
-    return Math.max((this.status?.rules.max_seats ?? 0) - had, 0);
-  }
+  get room() { return this.status ? this.allowance.seats(this.status.rules, false) : 0; }
 
   /** A chosen seat's ticket type and price: the default, unless one that is still sold was picked. */
   #fareOf(seat) {
@@ -469,6 +471,9 @@ export class SeatWindow {
     this.update();
     $(`held-${hold}`)?.focus();
   }
+
+  /** Another tab has taken a hold. Seats that are being chosen here stay in sight. */
+  onHeldElsewhere() { if (this.#chosen.length === 0) this.#chooses = false; }
 
   #hold(what) {
     const { auditorium } = this;

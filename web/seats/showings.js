@@ -5,7 +5,7 @@ import { Problem, pause } from "../shared/session.js";
 import { moment, timeOfDay, zoneName } from "../shared/words.js";
 
 /**
- * @typedef {{showing: string, title: string, starts_at: string, ends_at?: string, titles?: Record<string, string>, time_zone?: string,
+ * @typedef {{showing: string, title: string, starts_at: string, ends_at?: string | null, titles?: Record<string, string>, time_zone?: string,
  *   venue?: string, hall?: string, region?: string, plan: string, prices?: import("./fares.js").PriceList, cancelled?: boolean, released?: string[]}} Showing
  */
 
@@ -18,55 +18,50 @@ import { moment, timeOfDay, zoneName } from "../shared/words.js";
 export const isOver = ({ starts_at: startsAt, ends_at: endsAt, cancelled }, { rules }, now) =>
   Boolean(cancelled) || Date.parse(startsAt) + rules.sold_until_s * 1_000 <= now || Date.parse(endsAt ?? "") <= now;
 
-/** Date formats are slow to make, and a picker needs them for hundreds of showings every second. */
-const dayFormats = new Map();
+const knownZones = new Map();
 
-/** The format of days at the venue; on this device if its zone is unknown, as it may be to an older browser. */
-function dayFormat(language, { time_zone: timeZone }) {
-  const key = `${language} ${timeZone}`;
-  if (!dayFormats.has(key)) {
+/** The venue's time zone; undefined, for this device's, if it has none or an older browser does not know it.
+ * @param {Showing} showing
+ * @returns {string | undefined} */
+export function zoneOf({ time_zone: timeZone }) {
+  if (timeZone && !knownZones.has(timeZone)) {
     try {
-      dayFormats.set(key, { days: new Intl.DateTimeFormat(language, { dateStyle: "full", timeZone }), timeZone });
+      knownZones.set(timeZone, new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone);
     } catch {
-      dayFormats.set(key, { days: new Intl.DateTimeFormat(language, { dateStyle: "full" }) });
+      knownZones.set(timeZone, undefined);
     }
   }
-  return dayFormats.get(key);
+  return knownZones.get(timeZone);
 }
 
-/**
- * On which day it is, there.
- * @param {string} language
- * @param {Showing} showing
- * @returns {string}
- */
-export const dayOf = (language, showing) => dayFormat(language, showing).days.format(Date.parse(showing.starts_at));
+/** The name of the zone that a showing's times are in; empty if the venue's is known and agrees with this device's.
+ * @type {(language: string, showing: Showing) => string} */
+export function zoneNote(language, showing) {
+  const [at, timeZone] = [Date.parse(showing.starts_at), zoneOf(showing)];
+  return timeZone && moment(language, at) === moment(language, at, timeZone) ? "" : zoneName(language, at, timeZone);
+}
 
-/** The time zone is named unless the venue's is known and agrees with this device's. */
-function written(language, showing, start, endsAt) {
-  const [at, { timeZone }] = [Date.parse(showing.starts_at), dayFormat(language, showing)];
-  const isHere = timeZone && moment(language, at) === moment(language, at, timeZone);
+function written(language, showing, endsAt) {
+  const [timeZone, zone] = [zoneOf(showing), zoneNote(language, showing)];
   const end = endsAt ? `–${timeOfDay(language, Date.parse(endsAt), timeZone)}` : "";
-  return `${start(language, at, timeZone)}${end}${isHere ? "" : ` (${zoneName(language, at, timeZone)})`}`;
+  return `${moment(language, Date.parse(showing.starts_at), timeZone)}${end}${zone && ` (${zone})`}`;
 }
 
 /** When it begins, by the clocks of its venue.
  * @type {(language: string, showing: Showing) => string} */
-export const beginning = (language, showing) => written(language, showing, moment);
+export const beginning = (language, showing) => written(language, showing);
 
 /** The same, with its end if that is known.
  * @type {(language: string, showing: Showing) => string} */
-export const period = (language, showing) => written(language, showing, moment, showing.ends_at);
-
-/** The same, without the date.
- * @type {(language: string, showing: Showing) => string} */
-export const hours = (language, showing) => written(language, showing, timeOfDay, showing.ends_at);
+export const period = (language, showing) => written(language, showing, showing.ends_at);
 
 const WRITER_RETRY_MS = 5_000;
 
 export class Showings {
   /** @type {Showing[]} */
   list = [];
+  /** @type {string | undefined} */
+  asOf;
   /** @type {string | null} */
   #version = null;
   #asking = false;
@@ -96,7 +91,7 @@ export class Showings {
       // Visitors arrive at different positions of the log. Without `after`, they share one cached response.
       let found = this.#version === null || status.seats_stale ? await this.session.showings() : null;
       if (found?.showings_version !== status.showings_version && !status.seats_stale) found = await this.session.showings(status.as_of);
-      [this.list, this.#version] = [found.showings, found.showings_version];
+      [this.list, this.#version, this.asOf] = [found.showings, found.showings_version, found.as_of];
       this.onShowings();
     } catch (problem) {
       // The next status asks again.

@@ -3,11 +3,12 @@
 
 import { calendar } from "./calendar.js";
 import { button, draw as svgElement, element, fill as renderIfChanged } from "./element.js";
-import { Purchase, rows as definitionList, warnings } from "./purchase.js";
+import { Purchase, definitionList, warnings } from "./purchase.js";
 import { ticketFile } from "./ticket-file.js";
+import { inTicketOrder } from "./ticket-order.js";
 import { money } from "../shared/money.js";
 import { showingName, showingPlace } from "../shared/showing-name.js";
-import { called as titleInLanguage } from "../shared/words.js";
+import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
  * @typedef {import("./held-panel.js").Context} Context
@@ -19,6 +20,7 @@ import { called as titleInLanguage } from "../shared/words.js";
  * @property {import("./showings.js").Showing} [showing]
  * @property {string} seats
  * @property {boolean} isCancelled
+ * @property {boolean} [isPast]
  * @property {string[]} changes
  * @property {[string, string][]} facts
  * @property {{text: string, isDue: boolean}} [payment] What is to be paid at the venue, or that it was paid there.
@@ -54,9 +56,12 @@ function mayCancel({ status: { rules }, now, auditorium }, holdRecord) {
  * @returns {Ticket[]} The tickets that are displayed.
  */
 export function showTickets(context, bookings, isCancelled) {
-  // A phone shows only the first ticket without scrolling, so sort the newest first and cancelled ones last.
-  const booked = [...bookings].reverse().sort((a, b) => Number(isCancelled(a)) - Number(isCancelled(b)));
-  const { words, tag, status, auditorium, changesOf } = context;
+  const { words, tag, status, auditorium, changesOf, isPast } = context;
+  const booked = inTicketOrder(bookings, (holdRecord) => ({
+    showing: auditorium.showingOf(holdRecord.showing),
+    isCancelled: isCancelled(holdRecord),
+    isPast: isPast(holdRecord),
+  }));
   const area = /** @type {HTMLElement & {tickets: Ticket[]}} */ (document.getElementById("bookings"));
   area.hidden = booked.length === 0;
   const renderKey = booked.map((holdRecord) => [
@@ -65,6 +70,7 @@ export function showTickets(context, bookings, isCancelled) {
     holdRecord.booking.due,
     holdRecord.paidAt,
     isCancelled(holdRecord),
+    isPast(holdRecord),
     holdRecord.places,
     holdRecord.code?.code,
     changesOf(holdRecord),
@@ -74,11 +80,33 @@ export function showTickets(context, bookings, isCancelled) {
   ]);
   renderIfChanged(area, [tag, titleInLanguage(tag, status), renderKey], () => {
     area.tickets = booked.map((holdRecord) => renderTicket(context, holdRecord, isCancelled(holdRecord)));
-    return area.tickets.map((ticket, index) =>
-      ticketCard(words, ticket, ticket.isCancelled ? null : ticketActions(context, booked[index], ticket)),
-    );
+    return ticketList(context, area, area.tickets, (ticket, index) => {
+      const hasActions = !ticket.isCancelled && !ticket.isPast;
+      return ticketCard(words, ticket, hasActions ? ticketActions(context, booked[index], ticket) : null);
+    });
   });
   return area.tickets;
+}
+
+/**
+ * The cards of `tickets`, with the past ones folded away below the others.
+ * @template {Ticket} Item
+ * @param {{words: any, tag: string}} language
+ * @param {HTMLElement} area Where the list is shown. If the past tickets are unfolded there, they stay so.
+ * @param {Item[]} tickets
+ * @param {(ticket: Item, index: number) => HTMLElement} cardOf
+ */
+export function ticketList({ words, tag }, area, tickets, cardOf) {
+  const cards = tickets.map(cardOf);
+  const past = cards.filter((_, index) => tickets[index].isPast);
+  if (past.length === 0) return cards;
+  const fold = element(
+    "details",
+    { class: "past", open: Boolean(area.querySelector(".past[open]")) },
+    element("summary", { textContent: words.pastTickets(number(tag, past.length)) }),
+    element("div", { class: "purchases" }, ...past),
+  );
+  return [...cards.filter((card) => !past.includes(card)), fold];
 }
 
 /**
@@ -98,6 +126,7 @@ function renderTicket(context, holdRecord, isCancelled) {
     showing,
     seats: names,
     isCancelled,
+    isPast: context.isPast(holdRecord),
     changes: changesOf(holdRecord),
   };
   if (isCancelled) {
@@ -129,18 +158,20 @@ function paymentAtVenue({ words, tag }, { booking: { due }, paidAt }) {
  */
 export const ticketCard = (
   words,
-  { id, reference, isCancelled, changes, payment, refund, code, facts },
+  { id, reference, isCancelled, isPast, changes, payment, refund, code, facts },
   footer = null,
 ) =>
   element(
     "section",
-    { class: "stub", "aria-labelledby": `booking-${id}` },
+    { class: "stub", "aria-labelledby": `booking-${id} reference-${id}` },
     element("h2", {
       id: `booking-${id}`,
       tabIndex: -1,
       textContent: isCancelled ? words.cancelled : words.bookedTitle,
     }),
-    payment ? element("p", { class: payment.isDue ? "payment due" : "payment", textContent: payment.text }) : null,
+    payment && !(isPast && payment.isDue)
+      ? element("p", { class: payment.isDue ? "payment due" : "payment", textContent: payment.text })
+      : null,
     code ? doorQrCode(words, code) : null,
     // Warnings go below the QR code, so that they cannot push it off a phone's screen.
     ...warnings(changes),
@@ -149,9 +180,9 @@ export const ticketCard = (
       "p",
       { class: "reference" },
       element("span", { class: "unseen", textContent: `${words.reference} ` }),
-      element("span", { textContent: reference }),
+      element("span", { id: `reference-${id}`, textContent: reference }),
     ),
-    code ? element("p", { class: "soft", textContent: words.door }) : null,
+    code && !isPast ? element("p", { class: "soft", textContent: words.door }) : null,
     definitionList(facts),
     footer,
   );
@@ -214,6 +245,3 @@ const downloadLink = (file, text, type, content) =>
     href: `data:${type};charset=utf-8,${encodeURIComponent(content)}`,
     textContent: text,
   });
-
-/** @deprecated Use `ticketCard`. */
-export const stub = ticketCard;

@@ -6,8 +6,6 @@ import { element } from "./element.js";
 const STEP = 1.4;
 /** How many pixels what one points at has before it is scaled. */
 const BASE = 32;
-/** The zoom buttons cover so many pixels at the bottom. */
-const TOOLS = 40;
 
 export class Zoom {
   #pinch = null;
@@ -59,7 +57,7 @@ export class Zoom {
   reveal(place) {
     const [{ x, y }, room, box] = [this.#at(place), this.pixels * 1.5, this.box];
     const moved = (at, from, size) => Math.min(Math.max(from, at + room - size), at - room);
-    box.scrollTo({ left: moved(x, box.scrollLeft, box.clientWidth), top: moved(y, box.scrollTop, box.clientHeight - TOOLS), behavior: "instant" });
+    box.scrollTo({ left: moved(x, box.scrollLeft, box.clientWidth), top: moved(y, box.scrollTop, box.clientHeight), behavior: "instant" });
   }
 
   /** Zooms; what is at `point` of the window, or in the middle, stays there. */

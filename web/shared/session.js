@@ -4,7 +4,7 @@
 // a reload or a second tab is the same visitor. It travels only in the
 // `Authorization` header.
 
-import { digest, uuid } from "./digest.js";
+import { digest, sha256, uuid } from "./digest.js";
 
 const TIMEOUT_MS = 15_000;
 
@@ -33,6 +33,20 @@ const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2,
 /** SHA-256 of the secret's 32 bytes: public, and never a right. */
 export async function ticketOf(secret) {
   return hex(await digest(bytesOf(secret)));
+}
+
+/** Stands for whoever signed in on this device under a release that did not record who. */
+const UNKNOWN_PERSON = "unknown";
+
+/** A hash of the person whom a claim names, so that the device stores no customer id. */
+function personOf(claim, opening) {
+  try {
+    const { iss, sub } = JSON.parse(new TextDecoder().decode(bytesOf(claim.split(".")[1])));
+    return hex(sha256(new TextEncoder().encode(JSON.stringify([opening, iss, sub]))));
+  } catch {
+    // The server refuses a malformed claim.
+    return UNKNOWN_PERSON;
+  }
 }
 
 /** Where storage is forbidden or full, the place lasts as long as the page. */
@@ -134,6 +148,19 @@ export class Session {
   /** Whether this device has joined with a claim. The next one then needs a fresh claim to count as the same person's. */
   get wasSignedIn() { return this.recall("signed-in") === true; }
 
+  /** Whose claim the last queue ticket was joined with; null if it had none. */
+  get person() { return (this.recall("person") ?? { id: this.wasSignedIn ? UNKNOWN_PERSON : null }).id; }
+
+  /** Whether a value that `person` once had may be the present person. It is undefined in records from before 0.5.0. */
+  isPerson(other = UNKNOWN_PERSON) { return other !== null && (other === this.person || [other, this.person].includes(UNKNOWN_PERSON)); }
+
+  get hasClaimOfAnotherPerson() { return this.hasClaim && !this.isPerson(personOf(this.#claim, this.opening)); }
+
+  /** Whether the opening is known to recognise people by their claims. */
+  get claimsIdentify() { return this.recall("claims-identify") === true; }
+
+  noteClaimsIdentify() { if (!this.claimsIdentify) this.remember("claims-identify", true); }
+
   /** Finds this device's secret, or makes one; of two tabs that start at
    * once, both use the one that was stored last. */
   async begin() {
@@ -168,6 +195,16 @@ export class Session {
     } catch {
       return null;
     }
+  }
+  /** The stored names that begin with `prefix`. */
+  namesStartingWith(prefix) {
+    const keys = [...unsaved.keys()];
+    try {
+      keys.push(...Object.keys(localStorage));
+    } catch {
+      // Nothing was kept.
+    }
+    return keys.filter((key) => key.startsWith(`${this.key}:${prefix}`)).map((key) => key.slice(this.key.length + 1));
   }
   forget(name) {
     unsaved.delete(`${this.key}:${name}`);
@@ -274,9 +311,11 @@ export class Session {
     try {
       const joined = await this.command("PUT", "", { mine: false, body, onTrouble });
       if (body.claim) this.remember("signed-in", true);
+      this.remember("person", { id: body.claim ? personOf(body.claim, this.opening) : null });
       this.#claim = null;
       return joined;
     } catch (problem) {
+      if (problem.kind === "already-served") this.noteClaimsIdentify();
       if (problem.kind !== "inside-elsewhere") this.#claim = null;
       throw problem;
     }

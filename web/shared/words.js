@@ -2,6 +2,15 @@
 
 const count = (language) => new Intl.NumberFormat(language);
 
+/** Date formats are slow to create, and the programme writes hundreds of times at once. */
+const dateFormats = new Map();
+
+function dateFormat(language, options) {
+  const key = JSON.stringify([language, options]);
+  if (!dateFormats.has(key)) dateFormats.set(key, new Intl.DateTimeFormat(language, options));
+  return dateFormats.get(key);
+}
+
 /** "12 minutes", by the language's own rules. */
 function unit(language, value, of) {
   return new Intl.NumberFormat(language, { style: "unit", unit: of, unitDisplay: "long" }).format(value);
@@ -36,22 +45,22 @@ export function clock(ms) {
 export function moment(language, ms, timeZone) {
   if (language === "ko") {
     const how = { year: "numeric", month: "numeric", day: "numeric", weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone };
-    const parts = new Intl.DateTimeFormat("ko", how).formatToParts(ms).map(({ type, value }) => [type, value]);
+    const parts = dateFormat("ko", how).formatToParts(ms).map(({ type, value }) => [type, value]);
     const { year, month, day, weekday, hour, minute } = Object.fromEntries(parts);
     return `${year}.${month}.${day}(${weekday}) ${hour}:${minute}`;
   }
-  return new Intl.DateTimeFormat(language, { weekday: "short", year: "numeric", month: "short", day: "numeric", hour: "numeric", minute: "2-digit", timeZone }).format(ms);
+  return dateFormat(language, { weekday: "short", year: "numeric", month: "short", day: "numeric", hour: "numeric", minute: "2-digit", timeZone }).format(ms);
 }
 
 /** The time of day alone, as `moment` writes it. */
 export function timeOfDay(language, ms, timeZone) {
   const hour = language === "ko" ? { hour: "2-digit", hourCycle: "h23" } : { hour: "numeric" };
-  return new Intl.DateTimeFormat(language, { ...hour, minute: "2-digit", timeZone }).format(ms);
+  return dateFormat(language, { ...hour, minute: "2-digit", timeZone }).format(ms);
 }
 
 /** "GMT+9", or "EST": the device's time zone unless another is named. */
 export function zoneName(language, ms, timeZone) {
-  return new Intl.DateTimeFormat(language, { timeZone, timeZoneName: "short" }).formatToParts(ms).find(({ type }) => type === "timeZoneName").value;
+  return dateFormat(language, { timeZone, timeZoneName: "short" }).formatToParts(ms).find(({ type }) => type === "timeZoneName").value;
 }
 
 /** A moment in the device's time zone, which it names. */

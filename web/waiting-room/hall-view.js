@@ -1,10 +1,10 @@
 // The hall drawing in the middle of the waiting room. It shows a countdown or the visitor's number in lit seats, seat
 // availability during the wait, and finally the visitor's own seats.
 
+import { changeNotices } from "../seats/change-notices.js";
 import { say as setText } from "../seats/element.js";
 import { LiveHall } from "../seats/live-hall.js";
 import { seatList } from "../seats/seat-names.js";
-import { ShowingPicker } from "../seats/showing-picker.js";
 import { beginning as formatStart, period as formatPeriod } from "../seats/showings.js";
 import { showingName } from "../shared/showing-name.js";
 import { countdown, number } from "../shared/words.js";
@@ -30,28 +30,28 @@ const SCENES_WITHOUT_HALL = [
 ];
 
 export class HallView {
-  constructor(auditorium, changes, onPick) {
-    Object.assign(this, { auditorium, changes });
+  constructor(auditorium, changes, programme) {
+    Object.assign(this, { auditorium, changes, programme });
     this.lights = new LiveHall($("lights"));
-    this.picker = new ShowingPicker(auditorium, onPick);
   }
 
   /** Renders the hall. `view` is the seat window's current view, and `own` the hold or booking whose seats to
    * highlight, if any. Returns true if the hall itself displays the scene's number or countdown. */
-  render({ shown: scene, view, own: ownPurchase, tag, words }) {
+  render({ shown: scene, view, own: ownPurchase, status, tag, words }) {
     const {
       auditorium,
       auditorium: { hall },
     } = this;
     const showsOwnSeats = view === "mine" || scene.name === "done";
     const ownHall = showsOwnSeats && ownPurchase ? auditorium.knownHall(ownPurchase.showing) : null;
-    const isVisible =
-      view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(scene.name));
+    const isAboutSeats = !showsOwnSeats && !SCENES_WITHOUT_HALL.includes(scene.name);
+    const showsProgramme = isAboutSeats && scene.name !== "closed" && this.programme.isOpen;
+    const isVisible = !showsProgramme && (view === "map" || Boolean(ownHall) || (isAboutSeats && Boolean(hall)));
     $("hall").hidden = !isVisible;
     $("hall").classList.toggle("own", Boolean(ownHall));
     const isOff = !showsOwnSeats && auditorium.isOff;
     for (const id of ["lights", "caption"]) $(id).toggleAttribute("hidden", view === "map" || isOff);
-    this.picker.render({ words, tag }, view === "map");
+    this.programme.render({ words, tag, status, isShown: showsProgramme, view });
     this.#renderShowing({ tag, words, hidden: showsOwnSeats || !isVisible });
     if (!isVisible || view === "map" || isOff) return false;
     if (ownHall) {
@@ -101,7 +101,7 @@ export class HallView {
     setText($("showing-where"), showingName(tag, details));
     const notices = auditorium.isOff
       ? [details.cancelled ? words.showingCancelled : words.saleOver, hasOthers && words.chooseOther]
-      : this.changes.of({ words, tag }, `showing:${details.showing}`, details);
+      : changeNotices({ words, tag }, this.changes.ofShowing(details), details);
     setText($("showing-notice"), notices.filter(Boolean).join(" "));
   }
 

@@ -4,6 +4,7 @@
 import { isWindowFull } from "./direct-entry.js";
 import { aheadNow } from "./place.js";
 import { BY_PHASE } from "./refusal.js";
+import { takesJoins } from "../seats/allowance.js";
 import { called, clock, localMoment, number, span } from "../shared/words.js";
 
 const OVER = { done: ["doneTitle", "doneText"], left: ["leftTitle", "leftText"], spent: ["spentTitle", "spentText"] };
@@ -33,7 +34,6 @@ const WIDEST_RANGE = 10;
 /** The server caps its estimates at a week. */
 const LONGEST_ESTIMATE_MS = 6 * 86_400_000;
 const BEFORE = ["scheduled"];
-const TAKES_JOINS = ["scheduled", "drawing", "open", "paused"];
 
 /** The name of the scene, for tests and styles. */
 export function sceneName(model) {
@@ -76,9 +76,6 @@ export function sceneName(model) {
   return status.sold_out ? "sold-out" : "open";
 }
 
-/** Whether somebody without a ticket may get in line now. */
-const mayJoin = (status) => TAKES_JOINS.includes(status.state) && !status.ended;
-
 /** "In about 3 minutes · 2 to 5 minutes", as far as it is known. */
 function estimate(words, language, eta, closesAt, now) {
   if (!eta) return words.noEstimate;
@@ -104,9 +101,10 @@ const signIn = ({ canSignIn }, words, text = words.signIn) => (canSignIn ? { doe
 function admission(model, words, language, join) {
   const { status: { rules }, hasClaim } = model;
   const lacksClaim = rules.claim_needed && !hasClaim;
+  const isMember = model.isReturning && model.wasSignedIn && !hasClaim;
   const next = rules.next_phase_at && words.presaleUntil(localMoment(language, Date.parse(rules.next_phase_at)));
   const access = rules.presale ? [words.presaleTitle, [words.presaleText, next].filter(Boolean).join(" ")] : lacksClaim ? [words.claimNeededTitle, words.claimNeededText] : null;
-  return { access, action: (lacksClaim && signIn(model, words)) || join };
+  return { access, action: ((lacksClaim || isMember) && signIn(model, words)) || join };
 }
 
 /** Why a join was refused, and the ways in that remain. */
@@ -130,7 +128,8 @@ function ending(name, model, words, language) {
   const { status, booked, cancelled, removedFor, wasSignedIn } = model;
   const needsClaim = wasSignedIn && !model.hasClaim;
   // The server never lets a removed person with a claim back in.
-  const isOpen = mayJoin(status) && !model.isCalledOff && !(removedFor && wasSignedIn);
+  const isOpen = takesJoins(status) && !model.isCalledOff && !(removedFor && wasSignedIn) && model.mayRejoin;
+  const why = takesJoins(status) && !model.mayRejoin ? (status.rules.rejoin ? words.limitReached : words.servedText) : null;
   const again = isOpen ? (needsClaim && signIn(model, words, words.signInAgain)) || { does: "again", text: words.again } : null;
   const reason = removedFor && words.removedReason(removedFor);
   if (name === "removed") return { headline: words.removedTitle, text: reason, action: again };
@@ -140,15 +139,15 @@ function ending(name, model, words, language) {
   }
   if (name === "done" && booked) {
     const ticket = { headline: called(language, status), ...removal };
-    if (!again || removedFor || !status.rules.rejoin || !(model.room > 0)) return ticket;
+    if (!again) return { text: model.hasOtherShowings ? why : null, ...ticket };
     if (needsClaim && !model.canSignIn) return { ...ticket, text: words.bookMoreAtSite };
     return { ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
   }
   const [headline, text] = OVER[name].map((key) => words[key]);
-  if (name === "done") return { headline, text, ...removal };
+  if (name === "done") return { headline, text: (model.hasOnlyPastTickets && why) || text, second: model.isAsking ? null : again, ...removal };
   // This visitor left to pay, and did not give up.
   if (model.hadSlowPayment) return { headline: words.releasedTitle, text: again && words.leftText, action: again };
-  return { headline, text, action: again };
+  return { headline, text: why ?? text, action: again };
 }
 
 /** The headline and text for a visitor who waits because no seat suits them. */

@@ -6,7 +6,6 @@
  * @typedef {import("../shared/session.js").Problem | null} Failure
  *
  * @typedef {object} Symptoms
- * @property {boolean} isOnline
  * @property {Failure} hindrance Why the visitor's current action is being retried.
  * @property {Failure} lastProblem The last failure of any other request, until one succeeds.
  * @property {"answered" | "failed" | null} heartbeat The last heartbeat's outcome; null without a live queue ticket.
@@ -22,9 +21,9 @@
  * @returns {string | null}
  */
 export function troubleNotice(symptoms) {
-  const { isOnline, hindrance, lastProblem, heartbeat, areViewsDown, areSeatsStale, scene } = symptoms;
+  const { hindrance, lastProblem, heartbeat, areViewsDown, areSeatsStale, scene } = symptoms;
   // An answered heartbeat proves that the device is connected, whatever happens to other requests.
-  if (!isOnline || hindrance?.status === 0 || (lastProblem?.status === 0 && heartbeat !== "answered")) return "offline";
+  if (hindrance?.status === 0 || (lastProblem?.status === 0 && heartbeat !== "answered")) return "offline";
   if (heartbeat === "failed") return "interrupted";
   if (hindrance?.passing) return hindrance.kind === "too-many-joins" ? "manyJoins" : "busy";
   if (symptoms.isTicketDelayed) return "ticketDelayed";

@@ -63,7 +63,8 @@ export class Visit {
     const onVisibilityChange = () => {
       if (document.visibilityState === "visible") catchUp();
     };
-    globalThis.addEventListener?.("online", catchUp, { signal });
+    // Browsers can be wrong about being offline, as on a VPN or a local network, so let a request decide.
+    for (const event of ["online", "offline"]) globalThis.addEventListener?.(event, catchUp, { signal });
     globalThis.document?.addEventListener("visibilitychange", onVisibilityChange, { signal });
     if (this.session.known) await (place.isLive ? place.askBriefly() : place.ask());
     if (signal.aborted) return;

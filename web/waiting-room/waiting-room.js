@@ -16,6 +16,7 @@ import { Visit } from "./visit.js";
 import { Auditorium } from "../seats/auditorium.js";
 import { Changes } from "../seats/changes.js";
 import { element, fill, say as setText } from "../seats/element.js";
+import { ProgrammeView } from "../seats/programme-view.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
@@ -47,10 +48,11 @@ const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.h
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
-const changes = new Changes(session);
-const hallView = new HallView(auditorium, changes, render);
+const changes = new Changes(session, auditorium);
+const programme = new ProgrammeView(auditorium, render);
+const hallView = new HallView(auditorium, changes, programme);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
+const seatWindow = new SeatWindow({ session, auditorium, changes, programme, onTrouble: trouble, onTicket: (asOf) => visit.refreshTicket(asOf), onChange: render, sure });
 const model = { get status() { return visit.status; }, missing: false, busy: false, isDrawn: false, isEntering: false, onward: gate !== null || onward("continue") !== null };
 const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
@@ -68,6 +70,7 @@ let changedAt = 0;
 /** Whether the visitor saw their seat wish when they joined. One from an earlier visit must not hold seats unasked. */
 let holdsWishAtOnce = false;
 let isEntryPending = false;
+let needsHall = true;
 
 // --- what is known -----------------------------------------------------------
 
@@ -85,8 +88,20 @@ function onTicket() {
 }
 
 function onStoredStatus(stored) {
-  if (!model.onward) auditorium.follow(stored, !place.isOver);
+  followHall(stored);
   render();
+}
+
+/** Whether the server would take a new queue ticket from this visitor, whose last one has ended. */
+const mayRejoin = () => !place.isOver || !model.status || seatWindow.allowance.mayRejoin(model.status.rules, place.ticket.state);
+
+/** A regular whose showings are all over is received like a new visitor. */
+const isReturning = () => place.isOver && seatWindow.hasOnlyPastTickets && mayRejoin();
+
+// Who chooses seats elsewhere needs no hall here, and whose visit is over none that changes.
+function followHall(status) {
+  needsHall = !place.isOver || isReturning();
+  if (!model.onward) auditorium.follow(status, needsHall);
 }
 
 function onViewHealth() {
@@ -104,8 +119,7 @@ function onStatus(status) {
   model.missing = false;
   refusal.follow(status);
   checkDraw();
-  // Who chooses seats elsewhere needs no hall here, and whose visit is over none that changes.
-  if (!model.onward) auditorium.follow(status, !place.isOver);
+  followHall(status);
   render();
 }
 
@@ -129,8 +143,7 @@ function seatTrouble(problem) {
 
 function renderTrouble({ name, light }) {
   const notice = troubleNotice({
-    // A device without a network knows it before any request fails.
-    isOnline: navigator.onLine, hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
+    hindrance, lastProblem, heartbeat: heartbeat.outcome, areViewsDown: place.views.isDown,
     areSeatsStale: Boolean(model.status?.seats_stale) && !model.onward, isTicketDelayed: seatWindow.isTicketDelayed, scene: name,
   });
   document.body.dataset.screen = ["offline", "interrupted"].includes(notice) ? "still" : light;
@@ -161,6 +174,14 @@ function hindered(problem) {
   trouble(problem);
 }
 
+async function beginAnew() {
+  await session.beginAnew();
+  seatWindow.startOver();
+  programme.startOver();
+  place.forget();
+  drawCheck.forget();
+}
+
 const join = () => visit.join(hindered, () => refusal.settle());
 
 /** The gate enters by its own rules. */
@@ -188,14 +209,17 @@ async function enter() {
 const mostWished = () => Math.max(seatWindow.room, 1);
 
 function currentWish() {
-  const wish = model.onward || !auditorium.showing || auditorium.isOff || hallView.picker.needsChoice ? null : wishes.of(auditorium.hall);
+  const wish = model.onward || !auditorium.showing || auditorium.isOff || programme.needsChoice ? null : wishes.of(auditorium.hall);
   return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
 }
 
 const acts = {
   join: () => {
     holdsWishAtOnce = !$("wishes").hidden;
-    return doing(joinByTap);
+    return doing(async () => {
+      if (place.isOver) await beginAnew();
+      await joinByTap();
+    });
   },
   defer: () => {
     refusal.defer();
@@ -217,10 +241,7 @@ const acts = {
   },
   turnOver: () => seatWindow.turnOver(),
   again: () => doing(async () => {
-    await session.beginAnew();
-    seatWindow.startOver();
-    place.forget();
-    drawCheck.forget();
+    await beginAnew();
     holdsWishAtOnce = false;
     await joinByTap();
   }),
@@ -277,25 +298,27 @@ function say(id, text) {
 
 function render() {
   if (!words) return;
-  const { ticket, served, missed, estimatedNumber } = place;
+  const { served, missed, estimatedNumber } = place;
   const { status } = model;
+  const ticket = isReturning() ? null : place.ticket;
+  if (status && needsHall !== (!place.isOver || !ticket)) followHall(status);
   if (directEntry.isDue({ ticket, status, isVisible: document.visibilityState === "visible", now: Date.now() })) model.isEntering = isEntryPending = true;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, estimatedNumber, hasRisen: place.hasRisen, hasClaim: session.hasClaim, isLive: place.isLive, areViewsDown: place.views.isDown };
   const access = {
     ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
-    removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, room: ticket ? seatWindow.room : 0,
+    removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, hasDeclined: place.hasDeclined, mayRejoin: mayRejoin(), isReturning: ticket !== place.ticket,
   };
-  const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, savedTicket } = seatWindow;
+  const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket } = seatWindow;
   const isLoading = seatWindow.isLoading || removal.isLoading;
-  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, hasHeldSeats, hasOnlyPastTickets, isAsking, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
     hasOtherShowings: auditorium.showings.length > 1,
     hasNoShowings,
-    isShowingGone: auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0),
+    isShowingGone: !programme.needsChoice && (auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0)),
   };
   const shown = scene({ ...model, ...known, ...access, ...kept, ...showings }, words, tag, session.now());
   if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
@@ -307,7 +330,7 @@ function render() {
   document.body.dataset.view = view;
   const isAtTicket = shown.name === "done" || (view === "mine" && !seatWindow.hasHolds) || (shown.name === "loading" && savedTicket);
   document.body.classList.toggle("at-ticket", Boolean(isAtTicket && (kept.booked || savedTicket)));
-  const inLights = hallView.render({ shown, view, own: seatWindow.own, tag, words: said.seats });
+  const inLights = hallView.render({ shown, view, own: seatWindow.own, status, tag, words: said.seats });
   const title = called(tag, status ?? savedTicket ?? { title: opening });
   say("title", title);
   renderPoster(status?.poster);
@@ -359,7 +382,7 @@ function renderPoster(address = null) {
 
 function renderWishes(name) {
   const { hall } = auditorium;
-  $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name) || hallView.picker.needsChoice;
+  $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name) || programme.isOpen;
   if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: mostWished() });
 }
 
@@ -447,7 +470,6 @@ async function start() {
     refusal.clear();
     render();
   });
-  addEventListener("offline", () => trouble(null));
   // Another tab may have begun a new place.
   addEventListener("storage", (event) => {
     if (event.key === session.key) location.reload();

@@ -2,7 +2,7 @@ import { Action } from "./Action";
 import { Countdown } from "./Countdown";
 import { queue, useQueue } from "./usher";
 
-export function WaitingRoom() {
+export function WaitingRoom({ canJoin }: { canJoin: boolean }) {
   const { phase, status, ahead, deadline } = useQueue();
   const timeLeft = deadline && <Countdown until={deadline} />;
   if (status?.state === "closed") return <p>The sale has ended.</p>;
@@ -28,6 +28,6 @@ export function WaitingRoom() {
         </p>
       );
     default:
-      return <Action run={queue.join}>Join the queue</Action>;
+      return canJoin && <Action run={queue.join}>Join the queue</Action>;
   }
 }

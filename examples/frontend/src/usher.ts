@@ -8,8 +8,8 @@ const opening = new URLSearchParams(location.search).get("opening") ?? "concert"
 
 export const queue = createQueue({ baseUrl: VITE_USHER_URL, opening });
 export const seats = createSeats(queue);
-export const useQueue = () => useSyncExternalStore(queue.subscribe, queue.getSnapshot);
-export const useSeats = () => useSyncExternalStore(seats.subscribe, seats.getSnapshot);
+export const useQueue = () => useSyncExternalStore(queue.subscribe, queue.getSnapshot, queue.getServerSnapshot);
+export const useSeats = () => useSyncExternalStore(seats.subscribe, seats.getSnapshot, seats.getServerSnapshot);
 
 /** The shop sends the visitor back with `#payment=declined` if the payment has failed. */
 export const hasPaymentFailed = location.hash.startsWith("#payment=");

@@ -1,0 +1,99 @@
+// @ts-check
+// The elements of the programme: a day's button, and a film with its poster and its times.
+
+import { button, element } from "./element.js";
+import { zoneNote, zoneOf } from "./showings.js";
+import { showingName, showingPlace } from "../shared/showing-name.js";
+import { timeOfDay, called as titleInLanguage } from "../shared/words.js";
+
+/**
+ * @typedef {import("./programme.js").Entry} Entry
+ *
+ * @typedef {object} CardContext
+ * @property {string} tag
+ * @property {{title: string, titles?: Record<string, string>}} opening Names the event if the showings do not.
+ * @property {string | null} poster
+ * @property {string | null} current The showing that the visitor has chosen.
+ * @property {(showing: string) => void} onPick
+ */
+
+/** @param {string} tag @param {string} date @param {Intl.DateTimeFormatOptions} parts */
+const formatDate = (tag, date, parts) => new Date(date).toLocaleDateString(tag, { timeZone: "UTC", ...parts });
+
+/** @param {string} tag @param {string} day @param {() => void} onChoose */
+export function dayButton(tag, day, onChoose) {
+  const choice = button("day", "", onChoose, { value: day });
+  choice.append(
+    element("span", {}, formatDate(tag, day, { weekday: "short" })),
+    " ",
+    element("b", {}, formatDate(tag, day, { month: "short", day: "numeric" })),
+  );
+  return choice;
+}
+
+/**
+ * The poster, on a tile in a colour of the film's own that stands in if there is none or it does not load.
+ * @param {string} film
+ * @param {string} title
+ * @param {string | null} poster
+ */
+function cover(film, title, poster) {
+  const image = poster ? element("img", { alt: "", src: poster, onerror: () => image?.remove() }) : null;
+  const initial = title.replace(/^(The|An?) /, "").match(/[\p{L}\p{N}]/u)?.[0] ?? "";
+  const tile = element("div", { class: "cover", "aria-hidden": "true", "data-initial": initial }, image);
+  const hue = [...film].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 359, 160);
+  tile.style.setProperty("--hue", String(hue));
+  return tile;
+}
+
+/** @param {CardContext} context @param {Entry} entry */
+function timeButton({ tag, current, onPick }, { showing, day, date }) {
+  const time = (/** @type {string} */ at) => timeOfDay(tag, Date.parse(at), zoneOf(showing));
+  const choice = button("showing", "", () => onPick(showing.showing), {
+    value: showing.showing,
+    "aria-current": String(showing.showing === current),
+  });
+  // A showing after midnight is listed under the evening before, so it names its own date.
+  const detail =
+    date === day
+      ? showing.ends_at && `–${time(showing.ends_at)}`
+      : formatDate(tag, date, { weekday: "short", month: "short", day: "numeric" });
+  choice.append(
+    element("b", {}, time(showing.starts_at)),
+    " ",
+    element("span", {}, detail ?? ""),
+    " ",
+    element("span", { class: "seats-left" }),
+  );
+  return choice;
+}
+
+/** @param {CardContext} context @param {Entry[]} entries @param {string} title */
+function place(context, entries, title) {
+  const { tag } = context;
+  const [{ showing, film }] = entries;
+  const zone = zoneNote(tag, showing);
+  const name = [film ? showingPlace(showing) : showingName(tag, showing), zone && `(${zone})`].join(" ").trim();
+  const times = entries.map((entry) => timeButton(context, entry));
+  return element(
+    "div",
+    {},
+    name ? element("h4", {}, name) : null,
+    element("div", { class: "times", role: "group", "aria-label": `${title} ${name}` }, ...times),
+  );
+}
+
+/** @param {CardContext} context @param {import("./programme.js").Film} film */
+export function filmCard(context, { film, places }) {
+  const { tag, opening, poster } = context;
+  // Some of a film's showings may lack the translation.
+  const titles = places.flat().map(({ showing }) => titleInLanguage(tag, showing));
+  const title = film ? (titles.find((each) => each !== film) ?? film) : titleInLanguage(tag, opening);
+  return element(
+    "article",
+    {},
+    cover(film, title, poster),
+    element("h3", {}, title),
+    element("div", { class: "places" }, ...places.map((entries) => place(context, entries, title))),
+  );
+}

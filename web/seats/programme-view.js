@@ -1,0 +1,250 @@
+// @ts-check
+// The programme on the visitor's page. It stands in for the hall until the visitor has chosen a showing.
+
+import { element, fill as renderIfChanged, say as setText } from "./element.js";
+import { dayButton, filmCard } from "./programme-cards.js";
+import { films, programme, search } from "./programme.js";
+import { Problem, pause, pollIn } from "../shared/session.js";
+import { number } from "../shared/words.js";
+
+/**
+ * @typedef {import("./programme.js").Entry} Entry
+ * @typedef {{words: any, tag: string, status: any, isShown: boolean, view: string}} Page
+ */
+
+/** One event with up to this many showings opens on its first, and has no search. */
+const FEW_SHOWINGS = 8;
+/** How many times are listed at first, and added by each "Show more". One request has the seats left for as many. */
+const PAGE_SIZE = 100;
+const SEAT_COUNT_POLL_MS = 5_000;
+/** Waiting visitors reload the seats left this many times less often than the status. */
+const WAITING_POLL_FACTOR = 4;
+const DEBOUNCE_MS = 200;
+/** How soon a showing leaves the programme after its sale has ended. */
+const EXPIRY_CHECK_MS = 5_000;
+const $ = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
+
+export class ProgrammeView {
+  /** @type {Page} */
+  #page = { words: null, tag: "en", status: null, isShown: false, view: "" };
+  /** Whether the visitor has asked for the programme, although a showing is selected. */
+  #isRequested = false;
+  /** Whether the visitor has seen a seat map in this visit. Showings that are added later must not take it away. */
+  #hasSeenMap = false;
+  #day = "";
+  #limit = PAGE_SIZE;
+  /** Cached, because the page renders every second and may have thousands of showings.
+   * @type {{showings?: object[], entries: Entry[], offered: Entry[], filmCount: number, checkedAt: number}} */
+  #cache = { entries: [], offered: [], filmCount: 0, checkedAt: 0 };
+  /** What the lists were last rendered from. @type {unknown[]} */
+  #renderedFrom = [];
+  /** @type {string[]} */
+  #listedShowings = [];
+  /** @type {Map<string, number>} */
+  #seatsLeft = new Map();
+  #pollController = new AbortController();
+
+  /**
+   * @param {import("./auditorium.js").Auditorium} auditorium
+   * @param {() => void} onChange
+   */
+  constructor(auditorium, onChange) {
+    this.auditorium = auditorium;
+    this.onChange = onChange;
+    $("showing").addEventListener("click", () => this.#open());
+    $("programme-close").addEventListener("click", () => this.#close());
+    for (const id of ["programme-search", "programme-venue"]) $(id).addEventListener("input", () => this.#show());
+    $("programme-more").addEventListener("click", () => {
+      const firstAdded = this.#limit;
+      this.#show(this.#day, firstAdded + PAGE_SIZE);
+      $("programme-films").querySelectorAll("button")[firstAdded]?.focus();
+    });
+  }
+
+  /** Whether the visitor must still choose a showing, because the default one is unlikely to be the one they want. */
+  get needsChoice() {
+    const { auditorium } = this;
+    // A cancelled choice stays on the page with its notice. One that is merely past gives way to the programme.
+    const isPast = auditorium.isOff && !auditorium.showingOf(auditorium.showing)?.cancelled;
+    if (this.#hasSeenMap || (auditorium.isPicked && !isPast)) return false;
+    const { offered, filmCount } = this.#current;
+    return filmCount > 1 || offered.length > FEW_SHOWINGS;
+  }
+
+  get isOpen() {
+    return this.needsChoice || (this.#isRequested && this.#current.offered.length > 0);
+  }
+
+  /** Prepares for a new visit. */
+  startOver() {
+    this.#hasSeenMap = false;
+    this.#isRequested = false;
+  }
+
+  /** @param {Page} page */
+  render(page) {
+    const wasShown = this.#page.isShown;
+    // A visitor who browsed while waiting and then held seats is done with the programme.
+    if (page.view === "mine") this.#isRequested = false;
+    if (page.view === "map" && this.auditorium.hall) this.#hasSeenMap = true;
+    this.#page = page;
+    $("programme").hidden = !page.isShown;
+    document.body.classList.toggle("has-programme", page.isShown);
+    if (!page.isShown) return this.#pollController.abort();
+    this.#renderLists();
+    if (!wasShown) void this.#pollSeatCounts(0);
+  }
+
+  get #current() {
+    const { auditorium } = this;
+    const cache = this.#cache;
+    const isNewList = cache.showings !== auditorium.showings;
+    if (!isNewList && Date.now() - cache.checkedAt < EXPIRY_CHECK_MS) return cache;
+    const entries = isNewList ? programme(auditorium.showings) : cache.entries;
+    const onSale = entries.filter(({ showing }) => !auditorium.isOver(showing));
+    const offered = !isNewList && onSale.length === cache.offered.length ? cache.offered : onSale;
+    const filmCount = new Set(offered.map(({ film }) => film)).size;
+    this.#cache = { showings: auditorium.showings, entries, offered, filmCount, checkedAt: Date.now() };
+    return this.#cache;
+  }
+
+  #open() {
+    this.#isRequested = true;
+    const { auditorium } = this;
+    this.#day = this.#current.offered.find(({ showing }) => showing.showing === auditorium.showing)?.day ?? this.#day;
+    this.onChange();
+    $("programme-title").focus();
+  }
+
+  #close() {
+    this.#isRequested = false;
+    this.onChange();
+    scrollTo(0, 0);
+    // The showing's button is hidden until its hall has loaded.
+    $("headline").focus();
+    $("showing").focus();
+  }
+
+  /** @param {string} showing */
+  #pick(showing) {
+    this.auditorium.pick(showing);
+    this.#close();
+  }
+
+  #show(day = this.#day, limit = PAGE_SIZE) {
+    [this.#day, this.#limit] = [day, limit];
+    this.#renderLists();
+  }
+
+  /** @param {string} day */
+  #chooseDay(day) {
+    this.#show(day);
+    // The dates stick to the top, so the list may be scrolled far down.
+    const isScrolled =
+      $("programme-films").getBoundingClientRect().top < $("programme-days").getBoundingClientRect().top;
+    if (isScrolled) $("programme-title").scrollIntoView();
+  }
+
+  #renderLists() {
+    const { auditorium } = this;
+    const { words, tag, status } = this.#page;
+    const { offered, filmCount } = this.#current;
+    const query = $("programme-search").value;
+    const current = auditorium.isPicked ? auditorium.showing : null;
+    // Only the opening has a poster, and it cannot stand for one film of several.
+    const poster = (filmCount === 1 && status.poster) || null;
+    setText($("programme-close"), this.needsChoice ? null : words.close);
+    const sources = [offered, tag, query, $("programme-venue").value, this.#day, this.#limit, current, poster];
+    if (sources.every((source, index) => source === this.#renderedFrom[index])) return;
+    this.#renderedFrom = sources;
+
+    const venue = this.#renderFilters(offered, query);
+    const matches = search(venue ? offered.filter((entry) => entry.venue === venue) : offered, query);
+    const day = this.#renderDays([...new Set(matches.map((entry) => entry.day))].sort());
+    const ofDay = matches.filter((entry) => entry.day === day);
+    const listed = films(ofDay, tag, this.#limit);
+    setText($("programme-title"), words.changeShowing);
+    setText($("programme-none"), listed.length === 0 ? words.noShowings : null);
+    setText($("programme-more"), ofDay.length > this.#limit ? words.showMore : null);
+    const onPick = (/** @type {string} */ showing) => this.#pick(showing);
+    renderIfChanged($("programme-films"), [tag, listed, current, poster], () =>
+      listed.map((film) => filmCard({ tag, opening: status, poster, current, onPick }, film)),
+    );
+    this.#listedShowings = listed.flatMap(({ places }) => places.flat().map(({ showing }) => showing.showing));
+    this.#renderSeatCounts();
+    if (!this.#listedShowings.every((showing) => this.#seatsLeft.has(showing))) void this.#pollSeatCounts(DEBOUNCE_MS);
+  }
+
+  /** Returns the chosen venue, or an empty string for all. @param {Entry[]} offered @param {string} query */
+  #renderFilters(offered, query) {
+    const { words, tag } = this.#page;
+    const [menu, field] = [$("programme-venue"), $("programme-search")];
+    const { compare } = new Intl.Collator(tag, { numeric: true });
+    const venues = [...new Set(offered.map(({ venue }) => venue))].filter(Boolean).sort(compare);
+    const hasFilters = offered.length > FEW_SHOWINGS;
+    menu.hidden = !hasFilters || venues.length < 2;
+    const chosen = !menu.hidden && venues.includes(menu.value) ? menu.value : "";
+    renderIfChanged(menu, [tag, venues], () =>
+      ["", ...venues].map((value) => element("option", { value, textContent: value || words.allVenues })),
+    );
+    menu.value = chosen;
+    menu.setAttribute("aria-label", words.steps.venue);
+    field.hidden = !hasFilters && !query;
+    field.placeholder = words.search;
+    field.setAttribute("aria-label", words.search);
+    return chosen;
+  }
+
+  /** Returns the day to list: the chosen one if it has showings, otherwise the first. @param {string[]} days */
+  #renderDays(days) {
+    const { words, tag } = this.#page;
+    const row = $("programme-days");
+    const listedDay = days.includes(this.#day) ? this.#day : days[0];
+    row.setAttribute("aria-label", words.steps.date);
+    renderIfChanged(row, [tag, days], () => days.map((day) => dayButton(tag, day, () => this.#chooseDay(day))));
+    for (const choice of row.querySelectorAll("button")) {
+      choice.setAttribute("aria-pressed", String(choice.value === listedDay));
+      if (choice.value !== listedDay) continue;
+      const { offsetLeft, offsetWidth } = choice;
+      row.scrollLeft = Math.min(Math.max(row.scrollLeft, offsetLeft + 2 * offsetWidth - row.clientWidth), offsetLeft);
+    }
+    return listedDay;
+  }
+
+  /** Updates the counts in place, so that a button is not replaced while the visitor is tapping it. */
+  #renderSeatCounts() {
+    const { words, tag } = this.#page;
+    for (const choice of $("programme-films").querySelectorAll("button")) {
+      const left = this.#seatsLeft.get(choice.value);
+      const text = left === undefined ? "" : left > 0 ? words.left(number(tag, left)) : words.soldOut;
+      const count = /** @type {Element} */ (choice.lastElementChild);
+      if (count.textContent !== text) count.textContent = text;
+      choice.classList.toggle("sold-out", left === 0);
+    }
+  }
+
+  /** Polls the seats left while the programme is shown. Visitors share these URLs, so a CDN can cache the responses.
+   * @param {number} delayMs */
+  async #pollSeatCounts(delayMs) {
+    this.#pollController.abort();
+    this.#pollController = new AbortController();
+    const { signal } = this.#pollController;
+    await pause(delayMs, signal);
+    for (let isFirst = true; !signal.aborted; isFirst = false) {
+      if (isFirst || !document.hidden) await this.#loadSeatCounts(signal);
+      const factor = this.#page.view === "programme" ? 1 : WAITING_POLL_FACTOR;
+      await pause(pollIn(Math.max(SEAT_COUNT_POLL_MS, factor * this.auditorium.pollAfterMs)), signal);
+    }
+  }
+
+  /** @param {AbortSignal} signal */
+  async #loadSeatCounts(signal) {
+    const left = await this.auditorium.seatsLeft(this.#listedShowings).catch((problem) => {
+      if (!(problem instanceof Problem)) throw problem;
+      return {};
+    });
+    if (signal.aborted) return;
+    this.#seatsLeft = new Map(Object.entries(left));
+    this.#renderSeatCounts();
+  }
+}

@@ -1,0 +1,56 @@
+// @ts-check
+// Sorts the bookings on the visitor's page into upcoming, cancelled and past ones.
+
+import { hasEnded, inTicketOrder } from "./ticket-order.js";
+
+/** @typedef {any} HoldRecord An element of `Holds.booked`. */
+
+export class Wallet {
+  /** The opening's rules, once they are known. @type {{sold_until_s?: number} | undefined} */
+  rules;
+  #holds;
+  #auditorium;
+
+  /**
+   * @param {import("../shared/session.js").Session} session
+   * @param {import("./holds.js").Holds} holds
+   * @param {import("./auditorium.js").Auditorium} auditorium
+   */
+  constructor(session, holds, auditorium) {
+    this.session = session;
+    this.#holds = holds;
+    this.#auditorium = auditorium;
+  }
+
+  /** A cancelled showing's bookings are void at once, though the server cancels them one by one. */
+  isCancelled = (/** @type {HoldRecord} */ { booking, showing }) =>
+    booking.state === "cancelled" || Boolean(this.#auditorium.showingOf(showing)?.cancelled);
+
+  /** Whether a booking's showing has ended, or the visitor has moved on from its cancellation. */
+  isPast = (/** @type {HoldRecord} */ record) =>
+    Boolean(record.booking) &&
+    (Boolean(record.isDismissed && this.isCancelled(record)) ||
+      hasEnded(this.#auditorium.showingOf(record.showing), this.session.now(), this.rules));
+
+  /** The bookings that are not folded away. @returns {HoldRecord[]} */
+  get current() {
+    return this.#holds.booked.filter((record) => !this.isPast(record));
+  }
+
+  /** The bookings that are still to be used, the next one first. */
+  get upcoming() {
+    return inTicketOrder(
+      this.current.filter((record) => !this.isCancelled(record)),
+      ({ showing }) => ({ showing: this.#auditorium.showingOf(showing), isCancelled: false }),
+    );
+  }
+
+  /** Whether the last visit has booked, and every booking is past by now. */
+  get isAllPast() {
+    return this.current.length === 0 && this.#holds.booked.some(({ secret }) => secret === this.session.secret);
+  }
+
+  dismissCancelled() {
+    for (const record of this.current) if (!record.isFound && this.isCancelled(record)) this.#holds.dismiss(record);
+  }
+}
