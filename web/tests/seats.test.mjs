@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { oneSmallHall, twoHalls } from "./halls.mjs";
 import { DESKTOP, PATIENCE_MS, PHONE, Service, done, launch, looksWell, open, scene, speak, visitor } from "./service.mjs";
+import { findShowing } from "./support/browser.mjs";
 
 const TOUCH = { ...PHONE, hasTouch: true, isMobile: true };
 
@@ -44,7 +45,7 @@ async function choose(page, ...ids) {
 
 async function pick(page, showing) {
   await page.click("#showing");
-  await page.click(`#picker [value=${showing}]`);
+  await (await findShowing(page, showing)).click();
 }
 
 async function hold(page, ...ids) {
@@ -451,7 +452,8 @@ test("a hall that could not be loaded is asked for again, and a showing that is 
   const added = { title: "Late night", starts_at: new Date(Date.now() + 100_000_000).toISOString(), plan: "small" };
   await service.operate("PUT", `${opening}/showings/night`, added);
   await page.click("#showing");
-  await page.waitForSelector("#picker [value=night]");
+  await findShowing(page, "night");
+  await page.click("#programme-close");
   await state(page, "G7", "chosen");
   await done(context);
 });

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { createQueue } from "../../../client/browser.js";
+import { createQueue, createSeats } from "../../../client/browser.js";
 import { TIMEOUT_MS, freePort, joinQueue, waitForState } from "../support/index.mjs";
 import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
@@ -107,6 +107,38 @@ test("without a response, a command gives up after `retryForMs` and names the se
 test("an unknown opening is reported instead of loading silently", async (t) => {
   const { connectionError } = await stateWhere(openQueue(t, { baseUrl, opening: "typo" }), (s) => s.connectionError);
   assert.equal(connectionError?.status, 404);
+});
+
+test("a refusal is cleared once the visitor's turn has come", async (t) => {
+  const opening = await service.schedule({ opensInS: 3_000 });
+  const queue = openQueue(t, { baseUrl, opening });
+  await queue.join();
+  await assert.rejects(queue.enter());
+  assert.notEqual(queue.getSnapshot().error, null);
+  await service.openNow(opening);
+  assert.equal((await phaseIs(queue, "admitted")).error, null);
+});
+
+test("a temporary failure is cleared once usher responds again", async (t) => {
+  const queue = openQueue(t, { baseUrl, opening: await service.schedule({ opensInS: 3_000 }), retryForMs: 0 });
+  await phaseIs(queue, "outside");
+  const offline = interceptFetch(t, () => Promise.reject(new TypeError("fetch failed")));
+  await assert.rejects(queue.join(), { kind: "no-response" });
+  assert.equal(queue.getSnapshot().error?.kind, "no-response");
+  offline.restore();
+  await stateWhere(queue, ({ error, connectionError }) => !error && !connectionError);
+});
+
+test("after `close`, commands and new subscribers are told so, including a command that was being retried", async (t) => {
+  const queue = openQueue(t, { baseUrl: `http://127.0.0.1:${await freePort()}`, opening: "concert" });
+  const closed = { kind: "queue-closed", isRetryable: false, message: /StrictMode/ };
+  const retried = queue.join();
+  await stateWhere(queue, ({ connectionError }) => connectionError);
+  queue.close();
+  await assert.rejects(retried, closed);
+  await assert.rejects(queue.join(), closed);
+  await assert.rejects(createSeats(queue).hold({ best: { count: 1 } }), closed);
+  await stateWhere(queue, ({ connectionError }) => connectionError?.kind === "queue-closed");
 });
 
 for (const isDateHidden of [false, true]) {

@@ -4,10 +4,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
-import { hallsWithTicketTypes, joinAndHold, krw, pollOpening } from "../support/index.mjs";
+import { HoldSchedule } from "../../seats/hold-schedule.js";
+import { hallsWithTicketTypes, inHours, joinAndHold, krw, pollOpening } from "../support/index.mjs";
 import { enterSeatWindow, interceptFetch, openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
-/** @import { Place, SeatsState } from "../../../client/browser.js" */
+/** @import { Place, SeatsState, Showing } from "../../../client/browser.js" */
 
 const service = await startService();
 
@@ -185,4 +186,69 @@ test("a hold that ends during its payment is reported as lost, until the next ho
   assert.deepEqual([lostHold?.wasPaying, lostHold?.places[0].seat], [true, "G7"]);
   await seats.release((await seats.hold({ showing: "late", best: { count: 1 } })).id);
   assert.equal(seats.getSnapshot().lostHold, null);
+});
+
+test("a refused hold's error is cleared by selecting another showing, and by a command of the queue", async (t) => {
+  const sale = await newSale();
+  await joinAndHold(service, sale.opening, ["G7"]);
+  const { queue, seats } = await enterSeatWindow(t, sale);
+  for (const moveOn of [() => queue.enter(), () => seats.select("late")]) {
+    await assert.rejects(seats.hold({ seats: ["G7"] }), { kind: "seats-taken" });
+    assert.equal(seats.getSnapshot().error?.kind, "seats-taken");
+    await moveOn();
+    assert.equal(seats.getSnapshot().error, null);
+  }
+});
+
+for (const isReloaded of [false, true]) {
+  test(`a late payment replaces the lost hold ${isReloaded ? "after a reload" : "before the next review"}`, async (t) => {
+    const sale = await newSale({ payment: "merchant", hold_for_s: 5 });
+    const first = await enterSeatWindow(t, sale);
+    const { id } = await first.seats.hold({ seats: ["G7"] });
+    await first.seats.startPayment(id);
+    await stateWhere(first.seats, ({ lostHold }) => lostHold?.wasPaying);
+    if (isReloaded) first.queue.close();
+    t.mock.method(HoldSchedule.prototype, "isReviewDue", () => false);
+    await service.settle(sale.opening, id);
+    const seats = isReloaded ? createSeats(openQueue(t, sale)) : first.seats;
+    assert.equal((await stateWhere(seats, ({ bookings }) => bookings.length > 0)).lostHold, null);
+  });
+}
+
+test("a booking lists each change with the value that this device last saw, also after a reload", async (t) => {
+  const halls = hallsWithTicketTypes();
+  halls.plans.annex = { ...halls.plans.large, name: "Annex" };
+  halls.details.annex = halls.details.large;
+  const sale = { baseUrl: service.base, opening: await service.schedule({ opensInS: 0, halls }) };
+  const change = (/** @type {object} */ fields) => service.operate("PATCH", `${sale.opening}/showings/evening`, fields);
+  await change({ title: "Night Ferry", venue: "Lumen" });
+  const first = await enterSeatWindow(t, sale);
+  const { starts_at } = /** @type {Showing} */ ((await stateWhere(first.seats, (s) => s.showing?.venue)).showing);
+  const hold = await first.seats.hold({ seats: ["C4"] });
+  await first.seats.swap(hold.id, { seats: ["C5"] });
+  const booking = await first.seats.confirm(hold.id);
+  assert.deepEqual(booking.changes, [], "the visitor's own swap is no change");
+  /** @param {SeatsState} state @returns {Record<string, any>} */
+  const previous = ({ bookings }) => Object.fromEntries(bookings[0]?.changes.map((c) => [c.kind, c.previous]) ?? []);
+
+  await change({ title: "Summer Orchard" });
+  await stateWhere(first.seats, (state) => previous(state).film?.title === "Night Ferry");
+  first.queue.close();
+  await change({ title: "Never seen" });
+  await change({ title: "Night Ferry", venue: "Star", starts_at: inHours(30) });
+  await service.operate("PATCH", `${sale.opening}/bookings/${booking.id}`, { seats: ["C6"] });
+  await change({ plan: "annex" });
+
+  const seats = createSeats(openQueue(t, sale));
+  const {
+    film,
+    time,
+    venue,
+    hall,
+    seats: places,
+  } = previous(await stateWhere(seats, (state) => previous(state).hall && previous(state).seats));
+  assert.deepEqual(
+    [film.title, time.starts_at, venue, hall, seatIds({ places })],
+    ["Summer Orchard", starts_at, "Lumen", "Lumen Gangnam, hall 1", ["C5"]],
+  );
 });

@@ -109,5 +109,5 @@ test("start times are shown in the venue's time zone, and a started showing is n
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },
   ]);
   assert.match(await page.textContent("#showing"), /Mon, Dec 24, 2035, 7:00.PM \(GMT\+9\)/);
-  assert.ok(await page.isDisabled("#showing"), "the picker must be disabled with only one showing");
+  assert.ok(await page.isDisabled("#showing"), "one showing needs no programme");
 });

@@ -1,9 +1,9 @@
 // @ts-check
-// Tests how a showing is named, and the steps in which a visitor chooses one. No browser is needed.
+// Tests how a showing is named, and how the programme arranges showings. No browser is needed.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nextStep, programme, search } from "../../seats/programme.js";
+import { films, programme, search } from "../../seats/programme.js";
 import { showingName, showingPlace } from "../../shared/showing-name.js";
 
 test("a showing's name has its title, venue and hall, and repeats none of them", () => {
@@ -39,41 +39,47 @@ const showingsOf = ({ titles = ["Dune"], venues = ["Lumen"], days = ["01"], hall
     ),
   );
 
-/** Returns the steps that a visitor sees when always choosing the last option.
- * @param {ReturnType<typeof showingsOf>} showings */
-function stepsFor(showings) {
-  const [entries, choices] = [programme(showings, "en"), {}];
-  const steps = [];
-  for (;;) {
-    const { step, options } = nextStep(entries, choices, "en");
-    const last = options[options.length - 1];
-    steps.push(step);
-    if (last.entries.length === 1) return steps;
-    Object.assign(choices, { [step]: last.value });
-  }
-}
+/** Each film's name, followed by its halls with their number of times. @param {ReturnType<typeof showingsOf>} showings */
+const listing = (showings, limit = 100) =>
+  films(programme(showings), "en", limit).map(({ film, places }) => [
+    film,
+    ...places.map((entries) => `${entries[0].venue}, ${entries[0].showing.hall}: ${entries.length}`),
+  ]);
 
-test("a step with only one choice is skipped", () => {
-  const [titles, venues, days] = [
-    ["Dune", "Wicked"],
-    ["Lumen", "Star"],
-    ["01", "02"],
+test("films with more showings come first, and their halls are ordered by venue and number", () => {
+  const showings = [
+    ...showingsOf({ titles: ["Arrival"], halls: ["Hall 1"] }),
+    ...showingsOf({ venues: ["Star", "Lumen"], halls: ["Hall 10", "Hall 2"] }),
   ];
-  assert.deepEqual(stepsFor(showingsOf({ titles, venues, days })), ["film", "venue", "date", "time"]);
-  assert.deepEqual(stepsFor(showingsOf({ titles, days })), ["film", "date", "time"]);
-  assert.deepEqual(stepsFor(showingsOf({ venues })), ["venue", "time"]);
-  assert.deepEqual(stepsFor(showingsOf({ days, halls: ["Hall 1"] })), ["date"]);
-  assert.deepEqual(stepsFor(showingsOf({})), ["time"]);
+  assert.deepEqual(listing(showings), [
+    ["Dune", "Lumen, Hall 2: 1", "Lumen, Hall 10: 1", "Star, Hall 2: 1", "Star, Hall 10: 1"],
+    ["Arrival", "Lumen, Hall 1: 1"],
+  ]);
+  assert.deepEqual(listing(showings, 2), [["Dune", "Lumen, Hall 2: 1", "Lumen, Hall 10: 1"]]);
 });
 
-test("the picker skips the choice of film when the showings' titles only name their halls", () => {
-  const showings = showingsOf({ days: ["01", "02"] });
+test("titles that only name their halls are listed as one event", () => {
+  const showings = showingsOf({});
   for (const showing of showings) showing.title = `${showing.hall}, 19:00`;
-  assert.deepEqual(stepsFor(showings), ["date", "time"]);
+  assert.deepEqual(listing(showings), [["", "Lumen, Hall 1: 1", "Lumen, Hall 2: 1"]]);
+});
+
+test("a showing before 05:00 at its venue belongs to the evening before, also when the clocks change", () => {
+  for (const [zone, startsAt, day, date] of [
+    ["Asia/Seoul", "2035-03-02T01:10:00+09:00", "2035-03-01", "2035-03-02"],
+    ["Asia/Seoul", "2035-03-02T04:59:00+09:00", "2035-03-01", "2035-03-02"],
+    ["Asia/Seoul", "2035-03-02T05:00:00+09:00", "2035-03-02", "2035-03-02"],
+    ["America/New_York", "2036-01-01T00:00:00-05:00", "2035-12-31", "2036-01-01"],
+    ["Europe/Berlin", "2035-03-25T05:00:00+02:00", "2035-03-25", "2035-03-25"],
+    ["Europe/Berlin", "2035-10-28T04:30:00+01:00", "2035-10-27", "2035-10-28"],
+  ]) {
+    const [entry] = programme([{ ...showingsOf({})[0], time_zone: zone, starts_at: startsAt }]);
+    assert.deepEqual([entry.day, entry.date], [day, date], startsAt);
+  }
 });
 
 test("a search finds halls by name, and a search for 9 does not find Hall 29", () => {
-  const entries = programme(showingsOf({ halls: ["IMAX", "Hall 9", "Hall 29"] }), "en");
+  const entries = programme(showingsOf({ halls: ["IMAX", "Hall 9", "Hall 29"] }));
   const halls = (/** @type {string} */ query) => search(entries, query).map(({ showing }) => showing.hall);
   assert.deepEqual([halls("imax"), halls("dune 9")], [["IMAX"], ["Hall 9"]]);
 });

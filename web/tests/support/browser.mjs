@@ -3,6 +3,7 @@
 
 import { after } from "node:test";
 import { Service, launch as launchBrowser, scene as waitForScene } from "../service.mjs";
+import { waitUntil } from "./wait.mjs";
 
 /** @import { Page } from "playwright-core" */
 /** @typedef {Service & {dir: string, schedule(options?: object): Promise<string>}} RunningService */
@@ -31,6 +32,19 @@ export async function joinAndEnter(page) {
   await waitForScene(page, "open");
   await page.click("#main-action");
   await waitForScene(page, "inside");
+}
+
+/** Goes through the programme's days until one lists the showing, and returns its button.
+ * @param {Page} page @param {string} showing */
+export async function findShowing(page, showing) {
+  const time = page.locator(`#programme [name=showing][value="${showing}"]:visible`);
+  await waitUntil(`the programme lists ${showing}`, async () => {
+    for (const day of await page.locator("#programme [name=day]:visible").all()) {
+      if ((await time.count()) === 0) await day.click();
+    }
+    return (await time.count()) > 0;
+  });
+  return time;
 }
 
 /** Serves a plain image at the poster's URL. @param {import("playwright-core").BrowserContext} context */

@@ -26,5 +26,6 @@ export * from "./console.mjs";
 export * from "./fixtures.mjs";
 export * from "./http.mjs";
 export * from "./processes.mjs";
+export * from "./random.mjs";
 export * from "./schedules.mjs";
 export * from "./wait.mjs";

@@ -90,7 +90,7 @@ async function assertAccessibleEverywhere(page, name) {
   }
 }
 
-test("a fan chooses film, date and time, sees ticket types before booking, then the whole QR code", async () => {
+test("a fan chooses a date and a time, sees ticket types before booking, then the whole QR code", async () => {
   const opening = await service.schedule({
     opensInS: 0,
     title: "Star Cinema Gangnam: all films of the last week of the year, with the midnight premieres",
@@ -101,25 +101,16 @@ test("a fan chooses film, date and time, sees ticket types before booking, then 
   const context = await newContext(browser, SMALL_PHONE);
   await stubPoster(context);
   const page = await openPage(context, urlOf(opening));
-  await waitForText(page, "#showing", "Choose a showing");
-  await assertAccessibleEverywhere(page, "cinema-open");
+  await waitForText(page, "#programme", "Winter Train");
   await joinAndEnter(page);
 
-  const options = page.locator("#picker-options button");
-  await waitForText(page, "#picker-step", "Film");
-  assert.equal(await options.count(), 3);
-  await assertAccessibleEverywhere(page, "cinema-films");
-  await options.filter({ hasText: "Long Harbour" }).click();
-  assert.deepEqual(
-    [await page.textContent("#picker-step"), await options.count()],
-    ["Date", 7],
-    "past dates must not be offered",
-  );
-  await options.nth(1).click();
-  assert.equal(await options.count(), 10);
-  await waitForText(page, "#picker [value=d2-h6-s3]", "Hall 6 24 left");
+  const days = page.locator("#programme [name=day]");
+  assert.equal(await days.count(), 7, "past dates must not be offered");
+  await days.nth(1).click();
+  assert.equal(await page.locator("#programme article", { hasText: "Long Harbour" }).locator("button").count(), 10);
+  await waitForText(page, "#programme [value=d2-h6-s3]", /6:00.PM –8:00.PM 24 left/);
   await assertAccessibleEverywhere(page, "cinema-times");
-  await page.click("#picker [value=d2-h6-s3]");
+  await page.click("#programme [value=d2-h6-s3]");
   await waitForText(page, "#showing", "Anniversary Cut · Star Cinema Gangnam · Hall 6");
 
   for (const seat of ["A1", "A2", "A3", "A4"]) await page.click(`[data-seat=${seat}][data-state=free]`);

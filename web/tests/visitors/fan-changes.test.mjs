@@ -1,5 +1,5 @@
 // @ts-check
-// Browser tests of ticket types, delayed payments, the showing picker and blocked browser storage. fan-states.test.mjs
+// Browser tests of ticket types, delayed payments, the programme and blocked browser storage. fan-states.test.mjs
 // covers staff actions.
 
 import assert from "node:assert/strict";
@@ -12,6 +12,7 @@ import {
   POSTER_URL,
   assertAccessible,
   closeContexts,
+  findShowing,
   hallsWithTicketTypes,
   inHours,
   joinAndEnter,
@@ -50,7 +51,6 @@ const returnToTab = (/** @type {Page} */ page) =>
 function hallsWithVenue() {
   const halls = hallsWithTicketTypes();
   Object.assign(halls.showings[0], {
-    title: "Evening",
     venue: "Lumen Gangnam",
     region: "Seoul",
     time_zone: "Asia/Seoul",
@@ -172,7 +172,7 @@ test("a hold with a pending payment survives leaving, and the booking appears on
   await closeContexts(context);
 });
 
-test("the picker filters showings, shows availability, and keeps a cancelled showing selected", async () => {
+test("the programme filters showings, shows availability, and keeps a cancelled showing selected", async () => {
   const { plans, details } = twoHalls();
   Object.assign(details.small, { kinds: { A1: "house", A2: "house", A3: "house" } });
   const showings = [
@@ -191,17 +191,17 @@ test("the picker filters showings, shows availability, and keeps a cancelled sho
   const opening = await service.schedule({ opensInS: 1_800, halls: { plans, details, showings } });
   const context = await newContext(browser, { ...SMALL_PHONE, locale: "en-US" });
   const page = await openPage(context, `${service.base}/openings/${opening}`);
-  await page.click("#showing");
-  await page.fill("#picker-search", "busan");
-  // The last showing is the only one on its day, so the picker's list of dates offers the showing itself.
-  await waitForVisibleText(page, "#picker [value=busan-72]", "21 left");
+  await page.fill("#programme-search", "busan");
+  await findShowing(page, "busan-72");
+  assert.equal(await page.locator("#programme [value^=seoul]").count(), 0);
+  await waitForVisibleText(page, "#programme [value=busan-72]", "21 left");
   await service.operate("PATCH", `${opening}/showings/busan-72/seats`, {
     block: [..."BCD"].flatMap((row) => [1, 2, 3, 4, 5, 6].map((seat) => row + seat)).concat("A4", "A5", "A6"),
     reason: "stage",
   });
-  await waitForVisibleText(page, "#picker [value=busan-72]", "Sold out");
-  await assertAccessible(page, "picker-phone");
-  await page.click("#picker [value=busan-72]");
+  await waitForVisibleText(page, "#programme [value=busan-72]", "Sold out");
+  await assertAccessible(page, "programme-sold-out-phone");
+  await page.click("#programme [value=busan-72]");
   await waitForVisibleText(page, "#showing", "Lumen Haeundae");
   await service.operate("PATCH", `${opening}/showings/busan-72`, { cancelled: true });
   await page.reload();

@@ -85,6 +85,7 @@ const sceneFor = (/** @type {object} */ model) =>
     {
       status: { state: "open", title: "Film", closes_at: timestampAtHour(2), serving_number: 0, rules: {} },
       served: 0,
+      mayRejoin: true,
       ...model,
     },
     en.page,
@@ -150,21 +151,24 @@ test("after a refused join, the page offers only the actions that can succeed", 
   assert.equal(offeredActions({ refused: "already-served", canSignIn: true }), "");
 });
 
-test("a buyer under the seat limit can rejoin, with a new claim if signed in, but not after removal", () => {
+test("a buyer whom the server would take can rejoin, with a new claim if signed in, but not after a member's removal", () => {
   const customer = {
     status: { state: "open", title: "Film", rules: { rejoin: true } },
     ticket: { state: "done" },
     booked: true,
-    room: 1,
   };
   const member = { ...customer, wasSignedIn: true, canSignIn: true };
   assert.deepEqual(
-    [customer, { ...customer, room: 0 }, member, { ...member, hasClaim: true }, { ...member, canSignIn: false }].map(
-      offeredActions,
-    ),
+    [
+      customer,
+      { ...customer, mayRejoin: false },
+      member,
+      { ...member, hasClaim: true },
+      { ...member, canSignIn: false },
+    ].map(offeredActions),
     ["again", "", "signIn", "again", ""],
   );
-  const removed = { ...customer, removedFor: "Resale" };
+  const removed = { ...member, removedFor: "Resale" };
   assert.deepEqual([sceneFor(removed).name, offeredActions(removed)], ["done", ""]);
   assert.match(sceneFor(removed).text, /does not cancel a booking. Reason: Resale$/);
   assert.equal(offeredActions({ ...member, ticket: { state: "spent" }, booked: false, removedFor: "Resale" }), "");

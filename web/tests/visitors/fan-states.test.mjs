@@ -44,7 +44,7 @@ const INITIAL_STATES = {
     visibleTexts: ["Lumen Hongdae"],
   },
   "paying absent": { scene: "paying", controls: "release", visibleTexts: ["Pay by", "₩18,000"] },
-  "booked friend": { scene: "done", controls: "code", visibleTexts: ["A1 and A2"] },
+  "booked friend": { scene: "done", controls: "again code", visibleTexts: ["A1 and A2"] },
 };
 const FAN_NAMES = Object.keys(INITIAL_STATES).flatMap((names) => names.split(" "));
 const ALL_FANS_KEY = FAN_NAMES.join(" ");
@@ -94,6 +94,10 @@ const STAFF_ACTIONS = {
       [ALL_FANS_KEY]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] },
     },
   },
+  retitle: {
+    perform: inBothOpenings("PATCH", "showings/evening", { title: "Hongdae" }),
+    cells: { [ALL_FANS_KEY]: { notices: ["The film has changed. It was Hall 2."] } },
+  },
   reprice: {
     perform: inBothOpenings("PATCH", "showings/evening", {
       prices: { category_prices: { Front: { amount: 99_000, currency: "KRW" } } },
@@ -109,7 +113,7 @@ const STAFF_ACTIONS = {
     cells: {
       "booked friend": {
         resetTexts: true,
-        notices: ["Your seats have changed", "The time has changed", "The venue has changed"],
+        notices: ["Your seats have changed. They were A1 and A2.", "The time has changed", "The venue has changed"],
         visibleTexts: ["A5 and A6"],
         hiddenTexts: ["₩99,000"],
       },
@@ -204,7 +208,7 @@ const STAFF_ACTIONS = {
   "cancel a seat": {
     perform: ({ booking }) => service.operate("DELETE", `${booking}/seats/A2`),
     isPolled: true,
-    cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed"], hiddenTexts: ["A1 and A2"] } },
+    cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed. They were A1 and A2."] } },
   },
   "replace the code": {
     perform: ({ booking }) => service.operate("DELETE", `${booking}/code`),
@@ -217,6 +221,7 @@ const STAFF_ACTIONS = {
   drain: {
     perform: controlOpening("drain"),
     cells: {
+      booked: { controls: "code" },
       "browsing friend": { resetTexts: true, scene: "draining", controls: "", notices: ["The line is closed"] },
     },
   },
@@ -275,7 +280,7 @@ const STAFF_ACTIONS = {
  */
 const SCENARIOS = {
   "an event that changes and is then cancelled": [
-    ["message", "postpone", "relocate", "reprice", "move", "pause"],
+    ["message", "postpone", "relocate", "retitle", "reprice", "move", "pause"],
     ["resume", "cancel the showing"],
     ["cancel the event"],
     ["sell the showing again"],
