@@ -3,3 +3,6 @@
 #   docker build --tag usher . && docker build --tag REPOSITORY:TAG infra
 FROM usher
 ADD --chmod=644 https://truststore.pki.rds.amazonaws.com/global/global-bundle.pem /etc/ssl/certs/rds.pem
+# The `NEWEST` of events/src/formats.rs, so build both images from the same commit. `infra/release` reads this label to
+# decide whether a rollback is safe.
+LABEL usher.event-format=4

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from tasks import DeployError, run, wait
+from tasks import DeployError, call_with_definition, log_location, run, usher_container, wait, when_visible
 
 # Log readers are updated first, so that they understand the formats that new writers produce.
 ORDER = ("projector", "watch", "command", "query")
@@ -12,6 +12,8 @@ ORDER = ("projector", "watch", "command", "query")
 SNAPSHOT_TIMEOUT_S = 2 * 3600
 # Copying a year's log takes hours.
 COPY_TIMEOUT_S = 12 * 3600
+# A missing service usually means a mistyped cluster, so wait only briefly for one that Terraform has just created.
+MAX_MISSING_SERVICE_POLLS = 5
 # Fields that DescribeTaskDefinition returns but RegisterTaskDefinition rejects.
 READ_ONLY_FIELDS = {
     "taskDefinitionArn",
@@ -25,8 +27,8 @@ READ_ONLY_FIELDS = {
 }
 
 
-def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True) -> None:
-    """Releases `image` with the newest settings."""
+def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True, rollback: bool = True) -> None:
+    """Releases `image` with the newest settings. `rollback` lets ECS go back to the previous image after a failure."""
     services(ecs, cluster, "migrate", *ORDER)
     log_progress(f"{cluster}: {image}")
     migrate(ecs, cluster, image)
@@ -34,7 +36,7 @@ def release(ecs: Any, cluster: str, image: str, *, snapshots: bool = True) -> No
     update_backup(ecs, cluster, image)
     if snapshots:
         build_snapshots(ecs, cluster, image)
-    replace_services(ecs, cluster, image)
+    replace_services(ecs, cluster, image, fixed_counts(ecs, cluster), rollback=rollback)
 
 
 def migrate(ecs: Any, cluster: str, image: str) -> None:
@@ -44,7 +46,7 @@ def migrate(ecs: Any, cluster: str, image: str) -> None:
     run(ecs, service, definition)
     log_progress("topics and tables are up to date")
     # The `migrate` service runs no tasks, but `infra/run` uses its task definition.
-    ecs.update_service(cluster=cluster, service="migrate", taskDefinition=definition)
+    call_with_definition(ecs.update_service, cluster=cluster, service="migrate", taskDefinition=definition)
 
 
 def update_backup(ecs: Any, cluster: str, image: str) -> None:
@@ -53,10 +55,32 @@ def update_backup(ecs: Any, cluster: str, image: str) -> None:
         update(ecs, backup, "follow", image)
 
 
-def replace_services(ecs: Any, cluster: str, image: str, counts: Mapping[str, int] | None = None) -> None:
-    """Rolls out one service after the other. `counts` also sets the number of instances."""
+def fixed_counts(ecs: Any, cluster: str) -> dict[str, int]:
+    """The configured instance counts of the services that do not autoscale, which Terraform puts into cluster tags."""
+    # A stopped service stays stopped: it may be dev's at night, or prod's after a failover.
+    running = [it["serviceName"] for it in services(ecs, cluster, *ORDER) if it.get("desiredCount")]
+    return {name: int(count) for name in running if (count := tag_of(ecs, cluster, f"{name}-count"))}
+
+
+def replace_services(ecs: Any, cluster: str, image: str, counts: Mapping[str, int], *, rollback: bool) -> None:
+    """Rolls out one service after the other, and sets the number of instances of those in `counts`."""
     for name in ORDER:
-        update(ecs, cluster, name, image, **({"desiredCount": counts[name]} if counts else {}))
+        [service] = services(ecs, cluster, name)
+        count = {"desiredCount": counts[name]} if name in counts else {}
+        update(ecs, cluster, name, image, deploymentConfiguration=_with_rollback(service, enabled=rollback), **count)
+        if not rollback:
+            # ECS would now go back only as far as this image. This change starts no deployment.
+            restored = _with_rollback(service, enabled=True)
+            ecs.update_service(cluster=cluster, service=name, deploymentConfiguration=restored)
+
+
+def _with_rollback(service: Any, *, enabled: bool) -> dict[str, Any]:
+    """The service's deployment configuration, with the rollback of its circuit breaker and its alarms on or off."""
+    configuration = dict(service.get("deploymentConfiguration", {}))
+    for detector in ("deploymentCircuitBreaker", "alarms"):
+        if configuration.get(detector, {}).get("enable"):
+            configuration[detector] = configuration[detector] | {"rollback": enabled}
+    return configuration
 
 
 def run_copy_task(ecs: Any, cluster: str, name: str, command: list[str] | None = None) -> None:
@@ -83,27 +107,35 @@ def build_snapshots(ecs: Any, cluster: str, image: str) -> None:
     log_progress("snapshots are up to date")
 
 
-def update(ecs: Any, cluster: str, name: str, image: str, **changes: int) -> None:
+def update(ecs: Any, cluster: str, name: str, image: str, **changes: Any) -> None:
     """Rolls out one service, and waits for the result."""
     definition = register_definition(ecs, f"{cluster}-{name}", image)
-    ecs.update_service(cluster=cluster, service=name, taskDefinition=definition, **changes)
+    call_with_definition(ecs.update_service, cluster=cluster, service=name, taskDefinition=definition, **changes)
     wait(partial(_rolled_out, ecs, cluster, name, definition), name)
     log_progress(f"{name} is released")
 
 
 def services(ecs: Any, cluster: str, *names: str) -> list[Any]:
     """Describes these services, in this order."""
-    found = {it["serviceName"]: it for it in ecs.describe_services(cluster=cluster, services=list(names))["services"]}
-    if missing := [name for name in names if name not in found]:
-        raise DeployError(f"{cluster} has no service {', '.join(missing)}: has Terraform been applied?")
-    return [found[name] for name in names]
+
+    def describe() -> list[Any] | None:
+        listed = ecs.describe_services(cluster=cluster, services=list(names))["services"]
+        found = {it["serviceName"]: it for it in listed}
+        return [found[name] for name in names] if set(names) <= set(found) else None
+
+    failure = f"{cluster} has no service {', '.join(names)}: has Terraform been applied?"
+    return when_visible(describe, failure, MAX_MISSING_SERVICE_POLLS)
 
 
 def image_of(ecs: Any, cluster: str, name: str) -> str:
     """The image that a service runs."""
     [service] = services(ecs, cluster, name)
-    definition = ecs.describe_task_definition(taskDefinition=service["taskDefinition"])["taskDefinition"]
-    return next(str(it["image"]) for it in definition["containerDefinitions"] if it["name"] == "usher")
+    return image_in(ecs, service["taskDefinition"])
+
+
+def image_in(ecs: Any, definition: str) -> str:
+    """The image of usher in a task definition."""
+    return str(usher_container(ecs, definition)["image"])
 
 
 def register_definition(ecs: Any, family: str, image: str) -> str:
@@ -117,13 +149,25 @@ def register_definition(ecs: Any, family: str, image: str) -> str:
 
 
 def _rolled_out(ecs: Any, cluster: str, name: str, definition: str) -> bool:
-    service = ecs.describe_services(cluster=cluster, services=[name])["services"][0]
-    for deployment in service["deployments"]:
-        if deployment["taskDefinition"] == definition:
-            if deployment.get("rolloutState") == "FAILED":
-                raise DeployError(f"{name} did not come up, and ECS went back: {deployment.get('rolloutStateReason')}")
-            return bool(deployment.get("rolloutState") == "COMPLETED")
-    raise DeployError(f"{name} was taken back, or somebody else released it")
+    def find_deployment() -> Any:
+        found = ecs.describe_services(cluster=cluster, services=[name])["services"]
+        ours = (
+            (service, it) for service in found for it in service["deployments"] if it["taskDefinition"] == definition
+        )
+        return next(ours, None)
+
+    # An outdated response lacks the deployment too, so only a lasting absence means that it has ended.
+    service, deployment = when_visible(find_deployment, f"{name} was taken back, or somebody else released it")
+    if deployment.get("rolloutState") == "FAILED":
+        breaker = service.get("deploymentConfiguration", {}).get("deploymentCircuitBreaker", {})
+        outcome = "ECS went back" if breaker.get("rollback") else "automatic rollback is off, so release a fix"
+        raise DeployError(
+            f"{name} did not come up, and {outcome}: {deployment.get('rolloutStateReason')}. "
+            f"Its log is in {log_location(ecs, definition)}"
+        )
+    if deployment.get("status", "PRIMARY") != "PRIMARY":
+        raise DeployError(f"{name} was taken back, or somebody else released it")
+    return bool(deployment.get("rolloutState") == "COMPLETED")
 
 
 def log_progress(text: str) -> None:

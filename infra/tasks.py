@@ -1,16 +1,26 @@
 """Runs a one-off usher command as an ECS task, with a role's permissions and network."""
 
 import os
+import re
 import time
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
+
+from botocore.exceptions import ClientError
+
+T = TypeVar("T")
 
 POLL_INTERVAL_S = 2.0
 TIMEOUT_S = 2700
+# ECS is eventually consistent, and its RunTask reference says to allow five minutes for a change to become visible.
+MAX_STALE_POLLS = 150
+UNKNOWN_DEFINITION = re.compile(
+    r"task ?definition.* (not found|does not exist)|describe task definition", re.IGNORECASE
+)
 
 
 class DeployError(Exception):
-    """A deployment step failed. The previous version keeps running."""
+    """A deployment step failed."""
 
 
 def honour_aws_region() -> None:
@@ -23,7 +33,8 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
     """Runs a task in the service's cluster and network, waits for it to exit, and raises if it failed."""
     cluster, role = service["clusterArn"].rsplit("/", 1)[1], service["serviceName"]
     containers = [{"name": "usher", "command": command}] if command else []
-    started = ecs.run_task(
+    started = call_with_definition(
+        ecs.run_task,
         cluster=cluster,
         taskDefinition=definition,
         launchType="FARGATE",
@@ -34,18 +45,57 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
         raise DeployError(f"{role} could not be started: {started['failures']}")
     task = started["tasks"][0]["taskArn"]
 
+    def find_task() -> Any:
+        return next(iter(ecs.describe_tasks(cluster=cluster, tasks=[task])["tasks"]), None)
+
     def has_succeeded() -> bool:
-        status = ecs.describe_tasks(cluster=cluster, tasks=[task])["tasks"][0]
+        status = when_visible(find_task, f"ECS does not list the {role} task {task}, which may still be running")
         if status["lastStatus"] != "STOPPED":
             return False
         codes = [container.get("exitCode") for container in status["containers"] if container["name"] == "usher"]
         if codes != [0]:
-            raise DeployError(
-                f"{' '.join(command or [role])} failed: {status.get('stoppedReason')}. Its log is in /{cluster}/{role}"
-            )
+            what, log = " ".join(command or [role]), log_location(ecs, definition)
+            raise DeployError(f"{what} failed: {status.get('stoppedReason')}. Its log is in {log}")
         return True
 
     wait(has_succeeded, role, timeout_s)
+
+
+def call_with_definition(call: Callable[..., T], **request: Any) -> T:
+    """Makes an ECS call, and retries while ECS does not know the newly registered task definition that it names."""
+
+    def attempt() -> T | None:
+        try:
+            return call(**request)
+        except ClientError as error:
+            if UNKNOWN_DEFINITION.search(error.response.get("Error", {}).get("Message", "")):
+                return None
+            raise
+
+    return when_visible(attempt, f"ECS does not know the task definition {request['taskDefinition']}")
+
+
+def usher_container(ecs: Any, definition: str) -> Any:
+    """The definition of usher's own container in a task definition."""
+    found = call_with_definition(ecs.describe_task_definition, taskDefinition=definition)["taskDefinition"]
+    return next(it for it in found["containerDefinitions"] if it["name"] == "usher")
+
+
+def log_location(ecs: Any, definition: str) -> str:
+    """Where the tasks of this definition write usher's log, in words."""
+    options = usher_container(ecs, definition).get("logConfiguration", {}).get("options", {})
+    if options.get("Name") == "datadog":
+        return f"Datadog, under `service:{options['dd_service']} {options['dd_tags'].replace(',', ' ')}`"
+    return f"the CloudWatch log group {options.get('awslogs-group', 'of its role')}"
+
+
+def when_visible(read: Callable[[], T | None], failure: str, polls: int = MAX_STALE_POLLS) -> T:
+    """Returns the first result of `read` that is not None. Raises DeployError with `failure` after `polls` tries."""
+    for _ in range(polls):
+        if (found := read()) is not None:
+            return found
+        time.sleep(POLL_INTERVAL_S)
+    raise DeployError(failure)
 
 
 def wait(done: Callable[[], bool], what: str, timeout_s: int = TIMEOUT_S) -> None:

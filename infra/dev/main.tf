@@ -13,6 +13,8 @@ locals {
     command   = { cpu = 512, memory = 1024, count = 1 }
     query     = { cpu = 256, memory = 1024, count = 1 }
     projector = { cpu = 256, memory = 1024, count = 1 }
+    watch     = { cpu = 256, memory = 1024, count = 1 }
+    migrate   = { cpu = 256, memory = 512, count = 0 }
   }
   most_instances = { command = 2, query = 4 }
 }
@@ -38,6 +40,7 @@ module "usher" {
   settings       = var.settings
   api_keys       = var.api_keys
   alarm_mail     = []
+  maintenance    = var.maintenance
 
   kafka             = { instance_type = "kafka.t3.small", storage_gb = 20, storage_max_gb = 100 }
   redis             = { node_type = "cache.t4g.micro", copies = 1 }
@@ -55,6 +58,7 @@ module "sleep" {
   alarm_topics   = [module.usher.alarm_topic]
   counts         = { command = 1, query = 1, projector = 1, watch = 1 }
   database       = module.usher.database
+  database_hours = module.usher.database_maintenance_hours
   time_zone      = var.time_zone
   key_arn        = module.usher.key_arn
 }

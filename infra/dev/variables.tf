@@ -44,3 +44,10 @@ variable "time_zone" {
   description = "The time zone of those who work with it, e.g. Europe/Berlin."
   type        = string
 }
+
+variable "maintenance" {
+  description = "When the four weekly hours of maintenance begin, in UTC: { day = \"tue\", hour = 1 }. By default on Tuesday, at night in the region."
+  type        = object({ day = optional(string), hour = optional(number) })
+  default     = {}
+  nullable    = false
+}

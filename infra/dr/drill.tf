@@ -21,10 +21,12 @@ module "drill" {
   api_keys           = var.api_keys
   alarm_mail         = []
 
-  kafka             = module.sizes.kafka
-  redis             = module.sizes.redis
-  postgres          = module.sizes.postgres
-  sizes             = module.sizes.tasks
-  most_instances    = module.sizes.most_instances
-  expected_visitors = var.expected_visitors
+  kafka                    = module.sizes.kafka
+  redis                    = module.sizes.redis
+  postgres                 = module.sizes.postgres
+  sizes                    = module.sizes.tasks
+  most_instances           = module.sizes.most_instances
+  expected_visitors        = var.expected_visitors
+  cloudfront_request_quota = var.cloudfront_request_quota
+  maintenance              = var.maintenance
 }

@@ -99,13 +99,15 @@ module "usher" {
   api_keys            = var.api_keys
   alarm_mail          = var.alarm_mail
 
-  kafka             = module.sizes.kafka
-  redis             = module.sizes.redis
-  postgres          = module.sizes.postgres
-  sizes             = module.sizes.tasks
-  most_instances    = module.sizes.most_instances
-  expected_visitors = var.expected_visitors
-  max_reserved_lcus = var.max_reserved_lcus
+  kafka                    = module.sizes.kafka
+  redis                    = module.sizes.redis
+  postgres                 = module.sizes.postgres
+  sizes                    = module.sizes.tasks
+  most_instances           = module.sizes.most_instances
+  expected_visitors        = var.expected_visitors
+  cloudfront_request_quota = var.cloudfront_request_quota
+  maintenance              = var.maintenance
+  max_reserved_lcus        = var.max_reserved_lcus
 }
 
 module "guard" {

@@ -1,9 +1,15 @@
-"""Stops (`{"act": "sleep"}`) or starts (`{"act": "wake"}`) the services and the database. Idempotent."""
+"""Stops (`{"act": "sleep"}`) or starts (`{"act": "wake"}`) the services and the database. Idempotent.
+
+The database also runs in the hours of its maintenance. `{"act": "reconcile"}` starts and stops it for those, and
+repeats a start or stop that RDS could not take because it was busy.
+"""
 
 import json
 import logging
 import os
 from collections.abc import Mapping
+from contextlib import suppress
+from datetime import UTC, datetime
 
 import boto3
 
@@ -17,13 +23,17 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
     match event.get("act"):
         case "sleep":
             _scale_services(dict.fromkeys(counts, 0))
-            found = _call_database_if("available", "stop_db_instance")
+            found = _set_database(running=_is_maintenance_hour())
         case "wake":
             # Services wait for a database that is still starting.
-            found = _call_database_if("stopped", "start_db_instance")
             _scale_services(counts)
+            found = _set_database(running=True)
+        case "reconcile":
+            services = boto3.client("ecs").describe_services(cluster=os.environ["CLUSTER"], services=list(counts))
+            is_awake = any(it["desiredCount"] for it in services["services"])
+            found = _set_database(running=is_awake or _is_maintenance_hour())
         case action:
-            raise ValueError(f"`act` is sleep or wake, not {action}")
+            raise ValueError(f"`act` is sleep, wake or reconcile, not {action}")
     return {"did": event["act"], "database": found}
 
 
@@ -50,13 +60,19 @@ def _scale_services(counts: Mapping[str, int]) -> None:
     log.info("instances in %s: %s", cluster, counts)
 
 
-def _call_database_if(state: str, action: str) -> str:
-    """Calls the RDS method `action` if the database's status is `state`. Returns the status before the call."""
+def _is_maintenance_hour() -> bool:
+    now = datetime.now(UTC)
+    return 24 * now.weekday() + now.hour in json.loads(os.environ.get("DATABASE_HOURS", "[]"))
+
+
+def _set_database(*, running: bool) -> str:
+    """Starts or stops the database, unless it is busy, as with a backup. Returns its status from before."""
+    state, action = ("stopped", "start_db_instance") if running else ("available", "stop_db_instance")
     name, databases = os.environ["DATABASE"], boto3.client("rds")
     found = databases.describe_db_instances(DBInstanceIdentifier=name)["DBInstances"][0]["DBInstanceStatus"]
     if found == state:
-        getattr(databases, action)(DBInstanceIdentifier=name)
-        log.info("%s: %s", name, action)
-    else:
-        log.info("%s is %s already, or on its way", name, found)
+        # `reconcile` may run at the same moment as `sleep` or `wake`, and make the call first.
+        with suppress(databases.exceptions.InvalidDBInstanceStateFault):
+            getattr(databases, action)(DBInstanceIdentifier=name)
+            log.info("%s: %s", name, action)
     return found

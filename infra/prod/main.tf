@@ -42,14 +42,16 @@ module "usher" {
   second_region       = var.second_region
   datadog             = var.datadog == null ? null : { site = var.datadog.site, key_secret_arn = var.datadog.key_secret_arn }
 
-  kafka             = module.sizes.kafka
-  redis             = module.sizes.redis
-  postgres          = module.sizes.postgres
-  sizes             = module.sizes.tasks
-  most_instances    = module.sizes.most_instances
-  expected_visitors = var.expected_visitors
-  max_reserved_lcus = var.max_reserved_lcus
-  analyst_replica   = var.analyst_replica
+  kafka                    = module.sizes.kafka
+  redis                    = module.sizes.redis
+  postgres                 = module.sizes.postgres
+  sizes                    = module.sizes.tasks
+  most_instances           = module.sizes.most_instances
+  expected_visitors        = var.expected_visitors
+  cloudfront_request_quota = var.cloudfront_request_quota
+  maintenance              = var.maintenance
+  max_reserved_lcus        = var.max_reserved_lcus
+  analyst_replica          = var.analyst_replica
 }
 
 check "releases_reach_the_standby" {

@@ -103,7 +103,20 @@ variable "analyst_replica" {
 }
 
 variable "sizes" {
-  description = "Changes to Redis's node type, the instance caps and the task sizes. modules/production-sizes has the fields."
+  description = "Changes to the sizes of the servers and tasks, and to the instance caps. modules/production-sizes/main.tf has the fields."
   type        = any
   default     = {}
+}
+
+variable "cloudfront_request_quota" {
+  description = "The requests per second that AWS allows the distribution. Change it after AWS has raised the quota."
+  type        = number
+  default     = 250000
+}
+
+variable "maintenance" {
+  description = "When the four weekly hours of maintenance begin, in UTC: { day = \"tue\", hour = 1 }. By default on Tuesday, at night in the region."
+  type        = object({ day = optional(string), hour = optional(number) })
+  default     = {}
+  nullable    = false
 }

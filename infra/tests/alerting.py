@@ -7,15 +7,18 @@ import json
 import os
 import re
 import urllib.parse
+from dataclasses import dataclass
 from typing import Any
 
 import boto3
+import pytest
 
+from applied import Root
 from deployment import Deployment
 from lambdas import Invocation, invoke
 from processes import Process, free_port, is_listening, until
 from visitors import request
-from workspace import INFRA
+from workspace import INFRA, shared_workspace
 
 RULES = INFRA.parent / "compose/prometheus/rules.yml"
 
@@ -24,6 +27,33 @@ def alert_queries() -> dict[str, str]:
     """Every alert's query. Each must be on one line, so that no YAML parser is needed."""
     found = dict(re.findall(r"- alert: (\w+)\n\s+expr: (.+)\n", RULES.read_text()))
     assert len(found) == RULES.read_text().count("- alert:")
+    return found
+
+
+@dataclass(frozen=True)
+class Series:
+    """A metric in a Datadog query, the tags that it is filtered or grouped by, and the values that it selects."""
+
+    metric: str
+    tags: set[str]
+    filters: dict[str, str]
+
+
+def datadog_series(tf_state: Root) -> list[Series]:
+    """Every use of a metric in Datadog's monitors and dashboards."""
+    if not shared_workspace().has_datadog:
+        pytest.skip("Datadog's provider could not be downloaded")
+    queries = [it.values["query"] for it in tf_state.all("datadog_monitor")]
+    for it in tf_state.all("datadog_dashboard_json"):
+        widgets = json.loads(it.values["dashboard"])["widgets"]
+        queries += [widget["definition"]["requests"][0]["queries"][0]["query"] for widget in widgets]
+    found = []
+    for query in queries:
+        uses = re.findall(r"\b(?:avg|sum|min|max|p\d+):([\w.]+)\{(.*?)\}(?: by \{(.*?)\})?", query)
+        assert len(uses) == len(re.findall(r"\w\{", query)) > 0, query
+        for metric, scope, groups in uses:
+            tags = {*re.findall(r"(\w+):", scope), *re.findall(r"\w+", groups)}
+            found.append(Series(metric, tags, dict(re.findall(r"(?:^|,)(\w+):([^,]+)", scope))))
     return found
 
 

@@ -8,6 +8,7 @@ from contextlib import ExitStack
 
 import pytest
 
+import tasks
 from alerting import Signals
 from applied import prefetch, root
 from deployment import Deployment
@@ -43,6 +44,11 @@ def reset(moto: str) -> str:
 def aws(moto: str) -> str:
     """Resets moto to an empty account, and returns its URL."""
     return reset(moto)
+
+
+@pytest.fixture
+def no_polling_delay(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tasks, "POLL_INTERVAL_S", 0)
 
 
 @pytest.fixture(scope="session")

@@ -6,7 +6,8 @@ import os
 import runpy
 import subprocess
 import sys
-from typing import Any
+from types import SimpleNamespace
+from unittest import mock
 
 import boto3
 import pytest
@@ -15,81 +16,19 @@ from botocore.stub import Stubber
 import rollout
 import tasks
 from applied import root
+from fake_ecs import CLUSTER, NEW, OLD, Ecs, create_cluster
 from iam import who_may
 from workspace import INFRA
 
-CLUSTER = "usher-prod"
-OLD, NEW = "usher@sha256:old", "usher@sha256:new"
 release = runpy.run_path(str(INFRA / "release"))
-
-
-class Ecs:
-    """Wraps moto's ECS client to simulate task exits and service rollouts, which moto never completes."""
-
-    def __init__(self, exit_code: int = 0, state: str = "COMPLETED", failing: str | None = None) -> None:
-        self.real: Any = boto3.client("ecs")
-        self.exit_code, self.rollout, self.failing = exit_code, state, failing
-        self.steps: list[str] = []
-        self.commands: list[list[str]] = []
-        self.tasks: list[tuple[str, str, str]] = []
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self.real, name)
-
-    def run_task(self, **request: Any) -> Any:
-        definition = self.real.describe_task_definition(taskDefinition=request["taskDefinition"])["taskDefinition"]
-        role, usher = definition["family"].removeprefix(f"{CLUSTER}-"), definition["containerDefinitions"][0]
-        commands = [it["command"] for it in request["overrides"]["containerOverrides"]]
-        self.steps.append(commands[0][0] if commands else role)
-        self.commands += commands
-        self.tasks.append((role, usher["image"], usher["environment"][0]["value"]))
-        assert request["networkConfiguration"]["awsvpcConfiguration"]["securityGroups"] == [f"sg-{role}"]
-        return {"tasks": [{"taskArn": request["taskDefinition"]}], "failures": []}
-
-    def describe_tasks(self, **_: Any) -> Any:
-        exit_code = 1 if self.steps[-1] == self.failing else self.exit_code
-        containers = [{"name": "logs"}, {"name": "usher", "exitCode": exit_code}]
-        return {
-            "tasks": [
-                {"lastStatus": "STOPPED", "stoppedReason": "Essential container exited", "containers": containers}
-            ]
-        }
-
-    def update_service(self, **request: Any) -> Any:
-        if request["service"] != "migrate":
-            self.steps.append(request["service"])
-        return self.real.update_service(**request)
-
-    def describe_services(self, **request: Any) -> Any:
-        response = self.real.describe_services(**request)
-        for service in response["services"]:
-            groups = {"securityGroups": [f"sg-{service['serviceName']}"], "subnets": ["subnet-1"]}
-            service["networkConfiguration"] = {"awsvpcConfiguration": groups}
-            service["deployments"] = [{"taskDefinition": service["taskDefinition"], "rolloutState": self.rollout}]
-        return response
+failover = runpy.run_path(str(INFRA / "failover"))
+pytestmark = pytest.mark.usefixtures("no_polling_delay")
 
 
 @pytest.fixture(autouse=True)
 def prod(aws: str) -> None:
-    """Creates services on the old image, and newer task definitions as if Terraform had changed a setting."""
     assert aws
-    ecs = boto3.client("ecs")
-    ecs.create_cluster(clusterName=CLUSTER)
-    for role in ("migrate", "projector", "watch", "query", "command"):
-        for settings in ("old", "new"):
-            ecs.register_task_definition(
-                family=f"{CLUSTER}-{role}",
-                containerDefinitions=[
-                    {
-                        "name": "usher",
-                        "image": OLD,
-                        "memory": 512,
-                        "environment": [{"name": "SETTINGS", "value": settings}],
-                    },
-                    {"name": "logs", "image": "logs", "memory": 128},
-                ],
-            )
-        ecs.create_service(cluster=CLUSTER, serviceName=role, taskDefinition=f"{CLUSTER}-{role}:1", desiredCount=1)
+    create_cluster()
 
 
 def tag_cluster() -> None:
@@ -107,8 +46,9 @@ def deployed(role: str) -> tuple[str, str, str]:
     return usher["image"], usher["environment"][0]["value"], logs["image"]
 
 
-def test_release_updates_all_services_to_the_new_image_and_latest_settings() -> None:
-    ecs = Ecs()
+@pytest.mark.parametrize("late", [0, 1, 8])
+def test_release_updates_all_services_once_to_the_new_image_and_latest_settings(late: int) -> None:
+    ecs = Ecs(late=late)
     rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate", "snapshot", "projector", "watch", "command", "query"]
     assert {deployed(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
@@ -120,7 +60,7 @@ def test_release_without_an_image_restarts_the_current_image_with_latest_setting
 
 
 def test_failed_migration_leaves_all_services_unchanged() -> None:
-    ecs = Ecs(exit_code=1)
+    ecs = Ecs(failing="migrate")
     with pytest.raises(tasks.DeployError, match=r"migrate failed.*/usher-prod/migrate"):
         rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
@@ -156,10 +96,77 @@ def test_failed_snapshot_step_stops_the_release_and_can_be_skipped() -> None:
 
 
 def test_failed_rollout_stops_the_release_before_the_next_service() -> None:
-    ecs = Ecs(state="FAILED")
-    with pytest.raises(tasks.DeployError, match="projector did not come up"):
+    ecs = Ecs(failing="projector", late=2)
+    with pytest.raises(tasks.DeployError, match=r"projector did not come up, and ECS went back.*/usher-prod/projector"):
         rollout.release(ecs, CLUSTER, NEW)
     assert ecs.steps == ["migrate", "snapshot", "projector"]
+
+
+@pytest.mark.promise("wait up to five minutes for ECS")
+def test_a_task_or_deployment_that_ecs_never_lists_fails_with_the_cause() -> None:
+    ecs = Ecs()
+    [service] = rollout.services(ecs, CLUSTER, "query")
+    ecs.late = tasks.MAX_STALE_POLLS
+    with pytest.raises(tasks.DeployError, match="ECS does not list the query task"):
+        tasks.run(ecs, service, service["taskDefinition"])
+    ecs.late = 0
+    with (
+        mock.patch.object(ecs, "describe_services", return_value={"services": [service]}),
+        pytest.raises(tasks.DeployError, match="query was taken back"),
+    ):
+        rollout.update(ecs, CLUSTER, "query", NEW)
+
+
+def test_a_deployment_that_somebody_else_replaced_fails_at_once() -> None:
+    ecs = Ecs()
+    replaced = {"taskDefinition": f"arn:aws:ecs:eu-central-1:123456789012:task-definition/{CLUSTER}-query:3"}
+    response = {"services": [{"deployments": [replaced | {"status": "ACTIVE", "rolloutState": "IN_PROGRESS"}]}]}
+    with (
+        mock.patch.object(ecs, "describe_services", side_effect=[response]),
+        pytest.raises(tasks.DeployError, match="somebody else released it"),
+    ):
+        rollout.update(ecs, CLUSTER, "query", NEW)
+
+
+def test_a_failover_waits_for_a_late_ecs_and_never_rolls_back_to_the_standbys_first_image() -> None:
+    ecs, counts = Ecs(late=3), dict.fromkeys(rollout.ORDER, 2)
+    ecs.create_cluster(clusterName="log")
+    ecs.real.register_task_definition(
+        family="follow", containerDefinitions=[{"name": "usher", "image": NEW, "memory": 1}]
+    )
+    ecs.create_service(cluster="log", serviceName="follow", taskDefinition="follow:1", desiredCount=1)
+    ecs.update_service(cluster="log", service="follow", desiredCount=0)
+    assert [failover["are_stopped"](ecs, "log", "follow") for _ in range(4)] == [False, False, False, True]
+    standby = SimpleNamespace(ecs=ecs, log_cluster="log", facts={"counts": counts}, apply=lambda **_: None)
+    failover["prepare"](standby, CLUSTER, primary_is_lost=True)
+    failover["start_services"](standby, CLUSTER)
+    assert ecs.steps == ["migrate", *rollout.ORDER] and {deployed(role)[0] for role in rollout.ORDER} == {NEW}
+    assert ecs.rollbacks == {role: {False} for role in rollout.ORDER}
+
+
+def test_release_sets_the_configured_counts_of_running_services_that_do_not_autoscale() -> None:
+    ecs = Ecs()
+    tag_cluster()
+    ecs.update_service(cluster=CLUSTER, service="watch", desiredCount=0)
+    with mock.patch.object(rollout, "update_backup"):
+        rollout.release(ecs, CLUSTER, NEW)
+    counts = {it["serviceName"]: it["desiredCount"] for it in rollout.services(ecs, CLUSTER, *rollout.ORDER)}
+    assert counts == {"projector": 2, "watch": 0, "command": 1, "query": 1}
+
+
+@pytest.mark.parametrize(
+    ("name", "family", "location"),
+    [
+        ("prod", "usher-prod-migrate", "Datadog, under `service:usher env:usher-prod role:migrate`"),
+        ("prod", "usher-prod-backup-restore", "the CloudWatch log group /usher-prod-backup/restore"),
+        ("dev", "usher-dev-migrate", "the CloudWatch log group /usher-dev/migrate"),
+    ],
+)
+def test_messages_name_the_place_that_a_task_logs_to(name: str, family: str, location: str) -> None:
+    ecs = Ecs()
+    containers = json.loads(root(name).by("family", "aws_ecs_task_definition")[family]["container_definitions"])
+    ecs.register_task_definition(family=family, containerDefinitions=containers, memory="512")
+    assert tasks.log_location(ecs, family) == location
 
 
 def test_release_to_an_empty_cluster_fails_and_lists_the_missing_services() -> None:
@@ -174,7 +181,7 @@ def test_one_off_command_runs_as_its_role_and_raises_on_a_nonzero_exit() -> None
     tasks.run(ecs, service, service["taskDefinition"], ["migrate", "--repair"])
     assert ecs.commands == [["migrate", "--repair"]]
     with pytest.raises(tasks.DeployError, match="migrate --repair failed"):
-        tasks.run(Ecs(exit_code=2), service, service["taskDefinition"], ["migrate", "--repair"])
+        tasks.run(Ecs(failing="migrate"), service, service["taskDefinition"], ["migrate", "--repair"])
 
 
 def test_release_updates_the_standby_follower_to_the_replicated_image(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -193,7 +200,6 @@ def test_release_updates_the_standby_follower_to_the_replicated_image(monkeypatc
 def test_release_starts_a_sleeping_dev_environment_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:
     functions = boto3.client("lambda")
     monkeypatch.setattr(boto3, "client", lambda _: functions)
-    monkeypatch.setattr(tasks, "POLL_INTERVAL_S", 0)
     # moto needs Docker to run a function. test_sleep.py tests the function itself.
     with Stubber(functions) as responses:
         for status in ("stopping", "stopped", "starting", "available"):
@@ -209,8 +215,11 @@ def test_release_starts_a_sleeping_dev_environment_and_waits_for_its_database(mo
 def test_scripts_use_the_region_from_the_aws_region_variable(command: list[str]) -> None:
     boto3.client("ecs", region_name="eu-west-1").create_cluster(clusterName="elsewhere")
     environment = {name: value for name, value in os.environ.items() if name != "AWS_DEFAULT_REGION"}
+    without_delay = (
+        "import runpy, sys, tasks; tasks.POLL_INTERVAL_S = 0; runpy.run_path(sys.argv.pop(1), None, '__main__')"
+    )
     result = subprocess.run(
-        [sys.executable, *command],
+        [sys.executable, "-c", without_delay, *command],
         cwd=INFRA,
         env=environment | {"AWS_REGION": "eu-west-1"},
         text=True,

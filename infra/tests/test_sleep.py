@@ -36,8 +36,9 @@ def dev(aws: str) -> None:
     )  # fmt: skip
 
 
-def act(action: str) -> Any:
-    return invoke(root("dev"), "sleep", {"act": action}, COUNTS=json.dumps(COUNTS)).result
+def act(action: str, database_hours: range = range(0)) -> Any:
+    local = {"COUNTS": json.dumps(COUNTS), "DATABASE_HOURS": json.dumps(list(database_hours))}
+    return invoke(root("dev"), "sleep", {"act": action}, **local).result
 
 
 def state() -> tuple[dict[str, int], int, bool, str]:
@@ -64,6 +65,17 @@ def test_waking_an_environment_restores_its_state_from_before_sleep() -> None:
     for found in ("stopped", "available"):
         assert act("wake")["database"] == found
         assert state() == before
+
+
+def test_only_the_database_runs_during_maintenance_at_night() -> None:
+    always = range(7 * 24)
+    for action, hours, status in [
+        ("sleep", always, "available"),
+        ("reconcile", range(0), "stopped"),
+        ("reconcile", always, "available"),
+    ]:
+        act(action, hours)
+        assert state() == ({"command": 0, "query": 0}, 0, True, status)
 
 
 def test_unknown_action_raises_an_error_that_names_it() -> None:

@@ -2,6 +2,27 @@ mock_provider "aws" {
   source = "../mocks"
 }
 
+# Distinct ARNs, so that tests can tell which role a project runs with.
+override_resource {
+  target = module.pipeline[0].aws_iam_role.build["check"]
+  values = { arn = "arn:aws:iam::123456789012:role/check" }
+}
+
+override_resource {
+  target = module.pipeline[0].aws_iam_role.build["image"]
+  values = { arn = "arn:aws:iam::123456789012:role/image" }
+}
+
+override_resource {
+  target = module.pipeline[0].aws_iam_role.build["dev-release"]
+  values = { arn = "arn:aws:iam::123456789012:role/dev-release" }
+}
+
+override_resource {
+  target = module.pipeline[0].aws_iam_role.build["release"]
+  values = { arn = "arn:aws:iam::123456789012:role/release" }
+}
+
 variables {
   region            = "eu-central-1"
   second_region     = "eu-west-1"

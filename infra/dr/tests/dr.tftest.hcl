@@ -45,6 +45,7 @@ variables {
   domain            = "tickets.example.com"
   image             = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/usher@sha256:0000000000000000000000000000000000000000000000000000000000000000"
   api_keys          = [{ name = "box-office", kind = "operator", sha256 = "dbf21ec8d91894c9fe14612b344c2a9530c24c2020f678218d10b03d94971ad4" }]
+  sizes             = { tasks = { migrate = { memory = 1024 } } }
   alarm_mail        = ["on-call@example.com"]
   prod_database_arn = "arn:aws:rds:eu-central-1:123456789012:db:usher-prod"
   datadog           = { site = "datadoghq.eu", key_secret_arn = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:datadog" }

@@ -98,6 +98,16 @@ locals {
       when       = ["GreaterThanThreshold", 80]
       missing    = "breaching"
     } },
+    # The maximum, because the owner of a large opening needs more than the other instances.
+    { for role in ["command", "query", "projector", "watch"] : "${role}-memory" => {
+      text       = "An instance of ${role} uses more than 85% of its memory, and is killed at 100%. Raise tasks.${role}.memory in `sizes`."
+      metric     = ["AWS/ECS", "MemoryUtilization", "Maximum"]
+      dimensions = { ClusterName = var.name, ServiceName = role }
+      when       = ["GreaterThanThreshold", 85]
+      missing    = "notBreaching"
+    } },
+    local.postgres_alarms,
+    local.kafka_alarms,
   )
 }
 

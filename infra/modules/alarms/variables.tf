@@ -27,3 +27,8 @@ variable "redis_nodes" {
   description = "The number of Redis nodes. Each reports its own memory usage."
   type        = number
 }
+
+variable "database" {
+  description = "The database's memory, connection limit and initial storage, from which its thresholds follow."
+  type        = object({ memory_gib = number, max_connections = number, storage_gb = number })
+}

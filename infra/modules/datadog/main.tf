@@ -87,8 +87,15 @@ resource "aws_iam_role_policy" "datadog" {
     Version = "2012-10-17"
     Statement = [{
       Effect = "Allow"
-      # These actions do not support resource-level permissions.
-      Action   = ["cloudwatch:Describe*", "cloudwatch:GetMetricData", "cloudwatch:GetMetricStatistics", "cloudwatch:ListMetrics", "tag:GetResources"]
+      # These actions list resources, or do not support resource-level permissions.
+      Action = [
+        "cloudwatch:Describe*", "cloudwatch:GetMetricData", "cloudwatch:GetMetricStatistics", "cloudwatch:ListMetrics", "tag:GetResources",
+        # Datadog gets the task counts, and tags that the monitors filter by, from the services' own APIs.
+        "ecs:DescribeClusters", "ecs:DescribeServices", "ecs:ListClusters", "ecs:ListServices",
+        "elasticache:DescribeCacheClusters", "elasticache:ListTagsForResource",
+        "elasticloadbalancing:DescribeLoadBalancers", "elasticloadbalancing:DescribeTags",
+        "rds:DescribeDBInstances", "rds:ListTagsForResource",
+      ]
       Resource = "*"
     }]
   })

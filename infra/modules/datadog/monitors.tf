@@ -109,9 +109,9 @@ locals {
     }
     memory = {
       page  = true
-      query = "avg(last_5m):avg:aws.ecs.service.memory_utilization{${local.cluster}} by {servicename}"
+      query = "avg(last_5m):max:aws.ecs.service.memory_utilization.maximum{${local.cluster}} by {servicename}"
       above = 85
-      text  = "A service uses 85 % of its memory, and is killed at 100 %. Give it more (sizes)."
+      text  = "An instance uses 85 % of its memory, and is killed at 100 %. Give it more (sizes)."
     }
     kafka-copies = {
       page  = true

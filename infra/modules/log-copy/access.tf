@@ -1,9 +1,13 @@
 # IAM roles: `follow` and `handover` may only read the source's log, and `restore` may only write the target's.
 
+module "kafka" {
+  source      = "../kafka-resources"
+  for_each    = local.tasks
+  cluster_arn = each.value.log.arn
+  settings    = var.settings
+}
+
 locals {
-  part_of = { for task, it in local.tasks : task => {
-    for kind in ["topic", "group"] : kind => replace(it.log.arn, ":cluster/", ":${kind}/")
-  } }
   read = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
   # `restore` also needs read access, to verify what it wrote.
   write = concat(local.read, ["kafka-cluster:CreateTopic", "kafka-cluster:AlterTopicDynamicConfiguration", "kafka-cluster:WriteData"])
@@ -33,9 +37,9 @@ resource "aws_iam_role_policy" "task" {
       {
         Effect   = "Allow"
         Action   = each.key == "restore" ? local.write : local.read
-        Resource = [for topic in each.key == "restore" ? ["usher-log", "usher-dead-letters"] : ["usher-log"] : "${local.part_of[each.key].topic}/${topic}"]
+        Resource = concat(module.kafka[each.key].log, each.key == "restore" ? [module.kafka[each.key].dead_letters] : [])
       },
-      { Effect = "Allow", Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.part_of[each.key].group}/usher-reader" },
+      { Effect = "Allow", Action = ["kafka-cluster:DescribeGroup"], Resource = module.kafka[each.key].groups.reader },
       {
         Effect   = "Allow"
         Action   = ["elasticfilesystem:ClientMount", "elasticfilesystem:ClientWrite"]

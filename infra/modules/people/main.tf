@@ -11,7 +11,8 @@ locals {
     for key, names in { dev = ["dev"], prod = ["prod*", "dr*"] } : key => {
       services              = [for name in names : "arn:aws:ecs:*:${local.account}:service/usher-${name}/*"]
       tasks                 = [for name in names : "arn:aws:ecs:*:${local.account}:task/usher-${name}/*"]
-      migrate               = [for name in names : "arn:aws:ecs:*:${local.account}:task-definition/usher-${name}-*:*"]
+      clusters              = [for name in names : "arn:aws:ecs:*:${local.account}:cluster/usher-${name}"]
+      definitions           = [for name in names : "arn:aws:ecs:*:${local.account}:task-definition/usher-${name}-*"]
       logs                  = [for name in names : "arn:aws:logs:*:${local.account}:log-group:/usher-${name}/*"]
       roles                 = [for name in names : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
     }
@@ -29,9 +30,11 @@ locals {
   # Whoever starts a task chooses its image, command and environment, and so can read the secrets of its role.
   release = {
     for name, it in local.of : name => concat(local.restart[name], [
-      { Action = ["ecs:RunTask"], Resource = it.migrate },
-      # This action does not support resource-level permissions. PassRole below limits the roles that a task can get.
-      { Action = ["ecs:RegisterTaskDefinition"], Resource = "*" },
+      { Action = ["ecs:RunTask"], Resource = it.definitions, Condition = { ArnLike = { "ecs:cluster" = it.clusters } } },
+      # A release copies a family's latest revision, so a developer must not be able to add one to prod's families.
+      { Action = ["ecs:RegisterTaskDefinition"], Resource = it.definitions },
+      # For the label with an image's event format.
+      { Action = ["ecr:BatchGetImage", "ecr:GetDownloadUrlForLayer"], Resource = "arn:aws:ecr:*:${local.account}:repository/usher" },
       { Action = ["iam:PassRole"], Resource = it.roles, Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } } },
     ])
   }

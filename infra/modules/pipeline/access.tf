@@ -7,10 +7,34 @@ locals {
 
   every_step = [
     { Action = ["logs:CreateLogStream", "logs:PutLogEvents"], Resource = "${aws_cloudwatch_log_group.build.arn}:*" },
-    { Action = ["s3:GetObject", "s3:GetObjectVersion", "s3:PutObject"], Resource = "${aws_s3_bucket.artifacts.arn}/*" },
-    { Action = ["kms:Decrypt", "kms:GenerateDataKey"], Resource = var.key_arn },
+    # No step has an output artifact. One that could write here could replace the source that prod's stage runs.
+    { Action = ["s3:GetObject", "s3:GetObjectVersion"], Resource = "${aws_s3_bucket.artifacts.arn}/*" },
+    { Action = ["kms:Decrypt"], Resource = var.key_arn },
     { Action = ["codeconnections:UseConnection", "codestar-connections:UseConnection"], Resource = aws_codeconnections_connection.source.arn },
   ]
+
+  # By environment: the names of its clusters. Production includes the standby, in any region, and its successor after a failback.
+  release = { for environment, names in { dev = ["usher-dev"], prod = ["usher-prod*", "usher-dr*"] } : environment => [
+    { Action = ["ecs:DescribeClusters"], Resource = formatlist("arn:aws:ecs:*:${local.account}:cluster/%s", names) },
+    { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = formatlist("arn:aws:ecs:*:${local.account}:service/%s/*", names) },
+    { Action = ["ecs:DescribeTasks"], Resource = formatlist("arn:aws:ecs:*:${local.account}:task/%s/*", names) },
+    {
+      Action    = ["ecs:RunTask"]
+      Resource  = flatten([for role in ["migrate", "command"] : formatlist("arn:aws:ecs:*:${local.account}:task-definition/%s-${role}:*", names)])
+      Condition = { ArnLike = { "ecs:cluster" = formatlist("arn:aws:ecs:*:${local.account}:cluster/%s", names) } }
+    },
+    # A release copies a family's latest revision, so dev must not be able to add one to prod's families.
+    { Action = ["ecs:RegisterTaskDefinition"], Resource = formatlist("arn:aws:ecs:*:${local.account}:task-definition/%s-*", names) },
+    # This action does not support resource-level permissions.
+    { Action = ["ecs:DescribeTaskDefinition"], Resource = "*" },
+    # For the label with an image's event format.
+    { Action = ["ecr:BatchGetImage", "ecr:GetDownloadUrlForLayer"], Resource = var.repository.arn },
+    {
+      Action    = ["iam:PassRole"]
+      Resource  = formatlist("arn:aws:iam::${local.account}:role/%s-*", names)
+      Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } }
+    },
+  ] }
 
   of_step = {
     check = []
@@ -22,21 +46,10 @@ locals {
         Resource = var.repository.arn
       },
     ]
-    release = [
-      # In any region, for the standby's log follower.
-      { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = "arn:aws:ecs:*:${local.account}:service/usher-*/*" },
-      { Action = ["ecs:DescribeClusters"], Resource = "arn:aws:ecs:${var.region}:${local.account}:cluster/usher-*" },
+    dev-release = concat(local.release.dev, [
       { Action = ["lambda:InvokeFunction"], Resource = "arn:aws:lambda:${var.region}:${local.account}:function:usher-dev-sleep" },
-      { Action = ["ecs:RunTask"], Resource = [for role in ["migrate", "command"] : "arn:aws:ecs:${var.region}:${local.account}:task-definition/usher-*-${role}:*"] },
-      { Action = ["ecs:DescribeTasks"], Resource = "arn:aws:ecs:${var.region}:${local.account}:task/usher-*/*" },
-      # These actions do not support resource-level permissions.
-      { Action = ["ecs:DescribeTaskDefinition", "ecs:RegisterTaskDefinition"], Resource = "*" },
-      {
-        Action    = ["iam:PassRole"]
-        Resource  = [for name in ["dev", "prod*", "dr*-log"] : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
-        Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } }
-      },
-    ]
+    ])
+    release = local.release.prod
   }
 }
 

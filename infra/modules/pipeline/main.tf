@@ -1,17 +1,21 @@
 # The release pipeline: run the checks, build the image, release to dev, wait for manual approval, release to prod.
 
 locals {
+  standard_image = "aws/codebuild/amazonlinux-x86_64-standard:5.0"
+  release_step   = { script = "release", image = local.standard_image, size = "BUILD_GENERAL1_SMALL", minutes = 180, docker = false }
   steps = {
-    check   = { image = "public.ecr.aws/docker/library/rust:1.95.0-trixie", size = "BUILD_GENERAL1_LARGE", minutes = 90, docker = false }
-    image   = { image = "aws/codebuild/amazonlinux-x86_64-standard:5.0", size = "BUILD_GENERAL1_LARGE", minutes = 60, docker = true }
-    release = { image = "aws/codebuild/amazonlinux-x86_64-standard:5.0", size = "BUILD_GENERAL1_SMALL", minutes = 180, docker = false }
+    check = { script = "check", image = "public.ecr.aws/docker/library/rust:1.95.0-trixie", size = "BUILD_GENERAL1_LARGE", minutes = 90, docker = false }
+    image = { script = "image", image = local.standard_image, size = "BUILD_GENERAL1_LARGE", minutes = 60, docker = true }
+    # dev has its own project and role, because it runs a commit's script before anyone has approved it.
+    dev-release = local.release_step
+    release     = local.release_step
   }
 
   # The stages after the source stage, in order. A stage without a CodeBuild project is a manual approval.
   stages = [
     { name = "check", project = "check", environment = {} },
     { name = "image", project = "image", environment = { REPOSITORY = var.repository.url } },
-    { name = "dev", project = "release", environment = { CLUSTER = "usher-dev", OPTIONS = "--wake", IMAGE = "#{image.IMAGE}" } },
+    { name = "dev", project = "dev-release", environment = { CLUSTER = "usher-dev", OPTIONS = "--wake", IMAGE = "#{image.IMAGE}" } },
     { name = "approval", project = null, environment = {} },
     { name = "prod", project = "release", environment = { CLUSTER = var.production, IMAGE = "#{image.IMAGE}" } },
   ]
@@ -47,7 +51,7 @@ resource "aws_codebuild_project" "step" {
 
   source {
     type      = "CODEPIPELINE"
-    buildspec = file("${path.module}/steps/${each.key}.yml")
+    buildspec = file("${path.module}/steps/${each.value.script}.yml")
   }
   artifacts {
     type = "CODEPIPELINE"
@@ -124,9 +128,10 @@ resource "aws_codepipeline" "this" {
           EnvironmentVariables = jsonencode([for name, value in stage.value.environment : { name = name, value = value, type = "PLAINTEXT" }])
         }
       }
-      # A failed release stage rolls back to its last successful execution.
+      # A failed release stage rolls back to its last successful execution, which runs `infra/release` with the
+      # previous image. That refuses, and changes nothing, if the failed release has raised the event format.
       dynamic "on_failure" {
-        for_each = stage.value.project == "release" ? ["ROLLBACK"] : []
+        for_each = contains(["dev", "prod"], stage.value.name) ? ["ROLLBACK"] : []
         content {
           result = on_failure.value
         }

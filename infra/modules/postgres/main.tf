@@ -66,6 +66,8 @@ resource "aws_db_instance" "this" {
   # Analysts sign in with IAM. usher's roles use rotated passwords.
   iam_database_authentication_enabled = true
 
+  backup_window              = var.windows.backup
+  maintenance_window         = var.windows.maintenance
   backup_retention_period    = var.backup_days
   copy_tags_to_snapshot      = true
   deletion_protection        = var.deletion_protection
@@ -100,6 +102,8 @@ resource "aws_db_instance" "analysts" {
   ca_cert_identifier                  = aws_db_instance.this.ca_cert_identifier
   iam_database_authentication_enabled = true
 
+  backup_window              = var.windows.backup
+  maintenance_window         = var.windows.maintenance
   copy_tags_to_snapshot      = true
   skip_final_snapshot        = true
   auto_minor_version_upgrade = true

@@ -66,3 +66,9 @@ variable "analyst_replica" {
   description = "Whether it has a read replica for analysts."
   type        = bool
 }
+
+variable "windows" {
+  description = "The daily backup window and the weekly maintenance window, in UTC. Null: RDS chooses."
+  type        = object({ backup = optional(string), maintenance = optional(string) })
+  default     = {}
+}

@@ -9,12 +9,11 @@ locals {
     name if !contains(local.without_vpc_origins, id)
   ]
 
-  # `watch` and `migrate` use 0.25 vCPUs each. The total is doubled because a release runs old and new instances side by
-  # side.
-  release_vcpus = var.other_vcpus + 2 * (0.5 + sum([for size in var.sizes : size.cpu * size.count]) / 1024)
-  peak_vcpus = var.other_vcpus + 2 * (0.5 + sum([
-    for role, size in var.sizes : size.cpu * lookup(var.most_instances, role, size.count)
-  ]) / 1024)
+  # The total is doubled because a release runs old and new instances side by side. It also runs `migrate`, whose count is 0.
+  release_vcpus = var.other_vcpus + 2 * sum([for size in var.sizes : size.cpu * max(size.count, 1)]) / 1024
+  peak_vcpus = var.other_vcpus + 2 * sum([
+    for role, size in var.sizes : size.cpu * lookup(var.most_instances, role, max(size.count, 1))
+  ]) / 1024
   quota = data.aws_servicequotas_service_quota.fargate.value
   raise = "aws service-quotas request-service-quota-increase --service-code fargate --quota-code L-3032A538 --desired-value ${ceil(local.peak_vcpus)}"
 }

@@ -1,26 +1,37 @@
-# The sizes of prod, which a standby region must match.
-
 output "kafka" {
-  description = "The brokers."
-  value       = { instance_type = "kafka.m7g.large", storage_gb = 100, storage_max_gb = 2000 }
+  description = "The brokers. Their disks grow by themselves, so the initial size is fixed."
+  value       = { instance_type = local.size["kafka.instance_type"], storage_gb = 100, storage_max_gb = tonumber(local.size["kafka.storage_max_gb"]) }
 }
 
 output "redis" {
   description = "Valkey."
-  value       = { node_type = var.sizes.redis_node_type, copies = 2 }
+  value       = { node_type = local.size.redis_node_type, copies = 2 }
 }
 
 output "postgres" {
   description = "The database."
-  value       = { instance_class = "db.t4g.large", storage_gb = 100, standby = true, backup_days = 14 }
+  value       = { instance_class = local.size["postgres.instance_class"], storage_gb = tonumber(local.size["postgres.storage_gb"]), standby = true, backup_days = 14 }
 }
 
 output "tasks" {
   description = "By role: CPU units, memory in MiB and the minimum instance count."
-  value       = var.sizes.tasks
+  value       = local.tasks
+
+  precondition {
+    condition     = length(local.unknown) == 0
+    error_message = "`sizes` has no field ${join(", ", local.unknown)}. Its fields are: ${join(", ", keys(local.defaults))}."
+  }
+  precondition {
+    condition     = length(local.unavailable) == 0
+    error_message = "Fargate cannot run ${join(" Nor can it run ", local.unavailable)}"
+  }
+  precondition {
+    condition     = alltrue([for role, it in local.tasks : it.count >= 1 if role != "migrate"])
+    error_message = "Each `count` in `sizes` must be at least 1."
+  }
 }
 
 output "most_instances" {
   description = "The upper limit for autoscaling, and so for the cost."
-  value       = var.sizes.most_instances
+  value       = { for role in ["command", "query"] : role => tonumber(local.size["most_instances.${role}"]) }
 }

@@ -34,6 +34,7 @@ resource "aws_elasticache_replication_group" "this" {
   kms_key_id                 = var.key_arn
   transit_encryption_enabled = true
   transit_encryption_mode    = "required"
+  maintenance_window         = var.maintenance_window
   apply_immediately          = true
 
   log_delivery_configuration {

@@ -40,3 +40,9 @@ variable "key_arn" {
   description = "The key that it is encrypted with."
   type        = string
 }
+
+variable "maintenance_window" {
+  description = "The weekly maintenance window, in UTC. Null: ElastiCache chooses."
+  type        = string
+  default     = null
+}

@@ -28,6 +28,23 @@ data "aws_ssm_parameters_by_path" "superseded" {
   }
 }
 
+module "capacity" {
+  source                   = "../capacity"
+  database_class           = var.postgres.instance_class
+  redis_node_type          = var.redis.node_type
+  sizes                    = var.sizes
+  most_instances           = var.most_instances
+  expected_visitors        = var.expected_visitors
+  settings                 = var.settings
+  cloudfront_request_quota = var.cloudfront_request_quota
+}
+
+module "maintenance" {
+  source = "../maintenance"
+  region = var.region
+  start  = var.maintenance
+}
+
 module "key" {
   source = "../key"
   name   = local.name
@@ -63,14 +80,15 @@ module "kafka" {
 }
 
 module "redis" {
-  source         = "../redis"
-  name           = local.name
-  node_type      = var.redis.node_type
-  copies         = var.redis.copies
-  users          = local.redis_users
-  subnets        = local.network.data_subnets
-  security_group = module.firewall.groups["redis"]
-  key_arn        = module.key.arn
+  source             = "../redis"
+  name               = local.name
+  node_type          = var.redis.node_type
+  copies             = var.redis.copies
+  users              = local.redis_users
+  maintenance_window = module.maintenance.redis
+  subnets            = local.network.data_subnets
+  security_group     = module.firewall.groups["redis"]
+  key_arn            = module.key.arn
 }
 
 module "postgres" {
@@ -82,6 +100,7 @@ module "postgres" {
   restore_from        = var.restore_from
   analyst_replica     = var.analyst_replica
   backup_days         = var.postgres.backup_days
+  windows             = module.maintenance.postgres
   protected           = var.protected
   deletion_protection = var.protected && var.deletion_protection
   subnets             = local.network.data_subnets
@@ -94,6 +113,8 @@ module "secrets" {
   name            = local.name
   region          = var.region
   postgres        = { host = module.postgres.host, admin_secret_arn = module.postgres.admin_secret_arn }
+  schedule        = module.maintenance.rotation.usher
+  admin_schedule  = module.maintenance.rotation.admin
   redis_user_arns = module.redis.user_arns
   second_region   = var.second_region
   alarm_topics    = [module.alarms.topic]
@@ -139,6 +160,7 @@ module "alarms" {
   load_balancer = module.load_balancer.arn_suffix
   target_groups = module.load_balancer.target_group_suffixes
   redis_nodes   = var.redis.copies
+  database      = merge(module.capacity.database, { storage_gb = var.postgres.storage_gb })
   key_arn       = module.key.arn
 }
 
@@ -159,6 +181,7 @@ module "services" {
   repository_arn  = var.repository_arn
   architecture    = var.architecture
   sizes           = var.sizes
+  pool_sizes      = module.capacity.pool_sizes
   start           = !local.is_standby
   standby         = try(var.followed_by.follower, null)
   backup          = one(module.backup[*].cluster)

@@ -67,3 +67,8 @@ output "log" {
     database   = one([for _ in var.second_region[*] : { host = module.postgres.host, secret_arn = module.secrets.by_role["handover"].postgres }])
   }
 }
+
+output "database_maintenance_hours" {
+  description = "The hours since Monday 00:00 UTC in which the database must run for its maintenance."
+  value       = module.maintenance.database_hours
+}

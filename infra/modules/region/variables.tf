@@ -93,6 +93,8 @@ variable "sizes" {
     command   = object({ cpu = number, memory = number, count = number })
     query     = object({ cpu = number, memory = number, count = number })
     projector = object({ cpu = number, memory = number, count = number })
+    watch     = optional(object({ cpu = number, memory = number, count = number }), { cpu = 256, memory = 1024, count = 1 })
+    migrate   = optional(object({ cpu = number, memory = number, count = number }), { cpu = 256, memory = 512, count = 0 })
   })
 }
 
@@ -174,4 +176,17 @@ variable "analyst_replica" {
   description = "Whether Postgres has a read replica for analysts."
   type        = bool
   default     = false
+}
+
+variable "cloudfront_request_quota" {
+  description = "The requests per second that AWS allows the distribution. Change it after AWS has raised the quota."
+  type        = number
+  default     = 250000
+}
+
+variable "maintenance" {
+  description = "When the four weekly hours of maintenance begin, in UTC: { day = \"tue\", hour = 1 }. By default on Tuesday, at night in the region."
+  type        = object({ day = optional(string), hour = optional(number) })
+  default     = {}
+  nullable    = false
 }

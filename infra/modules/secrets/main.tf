@@ -84,7 +84,17 @@ resource "aws_secretsmanager_secret_rotation" "this" {
   rotate_immediately  = false
   rotation_rules {
     schedule_expression = var.schedule
-    duration            = "2h"
+    duration            = "1h"
   }
   depends_on = [aws_lambda_permission.rotation, aws_lambda_invocation.first]
+}
+
+# RDS rotates the admin password itself, and without a schedule at any hour, also while dev's database is stopped.
+resource "aws_secretsmanager_secret_rotation" "admin" {
+  secret_id          = var.postgres.admin_secret_arn
+  rotate_immediately = false
+  rotation_rules {
+    schedule_expression = var.admin_schedule
+    duration            = "1h"
+  }
 }

@@ -14,6 +14,12 @@ variable "schedule" {
   default     = "cron(0 4 1 * ? *)"
 }
 
+variable "admin_schedule" {
+  description = "When RDS rotates the database's admin password, in UTC. It must not overlap `schedule`."
+  type        = string
+  default     = "cron(0 3 ? * TUE *)"
+}
+
 variable "postgres" {
   description = "The database, and where its administrator's password is."
   type        = object({ host = string, admin_secret_arn = string })

@@ -1,13 +1,12 @@
 # IAM permissions of each role: reading its own secrets, and the Kafka access that it needs.
 
-locals {
-  topics = replace(var.kafka_arn, ":cluster/", ":topic/")
-  groups = replace(var.kafka_arn, ":cluster/", ":group/")
-  log    = "${local.topics}/usher-log"
-  dead   = "${local.topics}/usher-dead-letters"
-  # The topic of public events, if the settings name one. Its name is also the publisher's transactional id.
-  events = compact([lookup(var.settings, "USHER_KAFKA__EVENTS_TOPIC", "")])
+module "kafka" {
+  source      = "../kafka-resources"
+  cluster_arn = var.kafka_arn
+  settings    = var.settings
+}
 
+locals {
   read_topic  = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
   write_topic = concat(local.read_topic, ["kafka-cluster:WriteData"])
 
@@ -15,38 +14,38 @@ locals {
   kafka = {
     command = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster", "kafka-cluster:WriteDataIdempotently"], Resource = var.kafka_arn },
-      { Action = local.write_topic, Resource = local.log },
-      { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = "${local.groups}/usher-owners" },
-      { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
+      { Action = local.write_topic, Resource = module.kafka.log },
+      { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = module.kafka.groups.owners },
+      { Action = ["kafka-cluster:DescribeGroup"], Resource = module.kafka.groups.reader },
     ]
     projector = concat([
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster", "kafka-cluster:WriteDataIdempotently"], Resource = var.kafka_arn },
-      { Action = local.read_topic, Resource = local.log },
-      { Action = local.write_topic, Resource = local.dead },
-      { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = "${local.groups}/usher-owners-projectors-*" },
-      { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
-      ], flatten([for topic in local.events : [
-        { Action = local.write_topic, Resource = "${local.topics}/${topic}" },
+      { Action = local.read_topic, Resource = module.kafka.log },
+      { Action = local.write_topic, Resource = module.kafka.dead_letters },
+      { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = module.kafka.groups.projectors },
+      { Action = ["kafka-cluster:DescribeGroup"], Resource = module.kafka.groups.reader },
+      ], flatten([for events in module.kafka.events : [
+        { Action = local.write_topic, Resource = events.topic },
         {
           Action   = ["kafka-cluster:DescribeTransactionalId", "kafka-cluster:AlterTransactionalId"]
-          Resource = "${replace(var.kafka_arn, ":cluster/", ":transactional-id/")}/${topic}"
+          Resource = events.transactional_id
         },
     ]]))
     migrate = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"], Resource = var.kafka_arn },
       {
         Action   = ["kafka-cluster:CreateTopic", "kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:AlterTopicDynamicConfiguration"]
-        Resource = concat([local.log, local.dead], [for topic in local.events : "${local.topics}/${topic}"])
+        Resource = concat(module.kafka.log, [module.kafka.dead_letters], module.kafka.events[*].topic)
       },
       # A new database gets the key revocations from the log.
-      { Action = local.read_topic, Resource = local.log },
-      { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
+      { Action = local.read_topic, Resource = module.kafka.log },
+      { Action = ["kafka-cluster:DescribeGroup"], Resource = module.kafka.groups.reader },
     ]
     # `watch` reads the log and audits it continuously.
     watch = [
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"], Resource = var.kafka_arn },
-      { Action = local.read_topic, Resource = local.log },
-      { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
+      { Action = local.read_topic, Resource = module.kafka.log },
+      { Action = ["kafka-cluster:DescribeGroup"], Resource = module.kafka.groups.reader },
     ]
     query = []
   }

@@ -21,7 +21,7 @@ locals {
     }
   }
 
-  logs_to_datadog = [
+  logs_to_datadog = { for role in keys(local.roles) : role => [
     for datadog in var.datadog[*] : {
       logDriver = "awsfirelens"
       options = {
@@ -32,11 +32,11 @@ locals {
         provider   = "ecs"
         dd_service = "usher"
         dd_source  = "usher"
-        dd_tags    = "env:${var.name}"
+        dd_tags    = "env:${var.name},role:${role}"
       }
       secretOptions = [{ name = "apikey", valueFrom = datadog.key_secret_arn }]
     }
-  ]
+  ] }
 
   containers = {
     for role, it in local.roles : role => {
@@ -53,7 +53,7 @@ locals {
       ulimits = [{ name = "nofile", softLimit = 65535, hardLimit = 65535 }]
       # Leaves time to finish in-flight requests and hand over partitions.
       stopTimeout      = 60
-      logConfiguration = one(concat(local.logs_to_datadog, [for logs in [local.logs_to_cloudwatch[role]] : logs if var.datadog == null]))
+      logConfiguration = one(concat(local.logs_to_datadog[role], [for logs in [local.logs_to_cloudwatch[role]] : logs if var.datadog == null]))
       # Autodiscovery labels, which tell the Datadog agent how to scrape this container's /metrics.
       dockerLabels = { for datadog in it.port == null ? [] : var.datadog[*] : "com.datadoghq.ad.checks" => jsonencode({
         openmetrics = {

@@ -2,8 +2,13 @@
 
 resource "aws_ecs_cluster" "this" {
   name = var.name
-  # These tags name the log followers that `infra/release` must update to the same image as this cluster.
-  tags = { for tag, follower in { standby = var.standby, backup = var.backup } : tag => follower if follower != null }
+  # `infra/release` reads these tags.
+  tags = merge(
+    # The log followers that it must update to the same image as this cluster.
+    { for tag, follower in { standby = var.standby, backup = var.backup } : tag => follower if follower != null },
+    # The counts of the services that do not autoscale. Terraform sets a count only when it creates the service.
+    { for role in ["projector", "watch"] : "${role}-count" => var.sizes[role].count },
+  )
   setting {
     name  = "containerInsights"
     value = "disabled"
@@ -94,7 +99,8 @@ resource "aws_ecs_service" "role" {
   }
 
   lifecycle {
-    # `infra/release` sets the task definition, and autoscaling sets the count.
-    ignore_changes = [task_definition, desired_count]
+    # `infra/release` sets the task definition, and turns rollback off while it raises the event format. Autoscaling
+    # sets the count.
+    ignore_changes = [task_definition, desired_count, deployment_circuit_breaker[0].rollback, alarms[0].rollback]
   }
 }

@@ -45,9 +45,10 @@ locals {
           USHER_KAFKA__SESSION_TIMEOUT_MS = role == "command" ? "1500" : null
 
           # infra/Dockerfile installs the RDS certificate authorities at the `sslrootcert` path.
-          USHER_POSTGRES__URL      = role == "watch" ? null : "postgres://${var.servers.postgres}/usher?sslmode=verify-full&sslrootcert=/etc/ssl/certs/rds.pem"
-          USHER_POSTGRES__USERNAME = lookup(local.secret[role], "postgres.username", null)
-          USHER_POSTGRES__PASSWORD = lookup(local.secret[role], "postgres.password", null)
+          USHER_POSTGRES__URL             = role == "watch" ? null : "postgres://${var.servers.postgres}/usher?sslmode=verify-full&sslrootcert=/etc/ssl/certs/rds.pem"
+          USHER_POSTGRES__MAX_CONNECTIONS = lookup(var.pool_sizes, role, null)
+          USHER_POSTGRES__USERNAME        = lookup(local.secret[role], "postgres.username", null)
+          USHER_POSTGRES__PASSWORD        = lookup(local.secret[role], "postgres.password", null)
 
           USHER_REDIS__URL      = can(var.secrets[role]["redis"]) ? "rediss://${var.servers.redis}:6379/0" : null
           USHER_REDIS__USERNAME = lookup(local.secret[role], "redis.username", null)

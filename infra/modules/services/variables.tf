@@ -143,3 +143,9 @@ variable "backup" {
   type        = string
   default     = null
 }
+
+variable "pool_sizes" {
+  description = "By role: the size of its Postgres connection pools. Other roles have usher's default."
+  type        = map(string)
+  default     = {}
+}

@@ -49,3 +49,9 @@ variable "key_arn" {
   description = "The key that the function's settings are encrypted with."
   type        = string
 }
+
+variable "database_hours" {
+  description = "The hours since Monday 00:00 UTC in which the database runs even though the services are stopped."
+  type        = list(number)
+  default     = []
+}

@@ -10,6 +10,7 @@ variables {
   zone              = "example.com"
   domain            = "tickets.example.com"
   image             = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher@sha256:0000000000000000000000000000000000000000000000000000000000000000"
+  sizes             = { tasks = { migrate = { memory = 1024 } } }
   alarm_mail        = ["on-call@example.com"]
   analyst_replica   = true
   expected_visitors = { default = 20000, premiere = 400000 }

@@ -3,6 +3,7 @@
 import json
 import re
 from fnmatch import fnmatchcase
+from itertools import takewhile
 
 import pytest
 
@@ -23,7 +24,7 @@ READ_LOG = "kafka-cluster:Connect kafka-cluster:ReadData"
 WRITE_LOG = f"{READ_LOG} kafka-cluster:WriteData kafka-cluster:WriteDataIdempotently"
 TOPICS = "kafka-cluster:CreateTopic kafka-cluster:AlterTopicDynamicConfiguration"
 FILES = "elasticfilesystem:ClientMount elasticfilesystem:ClientWrite"
-ARTIFACTS = "s3:GetObject s3:PutObject kms:Decrypt kms:GenerateDataKey code*connections:UseConnection"
+ARTIFACTS = "s3:GetObject kms:Decrypt code*connections:UseConnection"
 MFA = "iam:ChangePassword iam:CreateVirtualMFADevice iam:EnableMFADevice iam:ResyncMFADevice"
 PERSON = f"{MFA} logs:StartQuery logs:StopQuery"
 TASKS = "ecs:UpdateService ecs:RunTask ecs:RegisterTaskDefinition iam:PassRole"
@@ -47,10 +48,11 @@ DUTIES = {
     "rotation": f"{LOGS} {VPC} {SECRETS} kms:GenerateDataKey elasticache:ModifyUser secretsmanager:PutSecretValue "
     "secretsmanager:UpdateSecretVersionStage",
     "datadog": "",
-    "pipeline": f"{ARTIFACTS} codebuild:StartBuild",
+    "pipeline": f"{ARTIFACTS} s3:PutObject kms:GenerateDataKey codebuild:StartBuild",
     "check": f"{LOGS} {ARTIFACTS}",
     "image": f"{LOGS} {ARTIFACTS} ecr:PutImage ecr:*LayerUpload ecr:UploadLayerPart sts:GetServiceBearerToken",
-    "release": f"{LOGS} {ARTIFACTS} {TASKS} lambda:InvokeFunction",
+    "dev-release": f"{LOGS} {ARTIFACTS} {TASKS} lambda:InvokeFunction",
+    "pipeline-release": f"{LOGS} {ARTIFACTS} {TASKS}",
     "developer": f"{PERSON} {TASKS} ecs:StopTask lambda:InvokeFunction",
     "operator": f"{PERSON} ecs:UpdateService ecs:StopTask",
     "releaser": f"{PERSON} {TASKS} ecs:StopTask",
@@ -60,9 +62,7 @@ DUTIES = {
 # These roles may also read a secret: Datadog's API key, or the restored database's password.
 MAY_READ_A_SECRET = ("start", "ahead", "restore")
 # Write actions that AWS accepts only with the resource `*`.
-WITHOUT_RESOURCES = (
-    f"{VPC} cloudwatch:*Alarm* ecs:RegisterTaskDefinition sts:GetServiceBearerToken cloudshell:*".split()
-)
+WITHOUT_RESOURCES = f"{VPC} cloudwatch:*Alarm* sts:GetServiceBearerToken cloudshell:*".split()
 TRUSTED = {"module.services": "ecs-tasks", ".schedule": "scheduler", "flow_log": "vpc-flow-logs", ".build": "codebuild"}
 TRUSTED |= {
     "log_copy": "ecs-tasks",
@@ -91,6 +91,8 @@ def test_each_principal_has_the_actions_of_its_duty_and_no_others(name: str) -> 
         [duty] = [duty for duty in DUTIES if principal.endswith(f"-{duty}")]
         actions = {action for it in statements for action in it["Action"] if not is_harmless(action)}
         permitted = DUTIES[duty].split() + (SECRETS.split() if duty in MAY_READ_A_SECRET else [])
+        # Only dev's Terraform test publishes events.
+        permitted += ["kafka-cluster:AlterTransactionalId"] if principal == "usher-dev-projector" else []
         assert not {it for it in actions if "*" in it or not matches(it, permitted)}, (
             f"{principal} has excess permissions"
         )
@@ -159,7 +161,11 @@ def test_each_task_has_its_own_iam_role_and_an_execution_role_that_can_pull_imag
         ("CreateTopic", "topic/usher-log", "migrate backup-restore"),
         ("CreateTopic", "topic/usher-dead-letters", "migrate backup-restore"),
         ("WriteData", "topic/usher-dead-letters", "projector backup-restore"),
+        ("CreateTopic", "topic/usher-log-moved", "migrate backup-restore"),
+        ("WriteData", "topic/usher-log-restored", "command backup-restore"),
+        ("ReadData", "topic/usher-log-moved-restored", "command projector watch migrate backup-follow backup-restore"),
         ("ReadData", "topic/another", ""),
+        ("AlterTransactionalId", "transactional-id/usher-events", ""),
         ("AlterGroup", "group/usher-owners", "command"),
         ("AlterGroup", "group/usher-owners-projectors-1", "projector"),
         ("DescribeGroup", "group/usher-reader", "command projector watch migrate backup-follow backup-restore"),
@@ -169,6 +175,59 @@ def test_kafka_permissions(action: str, resource: str, roles: str) -> None:
     kind, name = resource.split("/")
     arn = root("prod").one("aws_msk_cluster")["arn"].replace(":cluster/", f":{kind}/") + f"/{name}"
     assert who_may(root("prod"), f"kafka-cluster:{action}", arn) == {f"usher-prod-{role}" for role in roles.split()}
+
+
+# The actions of each use, from "Common use cases for client authorization policy" in MSK's developer guide.
+CONSUME, PRODUCE = "DescribeTopic ReadData", "DescribeTopic WriteData"
+JOIN, TRANSACT = "DescribeGroup AlterGroup", "DescribeTransactionalId AlterTransactionalId"
+
+
+@pytest.mark.parametrize(
+    ("actions", "resource", "roles"),
+    [
+        (TRANSACT, "transactional-id/public-events", "projector"),
+        (f"{PRODUCE} {CONSUME} DescribeTopicDynamicConfiguration", "topic/public-events", "projector"),
+        ("CreateTopic DescribeTopic", "topic/public-events", "migrate"),
+        (PRODUCE, "topic/sales", "command"),
+        (PRODUCE, "topic/sales-moved", "command"),
+        (CONSUME, "topic/sales", "command projector watch migrate"),
+        ("CreateTopic", "topic/sales", "migrate"),
+        (PRODUCE, "topic/rejected", "projector"),
+        ("CreateTopic", "topic/rejected", "migrate"),
+        (JOIN, "group/writers", "command"),
+        (JOIN, "group/writers-projectors-1", "projector"),
+        ("WriteDataIdempotently", "cluster/", "command projector"),
+        ("Connect", "cluster/", "command projector watch migrate"),
+    ],
+)
+def test_kafka_permissions_follow_the_names_in_the_settings(actions: str, resource: str, roles: str) -> None:
+    """dev's Terraform test renames every topic and group."""
+    kind, name = resource.split("/")
+    arn = f"{root('dev').one('aws_msk_cluster')['arn'].replace(':cluster/', f':{kind}/')}/{name}".removesuffix("/")
+    allowed = set.intersection(*(who_may(root("dev"), f"kafka-cluster:{it}", arn) for it in actions.split()))
+    assert allowed == {f"usher-dev-{role}" for role in roles.split()}
+
+
+@pytest.mark.promise("Before the approval, no step has access to `prod`")
+def test_steps_before_the_approval_can_change_nothing_of_prod_or_of_its_release() -> None:
+    tf_state, policies = state("account"), principals(state("account"))
+    actions = [stage["action"][0] for stage in tf_state.one("aws_codepipeline")["stage"]]
+    projects = [
+        it["configuration"]["ProjectName"] for it in takewhile(lambda it: it["provider"] != "Manual", actions[1:])
+    ]
+    roles = tf_state.within("aws_iam_role.build").by("arn", "aws_iam_role")
+    assert len(projects) == 3
+    for project in projects:
+        role = roles[tf_state.by("name", "aws_codebuild_project")[project]["service_role"]]["name"]
+        for statement in policies[role]:
+            for action in (it for it in statement["Action"] if not is_harmless(it)):
+                assert not action.startswith(("s3:Put", "codebuild:", "codepipeline:")), role
+                if action.startswith(("ecs:", "iam:", "lambda:")):
+                    assert all(re.search(r"[/:]usher-dev[-/]", it) for it in statement["Resource"]), (role, action)
+            if "ecs:RunTask" in statement["Action"]:
+                assert statement["Condition"] == {
+                    "ArnLike": {"ecs:cluster": [f"arn:aws:ecs:*:{ACCOUNT}:cluster/usher-dev"]}
+                }
 
 
 def test_redis_users_are_confined_to_ushers_keys_and_only_the_projector_writes() -> None:
@@ -193,18 +252,25 @@ def test_without_mfa_people_can_only_set_up_their_own_device() -> None:
     [
         ("logs:FilterLogEvents", "log-group:/usher-dev/command", "developer"),
         ("logs:FilterLogEvents", "log-group:/usher-prod/command", "operator releaser auditor"),
-        ("ecs:UpdateService", "service/usher-dev/query", "developer pipeline-release"),
+        ("ecs:UpdateService", "service/usher-dev/query", "developer pipeline-dev-release"),
         ("ecs:UpdateService", "service/usher-prod/query", "operator releaser pipeline-release"),
         ("ecs:UpdateService", "service/usher-prod-backup/follow", "operator releaser pipeline-release"),
-        ("ecs:RunTask", "task-definition/usher-dev-migrate:1", "developer pipeline-release"),
+        ("ecs:RunTask", "task-definition/usher-dev-migrate:1", "developer pipeline-dev-release"),
         ("ecs:RunTask", "task-definition/usher-prod-command:1", "releaser pipeline-release"),
         ("ecs:RunTask", "task-definition/usher-prod-backup-restore:1", "releaser"),
         ("ecs:DescribeClusters", "cluster/usher-prod", "developer operator releaser auditor pipeline-release"),
+        ("ecs:DescribeClusters", "cluster/usher-dev", "developer operator releaser auditor pipeline-dev-release"),
+        ("ecs:RegisterTaskDefinition", "task-definition/usher-dev-query:2", "developer pipeline-dev-release"),
+        ("ecs:RegisterTaskDefinition", "task-definition/usher-prod-query:2", "releaser pipeline-release"),
+        ("ecs:RegisterTaskDefinition", "task-definition/usher-dr-log-follow:2", "releaser pipeline-release"),
+        ("ecr:BatchGetImage", "repository/usher", "developer releaser pipeline-release pipeline-dev-release"),
+        ("ecr:GetDownloadUrlForLayer", "repository/usher", "developer releaser pipeline-release pipeline-dev-release"),
+        ("iam:PassRole", "role/usher-dev-command", "developer pipeline-dev-release"),
         ("iam:PassRole", "role/usher-prod-command", "releaser pipeline-release"),
         ("iam:PassRole", "role/usher-prod-backup-follow", "releaser pipeline-release"),
         ("iam:PassRole", "role/usher-dr-log-follow", "releaser pipeline-release"),
         ("iam:PassRole", "role/usher-pipeline-release", ""),
-        ("lambda:InvokeFunction", "function:usher-dev-sleep", "developer pipeline-release"),
+        ("lambda:InvokeFunction", "function:usher-dev-sleep", "developer pipeline-dev-release"),
         ("lambda:InvokeFunction", "function:usher-prod-rotation", ""),
         ("ecr:PutImage", "repository/usher", "pipeline-image"),
         ("cloudtrail:LookupEvents", "", "auditor"),

@@ -30,6 +30,21 @@ ALARMS = {
         f"{it}-errors": ("Sum AWS/Lambda/Errors > 0", False, f'"FunctionName": "usher-prod-{it}"')
         for it in ("ahead", "monitor", "rotation", "server-logs")
     },
+    **{f"{it}-memory": ("Maximum AWS/ECS/MemoryUtilization > 85", False, f'"ServiceName": "{it}"') for it in ROLES},
+    **{
+        f"kafka-{name}-{broker}": (condition, False, f'"Broker ID": "{broker}"')
+        for broker in (1, 2, 3)
+        for name, condition in {
+            "cpu": "Average AWS/Kafka/CpuUser > 60",
+            "disk": "Maximum AWS/Kafka/KafkaDataLogsDiskUsed > 80",
+            "replicas": "Maximum AWS/Kafka/UnderMinIsrPartitionCount > 0",
+        }.items()
+    },
+    "kafka-offline": ("Maximum AWS/Kafka/OfflinePartitionsCount > 0", False, '"usher-prod"'),
+    "postgres-cpu": ("Average AWS/RDS/CPUUtilization > 80", False, '"usher-prod"'),
+    "postgres-connections": ("Maximum AWS/RDS/DatabaseConnections > 648", False, '"usher-prod"'),
+    "postgres-memory": (f"Minimum AWS/RDS/FreeableMemory < {8 * 2**30 // 20}", False, '"usher-prod"'),
+    "postgres-disk": (f"Minimum AWS/RDS/FreeStorageSpace < {5 * 2**30}", False, '"usher-prod"'),
     "load-balancer-errors": ("Sum AWS/ApplicationELB/HTTPCode_ELB_5XX_Count > 10", False, '"LoadBalancer": "app/'),
     "line-stands-still": ("Maximum usher/LinesThatStandStill > 0", True, '"usher-prod"'),
     "projection-stopped": ("Maximum usher/ProjectionStopped > 0", False, '"usher-prod"'),
@@ -57,6 +72,13 @@ MONITORS = {
     "log endangered": ("type:log-endangered", "> 0", True),
     "errors": ("type:internal", "> 10", True),
     "answers slow": ("http_request_seconds", "> 1", False),
+    "processor": ("service.cpuutilization", "> 80", False),
+    "memory": ("service.memory_utilization.maximum", "> 85", True),
+    "kafka copies": ("under_replicated_partitions", "> 0", True),
+    "kafka disk": ("kafka_data_logs_disk_used", "> 80", True),
+    "postgres disk": ("free_storage_space", "< 2147483648", True),
+    "certificate age": ("days_to_expiry", "< 30", False),
+    "function errors": ("lambda.errors", "> 0", False),
     "redis memory": ("database_memory_usage_percentage", "> 80", True),
 }
 
@@ -74,6 +96,9 @@ def alarms() -> dict[str, dict[str, Any]]:
     "or the public address does not answer",
     "a projection has stopped, or a view with pending records has not advanced for a minute",
     "a webhook has been undelivered for ten minutes, or became a dead letter",
+    "an instance uses more than 85% of its memory",
+    "Postgres uses more than 80% of its CPU or connections",
+    "a Kafka broker uses more than 60% of its CPU or 80% of its disk",
     "Redis is more than 80% full",
     "the log's backup stops",
     "a Lambda function fails",
@@ -139,7 +164,7 @@ def monitors() -> dict[str, dict[str, Any]]:
 
 @pytest.mark.promise("23 monitors notify Slack", "their monitors are 15 minutes behind")
 def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging(monitors: dict[str, Any]) -> None:
-    assert len(monitors) == 23 and monitors["queue stalled"]["notify_no_data"]
+    assert len(monitors) == 23 and set(monitors) == set(MONITORS) and monitors["queue stalled"]["notify_no_data"]
     for name, monitor in monitors.items():
         assert "@slack-example-tickets" in monitor["message"]
         assert monitor["evaluation_delay"] == 900 if ":aws." in monitor["query"] else not monitor["evaluation_delay"]
@@ -149,8 +174,6 @@ def test_datadog_monitors_notify_slack_and_have_the_listed_thresholds_and_paging
         assert (
             metric in query and query.endswith(f" {condition}") and ("@pagerduty" in monitors[name]["message"]) == pages
         )
-    for name in ("processor", "memory", "kafka disk"):
-        assert 70 <= int(monitors[name]["query"].rpartition(" > ")[2]) <= 90
 
 
 def test_monitors_use_metrics_that_are_collected(monitors: dict[str, Any]) -> None:

@@ -36,7 +36,7 @@ def test_a_change_is_checked_built_and_released_to_dev_and_after_approval_to_pro
         "CodeStarSourceConnection",
         "usher-check",
         "usher-image",
-        "usher-release",
+        "usher-dev-release",
         "Manual",
         "usher-release",
     ]
@@ -60,11 +60,12 @@ def test_each_step_fails_when_its_command_fails_and_has_a_long_enough_timeout() 
     assert re.search(r"trivy\S* fs .*--severity HIGH,CRITICAL .*--exit-code 1 .* docker push", script("image"))
     assert 'export IMAGE="$REPOSITORY@$DIGEST"' in script("image")
     assert script("release").endswith('infra/release "$CLUSTER" --image "$IMAGE" $OPTIONS')
-    for step, minutes in {"check": 90, "image": 45, "release": 150}.items():
+    assert script("dev-release") == script("release")
+    for step, minutes in {"check": 90, "image": 45, "dev-release": 150, "release": 150}.items():
         project = account().by("name", "aws_codebuild_project")[f"usher-{step}"]
         assert not re.search(r"\|\| *(true|:)|CONTINUE", script(step)) and project["build_timeout"] >= minutes
         assert bool(project["environment"][0]["privileged_mode"]) == (step == "image")
-        assert step == "release" or "SMALL" not in project["environment"][0]["compute_type"]
+        assert step.endswith("release") or "SMALL" not in project["environment"][0]["compute_type"]
 
 
 @pytest.mark.promise("The pipeline pulls its images from ECR Public, not from Docker Hub")

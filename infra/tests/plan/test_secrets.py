@@ -28,17 +28,18 @@ def test_each_secret_is_used_and_read_only_by_its_role(name: str) -> None:
 
 
 @each_environment
-@pytest.mark.promise(
-    "generates the secrets and rotates them on the first of each month, so no person or file holds them"
-)
+@pytest.mark.promise("generates the secrets and rotates them once a month, so no person or file holds them")
 def test_secrets_are_generated_and_rotated_monthly_by_the_function(name: str) -> None:
     tf_state = root(name)
     rotations = tf_state.by("secret_id", "aws_secretsmanager_secret_rotation")
     first_values = " ".join(it.values["input"] for it in tf_state.all("aws_lambda_invocation"))
     for secret, values in tf_state.by("name", "aws_secretsmanager_secret").items():
         assert values["arn"] in first_values and (values["id"] in rotations) != secret.endswith("/webhooks"), secret
-    for rotation in rotations.values():
-        assert re.fullmatch(r"cron\(\d+ \d+ 1 \* \? \*\)", rotation["rotation_rules"][0]["schedule_expression"])
+    for secret, rotation in rotations.items():
+        is_admin = secret == tf_state.database()["master_user_secret"][0]["secret_arn"]
+        assert is_admin or re.fullmatch(
+            r"cron\(0 \d+ \? \* \w+#1 \*\)", rotation["rotation_rules"][0]["schedule_expression"]
+        )
         assert rotation["rotate_immediately"] is False, "an immediate rotation would use a key that no instance knows"
     assert tf_state.within("module.secrets").one("aws_lambda_permission")["function_name"] == f"usher-{name}-rotation"
     assert not [it.address for it in tf_state.resources if it.type == "aws_secretsmanager_secret_version"]

@@ -68,7 +68,7 @@ def test_a_stopping_instance_finishes_its_requests(role: str) -> None:
 @pytest.mark.parametrize(
     ("file", "attributes"),
     [
-        ("services/main.tf", {"task_definition", "desired_count"}),
+        ("services/main.tf", {"task_definition", "desired_count", "rollback"}),
         ("log-copy/main.tf", {"task_definition"}),
         ("scaling/main.tf", {"min_capacity", "suspended_state", "insecure_value"}),
         ("load-balancer/main.tf", {"minimum_load_balancer_capacity"}),
@@ -194,6 +194,7 @@ def test_only_dev_shuts_down_at_night_and_all_its_services_restart_in_the_mornin
     assert schedules == {
         "sleep": ("cron(0 20 ? * MON-FRI *)", "Europe/Berlin"),
         "wake": ("cron(30 7 ? * MON-FRI *)", "Europe/Berlin"),
+        "reconcile": ("rate(5 minutes)", "Europe/Berlin"),
     }
     settings = root("dev").function_settings("sleep")
     assert json.loads(settings["COUNTS"]) == {role: services("dev")[role]["desired_count"] for role in ROLES}

@@ -57,7 +57,7 @@ def test_one_task_keeps_copying_the_log_to_a_backed_up_file_system(name: str, ru
 def test_prods_cluster_tags_name_both_log_copy_clusters_for_the_release_script() -> None:
     tags = root("prod").within("module.services").one("aws_ecs_cluster")["tags"]
     backup = root("prod").within("module.backup").one("aws_ecs_cluster")["name"]
-    assert tags == {"backup": backup, "standby": root("dr").outputs["follows"]["follower"]}
+    assert (tags["backup"], tags["standby"]) == (backup, root("dr").outputs["follows"]["follower"])
 
 
 @pytest.mark.promise("replicated secrets", "replicated RDS backups")

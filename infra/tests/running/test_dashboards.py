@@ -1,4 +1,7 @@
-"""Runs the PromQL of compose/'s alerts and dashboards on a real Prometheus. docs/analysis/check runs the SQL."""
+"""Runs the PromQL of compose/'s alerts and dashboards on a real Prometheus, and compares Datadog's with its metrics.
+
+docs/analysis/check runs the SQL.
+"""
 
 import json
 import re
@@ -8,7 +11,9 @@ from typing import Any
 
 import pytest
 
-from alerting import Signals, alert_queries
+from alerting import Signals, alert_queries, datadog_series
+from applied import root
+from visitors import Openings, Visitor, request
 from workspace import INFRA
 
 COMPOSE = INFRA.parent / "compose"
@@ -45,3 +50,29 @@ def test_promql_query_succeeds_and_uses_only_existing_metrics(signals: Signals, 
 def test_datadog_collects_only_existing_metrics() -> None:
     for name in json.loads((INFRA / "modules/services/metrics.json").read_text()):
         assert re.search(f'"usher_{name}(_total)?"', metric_source_lines()), f"usher has no metric {name}"
+
+
+def test_datadog_queries_use_the_names_and_labels_of_a_running_usher(signals: Signals, openings: Openings) -> None:
+    opening = openings.schedule(opens_in_s=-60)
+    Visitor(opening).buy("S1")
+    assert request("GET", f"{opening}-unknown").status == 404
+    for name in ("usher_problems_total", "usher_webhooks_pending", 'usher_http_request_seconds_count{method="PUT"}'):
+        signals.wait_for(name)
+    problem_types = (INFRA.parent / "crates/http/src/problem/catalog.rs").read_text()
+    for it in datadog_series(root("prod")):
+        # The scaling function sends `queues_stalled`: see test_datadog.py.
+        if not it.metric.startswith("usher.") or it.metric == "usher.queues_stalled":
+            continue
+        # The agent renames a counter's `_total` and a histogram's `_count` to `.count`, and adds two tags.
+        name, labels = it.metric.removesuffix(".count").replace(".", "_"), it.tags - {"env", "role"}
+        suffix = "(_total|_count)" if it.metric.endswith(".count") else "(_bucket)?"
+        if exported := [one["metric"] for one in signals.query(f'{{__name__=~"{name}{suffix}"}}')]:
+            assert labels <= {label for one in exported for label in one}, it
+            assert it.filters.get("method", "") in {"", *(one.get("method", "").lower() for one in exported)}, it
+        else:
+            # A metric of a rare event appears only after it, so find the line that records it.
+            call = f'counter!("{name}_total"' if it.metric.endswith(".count") else f'gauge!("{name}"'
+            lines = [line for line in metric_source_lines().splitlines() if call in line]
+            assert any(labels <= set(re.findall(r'"(\w+)" =>', line)) for line in lines), it
+        assert it.filters.get("role", "command") in signals.deployment.ports, it
+        assert "type" not in it.filters or f'"{it.filters["type"]}"' in problem_types, it

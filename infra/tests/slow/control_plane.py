@@ -1,6 +1,7 @@
 """A local stand-in for what infra/failover calls and moto cannot do: ECS that runs tasks, and `terraform apply`.
 
-Services and task definitions come from Terraform's mocked runs, and tasks are real usher processes.
+Services and task definitions come from Terraform's mocked runs, and tasks are real usher processes. Like the real
+ECS, it answers late: the first response after a change still shows the state from before it.
 """
 
 import json
@@ -39,6 +40,8 @@ class ControlPlane(HTTPServer):
         self.definitions: dict[str, Document] = {}
         self.services: dict[str, Document] = {}
         self.processes: dict[str, Process] = {}
+        self.outdated: dict[str, Document] = {}
+        self.unlisted_tasks: set[str] = set()
         self.aliases: list[str] = []
         self.calls: list[str] = []
         self.after_call: Callable[[str], None] = lambda _: None
@@ -60,7 +63,8 @@ class ControlPlane(HTTPServer):
                 return {"clusters": [{"tags": [{"key": key, "value": value} for key, value in tags.items()]}]}
             case "DescribeServices":
                 families = [f"{request['cluster']}-{name}" for name in request["services"]]
-                return {"services": [self._describe(it) for it in families if it in self.services]}
+                known = [it for it in families if it in self.services]
+                return {"services": [self.outdated.pop(it, None) or self._describe(it) for it in known]}
             case "DescribeTaskDefinition":
                 return {"taskDefinition": self.definitions[request["taskDefinition"]]}
             case "RegisterTaskDefinition":
@@ -68,7 +72,9 @@ class ControlPlane(HTTPServer):
                 self.definitions[arn] = self.definitions[request["family"]] = request
                 return {"taskDefinition": {"taskDefinitionArn": arn}}
             case "UpdateService":
-                self._update(f"{request['cluster']}-{request['service']}", request)
+                family = f"{request['cluster']}-{request['service']}"
+                self.outdated[family] = self._describe(family)
+                self._update(family, request)
                 return {}
         return self._tasks(action, request)
 
@@ -92,7 +98,11 @@ class ControlPlane(HTTPServer):
             case "RunTask":
                 family = self.definitions[request["taskDefinition"]]["family"]
                 self._start(family, request["taskDefinition"], *request["overrides"]["containerOverrides"])
+                self.unlisted_tasks.add(family)
                 return {"tasks": [{"taskArn": family}]}
+            case "DescribeTasks" if request["tasks"][0] in self.unlisted_tasks:
+                self.unlisted_tasks.remove(request["tasks"][0])
+                return {"tasks": [], "failures": [{"arn": request["tasks"][0], "reason": "MISSING"}]}
             case "DescribeTasks":
                 task = self.processes[request["tasks"][0]]
                 code = task.child.poll()

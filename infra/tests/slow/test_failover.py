@@ -344,8 +344,9 @@ def test_a_drill_starts_usher_on_the_copies_and_leaves_everything_as_it_was(clea
 
 
 @pytest.mark.promise("infra/run usher-prod-backup restore infra/run --new-settings usher-prod projector projector lost")
-def test_without_a_standby_the_backup_restores_the_log_to_new_brokers(cleanup: ExitStack, tmp_path: Path) -> None:
-    old, new = (Stack(cleanup, tmp_path / name) for name in ("old", "new"))
+@pytest.mark.parametrize("target", ["new brokers", "a new topic"])
+def test_without_a_standby_the_backup_restores_the_log(cleanup: ExitStack, tmp_path: Path, target: str) -> None:
+    old = Stack(cleanup, tmp_path / "old")
     postgres = Postgres(cleanup, root("prod").database()["engine_version"])
     prod = Deployment(cleanup, root("prod"), postgres, old.brokers, tmp_path / "prod")
     # Start the backup task on an empty topic, as happens when an environment is first deployed.
@@ -363,9 +364,12 @@ def test_without_a_standby_the_backup_restores_the_log_to_new_brokers(cleanup: E
         until(lambda: superuser.run("SELECT count(*) FROM bookings") == [[2]], "the booking view")
     for process in prod.processes.values():
         process.kill()
-    old.call("kill-broker", "1")
+    if target == "new brokers":
+        old.call("kill-broker", "1")
+        prod.brokers = Stack(cleanup, tmp_path / "new").brokers
+    else:
+        prod.extra_settings = {"USHER_KAFKA__TOPIC": "usher-log-moved"}
 
-    prod.brokers = new.brokers
     restore = prod.start("restore", data=files)
     assert restore.child.wait() == 0, restore.log.read_text()
     assert '"S2"' in prod.run("projector", "projector", "lost-records", "--accept")

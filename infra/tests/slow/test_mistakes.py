@@ -17,8 +17,8 @@ MISTAKES = {
         "require_tls": ("redis/main.tf", "transit_encryption_enabled = true", "transit_encryption_enabled = false"),
         "kafka_permissions": (
             "services/access.tf",
-            "write_topic, Resource = local.log",
-            "read_topic, Resource = local.log",
+            "write_topic, Resource = module.kafka.log",
+            "read_topic, Resource = module.kafka.log",
         ),
         "cloudfront_caches": ("edge/main.tf", '["Authorization"]', '["Accept"]'),
         "with_its_methods": ("edge/main.tf", ', "PUT", "POST", "PATCH", "DELETE"]', "]"),
@@ -27,6 +27,9 @@ MISTAKES = {
         "are_guarded": ("region/main.tf", "[module.kafka.arn, ", "["),
         "rotated_monthly": ("secrets/main.tf", 'if it.kind != "webhooks"', 'if it.kind == "redis"'),
         "after_approval": ("pipeline/main.tf", '{ name = "approval", project = null, environment = {} },', ""),
+        "with_their_dimensions": ("alarms/main.tf", "ClusterName =", "Cluster ="),
+        "published_metrics_and_tags": ("datadog/monitors.tf", "service.cpuutilization", "service.cpu_utilization"),
+        "names_in_the_settings": ("services/access.tf", ', "kafka-cluster:AlterTransactionalId"', ""),
         "actions_of_its_duty": ("people/main.tf", "local.restart.prod", "local.release.prod"),
     },
     "routing": {

@@ -1,4 +1,4 @@
-# Migrates tables and topics, then updates the services one at a time. Fails if ECS rolls a service back.
+# Migrates tables and topics, then updates the services one at a time. Fails if a service does not come up.
 version: 0.2
 phases:
   install:

@@ -1,0 +1,137 @@
+"""Neither ECS, the pipeline nor a person goes back unawares to an image that cannot read the log."""
+
+import json
+import re
+import runpy
+import sys
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import boto3
+import pytest
+
+import formats
+import rollout
+from fake_ecs import CLUSTER, CONFIGURATION, Ecs, create_cluster
+from workspace import INFRA
+
+pytestmark = pytest.mark.usefixtures("aws", "no_polling_delay")
+REPOSITORY = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher"
+OFF, ON = ({role: {it} for role in rollout.ORDER} for it in (False, True))
+
+
+class Registry:
+    """moto's ECR with images that are only labels. moto cannot serve their blobs, so those are files."""
+
+    def __init__(self, folder: Path) -> None:
+        self.real: Any = boto3.client("ecr")
+        self.folder, self.pushed = folder, 0
+        self.real.create_repository(repositoryName="usher")
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self.real, name)
+
+    def push(self, event_format: int | str | None, *, as_index: bool = False) -> str:
+        self.pushed += 1
+        labels = None if event_format is None else {formats.LABEL: str(event_format)}
+        name = f"sha256:{self.pushed:064}"
+        (self.folder / name).write_text(json.dumps({"config": {"Labels": labels}}))
+        blob = {"digest": name, "size": 1}
+        digest = self._put("manifest", config=blob, layers=[blob])
+        if as_index:
+            listed = {self._put("manifest", config={}, layers=[blob, blob]): "unknown", digest: "linux"}
+            digest = self._put("index", manifests=[{"digest": it, "platform": {"os": listed[it]}} for it in listed])
+        return f"{REPOSITORY}@{digest}"
+
+    def get_download_url_for_layer(self, **request: str) -> dict[str, str]:
+        return {"downloadUrl": (self.folder / request["layerDigest"]).as_uri()}
+
+    def _put(self, kind: str, **fields: object) -> str:
+        manifest = json.dumps({"schemaVersion": 2, "mediaType": f"application/vnd.oci.image.{kind}.v1+json", **fields})
+        return str(
+            self.real.put_image(repositoryName="usher", imageManifest=manifest)["image"]["imageId"]["imageDigest"]
+        )
+
+
+@pytest.fixture
+def registry(tmp_path: Path) -> Registry:
+    formats.format_of.cache_clear()
+    return Registry(tmp_path)
+
+
+def release(ecs: Ecs, registry: Registry, image: str, *options: str) -> int:
+    """Runs infra/release, as a person or the pipeline does."""
+    ecs.steps.clear()
+    with (
+        mock.patch.object(boto3, "client", lambda name, **_: {"ecs": ecs, "ecr": registry}[name]),
+        mock.patch.object(sys, "argv", ["release", CLUSTER, "--image", image, *options]),
+    ):
+        return int(runpy.run_path(str(INFRA / "release"))["main"]())
+
+
+def test_the_images_label_is_the_newest_format_of_the_source() -> None:
+    [newest] = re.findall(r"pub const NEWEST: u32 = (\d+);", (INFRA.parent / "events/src/formats.rs").read_text())
+    assert f"LABEL {formats.LABEL}={newest}" in (INFRA / "Dockerfile").read_text().splitlines()
+
+
+def test_a_failed_release_of_the_same_format_is_rolled_back_by_ecs_and_the_pipeline(registry: Registry) -> None:
+    old, ecs = registry.push(4), Ecs(failing="query")
+    create_cluster(old)
+    assert release(ecs, registry, registry.push(4, as_index=True)) == 1
+    assert ecs.rollbacks == ON and rollout.image_of(ecs, CLUSTER, "query") == old
+    ecs.failing = None
+    assert release(ecs, registry, old) == 0 and rollout.image_of(ecs, CLUSTER, "command") == old
+
+
+@pytest.mark.parametrize(("before", "after"), [(4, 5), (9, 10), (None, 4), (None, None)])
+@pytest.mark.promise("A release that raises the event format turns automatic rollback off")
+def test_rollback_is_off_only_during_a_release_that_may_raise_the_format(
+    registry: Registry, before: int | None, after: int | None, capsys: pytest.CaptureFixture[str]
+) -> None:
+    create_cluster(registry.push(before))
+    ecs, new = Ecs(late=2), registry.push(after)
+    assert release(ecs, registry, new) == 0
+    assert ecs.rollbacks == OFF and "automatic rollback is off" in capsys.readouterr().out
+    assert all(ecs.configuration(role) == CONFIGURATION for role in rollout.ORDER)
+    assert release(ecs, registry, new) == 0 and ecs.rollbacks == ON
+
+
+@pytest.mark.parametrize("is_old_deployment_listed", [True, False])
+def test_after_a_failed_format_change_the_pipelines_rollback_is_refused_and_a_fix_is_not_rolled_back(
+    registry: Registry, capsys: pytest.CaptureFixture[str], *, is_old_deployment_listed: bool
+) -> None:
+    old, new, ecs = registry.push(4), registry.push(5), Ecs(failing="query")
+    create_cluster(old)
+    assert release(ecs, registry, new) == 1 and "automatic rollback is off, so release a fix" in capsys.readouterr().err
+    if not is_old_deployment_listed:
+        del ecs.deployments["query"][1:]
+    assert release(ecs, registry, old) == 1 and not ecs.steps
+    assert {rollout.image_of(ecs, CLUSTER, role) for role in rollout.ORDER} == {new}
+    ecs.failing = None
+    assert release(ecs, registry, registry.push(5)) == 0 and ecs.rollbacks == OFF
+    assert ecs.configuration("query") == CONFIGURATION
+
+
+@pytest.mark.parametrize("older", [4, None])
+@pytest.mark.promise("add `--allow-older-format`")
+def test_going_back_to_an_older_format_gives_the_reason_and_needs_confirmation(
+    registry: Registry, older: int | None, capsys: pytest.CaptureFixture[str]
+) -> None:
+    create_cluster(registry.push(5))
+    ecs, old, reason = Ecs(), registry.push(older), r"may have written events of format 5, but .* so would sales"
+    assert release(ecs, registry, old) == 1 and not ecs.steps
+    assert re.search(f"{reason}.*--allow-older-format", capsys.readouterr().err)
+    assert release(ecs, registry, old, "--allow-older-format") == 0
+    assert re.search(f"WARNING: .*{reason}", capsys.readouterr().out)
+    assert rollout.image_of(ecs, CLUSTER, "command") == old
+
+
+def test_a_missing_or_mislabelled_image_is_refused_but_a_deleted_one_can_be_replaced(
+    registry: Registry, capsys: pytest.CaptureFixture[str]
+) -> None:
+    create_cluster(f"{REPOSITORY}@sha256:{'d' * 64}")
+    ecs = Ecs()
+    for image, cause in {f"{REPOSITORY}@sha256:{'e' * 64}": "is not in its", registry.push("new"): "label"}.items():
+        assert release(ecs, registry, image) == 1 and cause in capsys.readouterr().err and not ecs.steps
+    assert release(ecs, registry, registry.push(4)) == 0 and ecs.rollbacks == OFF
