@@ -2,7 +2,9 @@
 
 import re
 import runpy
+import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -25,6 +27,29 @@ def test_documented_tfvars_set_all_required_variables_and_no_unknown_ones(root: 
     named = set(re.findall(r"^(\w+) +=", tfvars[1], re.MULTILINE))
     declared = variables(root)
     assert {name for name, needed in declared.items() if needed} <= named <= set(declared)
+
+
+@pytest.mark.parametrize("root", ["account", "dev", "prod", "dr"])
+def test_example_variables_are_valid_with_and_without_their_optional_lines(root: str, tmp_path: Path) -> None:
+    shutil.copy(INFRA / root / "variables.tf", tmp_path)
+    example = (INFRA / root / "terraform.tfvars.example").read_text()
+    if root == "dr":
+        # Step 4 of the standby's setup generates these.
+        example += (
+            'prod_database_arn = ""\nprod_log = { region = "", network_id = "", cidr = "", arn = "", brokers = "" }\n'
+        )
+    for text in (example, re.sub(r"(?m)^# (\w+ += |  |\})", r"\1", example)):
+        (tmp_path / "terraform.tfvars").write_text(text)
+        command = ["terraform", "plan", "-input=false", "-no-color"]
+        result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+        assert result.returncode == 0 and "undeclared" not in result.stdout, result.stderr + result.stdout
+
+
+def test_the_readme_names_every_root_script_and_module() -> None:
+    readme = (INFRA / "README.md").read_text()
+    parts = [it.parent for it in INFRA.glob("*/terraform.tf")] + list(INFRA.glob("modules/*"))
+    parts += [it for it in INFRA.iterdir() if it.is_file() and it.read_text().startswith("#!")]
+    assert not [it.name for it in parts if f"`{it.name}`" not in readme]
 
 
 def test_prod_and_dev_require_the_same_variables_except_alarm_mail_and_time_zone() -> None:
