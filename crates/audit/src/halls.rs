@@ -7,7 +7,7 @@ use hashbrown::HashMap;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
 use usher_events::ids::{PlanName, SeatId, ShowingId};
 use usher_events::plan::{Money, Plan, Seat, SeatKind, Showing};
-use usher_events::prices::Prices;
+use usher_events::prices::{Fares, Prices};
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 /// A hall's seating plan, with its seats indexed in plan order.
@@ -70,6 +70,18 @@ impl Hall {
     /// Returns a seat's price according to the seating plan, ignoring any showing's own prices.
     pub fn plan_price(&self, seat: &SeatId) -> Option<Money> {
         self.price(self.find(seat)?, &Prices::default())
+    }
+
+    /// Returns what `seats` cost under a showing's `prices`, with the ticket types in `fares`. A type that is not sold
+    /// under these prices costs the standard price. Returns `None` if no seat has a price.
+    pub(crate) fn cost(&self, seats: &[SeatId], fares: &Fares, prices: &Prices) -> Option<u64> {
+        let price = |id: &SeatId| {
+            let (seat, ticket_type) =
+                (self.find(id)?, fares.0.get(id).and_then(|it| it.ticket_type.as_deref()));
+            let fare = prices.fare(&self.prices, id, self.categories().get(seat as usize)?, ticket_type);
+            fare.map_or_else(|| self.price(seat, prices), |fare| fare.price)
+        };
+        seats.iter().filter_map(price).map(|price| price.amount).reduce(u64::saturating_add)
     }
 
     /// Returns the house seats that `showing` has not released to the public.

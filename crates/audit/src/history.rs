@@ -1,6 +1,7 @@
 //! The full history of one opening, by visitor, hold and payment. Explanations, reports, tables and what-if
 //! comparisons are built from it.
 
+mod concessions;
 mod exceptions;
 mod hold_log;
 mod outages;
@@ -31,7 +32,8 @@ use crate::halls::Halls;
 use crate::validation::ValidRecord;
 
 pub use crate::deprecated::history::*;
-pub(crate) use exceptions::RelaxedRule;
+pub(crate) use concessions::{CancelledAfterCheckIn, Underpayment};
+pub(crate) use exceptions::{Buyer, RelaxedRule};
 pub(crate) use hold_log::{HoldChange, HoldRecord};
 pub use prices::{CurrencyTotals, add_totals, currency_totals};
 pub(crate) use releases::{ReleasedFrom, SeatRelease};
@@ -40,6 +42,7 @@ pub use sales::{
     Sales,
 };
 pub use seats::{SeatHolder, SeatLossReason};
+pub(crate) use showings::showings_in;
 pub(crate) use staff_action::StaffAction;
 pub(crate) use stock::FreeSeats;
 pub use stock::SeatCounts;
@@ -167,6 +170,7 @@ pub struct History {
     pub joins_without_source: u64,
     /// Who ended a visit, by the record's offset, for visits that staff, a shop or the gate ended.
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
+    pub(crate) concessions: concessions::Concessions,
     has_per_source_limit: bool,
     seat_changes: stock::SeatChanges,
     releases: releases::SeatReleases,
@@ -212,6 +216,7 @@ impl History {
         self.apply_queue_event(when, event, &headers.actor);
         let entries = ledger::entries(event, Some(ActorHeader::parse(&headers.actor)));
         self.seat_changes.apply(when, event, &entries, &self.halls, added);
+        self.record_concessions(when, &headers.actor, &entries);
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
             self.record_release(when, &headers.actor, entry);

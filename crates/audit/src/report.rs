@@ -11,11 +11,10 @@ macro_rules! t {
     ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };
 }
 
-mod access;
 mod benefit_tables;
 mod benefits;
-mod changed_rules;
 mod checks;
+mod counter_sales;
 mod drawing;
 mod figures;
 mod incidents;
@@ -42,6 +41,8 @@ use usher_events::ids::ActorHeader;
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
+use self::benefits::Findings;
+use self::counter_sales::CounterSales;
 use crate::formatting::{Language, TimeFormatter, api_name};
 use crate::halls::{Hall, ShowingState};
 use crate::history::{History, OpeningEvent};
@@ -90,13 +91,17 @@ pub struct ReportContent {
     #[serde(flatten)]
     pub figures: ReportFigures,
     pub takings: Takings,
+    #[serde(skip)]
+    findings: Findings,
 }
 
 impl<'a> Report<'a> {
     /// Computes the report's content.
     pub fn content(&self, options: ReportOptions) -> ReportContent {
         let takings = Takings::of(self, options.now);
-        ReportContent { figures: ReportFigures::from_report(self, options.omit_reasons), takings }
+        let findings = Findings::of(self.history, takings.at, options.omit_reasons);
+        let figures = ReportFigures::from_report(self, findings.benefits(), options.omit_reasons);
+        ReportContent { figures, takings, findings }
     }
 
     /// Renders the result of [`Self::content`] as an HTML page.
@@ -145,6 +150,8 @@ struct ReportPage<'a> {
     clock: &'a TimeFormatter,
     figures: &'a ReportFigures,
     takings: &'a Takings,
+    findings: &'a Findings,
+    counter_sales: CounterSales<'a>,
     policy_changes: Vec<policy::SettingChange<'a>>,
     /// When the sale opened, or is scheduled to open. Chart time axes start here.
     opened_at: Timestamp,
@@ -175,6 +182,8 @@ impl<'a> ReportPage<'a> {
             clock: report.clock,
             figures: &content.figures,
             takings: &content.takings,
+            findings: &content.findings,
+            counter_sales: CounterSales::of(report.history, &content.findings),
             policy_changes: policy::setting_changes(report.history),
             opened_at: report.history.began_at(),
         }

@@ -10,7 +10,7 @@ use usher_events::policy::Policy;
 
 use crate::rule_checker::Rule;
 
-/// The kind of access that a staff action or a setting controls.
+/// The kind of access that a setting controls.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Access {
     /// Who can join the queue, and when.
@@ -38,16 +38,27 @@ pub(crate) enum Unit {
     Prices,
 }
 
-/// The step of a purchase at which a setting affects one visitor.
+/// What the log shows that a visitor can gain while a setting is looser than usual.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
-    Join,
-    /// The setting applies when the visitor is admitted, and when they enter the seat window.
-    Turn,
-    /// The setting applies when the visitor holds seats.
-    Hold,
-    /// The setting applies when the visitor holds seats, and when those seats are booked.
-    Sale,
+pub(crate) enum Gain {
+    /// A booking that the usual value would have refused, as `History::rules_needed` decides.
+    Purchase,
+    /// A place in the queue while it was open to other groups.
+    Group,
+    /// A place in a queue that would have been full.
+    Place,
+    /// An admission beyond the usual capacity.
+    Slot,
+    /// An admission sooner than at the usual rate.
+    Pace,
+    /// An entry after the usual deadline.
+    Entry,
+    /// A wheelchair space that would have been reserved.
+    Wheelchair,
+    /// A returned seat that would have been withheld.
+    Return,
+    /// A cancellation after the usual deadline.
+    Cancellation,
 }
 
 /// How the audit displays and classifies one setting.
@@ -57,8 +68,8 @@ pub(crate) struct Setting {
     pub(crate) name: &'static str,
     pub(crate) unit: Unit,
     pub(crate) access: Option<Access>,
-    /// The purchase step that the setting affects. `None` if a change cannot single out one visitor.
-    pub(crate) step: Option<Step>,
+    /// `None` if the log does not show who gained from a change of the policy.
+    pub(crate) gain: Option<Gain>,
     /// The audited rule next to which the report lists changes of this setting.
     pub(crate) rule: Option<Rule>,
 }
@@ -112,15 +123,15 @@ macro_rules! optional {
     };
 }
 
-/// Implements [`Settings`] from rows of `field: unit access step rule`, where `-` stands for `None`.
+/// Implements [`Settings`] from rows of `field: unit access gain rule`, where `-` stands for `None`.
 macro_rules! classify {
-    ($type:ident $(except $ignored:ident)? { $($field:ident: $unit:ident $access:tt $step:tt $rule:tt,)+ }) => {
+    ($type:ident $(except $ignored:ident)? { $($field:ident: $unit:ident $access:tt $gain:tt $rule:tt,)+ }) => {
         impl Settings for $type {
             const ALL: &'static [Setting] = &[$(Setting {
                 name: stringify!($field),
                 unit: Unit::$unit,
                 access: optional!(Access $access),
-                step: optional!(Step $step),
+                gain: optional!(Gain $gain),
                 rule: optional!(Rule $rule),
             }),+];
 
@@ -133,35 +144,35 @@ macro_rules! classify {
 }
 
 classify!(Policy {
-    join:                      Choice      Queue Join Joins,
-    groups:                    Text        Queue Join Joins,
-    rejoin:                    Switch      Queue Join Joins,
-    max_per_source:            Count       Queue Join Joins,
-    max_per_source_after_draw: Count       Queue Join Joins,
-    max_tickets:               Count       Queue -    Joins,
-    phases:                    Phases      Queue -    Phases,
-    capacity:                  Count       Seats -    Capacity,
-    admissions_per_minute:     Count       Seats -    Capacity,
-    only_while_seats_last:     Switch      Seats Sale Capacity,
-    away_after_s:              Seconds     Seats Sale Order,
-    misses:                    Count       Seats Sale Order,
-    enter_within_s:            Seconds     Seats Turn Deadlines,
-    waitlist_enter_within_s:   Seconds     Seats Turn Deadlines,
-    stay_for_s:                Seconds     Seats Turn Deadlines,
-    hold_for_s:                Seconds     Seats Sale Deadlines,
-    max_extensions:            Count       Seats Sale Deadlines,
-    max_payment_s:             Seconds     Seats Sale Deadlines,
-    max_seats:                 Count       Seats Sale Shares,
-    books_again:               Switch      Seats Sale Shares,
-    payment:                   Choice      Seats Sale Payments,
-    late_payment_grace_s:      Seconds     Seats Sale Payments,
-    return_within_s:           Seconds     Seats Sale Returns,
-    sold_until_s:              AfterStart  Seats Sale -,
-    wheelchair_until_s:        BeforeStart Seats Sale -,
-    companion_with_wheelchair: Switch      Seats Sale -,
-    no_single_seat:            Switch      Seats Sale -,
-    booking_names_seats:       Switch      -     Sale Payments,
-    cancel_until_s:            BeforeStart -     Sale -,
+    join:                      Choice      Queue Purchase     Joins,
+    groups:                    Text        Queue Group        Joins,
+    rejoin:                    Switch      Queue Purchase     Joins,
+    max_per_source:            Count       Queue -            Joins,
+    max_per_source_after_draw: Count       Queue -            Joins,
+    max_tickets:               Count       Queue Place        Joins,
+    phases:                    Phases      Queue -            Phases,
+    capacity:                  Count       Seats Slot         Capacity,
+    admissions_per_minute:     Count       Seats Pace         Capacity,
+    only_while_seats_last:     Switch      Seats -            Capacity,
+    away_after_s:              Seconds     Seats -            Order,
+    misses:                    Count       Seats -            Order,
+    enter_within_s:            Seconds     Seats Entry        Deadlines,
+    waitlist_enter_within_s:   Seconds     Seats -            Deadlines,
+    stay_for_s:                Seconds     Seats Purchase     Deadlines,
+    hold_for_s:                Seconds     Seats Purchase     Deadlines,
+    max_extensions:            Count       Seats Purchase     Deadlines,
+    max_payment_s:             Seconds     Seats Purchase     Deadlines,
+    max_seats:                 Count       Seats Purchase     Shares,
+    books_again:               Switch      Seats Purchase     Shares,
+    payment:                   Choice      Seats Purchase     Payments,
+    late_payment_grace_s:      Seconds     Seats Purchase     Payments,
+    return_within_s:           Seconds     Seats Return       Returns,
+    sold_until_s:              AfterStart  Seats Purchase     -,
+    wheelchair_until_s:        BeforeStart Seats Wheelchair   -,
+    companion_with_wheelchair: Switch      Seats -            -,
+    no_single_seat:            Switch      Seats -            -,
+    booking_names_seats:       Switch      -     -            Payments,
+    cancel_until_s:            BeforeStart -     Cancellation -,
 });
 
 classify!(OpeningRescheduled except at {
@@ -173,14 +184,13 @@ classify!(OpeningRescheduled except at {
     poster:    Text -     - -,
 });
 
-// Both times control access to seats: the end of sales is relative to `starts_at`, and slow payments stop at `ends_at`.
 classify!(Showing except showing {
     starts_at:   Time   Seats -    -,
     ends_at:     Time   Seats -    -,
     cancelled:   Switch Seats -    -,
     plan:        Text   Seats -    -,
     released:    Text   Seats -    -,
-    prices:      Prices -     Hold -,
+    prices:      Prices -     -    -,
     title:       Text   -     -    -,
     titles:      Text   -     -    -,
     time_zone:   Text   -     -    -,

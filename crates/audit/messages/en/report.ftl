@@ -278,41 +278,67 @@ limit-tail-why = Later records could have been cut off. Records that no checkpoi
 ## Who benefited from staff actions
 
 benefits-question = Who benefited from staff actions?
-benefits-none = The log shows no seat that staff booked or freed for somebody else, no booking under a changed rule or price, and no staff change to when, or by whom, the queue could be joined or seats could be had.
+benefits-none = No case was found. The log was searched for seats or admission out of turn, seats that a key kept or freed for the next buyer, payments below the price, cancellations after check-in, and gains from a change that was reverted. It cannot show every favour.
 benefits-answer = Staff actions could have favoured somebody in { $cases }.
-benefits-text = Staff are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent. Visitors are identified by their queue number.
-benefit-staff-booking = Seats booked by staff
-benefit-staff-booking-note = Staff and the box office book without queueing, and the log does not say for whom. Visitors’ holds that staff confirmed are included, as are bookings that were cancelled later.
-benefit-release = Seats blocked, then released
-benefit-release-note = Blocked seats, house seats and seats held by staff that went on sale, and who took them next. The fastest come first.
-benefit-move = Bookings moved to other seats
-benefit-move-note = Staff or the shop chose the new seats.
-benefit-temporary-rule = Bookings under a temporary rule or price
-benefit-temporary-rule-note = A setting or price differed from that at opening time, for a while or until the end. These visitors joined, entered, held or booked meanwhile, whether or not the change helped them. The briefest changes come first. Changes to the capacity, admission rate or queue size are listed only as changes of access.
-benefit-reassignment = Seats taken back, then taken by others
-benefit-reassignment-note = Staff or a shop freed these seats, not their holder or a deadline: for example by cancelling a booking, releasing a hold or ending a visit. The buyer may have asked for it, or failed to pay. The fastest come first.
+benefits-text = Staff, shops and sales channels are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent, and a visitor may only have been lucky. Visitors are identified by their queue number.
+benefit-underpayment = Payments below the price
+benefit-underpayment-note = Less was paid than the price of the seats and ticket types at that time. This includes ordinary discounts and complimentary seats. The largest reductions come first.
+benefit-after-check-in = Cancellations after check-in
+benefit-after-check-in-note = The guests had been checked in, and then got their money back or no longer owed it. Cancelled showings are left out.
+benefit-staff-booking = Seats booked by staff ahead of visitors
+benefit-staff-booking-note = Staff took these seats while visitors had to wait for them. The log does not say for whom. Bookings that were cancelled later are included.
+benefit-release = Seats kept back, then freed for the next buyer
+benefit-release-note = These seats were blocked, reserved for the house, or held by staff or a sales channel, and were taken soon after they became free. Refusals are counted about once a minute, so their number is approximate. The fastest come first.
+benefit-move = Bookings moved out of turn
+benefit-move-note = Staff or the shop moved these bookings to seats that other visitors could not take, or were waiting for.
+benefit-temporary-rule = Gains from a reverted rule or price
+benefit-temporary-rule-note = A setting or price was changed and later changed back. These bookings got something that was not allowed before or afterwards. The briefest changes come first.
+benefit-reassignment = Seats taken back, then freed for the next buyer
+benefit-reassignment-note = Staff or a shop ended a customer’s hold or booking, and somebody else took the seats within 30 seconds. The customer may have asked for it, or failed to pay. The fastest come first.
 benefit-removal = Removals from the queue
 benefit-removal-note = Removing a waiting visitor moves everybody behind them forward. A removal from the lobby changes the draw.
 benefit-admission = Manual admissions
 benefit-admission-note = Staff admitted these visitors without waiting for automatic admission. The order of the queue still applies.
 benefit-exemption = Exemptions from the address limit
 benefit-exemption-note = An exempt network address can take any number of queue tickets.
-benefit-queue-access = Changes of access to the queue
-benefit-queue-access-note = Staff changed when, or by whom, the queue could be joined. Whoever knew in advance could have acted on it. The next visitor to join is named, whether or not the change helped them.
-benefit-seat-access = Changes of access to seats
-benefit-seat-access-note = After opening time, staff or a shop changed when, or by whom, seats could be had. The next to hold seats is named, whether or not the change helped them.
+benefit-queue-access = Exceptions in access to the queue
+benefit-queue-access-note = Staff opened early at short notice, bypassed the queue, or changed who could join it and then changed that back.
+benefit-seat-access = Exceptions in access to seats
+benefit-seat-access-note = Staff ended a visit while others waited, restarted a sale, or changed who could take seats and then changed that back.
+case-underpaid = { $who } got { $count } below the price: { $seats } ({ $showing }).
+case-admitted-unpaid = { $who } was checked in, and no payment was recorded: { $seats } ({ $showing }).
+case-after-check-in = { $who } had { $count } cancelled after check-in: { $seats } ({ $showing }).
 case-staff-booking = Staff booked { $count }: { $seats } ({ $showing }).
-case-confirmed = { $who } got { $count }, confirmed by staff: { $seats } ({ $showing }).
 case-taken-and-booked = { $who } took { $count } after { $time } and booked: { $seats } ({ $showing }).
 case-taken = { $who } held { $count } after { $time }, without a booking: { $seats } ({ $showing }).
-case-not-taken = Nobody took { $count } after this release: { $seats } ({ $showing }).
 case-move = { $who } got { $seats } instead of { $former } ({ $showing }).
 case-temporary-rule = { $who } booked { $count } under a change that lasted { $time } ({ $setting }: { $value }): { $seats } ({ $showing }).
+case-late-cancellation = { $who } cancelled under a change that lasted { $time } ({ $setting }: { $value }). The booking was for { $seats } ({ $showing }).
+case-many-gained = Bookings of { $count } in all gained from a change that lasted { $time } ({ $setting }: { $value }).
+case-reverted = A change was reverted after { $time } ({ $setting }: { $value }). The log does not show whether anybody gained.
+case-opened-early = { $who } booked { $count } before the announced opening time: { $seats } ({ $showing }).
+case-many-early = Visitors booked { $count } before the announced opening time.
+case-restarted = { $who } was already inside when a stopped sale was restarted, and held { $count } after { $time }: { $seats } ({ $showing }).
 case-removal = Removed: { $who }.
+case-visit-ended = Visit ended early: { $who }.
 case-admission = Admitted: { $who }.
 case-exemption = Exempted source { $source }.
-case-queue-access = { $who } joined next, after { $time }.
-case-seat-access = { $who } held seats next, after { $time }.
+case-bypass = The gate let everybody through without queueing.
+given-before-opening = The sale had not opened.
+given-presale = A presale was under way.
+given-queue = { $n ->
+    [one] 1 visitor was waiting.
+   *[other] { $n } visitors were waiting.
+}
+given-last-seats = Too few seats remained for the visitors who were choosing.
+given-house-seats = Visitors cannot take house seats.
+given-just-freed = The seats had just been freed.
+given-refused = { $n ->
+    [one] 1 request had been refused.
+   *[other] { $n } requests had been refused.
+}
+given-paid = Paid { $paid } of { $price }.
+given-undone = The check-in had been undone.
 
 ## Timeline
 
@@ -433,11 +459,14 @@ refund-paid = Reported as refunded.
 
 hand-question = Who stepped in?
 hand-answer = { $n ->
-    [0] The log shows no staff action of the kinds listed here.
+    [0] The log shows no staff action beyond routine sales.
     [one] Staff or the shop acted once.
    *[other] Staff or the shop acted { $n } times.
 }
 hand-note = The list covers changes to the opening, its policy, the queue, seats and bookings. It leaves out ordinary payments, hold extensions, refunds, check-ins and new door codes.
+counter-sales = Routine counter and kiosk sales, not listed separately: { $list }.
+counter-seller = { $who } ({ $bookings }, { $seats })
+counter-box-office = box office
 act-rescheduled = Changed the opening: { $list }.
 act-policy = Changed the policy: { $list }.
 act-plan = Added the seating plan { $name }.
@@ -462,7 +491,9 @@ act-message = Posted a message to all visitors.
 act-message-removed = Removed the message.
 act-gate-bypassed = Set the gate to let everybody through without queueing.
 act-gate-queues = Set the gate to queue visitors.
-act-gate-rollover = Automatic admissions were off, because the gate was replacing one opening with another.
+act-gate-rollover = Turned automatic admissions off, because the gate was replacing one opening with another.
+act-gate-rollover-unexpected = Set the rollover flag, which turns automatic admissions off. The gate itself never sets it on an opening with showings.
+act-gate-rollover-ended = Cleared the rollover flag, which turns automatic admissions back on.
 act-paused = Paused admissions.
 act-resumed = Resumed admissions.
 act-drained = Stopped new joins.

@@ -263,41 +263,61 @@ limit-tail-why = 이후의 기록이 잘렸을 수 있습니다. 체크포인트
 ## Who benefited from staff actions
 
 benefits-question = 직원 조치로 누가 이득을 보았나?
-benefits-none = 직원이 예매하거나 풀어서 다른 사람에게 돌아간 좌석, 변경된 규칙이나 가격에 따른 예매, 대기열 참여나 좌석 예매의 시기·대상을 바꾼 조치가 로그에 없습니다.
+benefits-none = 해당 사례를 찾지 못했습니다. 순서를 건너뛴 좌석이나 입장, 키로 잡아 두었다가 다음 구매자에게 풀어 준 좌석, 가격보다 적은 결제, 검표 후 취소, 되돌린 변경으로 얻은 이득을 로그에서 찾아보았습니다. 모든 특혜가 로그에 드러나는 것은 아닙니다.
 benefits-answer = 누군가에게 유리했을 수 있는 조치는 { $cases }입니다.
-benefits-text = 모두 직원에게 허용된 조치이며 정당한 사유가 있는 경우도 많습니다. 로그는 일어난 일만 보여 줄 뿐 의도는 보여 주지 않습니다. 방문자는 대기 번호로 표시했습니다.
-benefit-staff-booking = 직원이 예매한 좌석
-benefit-staff-booking-note = 직원과 매표소는 대기 없이 예매하며, 누구를 위한 예매인지는 기록되지 않습니다. 직원이 확정한 방문자의 선점과 나중에 취소된 예매도 포함합니다.
-benefit-release = 막아 두었다가 푼 좌석
-benefit-release-note = 판매 중지 좌석, 초대석, 직원이 선점한 좌석이 풀린 뒤 누가 가져갔는지 보여 줍니다. 빨리 가져간 순서입니다.
-benefit-move = 좌석을 옮겨 준 예매
-benefit-move-note = 새 좌석은 직원이나 판매처가 지정했습니다.
-benefit-temporary-rule = 임시 규칙이나 가격이 적용된 예매
-benefit-temporary-rule-note = 설정이나 가격이 잠시 또는 끝까지 오픈 당시와 달랐고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 시기·대상 변경 항목에만 표시합니다.
-benefit-reassignment = 회수 후 다시 배정된 좌석
-benefit-reassignment-note = 보유자 본인이나 기한 만료가 아니라 직원이나 판매처의 조치(예매 취소, 선점 해제, 이용 종료 등)로 풀린 좌석입니다. 구매자가 요청했거나 결제하지 않은 경우일 수도 있습니다. 빨리 가져간 순서입니다.
+benefits-text = 모두 직원, 판매처, 판매 창구에 허용된 조치이며 정당한 사유가 있는 경우도 많습니다. 로그는 일어난 일만 보여 줄 뿐 의도는 보여 주지 않으며, 방문자는 운이 좋았을 뿐일 수도 있습니다. 방문자는 대기 번호로 표시했습니다.
+benefit-underpayment = 가격보다 적은 결제
+benefit-underpayment-note = 당시의 좌석·권종 가격보다 적게 결제된 경우입니다. 일반적인 할인과 무료 좌석도 포함합니다. 할인 폭이 큰 순서입니다.
+benefit-after-check-in = 검표 후 취소
+benefit-after-check-in-note = 검표를 마친 뒤에 환불받았거나 결제할 금액이 없어진 경우입니다. 회차 취소는 제외합니다.
+benefit-staff-booking = 직원이 방문자보다 먼저 예매한 좌석
+benefit-staff-booking-note = 방문자가 기다려야 하는 동안 직원이 잡은 좌석입니다. 누구를 위한 예매인지는 기록되지 않습니다. 나중에 취소된 예매도 포함합니다.
+benefit-release = 잡아 두었다가 다음 구매자에게 푼 좌석
+benefit-release-note = 판매 중지 좌석, 초대석, 직원이나 판매 창구가 잡아 둔 좌석이 풀리자 곧바로 누군가 가져간 경우입니다. 거절된 요청은 약 1분마다 집계하므로 건수는 근삿값입니다. 빨리 가져간 순서입니다.
+benefit-move = 순서와 관계없이 옮겨 준 예매
+benefit-move-note = 다른 방문자가 잡을 수 없거나 기다리던 좌석으로 직원이나 판매처가 옮겨 준 예매입니다.
+benefit-temporary-rule = 되돌린 규칙이나 가격으로 얻은 이득
+benefit-temporary-rule-note = 설정이나 가격을 바꿨다가 되돌렸고, 그 전후에는 허용되지 않는 조건이 적용된 예매입니다. 적용 시간이 짧은 순서입니다.
+benefit-reassignment = 회수 후 다음 구매자에게 푼 좌석
+benefit-reassignment-note = 직원이나 판매처가 고객의 선점이나 예매를 끝낸 뒤 30초 안에 다른 사람이 가져간 좌석입니다. 고객이 요청했거나 결제하지 않은 경우일 수도 있습니다. 빨리 가져간 순서입니다.
 benefit-removal = 대기열에서 제거
 benefit-removal-note = 대기 중인 방문자를 제거하면 뒷사람의 차례가 앞당겨집니다. 대기실에서 제거하면 추첨 결과가 달라집니다.
 benefit-admission = 수동 입장
 benefit-admission-note = 자동 입장을 기다리지 않고 직원이 입장시킨 경우입니다. 이때에도 대기 순서는 적용됩니다.
 benefit-exemption = 접속 출처 제한 면제
 benefit-exemption-note = 면제된 접속 출처는 대기표를 제한 없이 받을 수 있습니다.
-benefit-queue-access = 대기열 참여 시기·대상 변경
-benefit-queue-access-note = 언제, 누가 대기열에 참여할 수 있는지를 직원이 바꾼 경우입니다. 미리 안 사람은 이를 이용할 수 있었습니다. 실제로 유리했는지와는 관계없이 바로 다음에 참여한 방문자를 표시했습니다.
-benefit-seat-access = 좌석 예매 시기·대상 변경
-benefit-seat-access-note = 오픈 이후에 언제, 누가 좌석을 잡을 수 있는지를 직원이나 판매처가 바꾼 경우입니다. 실제로 유리했는지와는 관계없이 바로 다음에 좌석을 선점한 쪽을 표시했습니다.
+benefit-queue-access = 대기열 참여의 예외
+benefit-queue-access-note = 직원이 오픈을 갑자기 앞당겼거나, 대기열을 건너뛰게 했거나, 참여 대상을 바꿨다가 되돌린 경우입니다.
+benefit-seat-access = 좌석 예매의 예외
+benefit-seat-access-note = 직원이 대기자가 있을 때 이용을 종료했거나, 멈춘 판매를 재개했거나, 좌석을 잡을 수 있는 대상을 바꿨다가 되돌린 경우입니다.
+case-underpaid = { $who }이 { $count }을 가격보다 적은 금액으로 예매했습니다: { $seats } ({ $showing }).
+case-admitted-unpaid = { $who }이 검표를 마쳤으나 결제 기록이 없습니다: { $seats } ({ $showing }).
+case-after-check-in = { $who }의 { $count }이 검표 후에 취소되었습니다: { $seats } ({ $showing }).
 case-staff-booking = 직원이 { $count }을 예매했습니다: { $seats } ({ $showing }).
-case-confirmed = { $who }의 { $count }을 직원이 확정했습니다: { $seats } ({ $showing }).
 case-taken-and-booked = { $who }이 { $time } 만에 { $count }을 가져가 예매했습니다: { $seats } ({ $showing }).
 case-taken = { $who }이 { $time } 만에 { $count }을 선점했으나 예매되지는 않았습니다: { $seats } ({ $showing }).
-case-not-taken = 이때 풀린 { $count }은 아무도 가져가지 않았습니다: { $seats } ({ $showing }).
 case-move = { $who }의 좌석을 옮겼습니다: { $former } → { $seats } ({ $showing }).
 case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting }: { $value }): { $seats } ({ $showing }).
+case-late-cancellation = { $who }이 취소했습니다({ $time } 동안 { $setting }: { $value }). 예매했던 좌석: { $seats } ({ $showing }).
+case-many-gained = 모두 { $count }의 예매가 변경으로 이득을 보았습니다({ $time } 동안 { $setting }: { $value }).
+case-reverted = 변경을 { $time } 만에 되돌렸습니다({ $setting }: { $value }). 이득을 본 사람이 있는지는 로그로 알 수 없습니다.
+case-opened-early = { $who }이 공지된 오픈 시각 전에 { $count }을 예매했습니다: { $seats } ({ $showing }).
+case-many-early = 방문자들이 공지된 오픈 시각 전에 { $count }을 예매했습니다.
+case-restarted = 멈춘 판매가 재개될 때 이미 입장해 있던 { $who }이 { $time } 만에 { $count }을 선점했습니다: { $seats } ({ $showing }).
 case-removal = 제거 대상: { $who }.
+case-visit-ended = 이용 조기 종료: { $who }.
 case-admission = 입장 대상: { $who }.
 case-exemption = 면제된 접속 출처: { $source }.
-case-queue-access = { $time } 뒤에 { $who }이 처음으로 참여했습니다.
-case-seat-access = { $time } 뒤에 { $who }이 처음으로 좌석을 선점했습니다.
+case-bypass = 게이트가 모든 방문자를 대기 없이 통과시켰습니다.
+given-before-opening = 판매가 시작되기 전이었습니다.
+given-presale = 선예매 기간이었습니다.
+given-queue = 방문자 { $n }명이 대기 중이었습니다.
+given-last-seats = 좌석을 고르던 방문자보다 남은 좌석이 적어졌습니다.
+given-house-seats = 초대석은 방문자가 잡을 수 없습니다.
+given-just-freed = 방금 풀린 좌석이었습니다.
+given-refused = 그 전에 요청 { $n }건이 거절되었습니다.
+given-paid = 가격 { $price } 중 { $paid }이 결제되었습니다.
+given-undone = 검표는 그 전에 취소되었습니다.
 
 ## Timeline
 
@@ -415,10 +435,13 @@ refund-paid = 환불 완료로 보고되었습니다.
 
 hand-question = 누가 개입했나?
 hand-answer = { $n ->
-    [0] 여기에 표시할 직원 조치는 로그에 없습니다.
+    [0] 일반 판매 외의 직원 조치는 로그에 없습니다.
    *[other] 직원이나 판매처의 조치는 { $n }건입니다.
 }
 hand-note = 오픈 정보, 정책, 대기열, 좌석, 예매에 대한 변경을 표시합니다. 일반적인 결제, 선점 연장, 환불, 검표, 입장 코드 재발급은 제외합니다.
+counter-sales = 따로 표시하지 않은 일반 매표소·키오스크 판매: { $list }.
+counter-seller = { $who }({ $bookings }, { $seats })
+counter-box-office = 매표소
 act-rescheduled = 오픈 정보를 변경했습니다: { $list }.
 act-policy = 정책을 변경했습니다: { $list }.
 act-plan = 좌석 배치도를 추가했습니다: { $name }.
@@ -443,7 +466,9 @@ act-message = 모든 방문자에게 안내문을 게시했습니다.
 act-message-removed = 안내문을 내렸습니다.
 act-gate-bypassed = 모든 방문자가 대기 없이 통과하도록 게이트를 설정했습니다.
 act-gate-queues = 방문자가 대기열을 거치도록 게이트를 설정했습니다.
-act-gate-rollover = 게이트가 오픈을 교체하는 중이어서 자동 입장이 꺼져 있었습니다.
+act-gate-rollover = 게이트가 오픈을 교체하는 중이어서 자동 입장을 껐습니다.
+act-gate-rollover-unexpected = 오픈 교체 플래그를 설정해 자동 입장을 껐습니다. 게이트는 회차가 있는 오픈에 이 플래그를 설정하지 않습니다.
+act-gate-rollover-ended = 오픈 교체 플래그를 해제해 자동 입장을 다시 켰습니다.
 act-paused = 입장을 일시 중지했습니다.
 act-resumed = 입장을 재개했습니다.
 act-drained = 대기열 참여를 마감했습니다.

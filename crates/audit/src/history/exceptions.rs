@@ -3,6 +3,8 @@
 //! Seating rules and groups are not compared: the log has neither a visitor's need for a wheelchair space nor
 //! the groups in their claim.
 
+use std::collections::HashMap;
+
 use usher_events::event::Event;
 use usher_events::policy::{Join, Payment, Phase, Policy};
 use usher_events::time::Timestamp;
@@ -17,6 +19,13 @@ pub(crate) struct RelaxedRule {
     pub(crate) rule: &'static str,
     /// When the booking relied on the relaxed rule.
     pub(crate) when: EventTime,
+}
+
+/// The holds and bookings of one person, across all of their queue tickets.
+#[derive(Debug, Default)]
+pub(crate) struct Buyer<'a> {
+    holds: Vec<&'a Hold>,
+    bookings: Vec<(&'a Hold, &'a Booking)>,
 }
 
 // This pattern lists every policy field, so adding one fails to compile until it is listed here.
@@ -96,16 +105,55 @@ impl History {
 
     /// Returns the relaxed rules that a booking relied on, each once.
     pub(crate) fn relaxed_rules(&self, booking: &Booking) -> Vec<RelaxedRule> {
+        let Some(visitor) = self.sales.hold_by_index(booking.hold).visitor else { return Vec::new() };
+        let person = self.person_of(visitor);
+        let buyer = self.buyers_by_person(|other| other == person).remove(&person).unwrap_or_default();
+        let entered =
+            self.steps.iter().find(|step| step.visitor == visitor && step.how == TransitionCause::Entered);
+        let policies = |_, when| self.announced_policy(when).zip(self.policy_in_force(when));
+        self.rules_needed(booking, &buyer, entered.map(|step| step.when), policies)
+    }
+
+    /// Returns the index of the first visitor who was the same person, as far as identity claims show.
+    pub(crate) fn person_of(&self, visitor: u32) -> u32 {
+        self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor)
+    }
+
+    /// Returns the holds and bookings of the persons that `is_wanted` selects, by [`Self::person_of`].
+    pub(crate) fn buyers_by_person(&self, is_wanted: impl Fn(u32) -> bool) -> HashMap<u32, Buyer<'_>> {
+        let person = |hold: &Hold| Some(self.person_of(hold.visitor?)).filter(|person| is_wanted(*person));
+        let mut buyers = HashMap::<_, Buyer<'_>>::new();
+        for hold in &self.sales.holds {
+            if let Some(person) = person(hold) {
+                buyers.entry(person).or_default().holds.push(hold);
+            }
+        }
+        for booking in &self.sales.bookings {
+            let hold = self.sales.hold_by_index(booking.hold);
+            if let Some(person) = person(hold) {
+                buyers.entry(person).or_default().bookings.push((hold, booking));
+            }
+        }
+        buyers
+    }
+
+    /// Returns the rules, each once, under which a booking would have been refused by another policy. For a rule and a
+    /// moment, `policies` returns that policy and the one in force, or `None` to skip the comparison.
+    pub(crate) fn rules_needed<'a>(
+        &self,
+        booking: &Booking,
+        buyer: &Buyer<'_>,
+        entered: Option<EventTime>,
+        policies: impl Fn(&'static str, EventTime) -> Option<(Policy, &'a Policy)>,
+    ) -> Vec<RelaxedRule> {
         let hold = self.sales.hold_by_index(booking.hold);
         let (Some(visitor), Some(chosen)) = (hold.visitor, hold.spans.last().map(|span| span.from)) else {
             return Vec::new();
         };
         let mut found: Vec<RelaxedRule> = Vec::new();
-        // `needed` decides whether the booking relied on the change, given the announced policy and the
-        // policy in force.
+        // `needed` decides whether the booking relied on the change, given both policies.
         let mut check = |rule, when, needed: &dyn Fn(&Policy, &Policy) -> bool| {
-            let policies = self.announced_policy(when).zip(self.policy_in_force(when));
-            if policies.is_some_and(|(promised, current)| needed(&promised, current))
+            if policies(rule, when).is_some_and(|(promised, current)| needed(&promised, current))
                 && found.iter().all(|known| known.rule != rule)
             {
                 found.push(RelaxedRule { rule, when });
@@ -120,15 +168,14 @@ impl History {
         check("rejoin", joined, &|promised_policy, current| {
             !promised_policy.rejoin && current.rejoin && person.is_some_and(|first| *first != visitor)
         });
-        let entered =
-            self.steps.iter().find(|step| step.visitor == visitor && step.how == TransitionCause::Entered);
-        if let Some(entered) = entered.map(|step| step.when) {
+        if let Some(entered) = entered {
             check("stay_for_s", entered, &|promised_policy, current| {
                 current.stay_for_s > promised_policy.stay_for_s
                     && hold.created_at().at >= entered.at.plus_s(promised_policy.stay_for_s)
             });
         }
-        for earlier in self.bookings_that_end_visits(visitor).filter(|earlier| *earlier < hold.created_at()) {
+        for earlier in buyer.bookings_that_end_visits(visitor).filter(|earlier| *earlier < hold.created_at())
+        {
             check("books_again", earlier, &|promised_policy, current| {
                 !promised_policy.books_again && current.books_again
             });
@@ -136,15 +183,15 @@ impl History {
         for when in [chosen, booking.when] {
             check("max_seats", when, &|promised_policy, current| {
                 current.max_seats > promised_policy.max_seats
-                    && self.seat_count_of_person(visitor, when) > promised_policy.max_seats as usize
+                    && buyer.seat_count(when) > promised_policy.max_seats as usize
             });
         }
-        if let Some(starts_at) = self.showing_at(hold.showing, chosen).map(|showing| showing.starts_at) {
-            check("sold_until_s", hold.created_at(), &|promised_policy, current| {
-                current.sold_until_s > promised_policy.sold_until_s
-                    && !deadlines::allows_sale(promised_policy, starts_at, hold.created_at().at)
-            });
-        }
+        check("sold_until_s", hold.created_at(), &|promised_policy, current| {
+            current.sold_until_s > promised_policy.sold_until_s
+                && self.showing_at(hold.showing, chosen).is_some_and(|showing| {
+                    !deadlines::allows_sale(promised_policy, showing.starts_at, hold.created_at().at)
+                })
+        });
 
         let mut extensions = 0;
         let lasts = |policy: &Policy| {
@@ -186,28 +233,24 @@ impl History {
         });
         found
     }
+}
 
+impl Buyer<'_> {
     /// Returns the times at which a visitor booked while having no other hold. Without `books_again`, such a
     /// booking ends the visit.
     fn bookings_that_end_visits(&self, visitor: u32) -> impl Iterator<Item = EventTime> {
-        let is_own = move |hold: &&Hold| hold.visitor == Some(visitor);
-        let own =
-            self.sales.bookings.iter().filter(move |booking| is_own(&self.sales.hold_by_index(booking.hold)));
-        own.map(|booking| booking.when).filter(move |when| {
-            self.sales.holds.iter().filter(is_own).all(|hold| held_seat_count_at(hold, *when) == 0)
+        let own = self.bookings.iter().filter(move |(hold, _)| hold.visitor == Some(visitor));
+        own.map(|(_, booking)| booking.when).filter(move |when| {
+            self.holds
+                .iter()
+                .all(|hold| hold.visitor != Some(visitor) || held_seat_count_at(hold, *when) == 0)
         })
     }
 
-    /// Counts the seats that a person has held or booked right after `when`, across all of their queue
-    /// tickets.
-    fn seat_count_of_person(&self, visitor: u32, when: EventTime) -> usize {
-        let person = |visitor: u32| self.first_visitor_of_person.get(&visitor).copied().unwrap_or(visitor);
-        let is_own = |hold: &Hold| hold.visitor.map(person) == Some(person(visitor));
-        let held =
-            self.sales.holds.iter().filter(|hold| is_own(hold)).map(|hold| held_seat_count_at(hold, when));
-        let booked =
-            self.sales.bookings.iter().filter(|booking| is_own(self.sales.hold_by_index(booking.hold)));
-        let stays = booked.flat_map(|booking| &booking.stays);
+    /// Counts the seats that the person has held or booked right after `when`.
+    fn seat_count(&self, when: EventTime) -> usize {
+        let held = self.holds.iter().map(|hold| held_seat_count_at(hold, when));
+        let stays = self.bookings.iter().flat_map(|(_, booking)| &booking.stays);
         held.sum::<usize>()
             + stays.filter(|stay| stay.from <= when && stay.until.is_none_or(|(end, _)| end > when)).count()
     }

@@ -1,5 +1,5 @@
-//! Finds the seats that staff or a shop freed, and who did it. Seats that their holder gave up, or whose hold simply
-//! expired, do not count.
+//! Finds the seats that staff, a shop or a sales channel freed, and who did it. Seats that a visitor gave up, or whose
+//! visitor's hold simply expired, do not count.
 //!
 //! Seats that a timer freed do count if staff had cancelled the showing or shortened the hold.
 
@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use usher_events::event::Event;
 use usher_events::ids::{HoldId, SeatId, ShowingId, Ticket};
 use usher_events::ledger::{Cause, Entry};
+use usher_events::states::SeatState;
 
 use super::{EventTime, History, is_staff};
 
@@ -20,11 +21,13 @@ pub(crate) enum ReleasedFrom {
     Staff,
     /// A staff hold that ran until its deadline. It kept the seats off sale until a time that staff knew.
     ExpiredStaffHold,
-    /// The hold or booking of a visitor or a sales channel.
+    /// A sales channel's hold or booking that the channel ended, or let expire.
+    Channel,
+    /// The hold or booking of a visitor or a sales channel that staff or a shop ended.
     Customer,
 }
 
-/// Seats of one showing that staff or a shop freed with one event.
+/// Seats of one showing that were freed with one event.
 #[derive(Debug)]
 pub(crate) struct SeatRelease {
     pub(crate) when: EventTime,
@@ -33,6 +36,8 @@ pub(crate) struct SeatRelease {
     pub(crate) from: ReleasedFrom,
     /// The ticket that had held or booked the seats: a queue ticket, or the reserved ticket of the house or a channel.
     pub(crate) holder: Option<Ticket>,
+    /// Whether the seats were booked, and not only held or blocked.
+    pub(crate) was_booked: bool,
     pub(crate) showing: ShowingId,
     pub(crate) seats: Vec<SeatId>,
 }
@@ -79,7 +84,15 @@ impl History {
             let new = event.showing.released.difference(&before.released);
             let seats = new.filter(|seat| !event.unblocked.contains(seat)).cloned().collect();
             let (from, showing) = (ReleasedFrom::OffSale, event.showing.showing.clone());
-            self.releases.add(SeatRelease { when, actor: actor.into(), from, holder: None, showing, seats });
+            self.releases.add(SeatRelease {
+                when,
+                actor: actor.into(),
+                from,
+                holder: None,
+                was_booked: false,
+                showing,
+                seats,
+            });
         }
     }
 
@@ -95,12 +108,21 @@ impl History {
         }
         if let Some(((from, actor), showing)) = self.find_release(actor, entry).zip(entry.showing) {
             let (actor, showing, seats) = (actor.into(), showing.clone(), entry.seats.to_vec());
-            self.releases.add(SeatRelease { when, actor, from, holder: entry.ticket, showing, seats });
+            let was_booked = entry.former_state() == Some(SeatState::Booked);
+            self.releases.add(SeatRelease {
+                when,
+                actor,
+                from,
+                holder: entry.ticket,
+                was_booked,
+                showing,
+                seats,
+            });
         }
     }
 
     /// Returns why the seats that `entry` frees were unavailable, and the actor who freed them. Returns `None` unless
-    /// staff or a shop caused seats to be freed.
+    /// a key caused seats to be freed.
     fn find_release<'a>(&'a self, actor: &'a str, entry: &Entry<'_>) -> Option<(ReleasedFrom, &'a str)> {
         let holder = if entry.is_house() { ReleasedFrom::Staff } else { ReleasedFrom::Customer };
         let cancellation = || self.releases.cancellations.get(entry.showing?);
@@ -109,7 +131,8 @@ impl History {
             // A timer cancels bookings only when their showing was cancelled.
             Cause::Cancelled if actor.starts_with("timer:") => cancellation().map(|(_, by)| (holder, &**by)),
             Cause::SwappedOut | Cause::Released | Cause::Cancelled | Cause::MovedFrom { .. } => {
-                is_staff(actor).then_some((holder, actor))
+                let by_channel = actor.starts_with("channel:").then_some((ReleasedFrom::Channel, actor));
+                is_staff(actor).then_some((holder, actor)).or(by_channel)
             }
             Cause::Expired => {
                 let hold = self.sales.hold(&entry.hold?)?;
@@ -119,6 +142,9 @@ impl History {
                     Some(actor) => Some((holder, actor)),
                     None if entry.is_house() => {
                         Some((ReleasedFrom::ExpiredStaffHold, &self.hold_records(hold).next()?.actor))
+                    }
+                    None if hold.channel.is_some() => {
+                        Some((ReleasedFrom::Channel, &self.hold_records(hold).next()?.actor))
                     }
                     None => None,
                 }

@@ -196,6 +196,10 @@ impl Sales {
         self.holds.get(*self.hold_indexes.get(id)? as usize)
     }
 
+    pub(crate) fn booking(&self, id: &BookingId) -> Option<&Booking> {
+        self.bookings.get(*self.booking_indexes.get(id)? as usize)
+    }
+
     /// Returns the hold at `index`, as stored in a booking or a refund.
     pub fn hold_by_index(&self, index: u32) -> &Hold {
         &self.holds[index as usize]

@@ -8,23 +8,27 @@ use super::{EventTime, History, Hold, OpeningEvent};
 use crate::deadlines::allows_slow_payment;
 use crate::settings::{Difference, Settings};
 
+/// Returns the showings that an event adds or changes, in their new versions.
+pub(crate) fn showings_in(event: &Event) -> &[Showing] {
+    if let Event::OpeningScheduled(event) = event {
+        &event.showings
+    } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
+    | Event::ShowingChanged(ShowingChanged { showing, .. })
+    | Event::HallChanged(HallChanged { showing, .. })
+    | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = event
+    {
+        std::slice::from_ref(showing)
+    } else {
+        &[]
+    }
+}
+
 impl History {
     /// Returns each version of a showing, with the event that created it.
     pub(crate) fn showing_versions(&self, showing: u32) -> impl Iterator<Item = (&OpeningEvent, &Showing)> {
         let id = self.halls.showing_at(showing).map(|shown| &shown.showing.showing);
         self.acts.iter().filter_map(move |change| {
-            let listed = if let Event::OpeningScheduled(event) = &*change.event {
-                event.showings.as_slice()
-            } else if let Event::ShowingAdded(ShowingAdded { showing, .. })
-            | Event::ShowingChanged(ShowingChanged { showing, .. })
-            | Event::HallChanged(HallChanged { showing, .. })
-            | Event::HouseSeatsReleased(HouseSeatsReleased { showing, .. }) = &*change.event
-            {
-                std::slice::from_ref(showing)
-            } else {
-                return None;
-            };
-            Some((change, listed.iter().find(|showing| Some(&showing.showing) == id)?))
+            Some((change, showings_in(&change.event).iter().find(|showing| Some(&showing.showing) == id)?))
         })
     }
 

@@ -2,12 +2,9 @@
 
 use usher_events::event::{
     BookingMoved, Event, GateChanged, OpeningRescheduled, SourceRule, TicketState, TicketsRemoved,
-    VisitorsAdmitted,
+    VisitorsAdmitted, VisitsEnded,
 };
-use usher_events::ids::{ShowingId, Source};
-use usher_events::plan::Showing;
-
-use crate::settings::Access;
+use usher_events::ids::Source;
 
 /// How an event affects a sale if staff or a shop caused it. Seats that an event frees are tracked separately, in
 /// `releases.rs`.
@@ -15,20 +12,16 @@ use crate::settings::Access;
 pub(crate) enum StaffAction<'a> {
     /// An ordinary step of a purchase, or an event that staff cannot cause. The report does not list it.
     Routine,
-    /// An action that the report lists. It can favour somebody only indirectly, through seats that it frees or that
-    /// staff then book.
+    /// An action that the report lists. It favours somebody only together with other events, as when it frees seats or
+    /// is reverted.
     Listed,
-    /// An action that always changes access to the queue or to seats, for one showing or for the whole opening.
-    Controls(Access, Option<&'a ShowingId>),
-    /// A change of the schedule. Like the other `Changes` variants, it affects access only if certain settings change.
     ChangesSchedule(&'a OpeningRescheduled),
-    ChangesPolicy,
-    ChangesShowing(&'a Showing),
     ChangesGate(&'a GateChanged),
     Moves(&'a BookingMoved),
     Removes(&'a TicketsRemoved),
     Admits(&'a VisitorsAdmitted),
     Exempts(Source),
+    EndsVisits(&'a VisitsEnded),
 }
 
 impl<'a> StaffAction<'a> {
@@ -36,24 +29,14 @@ impl<'a> StaffAction<'a> {
     pub(crate) fn of(event: &'a Event) -> Self {
         match event {
             Event::OpeningRescheduled(event) => Self::ChangesSchedule(event),
-            Event::PolicyChanged(_) => Self::ChangesPolicy,
-            Event::ShowingChanged(event) => Self::ChangesShowing(&event.showing),
             Event::GateChanged(event) => Self::ChangesGate(event),
             Event::BookingMoved(event) => Self::Moves(event),
             Event::TicketsRemoved(event) => Self::Removes(event),
             Event::VisitorsAdmitted(event) => Self::Admits(event),
             Event::SourceRuled(event) => match event.rule {
                 SourceRule::Exempt => Self::Exempts(event.source),
-                SourceRule::Blocked | SourceRule::Limited => Self::Controls(Access::Queue, None),
+                SourceRule::Blocked | SourceRule::Limited => Self::Listed,
             },
-            Event::OpeningDrained(_) | Event::OpeningClosed(_) => Self::Controls(Access::Queue, None),
-            Event::OpeningPaused(_) | Event::OpeningResumed(_) => Self::Controls(Access::Seats, None),
-            Event::ShowingAdded(event) => Self::Controls(Access::Seats, Some(&event.showing.showing)),
-            Event::HallChanged(event) => Self::Controls(Access::Seats, Some(&event.showing.showing)),
-            Event::SeatsBlocked(event) => Self::Controls(Access::Seats, Some(&event.showing)),
-            Event::BookingCancelled(event) if event.blocked.is_some() => {
-                Self::Controls(Access::Seats, Some(&event.showing))
-            }
             // Ending the visit of somebody who has booked and has no hold left takes nothing from them.
             Event::VisitsEnded(event)
                 if event
@@ -63,10 +46,19 @@ impl<'a> StaffAction<'a> {
             {
                 Self::Routine
             }
-            Event::VisitsEnded(_) => Self::Controls(Access::Seats, None),
+            Event::VisitsEnded(event) => Self::EndsVisits(event),
             // The end of a slow payment moves the hold's deadline.
             Event::PaymentEnded(event) if event.expires_at.is_some() => Self::Listed,
             Event::OpeningScheduled(_)
+            | Event::PolicyChanged(_)
+            | Event::OpeningDrained(_)
+            | Event::OpeningClosed(_)
+            | Event::OpeningPaused(_)
+            | Event::OpeningResumed(_)
+            | Event::ShowingAdded(_)
+            | Event::ShowingChanged(_)
+            | Event::HallChanged(_)
+            | Event::SeatsBlocked(_)
             | Event::PlanAdded(_)
             | Event::MessageChanged(_)
             | Event::DrawHeld(_)

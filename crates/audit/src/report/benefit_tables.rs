@@ -2,82 +2,85 @@
 //! the cases.
 
 use maud::{Markup, html};
+use usher_events::plan::Money;
 
-use super::benefits::{Benefit, BenefitCase, BenefitKind, find_seats};
+use super::benefits::{Case, Circumstance, Topic, find_seats};
 use super::{MAX_TABLE_ROWS, ReportPage};
 use crate::formatting::{api_name, truncate_chars};
 use crate::settings;
 
 /// Maximum length of an example in the summary of staff actions, so that the summary fits on the first
 /// printed page.
-const MAX_EXAMPLE_CHARS: usize = 150;
+const MAX_EXAMPLE_CHARS: usize = 170;
+
+/// Returns a topic's anchor in the page, which is also part of its message ids.
+fn topic_id(topic: Topic) -> String {
+    match topic {
+        Topic::Underpayment => "underpayment".to_owned(),
+        Topic::AfterCheckIn => "after-check-in".to_owned(),
+        Topic::Kind(kind) => api_name(&kind),
+    }
+}
 
 impl ReportPage<'_> {
     pub(super) fn benefit_summary(&self) -> Markup {
-        let benefits = &self.figures.benefits;
-        let row = |benefit: &Benefit| {
+        let topics = &self.findings.0;
+        let row = |(topic, cases): (&Topic, &Vec<Case>)| {
+            let id = topic_id(*topic);
             html! {
-                th scope="row" { a href={ "#" (api_name(&benefit.kind)) } { (self.benefit_title(benefit)) } }
-                td { (self.benefit_total(benefit)) }
-                @if let Some(case) = benefit.cases.first() {
-                    td { (truncate_chars(self.describe_case(benefit.kind, case), MAX_EXAMPLE_CHARS)) }
+                th scope="row" { a href={ "#" (id) } { (t!(self, &format!("benefit-{id}"))) } }
+                td { (self.benefit_total(cases)) }
+                @if let Some(case) = cases.first() {
+                    td { (truncate_chars(self.describe_case(case), MAX_EXAMPLE_CHARS)) }
                 }
             }
         };
         html! {
             div.summary {
                 h2 { (t!(self, "benefits-question")) }
-                @if benefits.is_empty() { p { (t!(self, "benefits-none")) } }
-                (self.table("rows", &["kind", "total", "example"], MAX_TABLE_ROWS, benefits.iter(), row))
+                @if topics.is_empty() { p { (t!(self, "benefits-none")) } }
+                (self.table("rows", &["kind", "total", "example"], MAX_TABLE_ROWS, topics.iter(), row))
             }
         }
     }
 
     pub(super) fn benefits_section(&self) -> Markup {
-        let benefits = &self.figures.benefits;
-        if benefits.is_empty() {
+        let topics = &self.findings.0;
+        if topics.is_empty() {
             return html! {};
         }
-        let cases =
-            self.count_with_unit("cases", benefits.iter().map(|benefit| benefit.count).sum::<usize>());
+        let cases = self.count_with_unit("cases", topics.values().map(Vec::len).sum::<usize>());
         self.section(
             "benefits",
             &t!(self, "benefits-answer", cases = cases),
             html! {
                 p { (t!(self, "benefits-text")) }
-                @for benefit in benefits {
-                    h3 id=(api_name(&benefit.kind)) {
-                        (self.benefit_title(benefit)) ": " (self.benefit_total(benefit))
-                    }
-                    p.note { (t!(self, &format!("benefit-{}-note", api_name(&benefit.kind)))) }
-                    @let cases = benefit.cases.iter();
-                    (self.table("rows cases", &["when", "who", "result"], MAX_TABLE_ROWS, cases, |case| html! {
-                        th scope="row" { (self.time(case.at)) }
-                        td { (self.actor(&case.actor)) (self.quote(case.reason.as_deref())) }
-                        td { (self.describe_case(benefit.kind, case)) }
+                @for (topic, cases) in topics {
+                    @let id = topic_id(*topic);
+                    h3 id=(id) { (t!(self, &format!("benefit-{id}"))) ": " (self.benefit_total(cases)) }
+                    p.note { (t!(self, &format!("benefit-{id}-note"))) }
+                    (self.table("rows cases", &["when", "who", "result"], MAX_TABLE_ROWS, cases.iter(), |case| html! {
+                        th scope="row" { (self.time(case.facts.at)) }
+                        td { (self.actor(&case.facts.actor)) (self.quote(case.facts.reason.as_deref())) }
+                        td { (self.describe_case(case)) }
                     }))
-                    (self.omitted_rows_note(benefit.count - benefit.cases.len()))
                 }
             },
         )
     }
 
-    fn benefit_title(&self, benefit: &Benefit) -> String {
-        t!(self, &format!("benefit-{}", api_name(&benefit.kind)))
-    }
-
-    fn benefit_total(&self, benefit: &Benefit) -> String {
-        let cases = self.count_with_unit("cases", benefit.count);
-        match (benefit.seats, benefit.tickets) {
-            _ if matches!(benefit.kind, BenefitKind::QueueAccess | BenefitKind::SeatAccess) => cases,
-            (0, 0) => cases,
-            (0, tickets) => format!("{cases}, {}", self.count_with_unit("tickets", tickets)),
-            (seats, _) => format!("{cases}, {}", self.count_with_unit("seats", seats)),
+    fn benefit_total(&self, cases: &[Case]) -> String {
+        let count = self.count_with_unit("cases", cases.len());
+        let seats: usize = cases.iter().map(|case| case.facts.seat_count).sum();
+        match (seats, cases.iter().map(|case| case.facts.tickets).sum::<usize>()) {
+            (0, 0) => count,
+            (0, tickets) => format!("{count}, {}", self.count_with_unit("tickets", tickets)),
+            (seats, _) => format!("{count}, {}", self.count_with_unit("seats", seats)),
         }
     }
 
-    /// Describes the result of one staff action in a sentence, without any free text typed by staff.
-    fn describe_case(&self, kind: BenefitKind, case: &BenefitCase) -> String {
+    /// Describes a case in a sentence, without any free text typed by staff.
+    fn describe_case(&self, Case { facts: case, sentence, circumstance, .. }: &Case) -> String {
         let labels = |seats| {
             let found = case.showing.as_ref().and_then(|showing| find_seats(self.history, showing, seats));
             let Some((showing, seats)) = found else { return Default::default() };
@@ -99,28 +102,11 @@ impl ReportPage<'_> {
                 self.with_remaining_count(t!(self, "queue-number", list = numbers), all - case.numbers.len())
             }
         };
-        let id = match kind {
-            BenefitKind::StaffBooking if case.tickets > 0 || case.channel.is_some() => {
-                "case-confirmed".to_owned()
-            }
-            BenefitKind::Release | BenefitKind::Reassignment => match (case.taken_after_ms, case.booked) {
-                (None, _) => "case-not-taken".to_owned(),
-                (_, true) => "case-taken-and-booked".to_owned(),
-                (_, false) => "case-taken".to_owned(),
-            },
-            BenefitKind::QueueAccess | BenefitKind::SeatAccess => {
-                let action = self.history.act_at(case.offset).map(|act| self.describe_action(act).0);
-                let id = format!("case-{}", api_name(&kind));
-                let next = case.taken_after_ms.map(|ms| t!(self, &id, who = who, time = self.duration(ms)));
-                return Vec::from_iter(action.into_iter().chain(next)).join(" ");
-            }
-            _ => format!("case-{}", api_name(&kind)),
-        };
         let rule = case.rule.as_ref();
         let setting = rule.and_then(|rule| Some((settings::find(&rule.setting)?, &rule.value)));
         t!(
             self,
-            &id,
+            sentence,
             who = who,
             seats = seats,
             count = self.count_with_unit("seats", case.seat_count),
@@ -132,6 +118,26 @@ impl ReportPage<'_> {
                 .map(|(setting, value)| self.setting_text().value(setting.unit, value))
                 .unwrap_or_default(),
             source = case.source.map(|source| source.to_string()).unwrap_or_default(),
-        )
+        ) + &circumstance
+            .as_ref()
+            .map(|it| format!(" {}", self.describe_circumstance(it)))
+            .unwrap_or_default()
+    }
+
+    fn describe_circumstance(&self, circumstance: &Circumstance) -> String {
+        let money = |money: &Money| self.report.language.format_money(&money.currency, money.amount);
+        match circumstance {
+            Circumstance::BeforeOpening => t!(self, "given-before-opening"),
+            Circumstance::Presale => t!(self, "given-presale"),
+            Circumstance::Queue(waiting) => t!(self, "given-queue", n = *waiting),
+            Circumstance::LastSeats => t!(self, "given-last-seats"),
+            Circumstance::HouseSeats => t!(self, "given-house-seats"),
+            Circumstance::JustFreed => t!(self, "given-just-freed"),
+            Circumstance::Refused(requests) => t!(self, "given-refused", n = *requests),
+            Circumstance::Paid { paid, price } => {
+                t!(self, "given-paid", paid = money(paid), price = money(price))
+            }
+            Circumstance::CheckInUndone => t!(self, "given-undone"),
+        }
     }
 }

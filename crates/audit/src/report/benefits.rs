@@ -1,31 +1,50 @@
-//! Finds who benefited from staff actions. These actions violate no rule, but each of them can favour
-//! somebody.
+//! Finds who benefited from the actions of staff, shops and sales channels. These actions violate no rule.
+//!
+//! Naming an innocent visitor is worse than missing a favour, so a case needs a gain that the log shows. All other
+//! actions appear only in the list of staff actions.
 
+mod handovers;
+mod out_of_turn;
+mod payments;
+mod reverted_policy;
+mod reverted_showings;
+mod sale_index;
+
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 
 use serde::Serialize;
 use serde_json::Value;
 use usher_events::ids::{ActorHeader, SeatId, ShowingId, Source};
+use usher_events::plan::Money;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
-use super::staff_actions::staff_events;
-use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, access, actor_without_reason, changed_rules};
-use crate::history::{EventTime, History, Hold, ReleasedFrom, SeatRelease, StaffAction};
+use self::sale_index::SaleIndex;
+use super::{MAX_NAMED_ITEMS, MAX_TABLE_ROWS, actor_without_reason};
+use crate::history::{Booking, EventTime, History, Hold, OpeningEvent, StaffAction};
+
+/// Whoever takes seats within this time of their becoming available may have been told in advance.
+const PROMPT_MS: i64 = 30_000;
+/// A change that is reverted within this time is unlikely to have been meant for the public.
+const BRIEF_MS: i64 = 600_000;
+/// A change that more bookings than this gained from was open to everybody, so it names nobody.
+const MAX_NAMED_GAINERS: usize = 10;
 
 /// A way in which staff can favour somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum BenefitKind {
-    /// Staff booked seats without queueing, or an operator confirmed a visitor's hold.
+    /// Staff booked seats ahead of visitors. With an `event`, a booking was paid below its price, or cancelled after
+    /// check-in.
     StaffBooking,
-    /// Staff put seats on sale that had been blocked, reserved for the house, or held by staff.
+    /// Seats that had been blocked, reserved for the house, or held by staff or a channel were freed for the next buyer.
     Release,
-    /// Staff moved a booking to other seats.
+    /// Staff moved a booking to seats that visitors could not have had.
     Move,
-    /// A booking was made while a setting or a price differed from that at opening time.
+    /// A booking gained from a change of a setting or a price that was then reverted.
     TemporaryRule,
-    /// Staff or a shop freed seats, and somebody then took them.
+    /// Staff or a shop freed a customer's seats for the next buyer.
     Reassignment,
     /// Queue tickets were removed.
     Removal,
@@ -33,9 +52,9 @@ pub enum BenefitKind {
     Admission,
     /// Staff exempted a source from the limit on joins per source.
     Exemption,
-    /// Staff changed who could join the queue, or when.
+    /// Staff opened early, bypassed the queue, or changed for a while who could join it.
     QueueAccess,
-    /// Staff changed who could take seats, or when.
+    /// Staff ended a visit while others waited, or changed for a while who could take seats.
     SeatAccess,
 }
 
@@ -47,8 +66,8 @@ pub struct Benefit {
     pub count: usize,
     pub seats: usize,
     pub tickets: usize,
-    /// Up to 50 cases, ordered by how quickly the seats were taken or how briefly the rule applied, then by
-    /// size.
+    /// Up to 50 cases, ordered by how quickly the seats were taken, how briefly the rule applied or how little was
+    /// paid, then by size.
     pub cases: Vec<BenefitCase>,
 }
 
@@ -62,7 +81,7 @@ pub struct BenefitCase {
     /// Who acted, as `kind:name`.
     pub actor: String,
     pub reason: Option<String>,
-    /// The type of the event that changed access. `None` for other kinds of case.
+    /// The type of the event that changed access, accepted a lower payment, or cancelled seats after check-in.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<&'static str>,
     pub showing: Option<ShowingId>,
@@ -73,13 +92,12 @@ pub struct BenefitCase {
     /// How many queue tickets the staff action gave seats to, admitted or removed. It is 0 if the seats went to staff
     /// or a sales channel.
     pub tickets: usize,
-    /// The queue numbers of the affected tickets that have one.
+    /// The queue numbers of the visitors who benefited. Empty if the log does not single anybody out.
     pub numbers: Vec<u32>,
     /// The sales channel that got the seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// Milliseconds from the staff action until somebody took the freed seats or, after a change of access,
-    /// joined or held seats. `None` if nobody did.
+    /// Milliseconds from the staff action until somebody took the seats that it made available.
     pub taken_after_ms: Option<i64>,
     /// Whether the affected seats were booked, and not only held.
     pub booked: bool,
@@ -96,7 +114,7 @@ pub struct TemporaryRule {
 }
 
 impl BenefitCase {
-    pub(super) fn new(when: EventTime, actor: &str) -> Self {
+    fn new(when: EventTime, actor: &str) -> Self {
         let reason = ActorHeader::parse(actor).reason.map(ToOwned::to_owned);
         Self {
             at: when.at,
@@ -107,18 +125,40 @@ impl BenefitCase {
         }
     }
 
-    pub(super) fn with_seats(self, history: &History, showing: u32, seats: &[u32]) -> Self {
+    /// Like `new`, but if the event removed tickets, the case includes its reason and source.
+    fn for_event(history: &History, when: EventTime, actor: &str) -> Self {
+        let case = Self::new(when, actor);
+        if let Some(StaffAction::Removes(event)) =
+            history.act_at(when.offset).map(|act| StaffAction::of(&act.event))
+        {
+            return Self { reason: Some(event.reason.clone()), source: event.source, ..case };
+        }
+        case
+    }
+
+    fn with_event(self, act: &OpeningEvent) -> Self {
+        Self { event: Some(act.event.kind()), ..self }
+    }
+
+    fn with_booking(self, history: &History, booking: &Booking) -> Self {
+        let hold = history.sales.hold_by_index(booking.hold);
+        Self { booked: true, ..self }
+            .with_seats(history, hold.showing, &booking.seats)
+            .with_holder(history, hold)
+    }
+
+    fn with_seats(self, history: &History, showing: u32, seats: &[u32]) -> Self {
         let ids = history.halls.seat_ids(showing, seats).into_iter().take(MAX_NAMED_ITEMS).cloned().collect();
         let showing = history.halls.showing_at(showing).map(|shown| shown.showing.showing.clone());
         Self { showing, seat_count: seats.len(), seats: ids, ..self }
     }
 
     /// Records the visitor or sales channel that made `hold` as the beneficiary of the staff action.
-    pub(super) fn with_holder(self, history: &History, hold: &Hold) -> Self {
+    fn with_holder(self, history: &History, hold: &Hold) -> Self {
         Self { channel: hold.channel_name(), ..self.with_visitors(history, hold.visitor) }
     }
 
-    pub(super) fn with_visitors(self, history: &History, visitors: impl IntoIterator<Item = u32>) -> Self {
+    fn with_visitors(self, history: &History, visitors: impl IntoIterator<Item = u32>) -> Self {
         let mut numbers: Vec<u32> =
             visitors.into_iter().map(|at| history.visitors[at as usize].number).collect();
         let tickets = numbers.len();
@@ -129,28 +169,140 @@ impl BenefitCase {
     }
 }
 
-pub(super) fn find_benefits(history: &History) -> Vec<Benefit> {
-    let temporary =
-        changed_rules::temporary_rule_cases(history).map(|case| (BenefitKind::TemporaryRule, case));
-    let all = direct_cases(history)
-        .chain(staff_booking_cases(history))
-        .chain(release_cases(history))
-        .chain(temporary)
-        .chain(access::access_cases(history));
-    let mut cases_by_kind = BTreeMap::<_, Vec<_>>::new();
-    all.for_each(|(kind, case)| cases_by_kind.entry(kind).or_default().push(case));
-    let benefit = |(kind, mut cases): (BenefitKind, Vec<BenefitCase>)| {
-        let (seats, tickets) =
-            (cases.iter().map(|it| it.seat_count).sum(), cases.iter().map(|it| it.tickets).sum());
-        let count = cases.len();
-        cases.sort_by_key(|case| {
-            let ms = case.taken_after_ms.or(case.rule.as_ref().map(|rule| rule.lasted_ms));
-            (ms.unwrap_or(i64::MAX), std::cmp::Reverse((case.seat_count, case.tickets)), case.offset)
-        });
-        cases.truncate(MAX_TABLE_ROWS);
-        Benefit { kind, count, seats, tickets, cases }
+/// A heading under which the page lists cases. [`BenefitKind`] is a released type that cannot gain variants, so the
+/// JSON reports the two headings about money as [`BenefitKind::StaffBooking`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Topic {
+    Underpayment,
+    AfterCheckIn,
+    Kind(BenefitKind),
+}
+
+impl From<BenefitKind> for Topic {
+    fn from(kind: BenefitKind) -> Self {
+        Self::Kind(kind)
+    }
+}
+
+/// The fact that makes an action a case, where its sentence does not state it.
+#[derive(Debug, Clone)]
+pub(super) enum Circumstance {
+    BeforeOpening,
+    Presale,
+    /// This many visitors were waiting.
+    Queue(i32),
+    /// Fewer seats were left than visitors were choosing.
+    LastSeats,
+    HouseSeats,
+    JustFreed,
+    /// This many requests for one of the seats had been refused.
+    Refused(u64),
+    Paid {
+        paid: Money,
+        price: Money,
+    },
+    CheckInUndone,
+}
+
+/// A case with what the page needs to describe it.
+#[derive(Debug, Clone)]
+pub(super) struct Case {
+    topic: Topic,
+    pub(super) facts: BenefitCase,
+    /// The id of the message that describes the case.
+    pub(super) sentence: &'static str,
+    pub(super) circumstance: Option<Circumstance>,
+    /// Cases with a lower rank are more striking, and come first.
+    rank: i64,
+    /// The offset of the record in which freed seats were taken.
+    taken_by: Option<Offset>,
+}
+
+impl Case {
+    fn new(topic: impl Into<Topic>, sentence: &'static str, facts: BenefitCase) -> Self {
+        let rank =
+            facts.taken_after_ms.or(facts.rule.as_ref().map(|rule| rule.lasted_ms)).unwrap_or(i64::MAX);
+        Self { topic: topic.into(), facts, sentence, circumstance: None, rank, taken_by: None }
+    }
+
+    fn given(self, circumstance: Circumstance) -> Self {
+        Self { circumstance: Some(circumstance), ..self }
+    }
+}
+
+/// Returns the cases of one change, or a single case without names if many gained from it.
+fn name_if_few(cases: Vec<Case>) -> Vec<Case> {
+    let Some(first) = cases.first().filter(|_| cases.len() > MAX_NAMED_GAINERS) else { return cases };
+    let facts = BenefitCase {
+        seat_count: cases.iter().map(|case| case.facts.seat_count).sum(),
+        tickets: cases.iter().map(|case| case.facts.tickets).sum(),
+        showing: None,
+        seats: Vec::new(),
+        numbers: Vec::new(),
+        channel: None,
+        ..first.facts.clone()
     };
-    cases_by_kind.into_iter().map(benefit).collect()
+    let sentence = if facts.rule.is_some() { "case-many-gained" } else { "case-many-early" };
+    vec![Case::new(first.topic, sentence, facts)]
+}
+
+/// All cases by topic, the most striking first.
+#[derive(Debug, Clone)]
+pub(super) struct Findings(pub(super) BTreeMap<Topic, Vec<Case>>);
+
+impl Findings {
+    /// Searches a history for cases. Showings count as ended if they ended by `now`.
+    pub(super) fn of(history: &History, now: Timestamp, omit_reasons: bool) -> Self {
+        let sale = SaleIndex::new(history);
+        let handovers = handovers::cases(&sale);
+        let handed_over = HashSet::from_iter(handovers.iter().filter_map(|case| case.taken_by));
+        let found = [
+            out_of_turn::cases(&sale, &handed_over),
+            handovers,
+            payments::cases(&sale, now),
+            reverted_policy::cases(&sale),
+            reverted_showings::cases(&sale, &handed_over),
+        ];
+        let mut by_topic = BTreeMap::<_, Vec<Case>>::new();
+        for mut case in found.into_iter().flatten() {
+            case.facts.reason.take_if(|_| omit_reasons);
+            by_topic.entry(case.topic).or_default().push(case);
+        }
+        for cases in by_topic.values_mut() {
+            cases.sort_by_key(|Case { facts, rank, .. }| {
+                // The first page shows only the first case, which should name somebody if any does.
+                let is_unnamed = facts.numbers.is_empty() && facts.rule.is_some();
+                (is_unnamed, *rank, Reverse((facts.seat_count, facts.tickets)), facts.offset)
+            });
+        }
+        Self(by_topic)
+    }
+
+    /// Returns the offsets of the records that the cases are about.
+    pub(super) fn offsets(&self) -> impl Iterator<Item = Offset> {
+        self.0.values().flatten().flat_map(|case| [case.facts.offset].into_iter().chain(case.taken_by))
+    }
+
+    /// Returns the totals and the first cases of each kind. Topics that share a kind take turns.
+    pub(super) fn benefits(&self) -> Vec<Benefit> {
+        let mut by_kind = BTreeMap::<_, Vec<_>>::new();
+        for (topic, cases) in &self.0 {
+            let kind = if let Topic::Kind(kind) = topic { *kind } else { BenefitKind::StaffBooking };
+            by_kind.entry(kind).or_default().extend(cases.iter().map(|case| &case.facts).enumerate());
+        }
+        let benefit = |(kind, mut cases): (BenefitKind, Vec<(usize, &BenefitCase)>)| {
+            cases.sort_by_key(|(nth, _)| *nth);
+            let all = || cases.iter().map(|(_, case)| *case);
+            Benefit {
+                kind,
+                count: cases.len(),
+                seats: all().map(|case| case.seat_count).sum(),
+                tickets: all().map(|case| case.tickets).sum(),
+                cases: all().take(MAX_TABLE_ROWS).cloned().collect(),
+            }
+        };
+        by_kind.into_iter().map(benefit).collect()
+    }
 }
 
 /// Returns the index of a showing and the indexes of the given seats.
@@ -162,109 +314,4 @@ pub(super) fn find_seats(
     let at = history.halls.find(showing)?;
     let hall = &history.halls.showing_at(at)?.hall;
     Some((at, seats.iter().filter_map(|seat| hall.find(seat)).collect()))
-}
-
-/// Creates a case for the event at `when`. If the event removed tickets, the case includes its reason and source.
-fn case_for_event(history: &History, when: EventTime, actor: &str) -> BenefitCase {
-    let case = BenefitCase::new(when, actor);
-    if let Some(StaffAction::Removes(event)) =
-        history.act_at(when.offset).map(|act| StaffAction::of(&act.event))
-    {
-        return BenefitCase { reason: Some(event.reason.clone()), source: event.source, ..case };
-    }
-    case
-}
-
-/// Returns a case for each booking move, ticket removal, manual admission and source exemption by staff. These events
-/// name the affected tickets or source themselves.
-fn direct_cases(history: &History) -> impl Iterator<Item = (BenefitKind, BenefitCase)> {
-    staff_events(history).filter_map(|act| {
-        let case = case_for_event(history, act.when, &act.actor);
-        Some(match StaffAction::of(&act.event) {
-            StaffAction::Moves(event) => {
-                let (showing, seats) = find_seats(history, &event.showing, &event.taken)?;
-                let case = case
-                    .with_seats(history, showing, &seats)
-                    .with_visitors(history, history.find(&event.ticket));
-                let former_seats = event.left.iter().take(MAX_NAMED_ITEMS).cloned().collect();
-                (
-                    BenefitKind::Move,
-                    BenefitCase { former_seats, booked: true, channel: event.ticket.channel(), ..case },
-                )
-            }
-            StaffAction::Removes(event) => {
-                let visitors = event.visits.iter().filter_map(|visit| history.find(&visit.ticket));
-                (BenefitKind::Removal, case.with_visitors(history, visitors))
-            }
-            StaffAction::Admits(event) => {
-                let visitors = event.admitted.iter().filter_map(|one| history.find(&one.ticket));
-                (BenefitKind::Admission, case.with_visitors(history, visitors))
-            }
-            StaffAction::Exempts(source) => {
-                (BenefitKind::Exemption, BenefitCase { source: Some(source), ..case })
-            }
-            StaffAction::Routine
-            | StaffAction::Listed
-            | StaffAction::Controls(..)
-            | StaffAction::ChangesSchedule(_)
-            | StaffAction::ChangesPolicy
-            | StaffAction::ChangesShowing(_)
-            | StaffAction::ChangesGate(_) => return None,
-        })
-    })
-}
-
-fn staff_booking_cases(history: &History) -> impl Iterator<Item = (BenefitKind, BenefitCase)> {
-    history.sales.bookings.iter().filter_map(|booking| {
-        let hold = history.sales.hold_by_index(booking.hold);
-        if !hold.is_house() && !booking.actor.starts_with("operator:") {
-            return None;
-        }
-        // Attribute the booking to whoever created the hold, because the shop may confirm a hold that an
-        // operator made.
-        let actor = history.act_at(hold.created_at().offset).map_or(&booking.actor, |act| &act.actor);
-        let mut case =
-            BenefitCase::new(booking.when, actor).with_seats(history, hold.showing, &booking.seats);
-        case.reason =
-            case.reason.or_else(|| ActorHeader::parse(&booking.actor).reason.map(ToOwned::to_owned));
-        Some((BenefitKind::StaffBooking, BenefitCase { booked: true, ..case.with_holder(history, hold) }))
-    })
-}
-
-/// Finds who took each released seat next.
-fn release_cases(history: &History) -> Vec<(BenefitKind, BenefitCase)> {
-    let (mut cases, mut holders_by_showing, mut counted) = (Vec::new(), BTreeMap::new(), HashSet::new());
-    // Process the latest releases first, so that a seat freed twice before anybody took it is attributed to
-    // the second release.
-    for SeatRelease { when, actor, from, holder, showing, seats } in history.seat_releases().iter().rev() {
-        let Some((showing, seats)) = find_seats(history, showing, seats) else { continue };
-        let holders = holders_by_showing.entry(showing).or_insert_with(|| history.all_holders(showing));
-        let mut takers = BTreeMap::<_, (bool, Vec<u32>)>::new();
-        let former_visitor = holder.and_then(|ticket| history.find(&ticket));
-        let is_somebody_else = |hold: &Hold| hold.visitor.is_none() || hold.visitor != former_visitor;
-        for seat in seats {
-            let next = holders[seat as usize].iter().find(|holder| holder.from.offset > when.offset);
-            let next = next.filter(|holder| counted.insert((showing, seat, holder.from.offset)));
-            let (booked, seats) = takers.entry(next.map(|holder| (holder.from, holder.hold))).or_default();
-            *booked |= next.is_some_and(|holder| holder.booked.is_some());
-            seats.push(seat);
-        }
-        for (taker, (booked, seats)) in takers {
-            let hold = taker.map(|(_, hold)| history.sales.hold_by_index(hold));
-            let (kind, is_listed) = match from {
-                ReleasedFrom::OffSale => (BenefitKind::Release, true),
-                ReleasedFrom::Staff | ReleasedFrom::ExpiredStaffHold => {
-                    (BenefitKind::Release, hold.is_some_and(|hold| !hold.is_house()))
-                }
-                ReleasedFrom::Customer => (BenefitKind::Reassignment, hold.is_some_and(is_somebody_else)),
-            };
-            if is_listed {
-                let taken_after_ms = taker.map(|(from, _)| from.at.ms_since(when.at));
-                let case = BenefitCase { taken_after_ms, booked, ..case_for_event(history, *when, actor) };
-                let case = hold.into_iter().fold(case, |case, hold| case.with_holder(history, hold));
-                cases.push((kind, case.with_seats(history, showing, &seats)));
-            }
-        }
-    }
-    cases
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
-use super::benefits::{Benefit, find_benefits};
+use super::benefits::Benefit;
 use super::limits::{Unprovable, find_unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
 use crate::evidence::Evidence;
@@ -96,7 +96,7 @@ pub struct ReportFigures {
     /// Number of joins that escaped the limit per source, because they had neither an identity claim nor a
     /// source.
     pub joins_without_source: u64,
-    /// The staff actions that may have favoured somebody, grouped by kind.
+    /// The cases in which somebody gained from a staff action, grouped by kind.
     pub benefits: Vec<Benefit>,
     /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a
     /// winner.
@@ -108,7 +108,7 @@ pub struct ReportFigures {
 }
 
 impl ReportFigures {
-    pub(super) fn from_report(report: &Report<'_>, reasons_omitted: bool) -> Self {
+    pub(super) fn from_report(report: &Report<'_>, benefits: Vec<Benefit>, reasons_omitted: bool) -> Self {
         let (history, validator) = (report.history, report.judge);
         let finding = |rule: Rule| RuleFinding {
             rule,
@@ -172,7 +172,7 @@ impl ReportFigures {
             removals: removals(history),
             source_rules: source_rules(history),
             joins_without_source: history.joins_without_source,
-            benefits: find_benefits(history),
+            benefits,
             beacon: history.initial_schedule().is_some_and(|announced| announced.beacon.is_some()),
             evidence: validator.evidence.clone(),
             unprovable: Vec::new(),
@@ -181,11 +181,6 @@ impl ReportFigures {
         figures.unprovable = find_unprovable(history, &validator.referee, &figures);
         if reasons_omitted {
             figures.removals.iter_mut().for_each(|removal| removal.reason.clear());
-            figures
-                .benefits
-                .iter_mut()
-                .flat_map(|benefit| &mut benefit.cases)
-                .for_each(|case| case.reason = None);
         }
         figures
     }

@@ -1,7 +1,7 @@
 //! Renders the report's list of staff actions.
 
 use maud::{Markup, html};
-use usher_events::event::{Event, ShowingChanged};
+use usher_events::event::{Event, GateChanged, ShowingChanged};
 use usher_events::ids::{ActorHeader, SeatId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::{queue_events, sale_events, writer_events};
@@ -19,9 +19,14 @@ pub(super) fn staff_events(history: &History) -> impl Iterator<Item = &OpeningEv
     history.acts.iter().filter(|act| act.is_by_staff() && !matches!(*act.event, Event::OpeningScheduled(_)))
 }
 
-impl ReportPage<'_> {
+impl<'a> ReportPage<'a> {
+    /// Returns the staff actions that get a row of their own, in order.
+    pub(super) fn listed_actions(&self) -> impl Iterator<Item = &'a OpeningEvent> {
+        staff_events(self.history).filter(|act| !self.counter_sales.includes(act))
+    }
+
     pub(super) fn staff_actions_section(&self) -> Markup {
-        let acts = Vec::from_iter(staff_events(self.history));
+        let acts = Vec::from_iter(self.listed_actions());
         let row = |(nth, act): (usize, &&OpeningEvent)| {
             let (says, text) = self.describe_action(act);
             let reason = ActorHeader::parse(&act.actor).reason.filter(|reason| Some(*reason) != text);
@@ -34,12 +39,13 @@ impl ReportPage<'_> {
         };
         self.section("hand", &t!(self, "hand-answer", n = acts.len()), html! {
             (self.table("rows hand", &["number", "when", "who", "what"], MAX_LISTED_ACTIONS, acts.iter().enumerate(), row))
+            (self.counter_sales_line())
             p.note { (t!(self, "hand-note")) }
         })
     }
 
     /// Returns a description of a staff action, and any free text that its event carries.
-    pub(super) fn describe_action<'e>(&self, act: &'e OpeningEvent) -> (String, Option<&'e str>) {
+    fn describe_action<'e>(&self, act: &'e OpeningEvent) -> (String, Option<&'e str>) {
         let named = |showing: &ShowingId, seats: &[SeatId]| {
             let found = find_seats(self.history, showing, seats);
             found.map(|(showing, seats)| self.seats_with_showing(showing, &seats)).unwrap_or_default()
@@ -140,11 +146,7 @@ impl ReportPage<'_> {
                 text = event.message.as_deref();
                 t!(self, if text.is_some() { "act-message" } else { "act-message-removed" })
             }
-            Event::GateChanged(event) => {
-                let state = t!(self, if event.bypass { "act-gate-bypassed" } else { "act-gate-queues" });
-                let rollover = event.rollover.then(|| t!(self, "act-gate-rollover"));
-                Vec::from_iter([state].into_iter().chain(rollover)).join(" ")
-            }
+            Event::GateChanged(event) => self.describe_gate_change(act, event),
             Event::OpeningPaused(_) => t!(self, "act-paused"),
             Event::OpeningResumed(_) => t!(self, "act-resumed"),
             Event::OpeningDrained(_) => t!(self, "act-drained"),
@@ -165,5 +167,25 @@ impl ReportPage<'_> {
             | writer_events!()) => other.kind().to_owned(),
         };
         (says, text)
+    }
+
+    /// Describes the gate flags that `act` changed.
+    fn describe_gate_change(&self, act: &OpeningEvent, after: &GateChanged) -> String {
+        let acts = &self.history.acts;
+        let mut earlier = acts[..acts.partition_point(|earlier| earlier.when < act.when)].iter().rev();
+        let before = earlier
+            .find_map(|act| if let Event::GateChanged(gate) = &*act.event { Some(gate) } else { None });
+        let (was_bypassed, was_rolling_over) =
+            before.map_or((false, false), |gate| (gate.bypass, gate.rollover));
+        let bypass = if after.bypass { "act-gate-bypassed" } else { "act-gate-queues" };
+        // The gate never replaces an opening that has showings, so there the flag has no such explanation.
+        let rollover = match (after.rollover, self.has_seats()) {
+            (true, true) => "act-gate-rollover-unexpected",
+            (true, false) => "act-gate-rollover",
+            (false, _) => "act-gate-rollover-ended",
+        };
+        let flags = [(after.bypass != was_bypassed, bypass), (after.rollover != was_rolling_over, rollover)];
+        Vec::from_iter(flags.into_iter().filter(|(changed, _)| *changed).map(|(_, id)| t!(self, id)))
+            .join(" ")
     }
 }

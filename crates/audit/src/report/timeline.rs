@@ -8,7 +8,6 @@ use usher_events::time::Timestamp;
 
 use super::drawing::HallDrawing;
 use super::plot::{TimeAxis, area_path, format_percent, label, path_element, plot, step_line_path};
-use super::staff_actions::staff_events;
 use super::{ReportPage, figure};
 use crate::history::{Booking, EventTime, OpeningEvent, SeatCounts, TransitionCause};
 
@@ -141,7 +140,7 @@ impl ReportPage<'_> {
     /// Renders the markers of staff actions, and their legend.
     fn staff_markers(&self, axis: &TimeAxis, bottom: u32) -> (Markup, Markup) {
         let acts: Vec<(usize, &OpeningEvent)> =
-            (1..).zip(staff_events(self.history)).filter(|(_, act)| axis.contains(act.when.at)).collect();
+            (1..).zip(self.listed_actions()).filter(|(_, act)| axis.contains(act.when.at)).collect();
         let slots = f64::from(BADGE_SEGMENT_COUNT);
         let slot =
             |act: &OpeningEvent| (axis.width_fraction_of(act.when.at) * slots).floor().min(slots - 1.0);

@@ -145,7 +145,7 @@ impl LocalizedExplainer<'_> {
     ) -> Vec<String> {
         let halls = &self.history.halls;
         let freed = self.history.seat_releases().iter().filter(|release| {
-            release.from != ReleasedFrom::ExpiredStaffHold
+            !matches!(release.from, ReleasedFrom::ExpiredStaffHold | ReleasedFrom::Channel)
                 && halls.find(&release.showing) == Some(showing)
                 && halls.seat(showing, seat).is_some_and(|id| release.seats.contains(id))
         });

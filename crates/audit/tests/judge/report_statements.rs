@@ -112,18 +112,19 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
         header,
         &[
             "All 15 rules held.",
-            "Staff booked 1 seat: A6",
+            "Staff took 1 seat after 0 ms and booked: A6",
             "No. 1 got A5 instead of A1",
             "No. 2 booked 2 seats under a change that lasted 1 s (seat limit per person: 10): A2 A3",
             "No. 4 took 1 seat after 10 s and booked: A4",
-            "Removed: No. 3.",
-            "Seats blocked, then released",
+            "Removed: 1 queue ticket.",
+            "Seats kept back, then freed",
         ],
     );
     assert_contains_all(
         rest,
         &[
             "No. 1 took 1 seat after 2 s and booked: A5",
+            "Held 1 seat without queueing: A6",
             "At most 1 seat for each visitor.",
             "staff key kim: seat limit per person from 1 to 10",
             "Held, as changed",
@@ -135,19 +136,17 @@ fn the_report_lists_staff_favours_and_shows_the_rules_as_first_announced() {
     assert_eq!(
         totals,
         [
-            (BenefitKind::StaffBooking, 1, 1),
             (BenefitKind::Release, 2, 2),
             (BenefitKind::Move, 1, 1),
             (BenefitKind::TemporaryRule, 1, 2),
             (BenefitKind::Reassignment, 1, 1),
             (BenefitKind::Removal, 1, 0),
-            (BenefitKind::SeatAccess, 3, 0),
         ]
     );
 }
 
 #[test]
-fn the_report_lists_seats_freed_from_a_staff_hold_and_truncates_long_lists() {
+fn the_report_truncates_long_lists_of_cases() {
     let mut sim = ScriptedSale::new(json!({}));
     sim.advance_to(1);
     let friend = join_and_enter(&mut sim, 1);
@@ -161,6 +160,8 @@ fn the_report_lists_seats_freed_from_a_staff_hold_and_truncates_long_lists() {
             },
         );
         sim.submit(staff(), Command::UnblockSeats { showing: evening_showing(), seats: seats("A2") });
+        let hold = sim.hold(friend, "A2");
+        sim.submit(Actor::Visitor(friend), Command::Release { hold, ticket: friend });
     }
     let hold = sim.hold(Ticket::HOUSE, "A1");
     sim.submit(staff(), Command::Release { hold, ticket: Ticket::HOUSE });
@@ -169,7 +170,7 @@ fn the_report_lists_seats_freed_from_a_staff_hold_and_truncates_long_lists() {
     assert_contains_all(&page, &["61 cases, 61 seats", "11 more not listed.", ">1–122</b>"]);
     assert_contains_all(
         page.split_once("</header>").unwrap().0,
-        &["No. 1 held 1 seat after 0 ms, without a booking: A1"],
+        &["No. 1 held 1 seat after 0 ms, without a booking: A2"],
     );
     assert_eq!(page.matches("<g class=\"hand\">").count(), 1);
 }
@@ -319,6 +320,7 @@ fn the_report_header_lists_indirect_staff_favours() {
         ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() }
     };
     // Visitor 1 has booked A1. Staff then perform `favour`, and their friend books the seats `wanted`.
+    // Finally, staff restore the seat limit and the price.
     let check =
         |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, summary: &str, further: &str| {
             let mut sim = ScriptedSale::new(json!({"max_seats": 1}));
@@ -330,6 +332,8 @@ fn the_report_header_lists_indirect_staff_favours() {
             sim.advance_to(22);
             let hold = sim.hold(friend, wanted);
             sim.pay(hold, "p-2");
+            sim.submit(staff(), Command::ChangePolicy { patch: json!({"max_seats": 1, "misses": 2}) });
+            showing(&mut sim, ShowingPatch { title: Some("Late".to_owned()), ..priced(11_000) });
             let page = english_report(&sim.log);
             assert_contains_all(page.split_once("</header>").unwrap().0, &[summary]);
             let (history, clock) = (valid_history(&sim.log), TimeFormatter::default());
@@ -364,7 +368,7 @@ fn the_report_header_lists_indirect_staff_favours() {
             sim.advance_to(21);
         }
     };
-    check(&reinstate, "A1", "No. 2 took 1 seat after 2 s and booked: A1", "Reinstated the showing");
+    check(&reinstate, "A1", "No. 2 took 1 seat after 1 s and booked: A1", "Reinstated the showing");
     let move_away = |sim: &mut ScriptedSale, booking| {
         sim.submit(staff(), Command::Move { booking, seats: seats("A5"), block: None });
         let earlier = ShowingPatch { starts_at: Some(OPENS_AT.plus_s(3_600)), ..ShowingPatch::default() };

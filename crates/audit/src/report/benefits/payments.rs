@@ -1,0 +1,72 @@
+//! Finds bookings that cost their buyer less than the price in force.
+
+use usher_events::plan::Money;
+use usher_events::time::Timestamp;
+
+use super::sale_index::SaleIndex;
+use super::{BenefitCase, Case, Circumstance, Topic, find_seats};
+use crate::deadlines::showing_end;
+use crate::history::{Booking, BookingFollowUp, CancelledAfterCheckIn, EventTime, History, Underpayment};
+use crate::report::figures::total_still_booked;
+
+/// Showings count as ended if they ended by `now`.
+pub(super) fn cases(sale: &SaleIndex<'_>, now: Timestamp) -> Vec<Case> {
+    let history = sale.history;
+    let underpaid = history.concessions.underpayments.iter().filter_map(|it| underpaid(history, it));
+    let cancelled = history.concessions.cancellations.iter().filter_map(|it| cancelled(history, it));
+    // Releases before 0.4.0 could not record a payment at the venue, and some venues never do.
+    let mut follow_ups = history.sales.later.values().flatten();
+    let records_payments = follow_ups.any(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_)));
+    let bookings = history.sales.bookings.iter().filter(|_| records_payments);
+    underpaid.chain(cancelled).chain(bookings.filter_map(|it| admitted_unpaid(sale, it, now))).collect()
+}
+
+fn facts(
+    history: &History,
+    booking: &Booking,
+    when: EventTime,
+    actor: &str,
+    event: &'static str,
+) -> BenefitCase {
+    BenefitCase { event: Some(event), ..BenefitCase::new(when, actor) }.with_booking(history, booking)
+}
+
+/// Creates a case that ranks by the share of the price that was paid, so that gifts come before small discounts.
+fn below_price(sentence: &'static str, facts: BenefitCase, paid: Money, price: Money) -> Case {
+    let rank = u128::from(paid.amount) * 1_000 / u128::from(price.amount.max(1));
+    let case = Case::new(Topic::Underpayment, sentence, facts).given(Circumstance::Paid { paid, price });
+    Case { rank: rank.try_into().unwrap_or(i64::MAX), ..case }
+}
+
+fn underpaid(history: &History, Underpayment { booking, paid, price }: &Underpayment) -> Option<Case> {
+    let booking = history.sales.booking(booking)?;
+    let facts = facts(history, booking, booking.when, &booking.actor, "BookingConfirmed");
+    Some(below_price("case-underpaid", facts, paid.clone(), price.clone()))
+}
+
+/// Returns a case if the door let the guests in, and their booking was still unpaid when the showing had ended.
+fn admitted_unpaid(sale: &SaleIndex<'_>, booking: &Booking, now: Timestamp) -> Option<Case> {
+    let history = sale.history;
+    if !history.sales.is_unpaid(booking) || !history.concessions.is_checked_in(&booking.id) {
+        return None;
+    }
+    let showing = &history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing)?.showing;
+    let has_ended = showing_end(sale.policy(history.last.0.offset)?, showing) <= now;
+    let (currency, amount) =
+        total_still_booked(history, booking)?.into_iter().find(|(_, amount)| has_ended && *amount > 0)?;
+    let mut follow_ups = history.sales.later.get(&booking.id)?.iter();
+    let (when, actor, _) =
+        follow_ups.rfind(|(.., follow_up)| matches!(follow_up, BookingFollowUp::CameIn(..)))?;
+    let (paid, price) = (Money { amount: 0, currency: currency.clone() }, Money { amount, currency });
+    Some(below_price("case-admitted-unpaid", facts(history, booking, *when, actor, "CheckedIn"), paid, price))
+}
+
+fn cancelled(history: &History, cancelled: &CancelledAfterCheckIn) -> Option<Case> {
+    let booking = history.sales.booking(&cancelled.booking)?;
+    let showing = &history.halls.showing_at(history.sales.hold_by_index(booking.hold).showing)?.showing;
+    let (showing, seats) = find_seats(history, &showing.showing, &cancelled.seats)?;
+    let facts = facts(history, booking, cancelled.when, &cancelled.actor, "BookingCancelled");
+    let case =
+        Case::new(Topic::AfterCheckIn, "case-after-check-in", facts.with_seats(history, showing, &seats));
+    Some(Case { circumstance: cancelled.was_undone.then_some(Circumstance::CheckInUndone), ..case })
+}
