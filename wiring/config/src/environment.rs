@@ -7,21 +7,31 @@ use figment::{Error, Figment, Metadata, Profile, Provider};
 
 use crate::secrets::SecretReference;
 
-/// The prefix, after `USHER_`, of the test stack's variables, which are not settings.
-const TEST_STACK_PREFIX: &str = "stack";
-
 /// Merges the environment variables into `settings`. Values are parsed by the figment crate, except that a
 /// setting whose default is a string stays a string: a password may be `12345`, `true` or `[a]`.
 pub(super) fn merge_environment(settings: Figment, defaults: &Value) -> Figment {
-    let variables = Env::prefixed("USHER_")
-        .filter(|key| !key.as_str().to_ascii_lowercase().starts_with(TEST_STACK_PREFIX))
-        .split("__");
+    let sections = defaults.as_dict().cloned().unwrap_or_default();
+    let variables =
+        Env::prefixed("USHER_").filter(move |name| is_meant_as_setting(name.as_str(), &sections)).split("__");
     let add = |settings: Figment, (key, raw): (Uncased<'_>, String)| {
         let value = parse_value(&raw, defaults.find_ref(key.as_str()));
         let setting = nest(key.as_str(), value).into_dict().unwrap_or_default();
         settings.merge(VariableProvider { setting, metadata: variables.metadata() })
     };
     variables.iter().fold(settings, add)
+}
+
+/// Whether the variable `USHER_{name}` is a setting, or a misspelt one that must be refused.
+///
+/// Other programs use the prefix too: for a Service named `usher` or `usher-redis`, Kubernetes injects variables such
+/// as `USHER_PORT` and `USHER_REDIS_SERVICE_HOST`. A name without `__` therefore counts only if it starts with a
+/// section, like `USHER_DATA_DIR`, and is not one of those.
+fn is_meant_as_setting(name: &str, sections: &Dict) -> bool {
+    let name = name.to_ascii_lowercase();
+    let mut words = name.split('_');
+    name.contains("__")
+        || words.next().is_some_and(|first| sections.contains_key(first))
+            && !words.any(|word| matches!(word, "port" | "service"))
 }
 
 fn parse_value(raw: &str, default: Option<&Value>) -> Value {
@@ -65,6 +75,29 @@ mod tests {
             Ok(())
         });
         loaded
+    }
+
+    #[test]
+    fn variables_of_kubernetes_services_and_other_programs_are_ignored() {
+        for service in ["USHER", "USHER_QUERY", "USHER_REDIS", "USHER_KAFKA_BOOTSTRAP", "USHER_COMMAND"] {
+            for suffix in ["PORT", "SERVICE_HOST", "SERVICE_PORT_HTTP", "PORT_8080_TCP", "PORT_53_UDP_ADDR"] {
+                load_with_variables(&[(&format!("{service}_{suffix}"), "tcp://10.96.0.7:8080")]).unwrap();
+            }
+        }
+        load_with_variables(&[("USHER_VERSION", "0.5.0"), ("USHER_STACK_DIR", "/tmp")]).unwrap();
+    }
+
+    #[test]
+    fn a_misspelt_setting_is_refused_even_with_a_single_underscore() {
+        for name in ["USHER_HTTP__LISTN", "USHER_HTPP__LISTEN", "USHER_HTTP__PORT", "USHER_DATA_DIR"] {
+            let error = load_with_variables(&[(name, "x")]).unwrap_err();
+            assert!(error.starts_with("there is no setting"), "{name}: {error}");
+        }
+    }
+
+    #[test]
+    fn one_variable_can_set_a_whole_section() {
+        assert_eq!(load_with_variables(&[("USHER_LOG", "{partitions = 4}")]).unwrap().log.partitions, 4);
     }
 
     #[test]

@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use figment::Figment;
-use figment::providers::{Format, Toml};
+use figment::providers::{Format, Serialized, Toml};
 use figment::value::{Dict, Value};
 use garde::Validate;
 use secrecy::{ExposeSecret, SecretString};
@@ -334,6 +334,14 @@ impl Config {
     /// Reads the defaults, then `file` if there is one, then the environment.
     pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
         Self::from_layers(environment::merge_environment(defaults_and_file(file)?, &defaults()))
+    }
+
+    /// Like `load`, with another default for `data.dir`.
+    pub fn load_with_default_data_dir(file: &Path, data_dir: &Path) -> Result<Self, ConfigError> {
+        let layers = defaults_and_file(None)?
+            .merge(Serialized::default("data.dir", data_dir))
+            .merge(file::SettingsFile::read(file)?);
+        Self::from_layers(environment::merge_environment(layers, &defaults()))
     }
 
     /// Reads the defaults and then `file`, ignoring the environment.

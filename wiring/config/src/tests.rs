@@ -99,11 +99,6 @@ fn public_events_cannot_be_published_to_a_private_topic() {
 }
 
 #[test]
-fn the_test_stacks_environment_variables_are_ignored() {
-    assert!(load_with_variables(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
-}
-
-#[test]
 fn webhook_receivers_can_be_set_in_the_environment() {
     let receivers = "[{name = \"shop\", url = \"https://shop.example\", secrets = [\"whsec_a-secret\"]}]";
     let config = load_with_variables(&[("USHER_WEBHOOKS__RECEIVERS", receivers)]).unwrap();
