@@ -12,3 +12,4 @@ pub mod extract;
 pub mod inventory;
 pub mod log_copy;
 pub mod logs;
+pub mod ownership;

@@ -35,6 +35,7 @@ use self::verification::Verification;
 pub use crate::deprecated::log_copy::*;
 use crate::inventory::StateKind;
 use crate::logs::{Location, LogStorage, RecordReader};
+use crate::ownership;
 
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 /// `--follow` saves its progress in a trailer record after this many records, which bounds how much it has to read
@@ -86,7 +87,10 @@ pub async fn run_command(
     let LogCommand::Copy(options) = command;
     let interrupted = || other_error("interrupted: the copy is incomplete; run the same command again");
     let copied = stop.run_until_cancelled(CopySession::start(&config, &options)).await;
+    // Even a failed copy may have created files.
+    let inherited = inherit_ownership(&options.to);
     let mut session = copied.ok_or_else(interrupted)?.map_err(other_error)?;
+    inherited?;
     summary::print_copy_position(&session.copier, &session.plan);
     summary::print_contents(&session.plan);
     summary::warn_of_missing_data(&session.plan);
@@ -97,6 +101,14 @@ pub async fn run_command(
         summary::print_copy_position(&session.copier, &session.plan);
     }
     session.finish().map_err(other_error)
+}
+
+/// Gives the files in a data directory to its owner, because root restores for a service with another account.
+fn inherit_ownership(destination: &Location) -> Result<(), RoleError> {
+    match destination {
+        Location::Directory(dir) => ownership::inherit_from_directory(dir).map_err(other_error),
+        Location::File(_) | Location::Kafka(_) => Ok(()),
+    }
 }
 
 /// Returns the key register that is stored with the log at `location`. An extract has only the public receipt
@@ -236,7 +248,10 @@ impl CopySession {
             let is_due = is_last || records - records_at_trailer >= MAX_RECORDS_BETWEEN_TRAILERS;
             if is_due || !state.has_same_contents(&self.plan.state) {
                 (self.plan.state, records_at_trailer) = (state, records);
-                self.write_state(reading.bookmark()).await?;
+                let written = self.write_state(reading.bookmark()).await;
+                let inherited = inherit_ownership(&self.plan.to.location);
+                written?;
+                inherited?;
             }
             if is_last {
                 return Ok(());

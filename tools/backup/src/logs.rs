@@ -86,7 +86,8 @@ impl LogStorage {
             Self::Cluster(cluster) => return Ok(cluster.partitions()),
             Self::File(file, _) => file,
         };
-        if let Some(appended) = open_frames(file)?.next_append().map_err(other_error)? {
+        let first = open_frames(file)?.next_append();
+        if let Some(appended) = first.map_err(|error| other_error(format!("{}: {error}", file.display())))? {
             let event = appended.records.first().and_then(|stored| stored.record.event().ok());
             return match event.as_deref() {
                 Some(Event::WriterClaimed(takeover)) => Ok(takeover.partitions),

@@ -40,7 +40,7 @@ impl From<Option<Database>> for KeyStore {
 /// An error reading or writing the key register.
 #[derive(Debug, thiserror::Error)]
 pub enum KeyRegisterError {
-    #[error("{REGISTER_FILE} in the data directory: {0}")]
+    #[error("{0}")]
     File(#[from] io::Error),
     #[cfg(feature = "servers")]
     #[error("the table usher_staff.keys: {0}; check postgres.url, and that `usher migrate` has run")]
@@ -112,15 +112,15 @@ impl KeyStore {
         match self {
             Self::Directory(dir) => {
                 // Lock the file, because `usher signing-keys` may write while `serve` is running.
-                let lock = File::create(dir.join(LOCK_FILE)).map_err(to_register_error)?;
-                lock.lock().map_err(to_register_error)?;
-                let json = read_register_file(dir).map_err(to_register_error)?;
+                let lock = File::create(dir.join(LOCK_FILE)).and_then(|lock| lock.lock().map(|()| lock));
+                let _lock = lock.map_err(file_error(dir, LOCK_FILE))?;
+                let json = read_register_file(dir)?;
                 let (register, json) = changed(
                     serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(to_register_error)?,
                 )?;
                 // Write without awaiting, so that a cancelled request cannot leave the change stored but not
                 // enforced.
-                text_file::replace(dir, REGISTER_FILE, &json).map_err(to_register_error)?;
+                text_file::replace(dir, REGISTER_FILE, &json).map_err(file_error(dir, REGISTER_FILE))?;
                 Ok(register)
             }
             #[cfg(feature = "servers")]
@@ -172,9 +172,14 @@ impl KeyStore {
     }
 }
 
-fn read_register_file(dir: &Path) -> io::Result<Option<String>> {
+/// Adds the file's path to an I/O error.
+fn file_error(dir: &Path, name: &str) -> impl FnOnce(io::Error) -> KeyRegisterError {
+    move |error| io::Error::new(error.kind(), format!("{}: {error}", dir.join(name).display())).into()
+}
+
+fn read_register_file(dir: &Path) -> Result<Option<String>, KeyRegisterError> {
     match std::fs::read_to_string(dir.join(REGISTER_FILE)) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        read => read.map(Some),
+        read => read.map(Some).map_err(file_error(dir, REGISTER_FILE)),
     }
 }

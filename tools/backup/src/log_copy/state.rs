@@ -56,6 +56,10 @@ impl StateStore<'_> {
 
     fn error(self, item: &StateItem, cause: BoxError) -> Error {
         let location = match self {
+            // The errors of these stores already name their file.
+            Self::Directory(_) if matches!(item.kind, StateKind::KeyRegister | StateKind::SubjectKeys) => {
+                "the keys".to_owned()
+            }
             Self::Directory(dir) => dir.join(item.file).display().to_string(),
             #[cfg(feature = "servers")]
             Self::Database(..) => {
