@@ -30,7 +30,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::IntoResponse;
 use axum::routing::{any, get, post};
 use futures::future::join_all;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use usher_events::ids::OpeningId;
 use usher_http::body::{Json, Query};
@@ -45,8 +45,72 @@ use entrance::ReturnQuery;
 use pages::Notice;
 use site::Site;
 
-/// Returns the gate's routes for the validated `sites`, and a future that runs their background work until it
-/// is dropped. `room_url` is the origin of usher's pages, and `api` is [`super::router`].
+/// The gate of all protected sites.
+#[derive(Clone)]
+pub struct Gate {
+    sites: Arc<[Arc<Site>]>,
+}
+
+/// A site behind the gate.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = GateSite)]
+#[non_exhaustive]
+pub struct SiteStatus {
+    /// The site's name in `gate.sites`.
+    pub name: String,
+    /// The site's origin.
+    pub url: String,
+    /// The opening in `gate.sites`, which the bypass routes take. Its successors have the suffix `--` and a number.
+    #[schema(value_type = String)]
+    pub opening: OpeningId,
+    /// Whether an operator lets everybody through, so that the site is unprotected.
+    pub bypass: bool,
+}
+
+impl Gate {
+    /// Creates the gate for the validated `sites`. `room_url` is the origin of usher's pages, and `api` is
+    /// [`super::router`].
+    pub fn new(
+        room_url: &str,
+        sites: &[SiteConfig],
+        state: &CommandState,
+        api: &Router,
+        forwarder: Option<&Forwarder>,
+    ) -> Self {
+        let site = |config: &SiteConfig| {
+            Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
+        };
+        Self { sites: sites.iter().map(site).collect() }
+    }
+
+    /// Returns the routes that proxies and visitors call.
+    pub fn router(&self) -> Router {
+        let shared = Router::new()
+            .route(activity::REPORT_PATH, post(receive_activity_report))
+            .route("/gate/status", get(get_bypass_status))
+            .with_state(Arc::clone(&self.sites));
+        self.sites.iter().map(site_routes).fold(shared, Router::merge)
+    }
+
+    /// Returns a future that runs the sites' background work until it is dropped.
+    pub fn upkeep(&self) -> impl Future<Output = ()> + Send + use<> {
+        let sites = Arc::clone(&self.sites);
+        async move { drop(join_all(sites.iter().cloned().map(upkeep::run_upkeep)).await) }
+    }
+
+    /// Returns each site's state, as this instance enforces it.
+    pub fn sites(&self) -> Vec<SiteStatus> {
+        let status = |site: &Arc<Site>| SiteStatus {
+            name: site.config.name.clone(),
+            url: site.config.url.clone(),
+            opening: site.config.opening.clone(),
+            bypass: site.is_bypassed(site.known_status().as_ref()),
+        };
+        self.sites.iter().map(status).collect()
+    }
+}
+
+/// Returns the routes and the background work of a new [`Gate`].
 pub fn router(
     room_url: &str,
     sites: &[SiteConfig],
@@ -54,16 +118,8 @@ pub fn router(
     api: &Router,
     forwarder: Option<&Forwarder>,
 ) -> (Router, impl Future<Output = ()> + Send + use<>) {
-    let site = |config: &SiteConfig| {
-        Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
-    };
-    let sites: Arc<[Arc<Site>]> = sites.iter().map(site).collect();
-    let shared = Router::new()
-        .route(activity::REPORT_PATH, post(receive_activity_report))
-        .route("/gate/status", get(get_bypass_status))
-        .with_state(Arc::clone(&sites));
-    let routes = sites.iter().map(site_routes).fold(shared, Router::merge);
-    (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run_upkeep)).await) })
+    let gate = Gate::new(room_url, sites, state, api, forwarder);
+    (gate.router(), gate.upkeep())
 }
 
 /// Builds one site's routes. The paths are literal, so a check need not parse its path and metrics are
