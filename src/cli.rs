@@ -1,21 +1,28 @@
 //! The command-line interface.
 
-use std::path::PathBuf;
+mod exit;
+mod service_settings;
+
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use usher_audit_cli::verify_draw::VerifyDraw;
 use usher_audit_cli::{AuditCommand, events};
 use usher_backup::log_copy::{self, LogCommand};
 use usher_config::Config;
+use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_import::PlanCommand;
 use usher_projector::ANALYST;
 use usher_runtime::RoleError;
 use usher_runtime::shutdown::Shutdown;
-use usher_text::terminal::{fail, print};
+use usher_text::terminal::print;
 
+use self::exit::ExitCodes;
+use self::service_settings::ServicePaths;
+use crate::roles::settings_check::{self, SettingsAction};
 use crate::roles::signing_keys::SigningKeysAction;
 use crate::sample::sample_opening;
 use crate::schedule::ScheduleCommand;
@@ -24,9 +31,10 @@ use crate::{logging, roles, runtime};
 /// Waiting room and seat reservation for ticket onsales: a fair queue, no double bookings, and results that anyone
 /// can verify.
 #[derive(Debug, Parser)]
-#[command(version, about)]
-pub(crate) struct Cli {
-    /// Settings file. `usher settings` prints the commented defaults.
+#[command(version, about, max_term_width = 100)]
+struct Cli {
+    /// Settings file. `usher settings` prints the commented defaults. Without it, commands other than the servers and
+    /// `rehearse` read /etc/usher/usher.toml, if it exists.
     #[arg(long, global = true, value_name = "FILE")]
     config: Option<PathBuf>,
     #[command(subcommand)]
@@ -64,8 +72,7 @@ enum Role {
     Snapshot,
     /// Simulate a whole opening with many visitors, and audit its log.
     ///
-    /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the rehearsal could not run, 3 if the log
-    /// could not be read. API keys come from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
+    /// API keys come from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
     Rehearse(Box<usher_rehearsal::Options>),
     /// Verify openings and explain their outcomes, using only the log.
     ///
@@ -76,8 +83,7 @@ enum Role {
     },
     /// Print the public events as JSON lines, in the CloudEvents format (see docs/events.md).
     ///
-    /// Read-only, and safe to run while usher is running. Exit codes: 0 on success, 2 if the command could not run as
-    /// requested, 3 if the log could not be read.
+    /// Read-only, and safe to run while usher is running.
     Events(events::Options),
     /// Export openings as tables for spreadsheets and analysis (see docs/analytics.md).
     Export(Box<usher_export::Options>),
@@ -85,6 +91,9 @@ enum Role {
     Key {
         /// Key type.
         kind: KeyKind,
+        /// Print only the key, for scripts.
+        #[arg(long)]
+        plain: bool,
     },
     /// Verify a draw using only its published data.
     VerifyDraw(VerifyDraw),
@@ -110,8 +119,11 @@ enum Role {
         #[command(subcommand)]
         act: SigningKeysAction,
     },
-    /// Print the commented default settings.
-    Settings,
+    /// Print the commented default settings, or validate yours.
+    Settings {
+        #[command(subcommand)]
+        act: Option<SettingsAction>,
+    },
     /// Print a sample opening, ready to schedule, that opens in 30 seconds.
     Sample,
 }
@@ -148,7 +160,7 @@ pub(crate) enum SubjectsAction {
     Destroy {
         /// Opening id.
         #[arg(long)]
-        opening: String,
+        opening: OpeningId,
     },
 }
 
@@ -201,23 +213,33 @@ pub(crate) enum ProjectorAction {
     },
 }
 
+/// Parses the arguments, and runs the subcommand until it finishes or is told to stop.
+pub(crate) fn run() -> ExitCode {
+    let parsed = exit::document_exit_codes(Cli::command(), &[])
+        .try_get_matches()
+        .and_then(|arguments| Ok((Cli::from_arg_matches(&arguments)?, ExitCodes::of_invocation(&arguments))));
+    match parsed {
+        Ok((cli, codes)) => codes.normalize(cli.run(codes)),
+        Err(error) => exit::report_usage(&error),
+    }
+}
+
 impl Cli {
-    /// Runs the subcommand until it finishes or is told to stop.
-    pub(crate) fn run(self) -> ExitCode {
+    fn run(self, codes: ExitCodes) -> ExitCode {
         match &self.role {
-            Role::Settings => return print(usher_config::DEFAULTS),
-            Role::Key { kind } => return roles::key::generate(*kind),
+            Role::Settings { act: None } => return print(usher_config::DEFAULTS),
+            Role::Key { kind, plain } => return roles::key::generate(*kind, *plain),
             Role::Sample => return print(&format!("{}\n", sample_opening(Timestamp::now()))),
             Role::VerifyDraw(verify) => return verify.run(),
             Role::Plan(plan) => return plan.run(),
             _ => {}
         }
-        let config = match Config::load(self.config.as_deref()) {
-            Ok(config) => config,
-            Err(error) => return fail(&format!("settings: {error}")),
+        let (file, config) = match self.load_settings() {
+            Ok(loaded) => loaded,
+            Err(error) => return codes.fail(error),
         };
         if let Err(error) = logging::start(&config.trace) {
-            return fail(&format!("settings: trace.filter: {error}"));
+            return codes.fail(format!("settings: trace.filter: {error}"));
         }
         let runtime = match self.role {
             Role::Serve(_) => runtime::pinned_runtime(),
@@ -225,41 +247,74 @@ impl Cli {
         };
         let runtime = match runtime {
             Ok(runtime) => runtime,
-            Err(error) => return fail(&format!("cannot start the runtime: {error}")),
+            Err(error) => return codes.fail(format!("cannot start the runtime: {error}")),
         };
-        let file = self.config;
-        if let Role::Rehearse(options) = self.role {
-            return runtime.block_on(async {
-                match Shutdown::on_signal(Duration::ZERO) {
-                    Ok(shutdown) => {
-                        usher_rehearsal::run(config, file.as_deref(), *options, shutdown.stop).await
-                    }
-                    Err(error) => fail(&format!("signals: {error}")),
-                }
-            });
-        }
-        if let Role::Audit { act } = self.role {
-            return runtime.block_on(usher_audit_cli::run(config, *act));
-        }
-        if let Role::Schedule { act } = self.role {
-            return runtime.block_on(act.run(config));
-        }
-        if let Role::Events(options) = self.role {
-            return usher_audit_cli::exit_code(runtime.block_on(events::run(&config, options)));
-        }
-        if let Role::Export(options) = self.role {
-            return runtime
-                .block_on(async { usher_audit_cli::exit_code(usher_export::run(&config, *options).await) });
-        }
-        let result = runtime.block_on(run_role(self.role, config));
+        let code = runtime.block_on(self.role.run(config, file.as_deref(), codes));
         usher_trace::stop();
         // Limit the wait, because the Kafka client's threads may hang while a broker is unavailable.
         runtime.shutdown_timeout(Duration::from_secs(5));
-        match result {
-            Ok(()) => ExitCode::SUCCESS,
-            Err(error) => {
-                tracing::error!(%error, "stopped");
-                ExitCode::FAILURE
+        code
+    }
+
+    /// Returns the settings, and the file that they came from.
+    fn load_settings(&self) -> Result<(Option<PathBuf>, Config), RoleError> {
+        let given = match &self.role {
+            Role::Settings { act: Some(SettingsAction::Check(options)) } => options.file.as_ref(),
+            _ => None,
+        };
+        let given = given.or(self.config.as_ref()).cloned();
+        // A server that is started by hand, such as a demo, must never write to the service's log.
+        if self.role.starts_a_server() {
+            let config = Config::load(given.as_deref())?;
+            return Ok((given, config));
+        }
+        let service = ServicePaths::packaged();
+        let file = given.or_else(|| match self.role {
+            // The check must not pass because it cannot read the file.
+            Role::Settings { .. } => service.existing_settings(),
+            _ => service.readable_settings(),
+        });
+        let config = service.load(file.as_deref())?;
+        Ok((file, config))
+    }
+}
+
+impl Role {
+    fn starts_a_server(&self) -> bool {
+        matches!(
+            self,
+            Self::Serve(_)
+                | Self::Command { .. }
+                | Self::Projector(ProjectorArgs { act: None })
+                | Self::Query
+                | Self::Rehearse(_)
+        )
+    }
+
+    /// Runs a subcommand that needs the settings.
+    async fn run(self, config: Config, file: Option<&Path>, codes: ExitCodes) -> ExitCode {
+        match self {
+            Self::Rehearse(options) => match Shutdown::on_signal(Duration::ZERO) {
+                Ok(shutdown) => usher_rehearsal::run(config, file, *options, shutdown.stop).await,
+                Err(error) => codes.fail(format!("signals: {error}")),
+            },
+            Self::Audit { act } => usher_audit_cli::run(config, *act).await,
+            Self::Schedule { act } => act.run(config).await,
+            Self::Events(options) => usher_audit_cli::exit_code(events::run(&config, options).await),
+            Self::Export(options) => usher_audit_cli::exit_code(usher_export::run(&config, *options).await),
+            Self::Settings { act: Some(SettingsAction::Check(options)) } => {
+                match (settings_check::check(&config, options.role).await, file) {
+                    (Ok(()), Some(file)) => print(&format!("the settings in {} are valid\n", file.display())),
+                    (Ok(()), None) => {
+                        print("no settings file was given; the environment's settings are valid\n")
+                    }
+                    (Err(error), _) => codes.fail(error),
+                }
+            }
+            role => {
+                let format = config.trace.format;
+                let result = run_role(role, config).await;
+                result.map_or_else(|error| codes.fail_in_log(format, error), |()| ExitCode::SUCCESS)
             }
         }
     }
@@ -296,7 +351,7 @@ async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
         | Role::VerifyDraw(_)
         | Role::Plan(_)
         | Role::Schedule { .. }
-        | Role::Settings
+        | Role::Settings { .. }
         | Role::Sample => Ok(()),
     }
 }

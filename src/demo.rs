@@ -71,7 +71,7 @@ impl Demo {
                 return Ok(opening);
             }
         }
-        Err(other_error("all ids for demo openings are taken: set another data.dir (USHER_DATA__DIR)"))
+        Err(other_error("all ids for demo openings are taken: set another data.dir (--data)"))
     }
 
     /// Simulates the crowd for `opening`, and starts a new opening whenever the current one ends.

@@ -23,10 +23,8 @@ mod welcome;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use clap::Parser;
 use mimalloc::MiMalloc;
 use usher_runtime::open_files;
-use usher_text::terminal;
 
 /// Requests, commands and records are allocated on one thread and freed on another, which is much slower with
 /// the system allocator.
@@ -37,12 +35,11 @@ static ALLOCATOR: MiMalloc = MiMalloc;
 const KAFKA_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 
 fn main() -> ExitCode {
-    // Install the TLS provider before anything uses TLS, because several libraries panic without one.
-    if rustls::crypto::aws_lc_rs::default_provider().install_default().is_err() {
-        return terminal::fail("another TLS provider was installed before ours");
-    }
+    // Install the TLS provider before anything uses TLS, because several libraries panic without one. This fails only
+    // if there already is one.
+    drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
     open_files::raise_limit();
-    let code = cli::Cli::parse().run();
+    let code = cli::run();
     // Wait for the Kafka clients' threads, which use resources that process exit tears down.
     #[cfg(feature = "servers")]
     usher_log::kafka::wait_for_closed_clients(KAFKA_SHUTDOWN_TIMEOUT);

@@ -3,7 +3,9 @@
 mod capabilities;
 mod health;
 pub(crate) mod key;
+mod key_location;
 pub(crate) mod serve;
+pub(crate) mod settings_check;
 mod shared;
 pub(crate) mod signing_keys;
 mod staff;

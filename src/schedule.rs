@@ -30,7 +30,7 @@ pub(crate) enum ScheduleCommand {
     /// Preview the showings that a schedule adds or changes, and import them with --apply (see docs/schedules.md).
     ///
     /// Importing the same file again changes nothing, and no published showing is cancelled. The operator key comes
-    /// from the settings, e.g. USHER_AUTH__OPERATOR_KEY. Exits with 1 if a file has errors.
+    /// from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
     Import(ImportArgs),
 }
 

@@ -7,7 +7,7 @@ use usher_config::Config;
 use usher_http::auth::KeyKind;
 
 /// The long-running roles.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Service {
     Serve,
     Command,

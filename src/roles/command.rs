@@ -87,8 +87,9 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let forward_timeout = Duration::from_millis(config.writer.patience_ms + 2_000);
     let forwarder = Forwarder::new(config.log.partitions, forward_timeout);
     let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
-    let staff = StaffRoutes { command_api: Some(routes.clone()), ..staff };
-    let routes = shared::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
+    let command_api = Some(routes.clone());
+    let (routes, site_gate) = shared::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
+    let staff = StaffRoutes { command_api, gate: Some(site_gate), ..staff };
 
     // While snapshots are downloading, commands are refused instead of waiting for Postgres.
     let gate = ApiGate::new(download.is_none());

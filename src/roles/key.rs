@@ -9,8 +9,8 @@ use usher_text::terminal;
 
 use crate::cli::KeyKind;
 
-/// Prints a new key and the settings for it. An API key's settings contain only its hash.
-pub(crate) fn generate(kind: KeyKind) -> ExitCode {
+/// Prints a new key and, unless `plain` is set, the settings for it. An API key's settings contain only its hash.
+pub(crate) fn generate(kind: KeyKind, plain: bool) -> ExitCode {
     let kind = match kind {
         KeyKind::Operator => auth::KeyKind::Operator,
         KeyKind::BoxOffice => auth::KeyKind::BoxOffice,
@@ -18,6 +18,9 @@ pub(crate) fn generate(kind: KeyKind) -> ExitCode {
         KeyKind::Reader => auth::KeyKind::Reader,
         KeyKind::Merchant => auth::KeyKind::Merchant,
         KeyKind::Channel => auth::KeyKind::Channel,
+        KeyKind::Pass | KeyKind::Receipt if plain => {
+            return terminal::print(&format!("{}\n", auth::generate_secret()));
+        }
         KeyKind::Pass | KeyKind::Receipt => return generate_signing_key(),
         KeyKind::Webhook => {
             return terminal::print(&format!("{}\n", webhooks::generate_secret().expose_secret()));
@@ -26,6 +29,9 @@ pub(crate) fn generate(kind: KeyKind) -> ExitCode {
     let name = kind.name();
     let (key, config) = auth::generate_key(&format!("{name}-1"), kind);
     let (key, hash) = (key.expose_secret(), config.sha256);
+    if plain {
+        return terminal::print(&format!("{key}\n"));
+    }
     terminal::print(&format!(
         "key (shown once): {key}\nfor the settings:  {{ name = \"{name}-1\", kind = \"{name}\", sha256 = \"{hash}\" }}\n"
     ))

@@ -3,14 +3,13 @@
 mod permissions;
 
 use std::convert::Infallible;
-use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::OptionFuture;
 use secrecy::{ExposeSecret, SecretString};
-use tracing::{info, warn};
+use tracing::{error, info, warn};
 use usher_backup::extract;
 use usher_backup::inventory::{DRAW_KEY_FILE, LOG_FILE, OPERATOR_HASH_FILE, PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_command::http::CommandState;
@@ -53,6 +52,12 @@ const STARTUP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct ServeOptions {
+    /// Address to listen on, e.g. 0.0.0.0:8080. Overrides `http.listen`, whose default is 127.0.0.1:8080.
+    #[arg(long, value_name = "HOST:PORT")]
+    listen: Option<String>,
+    /// Directory for the log and the keys. Overrides `data.dir`, whose default is ./data.
+    #[arg(long, value_name = "DIR")]
+    data: Option<PathBuf>,
     /// Add a sample opening that opens in 30 seconds.
     #[arg(long)]
     sample: bool,
@@ -62,7 +67,13 @@ pub(crate) struct ServeOptions {
 }
 
 /// Runs all roles until shutdown.
-pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdown) -> Result<(), RoleError> {
+pub(crate) async fn run(
+    mut config: Config,
+    options: ServeOptions,
+    shutdown: Shutdown,
+) -> Result<(), RoleError> {
+    config.http.listen = options.listen.unwrap_or(config.http.listen);
+    config.data.dir = options.data.unwrap_or(config.data.dir);
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
@@ -133,6 +144,8 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
     let writing = LogWriterContext { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
     let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
+    let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
+    let (commands, site_gate) = shared::with_gate(&config, &state, commands, None, stop.clone());
     let staff = StaffRoutes {
         role: "serve",
         registrar: Arc::clone(&registrar),
@@ -141,9 +154,8 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
         command_api: None,
         join_rates,
         extract_log,
+        gate: Some(site_gate),
     };
-    let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
-    let commands = shared::with_gate(&config, &state, commands, None, stop.clone());
     let query_config = shared::query_config(&config);
     let background_task =
         memory_store::run_maintenance(queues.clone(), bookings.clone(), snapshots, stop.clone());
@@ -190,7 +202,11 @@ pub(crate) async fn run(config: Config, options: ServeOptions, shutdown: Shutdow
         };
         let supervised = tokio::select! {
             Err(error) = start.finish_and_monitor(check_health, &registrar, &state, options.sample, demo.as_ref()) => Err(error),
-            fault = file.failed() => Err(RoleError::Other(format!("the log's storage failed: {fault}"))),
+            fault = file.failed() => {
+                // Alerts on the log must see this. The error that ends the process is not a log line.
+                error!(%fault, "the log's storage failed; stopping");
+                Err(other_error(format!("{}: {fault}", dir.join(LOG_FILE).display())))
+            }
             () = stop.cancelled() => Ok(()),
         };
         // A process that cannot write must not appear healthy, so it exits and can be restarted.
@@ -223,7 +239,7 @@ fn open_log(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> 
     })?;
     let opened = EmbeddedLog::open(&dir.join(LOG_FILE), partitions);
     let log = opened.map_err(|error| match error {
-        OpenError::Locked(_) => RoleError::Log(error, "stop it, or set another data.dir (USHER_DATA__DIR)"),
+        OpenError::Locked(_) => RoleError::Log(error, "stop it, or set another data.dir (--data)"),
         _ => RoleError::Log(error, "nothing in it was changed"),
     })?;
     Ok(Arc::new(log))
@@ -290,10 +306,15 @@ impl Startup {
 fn load_or_generate_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
     let file = dir.join(name);
     if !file.exists() {
-        text_file::replace(dir, name, &auth::generate_secret())?;
+        write_key_file(dir, name, &auth::generate_secret())?;
         info!(file = %file.display(), "generated a secret key");
     }
-    Ok(SecretString::from(fs::read_to_string(file)?.trim().to_owned()))
+    Ok(SecretString::from(text_file::read(&file).map_err(RoleError::Other)?.trim().to_owned()))
+}
+
+fn write_key_file(dir: &Path, name: &str, text: &str) -> Result<(), RoleError> {
+    text_file::replace(dir, name, text)
+        .map_err(|error| other_error(format!("{}: {error}", dir.join(name).display())))
 }
 
 /// Loads or generates the signing key in the file `name`, and returns it if it `is_needed`.
@@ -338,12 +359,12 @@ fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySource), RoleError>
     }
     let file = dir.join(OPERATOR_HASH_FILE);
     let (sha256, source): (Hash, _) = if file.exists() {
-        let text = fs::read_to_string(&file)?;
+        let text = text_file::read(&file).map_err(RoleError::Other)?;
         let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));
         (text.trim().parse().map_err(unreadable)?, KeySource::FirstStart)
     } else {
         let (key, generated) = auth::generate_key("operator", KeyKind::Operator);
-        text_file::replace(dir, OPERATOR_HASH_FILE, &generated.sha256.to_string())?;
+        write_key_file(dir, OPERATOR_HASH_FILE, &generated.sha256.to_string())?;
         let key = key.expose_secret();
         terminal::print(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
         (generated.sha256, KeySource::ThisStart)

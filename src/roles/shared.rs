@@ -8,7 +8,8 @@ use axum::Router;
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 use usher_command::draw_keys::DrawKeys;
-use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
+use usher_command::http::gate::Gate;
+use usher_command::http::{CommandState, Forwarder, JoinRateLimits};
 use usher_command::writer::{Snapshots, WriterConfig};
 use usher_config::Config;
 use usher_http::peer::Proxies;
@@ -32,14 +33,17 @@ pub(crate) fn advertised_url(config: &Config, listening: SocketAddr) -> String {
 /// Returns the advertised URL for a role that other instances connect to, and fails if it is not a usable
 /// URL.
 pub(crate) fn validated_advertised_url(config: &Config, listening: SocketAddr) -> Result<String, RoleError> {
-    let setting_error =
-        |why: String| Err(RoleError::Setting(format!("http.advertise (USHER_HTTP__ADVERTISE): {why}")));
-    let address = advertised_url(config, listening);
     if config.http.advertise.trim().is_empty() && listening.ip().is_unspecified() {
-        return setting_error(format!(
+        return Err(advertise_error(&format!(
             "required, because other instances cannot reach this one at {listening}"
-        ));
+        )));
     }
+    let address = advertised_url(config, listening);
+    check_advertised_url(&address).map(|()| address)
+}
+
+/// Fails unless `address` is a plain HTTP origin.
+pub(crate) fn check_advertised_url(address: &str) -> Result<(), RoleError> {
     let plain = address.parse::<axum::http::Uri>().is_ok_and(|uri| {
         uri.scheme_str() == Some("http")
             && uri.authority().is_some()
@@ -47,10 +51,14 @@ pub(crate) fn validated_advertised_url(config: &Config, listening: SocketAddr) -
             && uri.query().is_none()
     });
     if plain {
-        Ok(address)
+        Ok(())
     } else {
-        setting_error(format!("`{address}` is not a URL like http://10.0.0.7:8081"))
+        Err(advertise_error(&format!("`{address}` is not a URL like http://10.0.0.7:8081")))
     }
+}
+
+fn advertise_error(why: &str) -> RoleError {
+    RoleError::Setting(format!("http.advertise (USHER_HTTP__ADVERTISE): {why}"))
 }
 
 /// Builds the join rate limits from the settings.
@@ -154,10 +162,10 @@ pub(crate) fn with_gate(
     api: Router,
     forwarder: Option<&Forwarder>,
     stop: CancellationToken,
-) -> Router {
-    let (routes, upkeep) = gate::router(&config.gate.room_url, &config.gate.sites, state, &api, forwarder);
-    tokio::spawn(stop.run_until_cancelled_owned(upkeep));
-    api.merge(routes)
+) -> (Router, Gate) {
+    let gate = Gate::new(&config.gate.room_url, &config.gate.sites, state, &api, forwarder);
+    tokio::spawn(stop.run_until_cancelled_owned(gate.upkeep()));
+    (api.merge(gate.router()), gate)
 }
 
 /// The query role's settings.

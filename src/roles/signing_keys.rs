@@ -1,16 +1,16 @@
 //! The subcommands that read and change the key register.
 
 use clap::Subcommand;
-use secrecy::ExposeSecret;
-use tracing::{info, warn};
 use usher_backup::inventory::{PASS_KEY_FILE, RECEIPT_KEY_FILE};
 use usher_config::Config;
 use usher_events::event::{KeyAction, KeyPurpose};
 use usher_events::ids::OpeningId;
 use usher_http::key_ring::KeyRing;
 use usher_keys::KeyStore;
-use usher_runtime::{RoleError, connect, key_rings, other_error};
-use usher_text::terminal;
+use usher_runtime::{RoleError, key_rings, other_error};
+use usher_text::{terminal, text_file};
+
+use super::key_location::KeyLocation;
 
 /// Manage signing keys, in the database if `postgres.url` is set, otherwise in the data directory.
 #[derive(Debug, Clone, Subcommand)]
@@ -25,36 +25,36 @@ pub(crate) enum SigningKeysAction {
     },
 }
 
-fn open_key_store(config: &Config) -> Result<KeyStore, RoleError> {
-    let has_database = !config.postgres.url.expose_secret().is_empty();
-    if has_database { connect::key_store(config) } else { Ok(KeyStore::in_directory(&config.data.dir)) }
-}
-
 /// Records that a subject key was destroyed, so that a backup does not bring it back.
-pub(crate) async fn record_destroyed(config: &Config, opening: OpeningId) -> Result<(), RoleError> {
-    let store = open_key_store(config)?;
+pub(super) async fn record_destroyed(store: &KeyStore, opening: OpeningId) -> Result<(), RoleError> {
     let Some(mut register) = store.read().await.map_err(other_error)? else {
-        warn!("there is no key store yet: destroy the key again after restoring a backup");
+        terminal::note("there is no key store yet: destroy the key again after restoring a backup");
         return Ok(());
     };
+    if register.destroyed().any(|recorded| *recorded == opening) {
+        return Ok(());
+    }
     register.record(KeyAction::Destroyed { opening }, "usher subjects");
     store.merge(&register).await.map_err(other_error)
 }
 
 /// Runs `usher signing-keys`.
 pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result<(), RoleError> {
-    let store = open_key_store(&config)?;
-    let has_database = !matches!(store, KeyStore::Directory(_));
-    let absent = || other_error("no key store found: check data.dir or postgres.url");
+    let location = KeyLocation::find(&config)?;
+    let store = location.key_store(&config)?;
+    let absent = || other_error(format!("found no key store in {location}: check data.dir or postgres.url"));
     let mut register = store.read().await.map_err(other_error)?.ok_or_else(absent)?;
     let mut keys = Vec::new();
     for (purpose, name, configured, file) in [
         (KeyPurpose::Passes, "pass", &config.pass.keys, PASS_KEY_FILE),
         (KeyPurpose::Receipts, "receipt", &config.receipt.keys, RECEIPT_KEY_FILE),
     ] {
-        let generated = std::fs::read_to_string(config.data.dir.join(file)).ok();
-        let generated =
-            generated.filter(|_| configured.is_empty() && !has_database).map(|secret| secret.trim().into());
+        let generated = match &location {
+            KeyLocation::Directory(dir) if configured.is_empty() && dir.join(file).exists() => {
+                Some(text_file::read(&dir.join(file)).map_err(RoleError::Other)?.trim().into())
+            }
+            _ => None,
+        };
         let ring = key_rings::signing_key_pairs(configured, generated).map_err(other_error)?;
         let active =
             if ring.is_empty() { Vec::new() } else { KeyRing::new(ring).map_err(other_error)?.active() };
@@ -84,7 +84,9 @@ pub(crate) async fn run_action(config: Config, act: SigningKeysAction) -> Result
     for (_, _, key) in keys.into_iter().filter(|(_, is_active, _)| !is_active) {
         register.record(KeyAction::Removed { id: key.id, public_key: key.x }, "usher signing-keys");
     }
-    store.merge(&register).await.map_err(other_error)?;
-    info!(id, "removed the signing key; running instances refuse it within two seconds");
+    store.merge(&register).await.map_err(other_error).and(location.restore_ownership())?;
+    terminal::print(&format!(
+        "removed the signing key `{id}`; running instances refuse it within two seconds\n"
+    ));
     Ok(())
 }

@@ -16,6 +16,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio_util::sync::CancellationToken;
 use usher_command::http::JoinRateLimits;
+use usher_command::http::gate::Gate;
 use usher_config::Config;
 use usher_http::auth::Keys;
 use usher_http::body::Json;
@@ -56,6 +57,8 @@ pub(super) struct StaffRoutes {
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
     /// The log from which extracts for auditors are made; `None` in a role that does not offer them.
     pub(super) extract_log: Option<ExtractLog>,
+    /// The gate, in a role that serves it.
+    pub(super) gate: Option<Gate>,
 }
 
 impl StaffRoutes {
@@ -77,6 +80,7 @@ impl StaffRoutes {
             command_api: None,
             join_rates: None,
             extract_log: None,
+            gate: None,
         })
     }
 

@@ -3,16 +3,16 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use secrecy::ExposeSecret;
 use tokio_util::sync::CancellationToken;
-use tracing::info;
-use usher_command::claims::{Claims, KeyFiles, KeyStoreError, SubjectKeyStore};
+use usher_command::claims::{Claims, KeyFiles, SubjectKeyStore};
 use usher_command::writer::Writers;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
-use usher_runtime::{RoleError, connect};
+use usher_runtime::{RoleError, other_error};
 use usher_text::terminal;
 
+use super::key_location::KeyLocation;
+use super::signing_keys;
 use crate::cli::SubjectsAction;
 
 /// Returns the subject key store in a data directory.
@@ -42,24 +42,44 @@ pub(crate) fn spawn_key_expiry(
 
 /// Runs `usher subjects list` or `destroy`.
 pub(crate) async fn run_action(config: Config, act: SubjectsAction) -> Result<(), RoleError> {
-    let has_database = !config.postgres.url.expose_secret().is_empty();
-    let store =
-        if has_database { connect::subject_keys(&config)? } else { store_in_directory(&config.data.dir) };
-    let failed = |fault: KeyStoreError| RoleError::Other(fault.to_string());
+    let location = KeyLocation::find(&config)?;
+    let store = location.subject_keys(&config)?;
     match act {
         SubjectsAction::List => {
-            for opening in store.openings().await.map_err(failed)? {
-                terminal::print(&format!("{opening}\n"));
+            let mut openings = store.openings().await.map_err(other_error)?;
+            openings.sort();
+            if openings.is_empty() {
+                terminal::note(&format!("no opening has a subject key in {location}"));
             }
+            terminal::print(&openings.iter().map(|opening| format!("{opening}\n")).collect::<String>());
+            Ok(())
         }
         SubjectsAction::Destroy { opening } => {
-            let opening = OpeningId::new(&opening).map_err(|error| RoleError::Other(error.to_string()))?;
-            if !store.destroy(&opening).await.map_err(failed)? {
-                return Err(RoleError::Other(format!("the opening `{opening}` has no subject key")));
-            }
-            super::signing_keys::record_destroyed(&config, opening.clone()).await?;
-            info!(%opening, "destroyed the subject key; running instances drop it within a minute");
+            let destroyed = destroy(&config, &location, &*store, opening).await;
+            destroyed.and(location.restore_ownership())
         }
     }
+}
+
+/// Destroys a subject key. Repeating this succeeds, and completes a run that was interrupted.
+async fn destroy(
+    config: &Config,
+    location: &KeyLocation,
+    store: &dyn SubjectKeyStore,
+    opening: OpeningId,
+) -> Result<(), RoleError> {
+    let outcome = if store.destroy(&opening).await.map_err(other_error)? {
+        format!(
+            "destroyed the subject key of `{opening}` in {location}; running instances drop it within a minute\n"
+        )
+    } else if store.destroyed().await.map_err(other_error)?.contains(&opening) {
+        format!("the subject key of `{opening}` in {location} was already destroyed\n")
+    } else {
+        return Err(other_error(format!(
+            "the opening `{opening}` has no subject key in {location}; see `usher subjects list`"
+        )));
+    };
+    signing_keys::record_destroyed(&location.key_store(config)?, opening).await?;
+    terminal::print(&outcome);
     Ok(())
 }

@@ -49,7 +49,7 @@ pub(crate) struct Webhooks {
     retry_policy: RetryPolicy,
 }
 
-fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
+pub(super) fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
     let build = |config: &Config| {
         Receiver::from_configs(config.webhooks.receivers.clone())
             .map_err(|error| RoleError::Setting(format!("webhooks.receivers: {error}")))

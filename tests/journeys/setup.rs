@@ -1,5 +1,6 @@
 //! Tests of the documented ways to run usher, and of its output for operators.
 
+pub(crate) mod command_line;
 pub(crate) mod compose;
 pub(crate) mod demo;
 pub(crate) mod modes;

@@ -43,7 +43,8 @@ fn restrict_directory(dir: &Path) -> io::Result<()> {
 }
 
 fn restrict_path(path: &Path) -> io::Result<()> {
-    let mode = fs::metadata(path)?.permissions().mode();
+    let named = |error: io::Error| io::Error::new(error.kind(), format!("{}: {error}", path.display()));
+    let mode = fs::metadata(path).map_err(named)?.permissions().mode();
     if mode & WORLD_BITS == 0 || mode & STICKY_BIT != 0 {
         return Ok(());
     }

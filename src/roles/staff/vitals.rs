@@ -12,6 +12,7 @@ use axum::http::HeaderMap;
 use parking_lot::Mutex;
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
+use usher_command::http::gate::{Gate, SiteStatus};
 use usher_config::Config;
 use usher_events::time::Timestamp;
 use usher_http::auth::Keys;
@@ -132,12 +133,16 @@ struct VitalsDocument {
     /// Whether an issuer of entry claims is configured on this instance. A restricted opening needs one on the
     /// `command` instances; to ask one of those, use `POST /v1/vitals`.
     has_claim_issuer: bool,
+    /// The sites behind the gate whose openings the caller may see. Only `serve` and `command` have the gate; to ask one
+    /// of those, use `POST /v1/vitals`.
+    gate_sites: Vec<SiteStatus>,
 }
 
 struct VitalsState {
     instance: Uuid,
     role: &'static str,
     has_claim_issuer: bool,
+    gate: Option<Gate>,
     keys: Keys,
     readiness: Readiness,
     store: KeyStore,
@@ -154,6 +159,7 @@ pub(super) fn routes(
         instance: Uuid::new_v4(),
         role: staff.role,
         has_claim_issuer: !config.claims.issuers.is_empty(),
+        gate: staff.gate.clone(),
         keys: staff.registrar.keys.clone(),
         readiness: layers.readiness.clone(),
         store: staff.registrar.store.clone(),
@@ -200,12 +206,16 @@ async fn vitals(
     _: Query<NoParams>,
     headers: HeaderMap,
 ) -> Result<Json<VitalsDocument>, Problem> {
-    state.keys.caller(&headers)?.authorize_staff_read(None)?;
+    let caller = state.keys.caller(&headers)?;
+    caller.authorize_staff_read(None)?;
+    let mut gate_sites = state.gate.as_ref().map(Gate::sites).unwrap_or_default();
+    gate_sites.retain(|site| caller.authorize_staff_read(Some(&site.opening)).is_ok());
     let clock_off_ms = clock_skew_ms(&state.store).await;
     Ok(Json(VitalsDocument {
         instance: state.instance,
         role: state.role,
         has_claim_issuer: state.has_claim_issuer,
+        gate_sites,
         traffic: state.traffic.lock().clone(),
         clock_off_ms,
         server_time: Timestamp::now().to_rfc3339(),
