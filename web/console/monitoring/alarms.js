@@ -53,6 +53,17 @@ function noDataAlarm(sale) {
   );
 }
 
+/** The hostnames of sites behind the gate, for a message. @param {{url: string}[]} sites */
+export const siteNames = (sites) => sites.map(({ url }) => new URL(url).host).join(", ");
+
+/** @type {Alarm} */
+function bypassAlarm({ watch: monitor }) {
+  const sites = monitor.gateSites.filter(({ bypass }) => bypass);
+  return (
+    sites.length > 0 && { name: "bypass", says: messages.bypassed(siteNames(sites)), more: messages.bypassedDetail }
+  );
+}
+
 /** @type {Alarm} */
 const untrustedProxyAlarm = ({ watch: monitor }) =>
   monitor.instances.some((instance) => instance.proxy) && {
@@ -195,6 +206,7 @@ const deviceClockAlarm = ({ watch: { instances, serverAheadMs: skewMs } }) =>
 export function activeAlarm(sale) {
   const alarms = [
     noDataAlarm,
+    bypassAlarm,
     untrustedProxyAlarm,
     admissionsStuckAlarm,
     serverClockAlarm,

@@ -60,6 +60,8 @@ export class SaleMonitor {
    * @type {string | null}
    */
   earlierMessage = null;
+  /** The sites behind the gate, as last reported. @type {Schemas["GateSite"][]} */
+  #allGateSites = [];
   /** @type {Map<string, InstanceVitals>} */
   #vitalsByInstance = new Map();
   /** @type {import("./pace.js").SoldMinute[]} */
@@ -74,6 +76,12 @@ export class SaleMonitor {
 
   get instances() {
     return [...this.#vitalsByInstance.values()];
+  }
+
+  /** The sites whose visitors queue in the selected opening: the configured one, or a successor such as `shop--17`. */
+  get gateSites() {
+    const configured = this.#shell.opening.replace(/--\d+$/, "");
+    return this.#allGateSites.filter(({ opening }) => opening === configured);
   }
 
   /** Makes the next refresh reload the staff actions and the policy. Called after a command. */
@@ -140,6 +148,8 @@ export class SaleMonitor {
     for (const method of ["GET", "POST"]) {
       const vitals = await this.#shell.desk.request(method, "/v1/vitals");
       this.#vitalsByInstance.set(`${vitals.role} ${vitals.instance}`, { ...vitals, heardAt: Date.now() });
+      // `query` does not have the gate, and releases up to 0.4.0 do not report it.
+      if (vitals.role !== "query" && vitals.gate_sites) this.#allGateSites = vitals.gate_sites;
       if (vitals.role === "serve") return;
     }
   }

@@ -1,8 +1,8 @@
 // @ts-check
-// The console's footer: a timeline of the sale, and the pause, message and close buttons.
+// The console's footer: a timeline of the sale, and the pause, bypass, message and close buttons.
 
 import { button, byId, html, redraw } from "../widgets/markup.js";
-import { close, message, pause, resume } from "./sale-actions.js";
+import { bypass, close, message, pause, protect, resume } from "./sale-actions.js";
 import { formatShortTime } from "../localization/localization.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/sale-status.messages.js";
@@ -64,6 +64,10 @@ export function renderFooter(shell) {
       "data-does": action.name,
       ...attributes,
     });
+  const sites = shell.watch.gateSites;
+  const bypassSwitch = sites.some((site) => site.bypass)
+    ? twoLineButton(protect, [messages.protect, messages.protectHint], { name: "bypass" })
+    : twoLineButton(bypass, [messages.bypass, messages.bypassHint], { name: "bypass" });
   redraw(
     byId("dock"),
     html(
@@ -72,6 +76,7 @@ export function renderFooter(shell) {
       state === "paused"
         ? twoLineButton(resume, [messages.resume, messages.resumeHint], { name: "pause" })
         : twoLineButton(pause, [messages.pause, messages.pauseHint], { name: "pause", disabled: state !== "open" }),
+      sites.length > 0 && bypassSwitch,
     ),
     html("div", { class: "timeline" }, timeline(shell)),
     html(

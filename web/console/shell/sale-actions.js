@@ -1,6 +1,7 @@
 // @ts-check
 // Operator actions that affect the whole sale. Pausing needs no confirmation, because it can be undone.
 
+import { siteNames } from "../monitoring/alarms.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { button, html } from "../widgets/markup.js";
 import { confirmDialog, showDialog, reasonField } from "../widgets/dialogs.js";
@@ -33,6 +34,24 @@ export async function admit(shell, count) {
   const response = await shell.send("", "PUT", `/admissions/${uuid()}`, { count });
   if (response) shell.tell(messages.admitted(formatPeople(response.count)));
 }
+
+/** Lets everybody through to the sites of the selected opening, after a confirmation. @param {Shell} shell */
+export async function bypass(shell) {
+  const [sites, reason] = [shell.watch.gateSites, reasonField()];
+  const isConfirmed = await confirmDialog({
+    title: messages.bypassTitle(siteNames(sites)),
+    lines: [messages.bypassEffect],
+    fields: [reason.label],
+    danger: true,
+    no: messages.keepQueue,
+    yes: messages.startBypass,
+  });
+  if (isConfirmed) await shell.send("", "PUT", "/gate/bypass", {}, reason.input.value, sites[0].opening);
+}
+
+/** Ends the bypass. @param {Shell} shell */
+export const protect = (shell) =>
+  shell.send(messages.bypassEnded, "DELETE", "/gate/bypass", undefined, undefined, shell.watch.gateSites[0].opening);
 
 /** Opens the dialog that sets or removes the message to all waiting visitors. @param {Shell} shell */
 export async function message(shell) {

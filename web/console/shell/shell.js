@@ -268,8 +268,8 @@ export class Shell {
   // --- Requests for the selected opening ---
 
   /** @param {string} path May already contain a query string @param {QueryParams} params */
-  #url(path, params) {
-    return `/v1/openings/${encodeURIComponent(this.opening)}${path}${queryString(params).replace("?", path.includes("?") ? "&" : "?")}`;
+  #url(path, params, opening = this.opening) {
+    return `/v1/openings/${encodeURIComponent(opening)}${path}${queryString(params).replace("?", path.includes("?") ? "&" : "?")}`;
   }
 
   /** Sends a GET request for a path below the selected opening. @param {string} path @param {QueryParams} [params] */
@@ -340,9 +340,8 @@ export class Shell {
 
   /** Sends a command without showing its result, for actions with several steps. Throws `ApiError` if it fails.
    * @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
-  async command(method, path, body, reason) {
-    const { opening } = this;
-    const response = await this.desk.command(method, this.#url(path, { reason: reason?.trim() }), body);
+  async command(method, path, body, reason, opening = this.opening) {
+    const response = await this.desk.command(method, this.#url(path, { reason: reason?.trim() }, opening), body);
     if (response.as_of) this.saw(opening, response.as_of);
     return response;
   }
@@ -350,10 +349,10 @@ export class Shell {
   /** Sends a command and shows the success or error message. Returns null if the command failed.
    * @param {string} successMessage @param {string} method @param {string} path @param {unknown} [body]
    * @param {string} [reason] */
-  async send(successMessage, method, path, body, reason) {
+  async send(successMessage, method, path, body, reason, opening = this.opening) {
     this.tell("");
     try {
-      const response = await this.command(method, path, body, reason || this.reason);
+      const response = await this.command(method, path, body, reason || this.reason, opening);
       this.reason = "";
       this.tell(successMessage);
       return response;

@@ -6,7 +6,7 @@ import { activeAlarm, currentPause } from "../monitoring/alarms.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
 import { infoDialog } from "../widgets/dialogs.js";
-import { admit, message, resume } from "./sale-actions.js";
+import { admit, message, protect, resume } from "./sale-actions.js";
 import { formatTime, formatPeople, formatShortTime } from "../localization/localization.js";
 import { messages } from "./messages/sale-status.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -106,6 +106,8 @@ function bannerAction(name, shell) {
     case "unwell":
     case "lagging":
       return helpButton(messages.howToFix);
+    case "bypass":
+      return manageButton(messages.endBypass, () => protect(shell));
     case "stuck":
       return manageButton(messages.admitNow(count), () => admit(shell, count));
     case "sold-out":

@@ -27,6 +27,7 @@ const alarmName = (watch, status = {}) =>
       earlierMessage: null,
       serverAheadMs: 0,
       instances: [],
+      gateSites: [],
       receivers: [],
       acts: [],
       views: {},

@@ -33,6 +33,9 @@ export const en = {
   /** @param {string} people */
   soldOut: (people) => `Sold out, with ${people} still in the queue.`,
   soldOutDetail: "Post an announcement so that they can stop waiting.",
+  /** @param {string} sites */
+  bypassed: (sites) => `The queue is bypassed: ${sites} is unprotected.`,
+  bypassedDetail: "Everybody gets in without waiting.",
   /** @param {string} time */
   stillPaused: (time) => `Still paused, since ${time}.`,
   /** @param {string} people */

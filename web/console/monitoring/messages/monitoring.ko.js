@@ -25,6 +25,8 @@ export const ko = {
   concentratedBot: "매크로이거나 공용 네트워크일 수 있습니다.",
   soldOut: (people) => `매진되었는데 ${people}이 아직 기다립니다.`,
   soldOutDetail: "더 기다리지 않도록 공지하세요.",
+  bypassed: (sites) => `모두 통과 중: ${sites} 사이트가 보호되지 않습니다.`,
+  bypassedDetail: "누구나 대기 없이 들어갑니다.",
   stillPaused: (time) => `${time}부터 입장이 일시 중지되어 있습니다.`,
   stillPausedDetail: (people) => `${people}이 대기 중입니다.`,
   deviceClock: (seconds) => `서버와 이 기기의 시계가 ${seconds}초 다릅니다.`,

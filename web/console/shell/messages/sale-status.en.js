@@ -18,12 +18,24 @@ export const en = {
   resumeHint: "admissions",
   pause: "Pause",
   pauseHint: "admissions",
+  bypass: "Bypass…",
+  bypassHint: "the queue",
+  protect: "Protect",
+  protectHint: "the site",
 
   loadTestNotice: "This is a load test: all visitors are simulated.",
   /** @param {string} title */
   liveSaleNotice: (title) => `This is the live sale of “${title}”.`,
   admissionsPaused: "Admissions paused.",
   admissionsResumed: "Admissions resumed.",
+  /** @param {string} sites */
+  bypassTitle: (sites) => `Let everybody through to ${sites}?`,
+  bypassEffect:
+    "Everybody in the queue gets in at once. Nothing limits the number of visitors until you protect the site again.",
+  keepQueue: "Keep the queue",
+  startBypass: "Let everybody through",
+  endBypass: "Protect the site",
+  bypassEnded: "The site is protected again.",
   /** @param {string} people */
   admitted: (people) => `${people} admitted.`,
   /** @param {string} people */
