@@ -20,11 +20,8 @@ name: usher
 
 x-usher: &usher
   image: usher
-  build:
-    context: ..
-    args:
-      # The production profile, `dist`, takes several minutes longer to build.
-      PROFILE: release
+  # `migrate` builds the image. Parallel builds of one tag can fail, and no registry has it.
+  pull_policy: never
   read_only: true
   # Rehearsals that are started in the console write temporary files.
   tmpfs: ["/tmp:mode=1777"]
@@ -49,6 +46,11 @@ x-usher: &usher
 services:
   migrate:
     <<: *usher
+    build:
+      context: ..
+      args:
+        # The production profile, `dist`, takes several minutes longer to build.
+        PROFILE: release
     command: migrate
     depends_on:
       kafka: {condition: service_healthy}

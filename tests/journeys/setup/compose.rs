@@ -52,6 +52,20 @@ fn service_environment(service: &Value, deployment: &Deployment, data: &Path) ->
     environment
 }
 
+#[test]
+fn one_service_builds_the_image_and_the_others_do_not_pull_it() {
+    let services = compose_services();
+    let users = services.as_mapping().unwrap().values().filter(|service| service["image"] == "usher");
+    let (builders, others): (Vec<_>, Vec<_>) = users.partition(|service| service.get("build").is_some());
+    assert_eq!(builders, [&services["migrate"]]);
+    for service in others {
+        assert!(
+            service["pull_policy"] == "never" && service["depends_on"].get("migrate").is_some(),
+            "{service:?}"
+        );
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn compose_roles_sell_the_sample_and_pass_the_smoke_test_behind_the_proxy() {
     let _permit = machine::light_permit().await;
