@@ -13,6 +13,7 @@ function newSession(stored = new Map()) {
     now: () => Date.now(),
     remember: (name, value) => stored.set(name, value),
     recall: (name) => stored.get(name) ?? null,
+    namesStartingWith: (prefix) => [...stored.keys()].filter((name) => name.startsWith(prefix)),
     forget: (name) => stored.delete(name),
     ticketNow: () => Promise.reject(new Problem(503)),
   };
