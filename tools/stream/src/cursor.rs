@@ -13,7 +13,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::store::Checkpoint;
 
-use crate::vocabulary::PublicEvent;
+use crate::vocabulary::DetailedEvent;
 
 /// A position in each of several partitions, written as `PARTITION.OFFSET.FINGERPRINT` and joined by `_`. A position
 /// without a fingerprint, such as a response's `as_of`, cannot be checked against a log.
@@ -104,7 +104,7 @@ impl Serialize for EventCursor {
 #[non_exhaustive]
 pub struct ResumableEvent {
     #[serde(flatten)]
-    pub event: PublicEvent,
+    pub event: DetailedEvent,
     pub cursor: EventCursor,
 }
 
@@ -113,14 +113,14 @@ impl ResumableEvent {
     /// as their `position` does, so that continuing skips none of its events.
     pub fn for_record(
         partition: Partition,
-        events: Vec<PublicEvent>,
+        events: Vec<impl Into<DetailedEvent>>,
         after: Checkpoint,
     ) -> impl Iterator<Item = Self> {
         let (mut before, count) = (after, events.len());
         before.position = after.position.saturating_sub(1);
         before.cursor.n = after.cursor.n.saturating_sub(1);
         (1..).zip(events).map(move |(nth, event)| Self {
-            event,
+            event: event.into(),
             cursor: EventCursor::at([(partition, if nth == count { after } else { before })]),
         })
     }

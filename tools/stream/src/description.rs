@@ -7,7 +7,7 @@ use usher_projector::webhooks::Attributes;
 use utoipa::ToSchema;
 use utoipa::openapi::Components;
 
-use crate::vocabulary::{EventType, OpeningContext, Payload};
+use crate::vocabulary::{BookingDetails, EventType, OpeningContext, Payload, PaymentStatus};
 
 /// The file name of [`json_schema`], by which the AsyncAPI document refers to it.
 pub const SCHEMA_FILE: &str = "schema.json";
@@ -18,16 +18,26 @@ pub fn json_schema() -> Value {
     let mut components = Components::new();
     let (attributes, context) =
         (register::<Attributes>(&mut components), register::<OpeningContext>(&mut components));
+    let booking_details = register::<BookingDetails>(&mut components);
     let types = Payload::types(&mut components);
     let mut definitions = json!(components.schemas);
     // Make all policy fields optional. The API returns every field, but an event may omit those with default values.
     definitions[&*Policy::name()]["required"] = json!([]);
+    // The topic still has events that an older release published without these fields.
+    definitions[&*PaymentStatus::name()]["required"] = json!([]);
+    for part in definitions[&*BookingDetails::name()]["allOf"].as_array_mut().into_iter().flatten() {
+        part.as_object_mut().map(|schema| schema.remove("required"));
+    }
     let envelope = &mut definitions[&*Attributes::name()];
     envelope["description"] = json!("The CloudEvents attributes, which are those of the webhooks.");
     envelope["properties"]["subject"]["description"] = json!(
         "What the event is about: `openings/`, `showings/`, `tickets/`, `holds/` or `bookings/`, and the id."
     );
     for EventType { schema_name, name, summary, payload } in &types {
+        let mut data = vec![&context, payload];
+        if name.starts_with("booking.") || name.starts_with("refund.") {
+            data.push(&booking_details);
+        }
         definitions[schema_name] = json!({
             "description": summary,
             "type": "object",
@@ -37,7 +47,7 @@ pub fn json_schema() -> Value {
                 "type": {"const": name},
                 "position": {"type": "string", "description": "The log position after the event, as in `as_of`."},
                 "cursor": {"type": "string", "description": "Where `usher events --after` continues."},
-                "data": {"allOf": [context, payload]},
+                "data": {"allOf": data},
             },
         });
     }

@@ -8,17 +8,19 @@ use usher_events::ids::{HoldId, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::ledger::{self, Cause, Entry, refund_cause};
 use usher_events::plan::{Money, Showing};
 use usher_events::prices::Fares;
+use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 use usher_projector::booking::{NamedHall, SeatDescription};
 
 use super::UnknownReference;
 use super::payloads::Fact;
+use super::payments::VenuePayments;
 use crate::vocabulary::{
-    BookedSeats, BookingContext, Cancellation, Confirmation, HeldSeats, HoldDeadline, Move, NewHold, Payload,
-    Refund, SaleContext, Time, UnbookedPayment, VenuePayment,
+    BookedSeats, BookingContext, BookingDetails, Cancellation, Confirmation, HeldSeats, HoldDeadline, Move,
+    NewHold, Payload, Refund, SaleContext, Time, UnbookedPayment, VenuePayment,
 };
 
-/// One opening's halls, holds and unpaid refunds.
+/// One opening's halls, holds, payments and unpaid refunds.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Sales {
     halls: HashMap<PlanName, NamedHall>,
@@ -26,10 +28,15 @@ pub(super) struct Sales {
     /// All holds, including those that have ended, because a late payment for one can arrive at any time.
     holds: HashMap<HoldId, Hold>,
     due_refunds: HashMap<RefundId, DueRefund>,
+    venue_payments: VenuePayments,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 struct ShowingState {
+    title: String,
+    starts_at: Timestamp,
+    ends_at: Option<Timestamp>,
+    venue: Option<String>,
     plan: PlanName,
     /// The showing's earlier plans, oldest first: one for each time that its seats were reset.
     former_plans: Vec<PlanName>,
@@ -62,20 +69,51 @@ fn known<T>(value: Option<T>, kind: &'static str) -> Found<T> {
 
 impl Sales {
     /// Applies `event`. Returns a public event for each resulting entry in the seat ledger that has a webhook type.
-    pub(super) fn apply(&mut self, event: &Event) -> Found<Vec<Fact>> {
+    pub(super) fn apply(
+        &mut self,
+        event: &Event,
+        by_visitor: bool,
+    ) -> Found<Vec<(Fact, Option<BookingDetails>)>> {
         self.apply_setup(event);
         let entries = ledger::entries(event, None);
         let vacated = entries.first().map_or(&[][..], |first| first.seats);
         let mut facts = Vec::new();
         for entry in &entries {
+            self.venue_payments.apply(entry, event.at(), by_visitor);
             let Some(payload) = self.apply_entry(entry, vacated)? else { continue };
             let subject = match entry.booking {
                 Some(booking) => format!("bookings/{booking}"),
                 None => format!("holds/{}", known(entry.hold, "hold")?),
             };
-            facts.push((subject, payload));
+            let details = self.booking_details(entry, &payload)?;
+            facts.push(((subject, payload), details));
         }
         Ok(facts)
+    }
+
+    /// Describes the showing and the payment, if `payload` is about a booking or a refund.
+    fn booking_details(&self, entry: &Entry<'_>, payload: &Payload) -> Found<Option<BookingDetails>> {
+        let payment = |total| Some(self.venue_payments.status(entry, total));
+        let (booking, payment) = match payload {
+            Payload::BookingConfirmed(Confirmation { booked, .. })
+            | Payload::BookingCancelled(Cancellation { booked, .. })
+            | Payload::BookingMoved(Move { booked, .. }) => (&booked.booking, payment(booked.total.as_ref())),
+            Payload::BookingPaid(VenuePayment { booking, amount }) => (booking, payment(Some(amount))),
+            Payload::CodeReplaced(booking)
+            | Payload::RefundPaid(Refund { booking, .. })
+            | Payload::RefundDue(UnbookedPayment { refund: Refund { booking, .. }, .. }) => (booking, None),
+            _ => return Ok(None),
+        };
+        let (showing, hall) =
+            (self.showing(&booking.sale.showing)?, self.current_hall(&booking.sale.showing)?);
+        Ok(Some(BookingDetails {
+            title: showing.title.clone(),
+            starts_at: Time(showing.starts_at),
+            ends_at: showing.ends_at.map(Time),
+            venue: showing.venue.clone(),
+            hall: if hall.name.trim().is_empty() { showing.plan.to_string() } else { hall.name.clone() },
+            payment,
+        }))
     }
 
     fn apply_setup(&mut self, event: &Event) {
@@ -97,12 +135,14 @@ impl Sales {
     }
 
     fn set_showing(&mut self, showing: &Showing, is_reset: bool) {
-        let (plan, is_cancelled) = (showing.plan.clone(), showing.cancelled);
         let former_plans = self.showings.remove(&showing.showing).map_or_else(Vec::new, |mut former| {
             former.former_plans.extend(is_reset.then_some(former.plan));
             former.former_plans
         });
-        self.showings.insert(showing.showing.clone(), ShowingState { plan, former_plans, is_cancelled });
+        let Showing { showing, title, starts_at, ends_at, venue, plan, cancelled, .. } = showing.clone();
+        let state =
+            ShowingState { title, starts_at, ends_at, venue, plan, former_plans, is_cancelled: cancelled };
+        self.showings.insert(showing, state);
     }
 
     /// Applies one ledger entry, and returns its payload if it is published. `vacated` has the seats that a swap or

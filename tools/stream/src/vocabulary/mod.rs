@@ -4,6 +4,7 @@
 //! No event may expose data that the analytics schema omits: claims, subjects, sources, payment and booking
 //! references, staff names, reasons typed by staff, or the release times of withheld seats.
 
+mod details;
 mod opening;
 mod queue;
 mod sale;
@@ -17,6 +18,7 @@ use usher_projector::webhooks::{Attributes, WebhookKind};
 use utoipa::ToSchema;
 use utoipa::openapi::{Components, Ref};
 
+pub use self::details::*;
 pub use self::opening::*;
 pub use self::queue::*;
 pub use self::sale::*;

@@ -19,7 +19,8 @@ pub struct SaleContext {
     /// The sales channel that made the sale, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// Whether staff held or booked the seats for the venue itself. The API does not count house seats as sold.
+    /// Whether staff held or booked the seats, as at the box office. Such bookings count as revenue, but not in the
+    /// API's `sold`.
     pub house: bool,
 }
 
@@ -84,7 +85,7 @@ pub struct Confirmation {
     pub hold: HoldId,
     /// Whether the payment arrived after the hold expired.
     pub late: bool,
-    /// The amount paid or, if the visitor confirmed the booking, to be paid at the venue.
+    /// The booking's price, whether it is paid or `due`.
     pub amount: Option<Money>,
 }
 

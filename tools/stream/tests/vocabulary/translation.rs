@@ -1,11 +1,11 @@
 //! Tests which events a log produces.
 
 use serde_json::{Value, json};
-use usher_events::ids::OpeningId;
+use usher_events::ids::{OpeningId, Ticket};
 use usher_log::record::StoredRecord;
-use usher_opening::Command;
+use usher_opening::{Command, ShowingPatch};
 use usher_stream::translator::Selection;
-use usher_testing::simulated_sale::{ScriptedSale, shop, staff};
+use usher_testing::simulated_sale::{ScriptedSale, evening_showing, shop, staff};
 use usher_testing::small_sale::{pay_at_venue_sale, small_sale};
 
 use crate::support::{data_of, renumber, translate, try_translate};
@@ -50,6 +50,58 @@ fn a_payment_at_the_venue_carries_its_amount_and_only_later_cancellations_refund
         |kind| -> Value { data_of(&events, kind).iter().map(|data| data["amount"].clone()).collect() };
     assert_eq!(amounts("booking.paid"), json!([krw(22_000)]));
     assert_eq!(amounts("booking.cancelled"), json!([null, krw(11_000)]));
+}
+
+#[test]
+fn each_booking_event_says_whether_its_seats_are_paid_online_collected_or_due() {
+    let (mut sale, _) = pay_at_venue_sale();
+    let hold = sale.hold(Ticket::HOUSE, "A1");
+    sale.pay(hold, "cash");
+    let payments = |log: &[StoredRecord]| -> Value {
+        let events = translate(log);
+        let row = |event: &Value| {
+            let data = &event["data"];
+            assert_eq!(data["collected_at"].is_string(), data["collected"].is_object(), "{event}");
+            json!([
+                event["type"],
+                data["paid_online"]["amount"],
+                data["collected"]["amount"],
+                data["due"]["amount"]
+            ])
+        };
+        events
+            .iter()
+            .filter(|event| event["subject"].as_str().unwrap().starts_with("bookings/"))
+            .map(row)
+            .collect()
+    };
+    assert_eq!(
+        payments(&sale.log),
+        json!([
+            ["booking.confirmed", null, null, 33_000],
+            ["booking.confirmed", null, null, 22_000],
+            ["booking.cancelled", null, null, 22_000],
+            ["booking.paid", null, 22_000, null],
+            ["booking.cancelled", null, 11_000, null],
+            ["booking.confirmed", null, 11_000, null],
+        ])
+    );
+    assert_eq!(payments(&small_sale().log)[0], json!(["booking.confirmed", 22_000, null, null]));
+}
+
+#[test]
+fn a_booking_event_has_the_film_start_and_hall_of_its_time() {
+    let (mut sale, [_, booking]) = pay_at_venue_sale();
+    let patch = ShowingPatch { title: Some("Dune".to_owned()), ..ShowingPatch::default() };
+    sale.submit(staff(), Command::ChangeShowing { showing: evening_showing(), patch });
+    sale.pay_at_venue(booking, 22_000);
+    let events = translate(&sale.log);
+    let starts_at = &data_of(&events, "showing.added")[0]["starts_at"];
+    let showing = |data: &&Value| json!([data["title"], data["starts_at"], data["hall"]]);
+    assert_eq!(
+        data_of(&events, "booking.paid").iter().map(showing).collect::<Value>(),
+        json!([["Evening", starts_at, "Hall 1"], ["Dune", starts_at, "Hall 1"]])
+    );
 }
 
 #[test]

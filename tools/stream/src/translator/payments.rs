@@ -1,0 +1,42 @@
+//! Tracks which bookings are paid at the venue, and when.
+
+use std::collections::HashMap;
+
+use serde::{Deserialize, Serialize};
+use usher_events::ids::BookingId;
+use usher_events::ledger::{Cause, Entry};
+use usher_events::plan::Money;
+use usher_events::time::Timestamp;
+
+use crate::vocabulary::{PaymentStatus, Time};
+
+/// The bookings that their visitors confirmed or the box office sold, each with the time at which staff took the money.
+/// All other bookings were paid online.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct VenuePayments(HashMap<BookingId, Option<Timestamp>>);
+
+impl VenuePayments {
+    /// Applies a ledger entry of an event that happened at `at`.
+    pub(super) fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, by_visitor: bool) {
+        let is_confirmation = matches!(entry.cause, Cause::Booked { .. });
+        let is_collection = matches!(entry.cause, Cause::Paid(_)) || is_confirmation && entry.is_house();
+        if let Some(booking) = entry.booking.filter(|_| is_collection || is_confirmation && by_visitor) {
+            self.0.insert(booking, is_collection.then_some(at));
+        }
+    }
+
+    /// Returns how the entry's booking is paid for. `total` is the price of its remaining seats.
+    pub(super) fn status(&self, entry: &Entry<'_>, total: Option<&Money>) -> PaymentStatus {
+        let total = total.filter(|total| total.amount > 0).cloned();
+        match entry.booking.and_then(|booking| self.0.get(&booking)) {
+            None => PaymentStatus { paid_online: total, ..PaymentStatus::default() },
+            Some(None) => PaymentStatus { pay_at_venue: true, due: total, ..PaymentStatus::default() },
+            Some(Some(at)) => PaymentStatus {
+                pay_at_venue: !entry.is_house(),
+                collected_at: total.is_some().then_some(Time(*at)),
+                collected: total,
+                ..PaymentStatus::default()
+            },
+        }
+    }
+}
