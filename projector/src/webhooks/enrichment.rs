@@ -14,7 +14,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use usher_events::ids::{OpeningId, SeatId};
+use usher_events::ids::{OpeningId, SeatId, Ticket};
 use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
@@ -159,6 +159,17 @@ impl MessageEnricher {
     }
 }
 
+/// Returns the field that says how a new booking is paid for. `None` for a message that a release before 0.5.0 stored.
+fn payment_field(data: &Value) -> Option<&'static str> {
+    Some(
+        match (parse_field(data, "pay_at_venue")?, parse_field::<Ticket>(data, "ticket")? == Ticket::HOUSE) {
+            (true, _) => "due",
+            (false, true) => "collected",
+            (false, false) => "paid_online",
+        },
+    )
+}
+
 fn add_places_and_amount(
     data: &mut Value,
     event: SeatEvent,
@@ -182,7 +193,14 @@ fn add_places_and_amount(
     data["places"] = json!(described.places);
     match event {
         SeatEvent::Held | SeatEvent::HoldEnded | SeatEvent::Moved => {}
-        SeatEvent::Booked => data["amount"] = json!(described.amount),
+        SeatEvent::Booked => {
+            data["amount"] = json!(described.amount);
+            if described.amount.is_some_and(|total| total.amount > 0)
+                && let Some(field) = payment_field(data)
+            {
+                data[field] = data["amount"].clone();
+            }
+        }
         SeatEvent::Cancelled => {
             data["amount"] = json!(described.amount.filter(|_| !data["refund"].is_null()))
         }

@@ -62,7 +62,7 @@ pub(crate) fn messages_for_receivers(
 ) -> Vec<AddressedMessage> {
     let mut all = Vec::new();
     for located in events {
-        for (part, (kind, subject, data)) in (0..).zip(webhook_payloads(&located.event)) {
+        for (part, (kind, subject, data)) in (0..).zip(webhook_payloads(located)) {
             let interested = receivers.iter().filter(|receiver| {
                 receiver.is_subscribed(&located.opening, kind) && was_registered(&receiver.name, located)
             });
@@ -96,7 +96,8 @@ fn cloud_event(
 }
 
 /// Returns the type, subject and data of each webhook that an event produces.
-fn webhook_payloads(event: &Event) -> Vec<(WebhookKind, String, Value)> {
+fn webhook_payloads(located: &PositionedEvent) -> Vec<(WebhookKind, String, Value)> {
+    let event = &*located.event;
     if let Event::ShowingChanged(ShowingChanged { showing, .. })
     | Event::HallChanged(HallChanged { showing, .. }) = event
     {
@@ -133,11 +134,15 @@ fn webhook_payloads(event: &Event) -> Vec<(WebhookKind, String, Value)> {
     }
     let entries = ledger::entries(event, None);
     let vacated = entries.first().map_or(&[][..], |first| first.seats);
-    entries.iter().filter_map(|entry| entry_payload(entry, vacated)).collect()
+    entries.iter().filter_map(|entry| entry_payload(entry, vacated, located.by_visitor)).collect()
 }
 
 /// Returns the webhook for a ledger entry, if any. `vacated` holds the seats that a swap or move gave up.
-fn entry_payload(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(WebhookKind, String, Value)> {
+fn entry_payload(
+    entry: &Entry<'_>,
+    vacated: &[SeatId],
+    by_visitor: bool,
+) -> Option<(WebhookKind, String, Value)> {
     let Entry { seats, remaining, reference, refund, .. } = entry;
     let (kind, mut data) = match entry.cause {
         Cause::Held => (WebhookKind::SeatsHeld, json!({"seats": seats})),
@@ -148,9 +153,10 @@ fn entry_payload(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(WebhookKind, 
         }
         Cause::Released => (WebhookKind::HoldReleased, json!({"seats": seats})),
         Cause::Expired => (WebhookKind::HoldExpired, json!({"seats": seats})),
-        Cause::Booked { late } => {
-            (WebhookKind::BookingConfirmed, json!({"seats": seats, "reference": reference, "late": late}))
-        }
+        Cause::Booked { late } => (
+            WebhookKind::BookingConfirmed,
+            json!({"seats": seats, "reference": reference, "late": late, "pay_at_venue": by_visitor}),
+        ),
         Cause::Paid(amount) => (WebhookKind::BookingPaid, json!({"amount": amount})),
         Cause::Cancelled => {
             (WebhookKind::BookingCancelled, json!({"freed": seats, "remaining": remaining, "refund": refund}))
