@@ -51,7 +51,7 @@ def seating(name, rows):
 class Sale:
     """One opening, as its visitors, staff and kiosk use it."""
 
-    def __init__(self, opening, opens_in=timedelta()):
+    def __init__(self, opening, opens_in=timedelta(), title=None):
         self.path, now = f"/v1/openings/{opening}", datetime.now(UTC)
         tomorrow = (now + timedelta(days=1)).isoformat()
         prices = {
@@ -64,7 +64,7 @@ class Sale:
             {"showing": "sat-gangnam", "title": "Parasite", "venue": "Gangnam", "plan": "gangnam-1"},
         ]
         schedule = {
-            "title": opening.capitalize(),
+            "title": title or opening.capitalize(),
             "opens_at": (now + opens_in).isoformat(),
             "closes_at": tomorrow,
             "policy": {"enter_within_s": 3600},
@@ -158,7 +158,7 @@ def sell_premiere():
 def sell_all():
     sell_premiere()
     Sale("encore").sell(pair_orders("fri-gangnam", 2))
-    Sale("rehearsal-1").sell(pair_orders("fri-gangnam", 1))
+    Sale("rehearsal-1", title="A rehearsal").sell(pair_orders("fri-gangnam", 1))
     Sale("preview", opens_in=timedelta(hours=12))
 
 

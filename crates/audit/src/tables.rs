@@ -9,6 +9,7 @@ mod openings;
 mod refusals;
 mod seat_labels;
 mod seats;
+mod showings;
 mod times;
 mod visitors;
 
@@ -135,6 +136,18 @@ impl<'a> Table<'a> {
             .with_last_column("as_of_at", ColumnType::Time, history.last.0.at.into())
     }
 
+    /// Returns the table's earlier version `name`, which lacks the columns `added`.
+    fn earlier_version(mut self, name: &'static str, added: &[&str]) -> Self {
+        let kept: Vec<bool> = self.columns.iter().map(|(column, _)| !added.contains(column)).collect();
+        self.columns.retain(|(column, _)| !added.contains(column));
+        let rows = self.rows.map(move |mut row| {
+            let mut kept = kept.iter();
+            row.retain(|_| kept.next() == Some(&true));
+            row
+        });
+        Self { name, columns: self.columns, rows: Box::new(rows) }
+    }
+
     fn with_opening_and_as_of(self, history: &History) -> Self {
         self.with_first_column("opening", ColumnType::Text, history.opening_name().into()).with_last_column(
             "as_of",
@@ -191,8 +204,13 @@ impl TableSource {
             bookings::bookings_table,
             bookings::refunds_table,
             bookings::check_ins_table,
-            bookings::showings_table,
+            |source| showings::showings_table(source).earlier_version("showings_v1", showings::ADDED_IN_V2),
+            showings::showings_table,
             |source| bookings::channels_table(&source.history),
+            |source| {
+                booked_seats::booked_seats_table(source)
+                    .earlier_version("booked_seats_v1", booked_seats::ADDED_IN_V2)
+            },
             booked_seats::booked_seats_table,
             |source| seat_labels::seats_table(&source.history),
             |source| Table::new(&source.history, "freshness_v1", &[], std::iter::once(Row::new())),

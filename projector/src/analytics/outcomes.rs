@@ -21,10 +21,10 @@ use crate::checkpoints::{Checkpoints, to_bigint};
 use crate::store::{Batch, PositionedEvent};
 use crate::tables::{REPORTING_BATCH_INTERVAL, TableWriteError, Tables};
 
-const OUTCOME_TABLES: [&str; 6] =
-    ["statuses", "refunds", "check_ins", "halls", "withheld", "unpaid_bookings"];
+const OUTCOME_TABLES: [&str; 7] =
+    ["statuses", "refunds", "check_ins", "halls", "withheld", "unpaid_bookings", "venue_payments"];
 
-/// The analytics tables of visitor statuses, refunds, check-ins, withheld seats and unpaid bookings. Cheap to clone.
+/// The analytics tables of visitor statuses, refunds, check-ins, withheld seats and payments at the venue. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct PostgresOutcomes {
     checkpoints: Checkpoints,
@@ -185,9 +185,14 @@ const SET_STATUSES_SQL: &str = "
     SELECT opening, partition, ticket, status, at FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
     ON CONFLICT (opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
 
-const REMOVE_PAID_BOOKINGS_SQL: &str = "
-    DELETE FROM analytics.unpaid_bookings known
-    USING jsonb_populate_recordset(NULL::analytics.unpaid_bookings, $1) paid
+const RECORD_VENUE_PAYMENTS_SQL: &str = "
+    WITH paid AS (
+        INSERT INTO analytics.venue_payments (opening, partition, booking, at)
+        SELECT opening, partition, booking, at FROM jsonb_populate_recordset(NULL::analytics.venue_payments, $1)
+        ON CONFLICT (opening, booking) DO UPDATE SET at = excluded.at
+        RETURNING opening, booking
+    )
+    DELETE FROM analytics.unpaid_bookings known USING paid
     WHERE (known.opening, known.booking) = (paid.opening, paid.booking)";
 
 const MARK_REFUNDS_PAID_SQL: &str = "
@@ -256,7 +261,7 @@ impl Tables for PostgresOutcomes {
             (insert_sql("halls", "showing, at_offset, plan, fresh"), rows.plan_assignments),
             (insert_sql("withheld", "showing, seat, at_offset, withheld"), rows.withheld_seats),
             (insert_sql("unpaid_bookings", "booking"), rows.unpaid_bookings),
-            (REMOVE_PAID_BOOKINGS_SQL.to_owned(), rows.paid_bookings),
+            (RECORD_VENUE_PAYMENTS_SQL.to_owned(), rows.paid_bookings),
             (MARK_REFUNDS_PAID_SQL.to_owned(), rows.paid_refunds),
             (UNDO_CHECK_INS_SQL.to_owned(), rows.undone_check_ins),
         ] {

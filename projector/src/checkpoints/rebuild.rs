@@ -59,6 +59,7 @@ const TABLES_BY_OPENING: [(&str, &[&str]); 5] = [
             "analytics.halls",
             "analytics.withheld",
             "analytics.unpaid_bookings",
+            "analytics.venue_payments",
         ],
     ),
 ];

@@ -7,4 +7,5 @@ pub(crate) mod duplicates;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;
 pub(crate) mod rows_read;
+pub(crate) mod takings;
 pub(crate) mod upgrades;

@@ -270,10 +270,13 @@ impl<'a> StatusDocument<'a> {
     }
 }
 
-/// Whether an opening is a rehearsal: its id starts with `rehearsal-`, or it has the title that
-/// `usher rehearse` always sets. The analytics views use the same test.
+/// Whether an opening is a rehearsal: it has the title that `usher rehearse` sets. Up to release 0.4.0, the rehearsal of
+/// a draft kept the draft's title, so its generated id, which ends in the Unix time, also counts. The analytics views use
+/// the same test.
 pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
-    opening.as_str().starts_with("rehearsal-") || title == "A rehearsal"
+    let is_rest_of_time =
+        |digits: &str| digits.len() == 9 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    title == "A rehearsal" || opening.as_str().strip_prefix("rehearsal-1").is_some_and(is_rest_of_time)
 }
 
 /// Whether visitors are still admitted, given whether the opening is sold out.

@@ -98,14 +98,17 @@ async fn limit_must_be_between_1_and_100() {
 
 #[tokio::test]
 async fn rehearsals_are_flagged_and_listed_only_on_request() {
-    let (world, as_of) = app_with_openings(&["premiere", "rehearsal-1"]).await;
+    let (world, as_of) = app_with_openings(&["rehearsal-1790000000", "rehearsal-dinner"]).await;
     let mut by_title = opening_scheduled();
     by_title.title = "A rehearsal".to_owned();
     let as_of = format!("{as_of}_{}", world.apply_events("trial", [by_title.into()]).await);
-    assert_eq!(opening_ids(&world.get_after("/v1/openings?closed=false", &as_of).await), ["premiere"]);
+    assert_eq!(
+        opening_ids(&world.get_after("/v1/openings?closed=false", &as_of).await),
+        ["rehearsal-dinner"]
+    );
     let all = world.get_after("/v1/openings?closed=false&rehearsals=true", &as_of).await;
     assert_eq!(
         [0, 1, 2].map(|at| all["openings"][at]["rehearsal"].as_bool()),
-        [None, Some(true), Some(true)]
+        [Some(true), None, Some(true)]
     );
 }

@@ -1,18 +1,25 @@
 //! Builds the fact table with one row per booked seat.
 
 use usher_events::ids::SeatId;
+use usher_events::time::Timestamp;
 
 use super::ColumnType::{self, Text, Time, Whole};
 use super::bookings::ticket_cell;
 use super::ledger_details::CancelledSeats;
 use super::seat_labels::{SeatLabels, label_cells};
+use super::showings::ShowingFacts;
 use super::{Row, Table, TableSource, time_cell};
-use crate::history::{Booking, Hold};
+use crate::history::{Booking, BookingFollowUp, Hold, Sales};
+
+pub(super) const ADDED_IN_V2: &[&str] =
+    &["ends_at", "business_day", "paid_online", "collected", "collected_at", "collected_day"];
 
 const COLUMNS: &[(&str, ColumnType)] = &[
     ("showing", Text),
     ("title", Text),
     ("starts_at", Time),
+    ("ends_at", Time),
+    ("business_day", Text),
     ("venue", Text),
     ("hall", Text),
     ("seat", Text),
@@ -29,6 +36,10 @@ const COLUMNS: &[(&str, ColumnType)] = &[
     ("cancelled_at", Time),
     ("currency", Text),
     ("paid", Whole),
+    ("paid_online", Whole),
+    ("collected", Whole),
+    ("collected_at", Time),
+    ("collected_day", Text),
     ("due", Whole),
     ("refunded", Whole),
     ("refund_paid_at", Time),
@@ -57,7 +68,21 @@ fn sold_by(hold: &Hold) -> &'static str {
     }
 }
 
-fn seat_row(source: &TableSource, labels: &SeatLabels<'_>, booked: BookedSeat<'_>) -> Option<Row> {
+/// Returns when staff took a booking's money at the venue, which for a box office sale is when they booked it.
+fn collected_at(sales: &Sales, booking: &Booking) -> Option<Timestamp> {
+    if sales.hold_by_index(booking.hold).is_house() {
+        return Some(booking.when.at);
+    }
+    let mut follow_ups = sales.later.get(&booking.id)?.iter();
+    follow_ups.find(|(.., follow_up)| matches!(follow_up, BookingFollowUp::Paid(_))).map(|(when, ..)| when.at)
+}
+
+fn seat_row(
+    source: &TableSource,
+    labels: &SeatLabels<'_>,
+    showings: &[ShowingFacts<'_>],
+    booked: BookedSeat<'_>,
+) -> Option<Row> {
     let (history, BookedSeat { booking, seat, cancellation }) = (&source.history, booked);
     let hold = history.sales.hold_by_index(booking.hold);
     let shown = history.halls.showing_at(hold.showing)?;
@@ -65,15 +90,18 @@ fn seat_row(source: &TableSource, labels: &SeatLabels<'_>, booked: BookedSeat<'_
     let fare = cancellation.map_or(&booking.fares, |cancellation| &cancellation.fares).fare_for(&label);
     let refund = cancellation.and_then(|cancellation| cancellation.refund);
     let price_if = |applies: bool| fare.price.as_ref().map(|price| if applies { price.amount } else { 0 });
+    let is_due = cancellation.is_none() && history.sales.is_unpaid(booking);
+    let is_paid = if cancellation.is_some() { refund.is_some() } else { !is_due };
+    let collected_at = collected_at(&history.sales, booking).filter(|_| price_if(is_paid) > Some(0));
+    let facts = showings.get(hold.showing as usize)?;
     let mut row: Row = vec![
         shown.showing.showing.as_str().into(),
         shown.showing.title.as_str().into(),
         time_cell(shown.showing.starts_at),
+        facts.ends_at.clone(),
+        facts.business_day.clone(),
         shown.showing.venue.clone().into(),
-        Some(shown.hall.name())
-            .filter(|name| !name.trim().is_empty())
-            .unwrap_or(shown.showing.plan.as_str())
-            .into(),
+        facts.hall.into(),
     ];
     row.extend(label_cells(label));
     row.extend([
@@ -85,8 +113,12 @@ fn seat_row(source: &TableSource, labels: &SeatLabels<'_>, booked: BookedSeat<'_
         booking.when.at.into(),
         cancellation.map(|cancellation| cancellation.at).into(),
         fare.price.as_ref().map(|price| price.currency.as_str()).into(),
-        price_if(cancellation.is_none() || refund.is_some()).into(),
-        price_if(cancellation.is_none() && history.sales.is_unpaid(booking)).into(),
+        price_if(is_paid || is_due).into(),
+        price_if(is_paid && collected_at.is_none()).into(),
+        price_if(collected_at.is_some()).into(),
+        collected_at.into(),
+        collected_at.and_then(|at| facts.business_day_of(at)).into(),
+        price_if(is_due).into(),
         price_if(refund.is_some()).into(),
         refund.and_then(|refund| source.ledger_details.refund_paid_at.get(&refund).copied()).into(),
         source.checked_in_at(booking, &seat).filter(|_| cancellation.is_none()).into(),
@@ -95,8 +127,8 @@ fn seat_row(source: &TableSource, labels: &SeatLabels<'_>, booked: BookedSeat<'_
 }
 
 pub(super) fn booked_seats_table(source: &TableSource) -> Table<'_> {
-    let labels = SeatLabels::new(&source.history.halls);
+    let (labels, showings) = (SeatLabels::new(&source.history.halls), ShowingFacts::of_all(&source.history));
     let seats = source.history.sales.bookings.iter().flat_map(|booking| seats_of(source, booking));
-    let rows = seats.filter_map(move |seat| seat_row(source, &labels, seat));
-    Table::new(&source.history, "booked_seats_v1", COLUMNS, rows)
+    let rows = seats.filter_map(move |seat| seat_row(source, &labels, &showings, seat));
+    Table::new(&source.history, "booked_seats_v2", COLUMNS, rows)
 }

@@ -1,17 +1,15 @@
-//! Builds the tables of bookings, refunds and check-ins, and their totals by showing.
+//! Builds the tables of bookings, refunds and check-ins.
 
 use std::collections::{BTreeSet, HashMap};
 
 use usher_events::ids::{BookingId, RefundId, SeatId};
 use usher_events::plan::Money;
-use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use super::ColumnType::{List, Text, Time, Whole, Yes};
 use super::ledger_details::{CheckIn, RefundCause};
-use super::{Cell, Row, Table, TableSource, time_cell};
+use super::{Cell, Row, Table, TableSource};
 use crate::formatting::api_name;
-use crate::halls::ShowingState;
 use crate::history::{Booking, History, Hold};
 
 /// Returns the ticket of the visitor or sales channel that made `hold`, or NULL for the house.
@@ -44,10 +42,10 @@ fn money_cells(money: Option<Money>) -> [Cell; 2] {
 
 /// The numbers of booked and checked-in seats in one showing.
 #[derive(Debug, Clone, Copy, Default)]
-struct GuestCounts {
-    sold: usize,
-    house_booked: usize,
-    checked_in: usize,
+pub(super) struct GuestCounts {
+    pub(super) sold: usize,
+    pub(super) house_booked: usize,
+    pub(super) checked_in: usize,
 }
 
 impl TableSource {
@@ -77,7 +75,7 @@ impl TableSource {
     }
 
     /// Returns the guest counts of each showing, by showing index.
-    fn guest_counts(&self) -> Vec<GuestCounts> {
+    pub(super) fn guest_counts(&self) -> Vec<GuestCounts> {
         let mut all = vec![GuestCounts::default(); self.history.halls.showings.len()];
         for booking in &self.history.sales.bookings {
             let (hold, seats) =
@@ -207,55 +205,4 @@ pub(super) fn check_ins_table(source: &TableSource) -> Table<'_> {
         ("undone_at", Time),
     ];
     Table::new(history, "check_ins_v1", columns, rows)
-}
-
-pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
-    let TableSource { history, ledger_details, .. } = source;
-    let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
-        let states = history.seats_at(at, history.last.0.offset + 1);
-        let count = |wanted| states.iter().filter(|state| **state == wanted).count();
-        let withheld = ledger_details.withheld_seats.get(&showing.showing).map_or(0, |seats| seats.len());
-        let no_shows = guests.sold + guests.house_booked - guests.checked_in;
-        let row: Row = vec![
-            showing.showing.as_str().into(),
-            showing.title.as_str().into(),
-            time_cell(showing.starts_at),
-            showing.time_zone.clone().into(),
-            showing.venue.clone().into(),
-            showing.region.clone().into(),
-            showing.external_id.clone().into(),
-            showing.cancelled.into(),
-            states.len().into(),
-            count(SeatState::Blocked).saturating_sub(withheld).into(),
-            withheld.into(),
-            count(SeatState::Free).into(),
-            count(SeatState::Held).into(),
-            guests.sold.into(),
-            guests.house_booked.into(),
-            guests.checked_in.into(),
-            (guests.checked_in > 0).then_some(no_shows).into(),
-        ];
-        row
-    };
-    let columns = &[
-        ("showing", Text),
-        ("title", Text),
-        ("starts_at", Time),
-        ("time_zone", Text),
-        ("venue", Text),
-        ("region", Text),
-        ("external_id", Text),
-        ("cancelled", Yes),
-        ("total_seats", Whole),
-        ("blocked", Whole),
-        ("withheld", Whole),
-        ("free", Whole),
-        ("held", Whole),
-        ("sold", Whole),
-        ("house_booked", Whole),
-        ("checked_in", Whole),
-        ("no_shows", Whole),
-    ];
-    let rows = (0..).zip(&history.halls.showings).zip(source.guest_counts()).map(row);
-    Table::new(history, "showings_v1", columns, rows)
 }

@@ -51,7 +51,7 @@ fn book_as_visitor(sale: &mut ScriptedSale, names: &str, youth: &str) -> Booking
     sale.pay(hold, "p-1")
 }
 
-async fn database_with(sale: &ScriptedSale) -> PostgresDatabase {
+pub(crate) async fn database_with(sale: &ScriptedSale) -> PostgresDatabase {
     let database = PostgresDatabase::new().await;
     project_analytics(&database, &sale.log, 5).await;
     assert_export_matches_views(&database, export_source(&sale.log).tables(), "").await;

@@ -183,7 +183,10 @@ async fn exports_match_views_and_contain_no_personal_data_for_random_histories()
 
 /// Columns that must be non-zero in at least one random history, so that the comparison of exports with views
 /// covers them.
-const REQUIRED_COLUMNS: [&str; 10] = [
+const REQUIRED_COLUMNS: [&str; 13] = [
+    "paid_online",
+    "collected_day",
+    "capacity",
     "refunded",
     "refund_paid_at",
     "expected_s",

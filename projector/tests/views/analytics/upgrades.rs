@@ -23,12 +23,18 @@ use crate::support::servers::PostgresDatabase;
 const LAST_MIGRATION_BEFORE_REFUND_CAUSES: i64 = 26;
 const LAST_MIGRATION_BEFORE_BOOKED_SEATS: i64 = 27;
 const VENUE_PAYMENTS_MIGRATION: i64 = 30;
+const PAYMENT_TIMES_MIGRATION: i64 = 34;
 
-/// Applies only the venue payments migration, so that the current projections can write to a database with an older
+/// Applies only the migrations that add the tables of venue payments, so that the current projections can write to a database with an older
 /// schema.
 pub(crate) async fn add_venue_payment_tables(database: &PostgresDatabase) {
-    let migration = MIGRATIONS.iter().find(|it| it.version == VENUE_PAYMENTS_MIGRATION).unwrap();
-    sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned())).execute(&database.pool).await.unwrap();
+    for version in [VENUE_PAYMENTS_MIGRATION, PAYMENT_TIMES_MIGRATION] {
+        let migration = MIGRATIONS.iter().find(|it| it.version == version).unwrap();
+        sqlx::raw_sql(AssertSqlSafe(migration.sql.as_str().to_owned()))
+            .execute(&database.pool)
+            .await
+            .unwrap();
+    }
 }
 
 async fn database_migrated_to(version: i64) -> PostgresDatabase {
@@ -88,7 +94,9 @@ async fn migrations_of_views_do_not_wait_for_writers_and_update_existing_analyst
     migrate(&database.pool).await.unwrap();
     writer.commit().await.unwrap();
     let analyst = database.connect_as_role(&role).await;
-    assert_eq!(view_rows(&analyst, "booked_seats_v1").await.len(), 5);
+    for (view, rows) in [("booked_seats_v1", 5), ("booked_seats_v2", 5), ("showings_v2", 1)] {
+        assert_eq!(view_rows(&analyst, view).await.len(), rows, "{view}");
+    }
     let settings = "SELECT current_setting('temp_file_limit'), current_setting('enable_seqscan')";
     let settings: (String, String) = sqlx::query_as(settings).fetch_one(&analyst).await.unwrap();
     assert_eq!(settings, ("2GB".to_owned(), "off".to_owned()));
@@ -136,8 +144,9 @@ async fn a_migration_that_deadlocks_with_a_projector_is_retried() {
 }
 
 #[tokio::test]
-async fn migration_fills_in_the_hall_names_and_unpaid_bookings_of_earlier_openings() {
+async fn migration_fills_in_the_hall_names_and_venue_payments_of_earlier_openings() {
     let (database, log) = (database_migrated_to(VENUE_PAYMENTS_MIGRATION).await, pay_at_venue_sale().0.log);
+    add_venue_payment_tables(&database).await;
     project_analytics(&database, &log, 100).await;
     for batch in split_into_batches(&log, &[100]) {
         PostgresBookings::new(database.pool.clone()).apply(&batch).await.unwrap();
@@ -146,12 +155,20 @@ async fn migration_fills_in_the_hall_names_and_unpaid_bookings_of_earlier_openin
         "UPDATE analytics.plans SET hall_name = NULL",
         "UPDATE bookings SET by_visitor = NULL",
         "DELETE FROM analytics.unpaid_bookings",
+        "DELETE FROM analytics.venue_payments",
     ];
     execute_all(&database.pool, &as_older_releases_left_it.map(ToOwned::to_owned)).await;
 
     migrate(&database.pool).await.unwrap();
     let due = "SELECT hall, sum(due) AS due FROM analytics.booked_seats_v1 GROUP BY hall";
     assert_eq!(query_json_rows(&database, due).await, [json!({"hall": "Hall 1", "due": 22_000})]);
+    let collected =
+        "SELECT sum(collected) AS collected, count(collected_at) AS times FROM analytics.booked_seats_v2";
+    assert_eq!(query_json_rows(&database, collected).await, [json!({"collected": 22_000, "times": 2})]);
+
+    // An older projector that is still running records a payment only by deleting this row.
+    execute_all(&database.pool, &["DELETE FROM analytics.unpaid_bookings".to_owned()]).await;
+    assert_eq!(query_json_rows(&database, collected).await, [json!({"collected": 44_000, "times": 2})]);
     database.remove().await;
 }
 

@@ -1,0 +1,119 @@
+//! Builds the table of showings, and describes a showing for other tables.
+
+use jiff::ToSpan;
+use jiff::tz::TimeZone;
+use usher_events::policy::Policy;
+use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
+
+use super::ColumnType::{Text, Time, Whole, Yes};
+use super::bookings::GuestCounts;
+use super::{Cell, Row, Table, TableSource, time_cell};
+use crate::halls::ShowingState;
+use crate::history::History;
+
+pub(super) const ADDED_IN_V2: &[&str] = &["ends_at", "business_day", "hall", "capacity"];
+
+/// The hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
+const DAY_START_HOUR: i8 = 5;
+
+/// The values of a showing that tables derive rather than copy.
+pub(super) struct ShowingFacts<'a> {
+    /// The hall's name, or its plan's id if it has none.
+    pub(super) hall: &'a str,
+    pub(super) ends_at: Cell,
+    pub(super) business_day: Cell,
+    time_zone: TimeZone,
+}
+
+impl<'a> ShowingFacts<'a> {
+    /// Returns the facts of each showing, by showing index.
+    pub(super) fn of_all(history: &'a History) -> Vec<Self> {
+        let policy = history.policies().last().map(|(_, policy)| policy.clone()).unwrap_or_default();
+        history.halls.showings.iter().map(|shown| Self::new(shown, &policy)).collect()
+    }
+
+    fn new(ShowingState { showing, hall, .. }: &'a ShowingState, policy: &Policy) -> Self {
+        let time_zone = showing.time_zone.as_deref().and_then(|name| TimeZone::get(name).ok());
+        let time_zone = time_zone.unwrap_or(TimeZone::UTC);
+        let end_of_sale = policy.sold_until(showing.starts_at).max(showing.starts_at);
+        Self {
+            hall: Some(hall.name()).filter(|name| !name.trim().is_empty()).unwrap_or(showing.plan.as_str()),
+            ends_at: time_cell(showing.ends_at.unwrap_or(end_of_sale)),
+            business_day: business_day(showing.starts_at, &time_zone).into(),
+            time_zone,
+        }
+    }
+
+    /// Returns the business day of `at` at the showing's venue.
+    pub(super) fn business_day_of(&self, at: Timestamp) -> Option<String> {
+        business_day(at, &self.time_zone)
+    }
+}
+
+fn business_day(at: Timestamp, time_zone: &TimeZone) -> Option<String> {
+    let local = time_zone.to_datetime(jiff::Timestamp::from_millisecond(at.0).ok()?);
+    let day = local.checked_sub(DAY_START_HOUR.hours()).ok()?.date();
+    (day.year() > 0).then(|| day.to_string())
+}
+
+pub(super) fn showings_table(source: &TableSource) -> Table<'_> {
+    let TableSource { history, ledger_details, .. } = source;
+    let facts = ShowingFacts::of_all(history);
+    let row = move |((at, ShowingState { showing, .. }), guests): ((u32, &ShowingState), GuestCounts)| {
+        let states = history.seats_at(at, history.last.0.offset + 1);
+        let count = |wanted| states.iter().filter(|state| **state == wanted).count();
+        let withheld = ledger_details.withheld_seats.get(&showing.showing).map_or(0, |seats| seats.len());
+        let no_shows = guests.sold + guests.house_booked - guests.checked_in;
+        let (facts, blocked) = (&facts[at as usize], count(SeatState::Blocked).saturating_sub(withheld));
+        let row: Row = vec![
+            showing.showing.as_str().into(),
+            showing.title.as_str().into(),
+            time_cell(showing.starts_at),
+            facts.ends_at.clone(),
+            facts.business_day.clone(),
+            showing.time_zone.clone().into(),
+            showing.venue.clone().into(),
+            facts.hall.into(),
+            showing.region.clone().into(),
+            showing.external_id.clone().into(),
+            showing.cancelled.into(),
+            if showing.cancelled { 0 } else { states.len() - blocked }.into(),
+            states.len().into(),
+            blocked.into(),
+            withheld.into(),
+            count(SeatState::Free).into(),
+            count(SeatState::Held).into(),
+            guests.sold.into(),
+            guests.house_booked.into(),
+            guests.checked_in.into(),
+            (guests.checked_in > 0).then_some(no_shows).into(),
+        ];
+        row
+    };
+    let columns = &[
+        ("showing", Text),
+        ("title", Text),
+        ("starts_at", Time),
+        ("ends_at", Time),
+        ("business_day", Text),
+        ("time_zone", Text),
+        ("venue", Text),
+        ("hall", Text),
+        ("region", Text),
+        ("external_id", Text),
+        ("cancelled", Yes),
+        ("capacity", Whole),
+        ("total_seats", Whole),
+        ("blocked", Whole),
+        ("withheld", Whole),
+        ("free", Whole),
+        ("held", Whole),
+        ("sold", Whole),
+        ("house_booked", Whole),
+        ("checked_in", Whole),
+        ("no_shows", Whole),
+    ];
+    let rows = (0..).zip(&history.halls.showings).zip(source.guest_counts()).map(row);
+    Table::new(history, "showings_v2", columns, rows)
+}
