@@ -16,14 +16,15 @@ sys.path.insert(0, str(ROOT / "tests" / "exports"))
 from service import send, serving  # noqa: E402
 
 BINARY = sys.argv[1]
+PARTS = ["paid_online", "collected", "due", "never_collected", "revenue"]
 QUERY = re.search(r"```sql\n(.*?)```", (ROOT / "docs" / "events.md").read_text(), re.DOTALL)[1]
 
 
 def figures_in_api(opening):
     bookings = json.loads(send("GET", f"/v1/openings/{opening}/bookings?state=booked"))["bookings"]
     total = json.loads(send("GET", f"/v1/openings/{opening}/sales"))["total"]
-    sold = [booking for booking in bookings if booking["ticket"] != "0" * 64]
-    return len(sold), total["sold"], sum(revenue["amount"] for revenue in total["revenue"])
+    amounts = [sum(money["amount"] for money in total["takings"][part]["amount"]) for part in PARTS]
+    return len(bookings), total["booked"], *amounts
 
 
 def check(archive):
@@ -35,11 +36,11 @@ def check(archive):
         subprocess.run([BINARY, "events", "--log", "data"], stdout=lines, stderr=subprocess.DEVNULL, check=True)
         lines.seek(0)
         expected = {name: figures_in_api(name) for name in {json.loads(line)["data"]["opening"] for line in lines}}
-    found = dict.fromkeys(expected, (0, 0, 0))
+    found = dict.fromkeys(expected, (0,) * (2 + len(PARTS)))
     for opening, _, *figures in duckdb.sql(QUERY).fetchall():
         found[opening] = tuple(so_far + (more or 0) for so_far, more in zip(found[opening], figures, strict=True))
     assert found == expected, f"{archive}: DuckDB has {found}, the API {expected}"
-    return sum(revenue for _, _, revenue in found.values())
+    return sum(revenue for *_, revenue in found.values())
 
 
 revenue = 0

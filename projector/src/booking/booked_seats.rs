@@ -1,11 +1,11 @@
-//! Derives [`BookedSeats`] from bookings.
+//! Derives [`BookingSale`]s from bookings.
 
 use std::collections::HashSet;
 
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_log::Partition;
 
-use super::{BookedSeats, BookingFilter, BookingReader, BookingView};
+use super::{BookedSeats, BookingFilter, BookingReader, BookingSale, BookingView};
 use crate::page::Paging;
 use crate::store::{AsOf, ViewError};
 
@@ -16,17 +16,21 @@ pub(super) const PAGE_SIZE: usize = 10_000;
 pub(super) fn select<'a>(
     bookings: impl IntoIterator<Item = &'a BookingView>,
     showings: &[ShowingId],
-) -> Vec<BookedSeats> {
+) -> Vec<BookingSale> {
     let showings: HashSet<_> = showings.iter().collect();
     let is_wanted = |booking: &&BookingView| !booking.seats.is_empty() && showings.contains(&booking.showing);
-    let booked_seats = |booking: &BookingView| BookedSeats {
-        showing: booking.showing.clone(),
-        ticket: booking.ticket,
-        seats: booking.seats.clone(),
-        fares: booking.fares.clone(),
-        unpaid: booking.unpaid,
+    let sale = |booking: &BookingView| BookingSale {
+        booked: BookedSeats {
+            showing: booking.showing.clone(),
+            ticket: booking.ticket,
+            seats: booking.seats.clone(),
+            fares: booking.fares.clone(),
+            unpaid: booking.unpaid,
+        },
+        booked_at: booking.booked_at,
+        paid_at: booking.paid_at,
     };
-    bookings.into_iter().filter(is_wanted).map(booked_seats).collect()
+    bookings.into_iter().filter(is_wanted).map(sale).collect()
 }
 
 /// Reads the booked seats of `showings` from the list of bookings. The result has the position of the first page,
@@ -37,7 +41,7 @@ pub(super) async fn read_from_list(
     partition: Partition,
     showings: &[ShowingId],
     page_size: usize,
-) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
+) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
     let (filter, mut paging) = (BookingFilter::default(), Paging::first(page_size));
     let mut first = reader.bookings(opening, partition, &filter, paging).await?;
     let (mut rows, mut booked) = (std::mem::take(&mut first.value.rows), Vec::new());
@@ -66,7 +70,7 @@ mod tests {
         view.apply(&batch).await.unwrap();
 
         let found = read_from_list(&view, opening, 0, &[evening()], 2).await.unwrap();
-        let mut booked: Vec<_> = found.value.into_iter().flat_map(|booking| booking.seats).collect();
+        let mut booked: Vec<_> = found.value.into_iter().flat_map(|sale| sale.booked.seats).collect();
         booked.sort();
         assert_eq!((booked, found.position), (seats(&["A1", "A2", "A3", "A4"]), batch.to.position));
 

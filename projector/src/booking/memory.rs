@@ -22,7 +22,7 @@ use usher_shelf::{SpillError, SpillFile};
 use self::bookings::Bookings;
 use self::shared_plans::PlanCache;
 use super::{
-    BookedSeats, BookingFilter, BookingReader, BookingView, Change, GuestCounts, HoldFilter, HoldView,
+    BookingFilter, BookingReader, BookingSale, BookingView, Change, GuestCounts, HoldFilter, HoldView,
     RefundFilter, RefundView, SeatChanges, SeatCounts, SeatHistoryEntry, SeatMap, SettlementView,
     StaffAction,
 };
@@ -314,13 +314,13 @@ impl BookingReader for MemoryBookings {
             .await
     }
 
-    async fn booked_seats(
+    async fn booking_sales(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
-    ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
-        let read = |all: Option<&Bookings>| all.map(|all| all.booked_seats(showings)).unwrap_or_default();
+    ) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
+        let read = |all: Option<&Bookings>| all.map(|all| all.booking_sales(showings)).unwrap_or_default();
         self.store.read_opening(opening, partition, read).await
     }
 

@@ -155,6 +155,18 @@ pub struct BookedSeats {
     pub unpaid: bool,
 }
 
+/// An active booking's seats, with the times that tell when its money was taken.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BookingSale {
+    /// The booking's seats and fares.
+    pub booked: BookedSeats,
+    /// See [`BookingView::booked_at`].
+    pub booked_at: Option<Timestamp>,
+    /// See [`BookingView::paid_at`].
+    pub paid_at: Option<Timestamp>,
+}
+
 /// The outcome of a payment for a hold: a booking or a refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettlementView {
@@ -287,13 +299,24 @@ pub trait BookingReader: Send + Sync + 'static {
 
     /// Returns the active bookings of `showings`, in arbitrary order. Each call scans the opening's bookings, so ask
     /// for many showings at once. The default implementation reads them through [`Self::bookings`].
+    async fn booking_sales(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showings: &[ShowingId],
+    ) -> Result<AsOf<Vec<BookingSale>>, ViewError> {
+        booked_seats::read_from_list(self, opening, partition, showings, booked_seats::PAGE_SIZE).await
+    }
+
+    /// Like [`Self::booking_sales`], but without the times.
     async fn booked_seats(
         &self,
         opening: &OpeningId,
         partition: Partition,
         showings: &[ShowingId],
     ) -> Result<AsOf<Vec<BookedSeats>>, ViewError> {
-        booked_seats::read_from_list(self, opening, partition, showings, booked_seats::PAGE_SIZE).await
+        let found = self.booking_sales(opening, partition, showings).await?;
+        Ok(found.map(|sales| sales.into_iter().map(|sale| sale.booked).collect()))
     }
 
     /// The fares of a showing's booked seats.

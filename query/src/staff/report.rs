@@ -22,7 +22,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use self::download::Grouping;
-use self::totals::{DaySales, FilmSales, by_day, by_film};
+use self::totals::{DayCollection, DaySales, FilmSales, by_day, by_film, collected_by_day};
 use crate::response::private_json;
 use crate::seats::only::ShowingFilter;
 use crate::staff::sales::tickets::{ChannelSales, Subtotal, TicketTotals, TicketTypeSales};
@@ -97,11 +97,13 @@ struct OpeningReport<'a> {
     films: Vec<FilmSales>,
     /// The booked seats of all films by day, earliest first.
     days: Vec<DaySales>,
+    /// `total.takings.collected` by the day of the payment, earliest first.
+    collected_by_day: Vec<DayCollection>,
     /// The booked seats of all films by ticket type, ordered by name.
     ticket_types: Vec<TicketTypeSales>,
     /// The booked seats that staff and sales channels sold.
     box_office: Subtotal,
-    /// The booked seats that are still to be paid for at the venue. They are part of `sold` and `revenue`.
+    /// The booked seats that are unpaid: `due` and `never_collected` in `total.takings`.
     unpaid: Subtotal,
     /// The part of `total` that each sales channel sold, ordered by name. Omitted if there is none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -196,6 +198,7 @@ async fn get_report(
         showings: &sales.value.filtered(&only).showings,
         films: by_film(showings),
         days: by_day(showings),
+        collected_by_day: collected_by_day(showings),
         ticket_types: tickets.ticket_types,
         box_office: tickets.figures.box_office,
         unpaid: tickets.figures.unpaid,

@@ -1,8 +1,10 @@
 //! Sales per showing, category and ticket type. Consoles poll this throughout a sale, so it is computed at most once a
 //! second for all of them, and only showings whose seats or payments changed are recounted.
 
+pub(crate) mod business_day;
 mod counting;
 mod figures;
+pub(crate) mod takings;
 pub(crate) mod tickets;
 
 use std::collections::HashMap;
@@ -14,6 +16,8 @@ use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
@@ -59,7 +63,7 @@ pub(crate) struct ShowingSales {
     categories: Vec<CategoryFigures>,
     /// The booked seats that staff and sales channels sold. `house_booked` and `house_value` are the staff's part.
     box_office: Subtotal,
-    /// The booked seats that are still to be paid for at the venue. They are part of `sold` and `revenue`.
+    /// The booked seats that are unpaid: `due` and `never_collected` in `takings`.
     unpaid: Subtotal,
     /// The booked seats by ticket type, ordered by name.
     ticket_types: Vec<TicketTypeSales>,
@@ -115,8 +119,7 @@ impl Sales {
 
 /// Get seats, revenue and guests by showing, category and ticket type, for staff.
 ///
-/// The data can be up to a second old, unless `after` requires newer data. `sold` and `revenue` match the analytics
-/// view `sales_v1`.
+/// The data can be up to a second old, unless `after` requires newer data. `takings` has the revenue of all sellers.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/sales", tag = "seats",
     security(("operator" = [])),
@@ -152,14 +155,14 @@ impl QueryState {
         at_least: Offset,
     ) -> Result<Arc<Cached<Sales>>, Problem> {
         let queue_status = self.queue_status(opening, partition, Freshness::at_least(at_least)).await?;
-        if queue_status.value.status.is_none() {
+        let Some(policy) = queue_status.value.status.as_ref().map(|status| status.policy.clone()) else {
             return Err(self.not_found_as_of("opening", partition, queue_status.position));
-        }
+        };
         // The first count of thousands of showings takes seconds. Run it in a task that outlives the request;
         // otherwise each retry would start over.
         let (state, opening) = (self.clone(), opening.clone());
         let counting = tokio::spawn(async move {
-            let read = |previous| state.read_sales(&opening, partition, previous);
+            let read = |previous| state.read_sales(&opening, partition, &policy, previous);
             state.sales.get(&opening, (), Freshness::at_least(at_least), read).await
         });
         counting.await.map_err(Problem::internal)?
@@ -169,6 +172,7 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         partition: Partition,
+        policy: &Policy,
         previous: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
         // Read the showings first, so that their log position is a lower bound for all later reads.
@@ -176,7 +180,8 @@ impl QueryState {
         let guests = self.bookings.guests(opening, partition).await.map_err(view_unavailable)?.value;
         let hall_changes =
             self.hall_change_log(opening, partition, Freshness::latest(listed.position)).await?;
-        let mut counts = HashMap::new();
+        let now = Timestamp::now();
+        let mut unchanged = HashMap::new();
         if let Some(previous) = previous.as_ref().filter(|_| hall_changes.position >= listed.position) {
             // Reuse the previous counts of unchanged showings. Compare the number of unpaid bookings too, because a
             // payment at the venue changes the figures without changing a seat.
@@ -184,9 +189,18 @@ impl QueryState {
                 hall_changes.value.are_seats_unchanged_since(&old.showing, previous.position)
                     && guests.get(&old.showing).map_or(0, |guests| guests.unpaid) == old.unpaid_bookings
             });
-            counts.extend(same.map(|old| (old.showing.clone(), Arc::clone(&old.count))));
+            unchanged.extend(same.map(|old| (&old.showing, old)));
         }
-        let stale: Vec<_> = listed.value.iter().filter(|it| !counts.contains_key(&it.showing)).collect();
+        // A count also depends on whether the showing has ended, and on the time zone of its business days.
+        let is_current = |(showing, has_ended): &(&Showing, bool)| {
+            unchanged.get(&showing.showing).is_some_and(|old: &&ShowingSales| {
+                old.count.has_ended == *has_ended && old.info.time_zone == showing.time_zone
+            })
+        };
+        let showings = listed.value.iter().map(|showing| (showing, takings::has_ended(showing, policy, now)));
+        let stale: Vec<_> = showings.filter(|showing| !is_current(showing)).collect();
+        let mut counts: HashMap<_, _> =
+            unchanged.into_values().map(|old| (old.showing.clone(), Arc::clone(&old.count))).collect();
         counts.extend(self.count_showings(opening, &stale, &guests).await?);
         let no_guests = GuestCounts::default();
         let showing_sales = |info: Showing| {

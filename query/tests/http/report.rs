@@ -194,6 +194,61 @@ async fn unpaid_tickets_are_part_of_the_sales_until_their_payment_is_recorded() 
     }
 }
 
+/// The events of a booking that Ann confirms herself, to pay at the venue.
+fn unpaid_sale(n: u128, showing: &str, sold: &[Seat<'_>]) -> [Event; 2] {
+    let [hold, Event::BookingConfirmed(booking)] = sale(n, ANN, showing, sold) else { unreachable!() };
+    let payment_reference = PaymentReference::new(&format!("none-{}", hold_id(n))).unwrap();
+    [hold, BookingConfirmed { payment_reference, ..booking }.into()]
+}
+
+#[tokio::test]
+async fn revenue_includes_every_seller_and_loses_unpaid_tickets_once_their_showing_has_ended() {
+    let upcoming = showing("evening", "Dune", "2099-03-12T19:00:00+09:00", "Asia/Seoul");
+    let app = app_with(OpeningScheduled { showings: vec![upcoming.clone()], ..opening_scheduled() }).await;
+    let paid = BookingPaid {
+        at: Timestamp::parse_rfc3339("2027-03-13T00:30:00+09:00").unwrap(),
+        booking: booking_id(3),
+        ticket: ANN,
+        payment_reference: PaymentReference::new("none").unwrap(),
+        showing: upcoming.showing.clone(),
+        amount: Money { amount: 4_000, currency: "KRW".into() },
+    };
+    let sales = [
+        sale(1, Ticket::for_channel("kiosk-1").unwrap(), "evening", &[("A1", "Adult", 1_000)]),
+        sale(2, Ticket::HOUSE, "evening", &[("A2", "Adult", 2_000)]),
+        unpaid_sale(3, "evening", &[("A3", "Adult", 4_000)]),
+        unpaid_sale(4, "evening", &[("B1", "Adult", 8_000), ("B2", "Adult", 0)]),
+    ];
+    let ended = Showing { starts_at: at(0), ends_at: Some(at(60)), ..upcoming };
+    let part = |tickets: u64, won| json!({"tickets": tickets, "amount": Vec::from_iter((won > 0).then(|| krw(won)))});
+    let steps: [(Vec<Event>, _); 2] = [
+        (
+            sales.into_iter().flatten().chain([paid.into()]).collect(),
+            [part(5, 15_000), part(1, 8_000), part(0, 0)],
+        ),
+        (
+            vec![ShowingChanged { at: at(130), showing: ended }.into()],
+            [part(4, 7_000), part(0, 0), part(1, 8_000)],
+        ),
+    ];
+    for (events, [revenue, due, never_collected]) in steps {
+        let report = report_after(&app, events).await;
+        let expected = json!({
+            "revenue": revenue, "paid_online": part(1, 1_000), "collected": part(2, 6_000), "due": due,
+            "never_collected": never_collected,
+        });
+        for pointer in ["/total", "/showings/0", "/films/0", "/days/0", "/ticket_types/0"] {
+            assert_eq!(report.pointer(pointer).unwrap()["takings"], expected, "{pointer}");
+        }
+        assert_eq!(
+            select_fields(&report["collected_by_day"], &["amount"]),
+            json!([[[krw(2_000)]], [[krw(4_000)]]])
+        );
+        assert_eq!(report["collected_by_day"][1]["day"], "2027-03-12");
+    }
+    assert!(csv_lines(&app, "report?format=csv").await[1].ends_with("\t4\t7000\t1000\t6000\t0\t8000"));
+}
+
 #[tokio::test]
 async fn business_day_follows_each_venues_time_zone_across_a_daylight_saving_change() {
     // Berlin's clocks go forward at 01:00 UTC on 28 March.
@@ -275,9 +330,9 @@ async fn currencies_are_never_added_up_and_an_unknown_price_is_not_zero() {
     assert_eq!(
         csv_lines(&app, "report?format=csv&decimal=comma").await[1..],
         [
-            "Dune\t2027-03-12\t\t\t1\t\t0\t\t0\t",
-            "Dune\t2027-03-12\t\tEUR\t1\t19,50\t0\t0\t0\t0",
-            "Dune\t2027-03-12\t\tKRW\t1\t19000\t0\t0\t0\t0",
+            "Dune\t2027-03-12\t\t\t1\t\t0\t\t0\t\t1\t\t\t\t\t",
+            "Dune\t2027-03-12\t\tEUR\t1\t19,50\t0\t0\t0\t0\t1\t19,50\t19,50\t0\t0\t0",
+            "Dune\t2027-03-12\t\tKRW\t1\t19000\t0\t0\t0\t0\t1\t19000\t19000\t0\t0\t0",
         ]
     );
 }
@@ -288,15 +343,17 @@ async fn download_has_a_row_per_film_day_and_ticket_type_or_per_showing() {
     assert_eq!(
         csv_lines(&app, "report?format=csv").await,
         [
-            "film\tday\tticket_type\tcurrency\ttickets\tamount\tbox_office_tickets\tbox_office_amount\tunpaid_tickets\tunpaid_amount",
-            "'=Arrival\t2027-03-12\tAdult\tKRW\t1\t14000\t0\t0\t0\t0",
-            "Dune 2\t2027-03-12\tAdult\tKRW\t2\t28000\t1\t14000\t0\t0",
-            "Dune 2\t2027-03-12\tYouth\tKRW\t1\t11000\t0\t0\t0\t0",
-            "Dune 2\t2027-03-13\tYouth\tKRW\t1\t8000\t1\t8000\t0\t0",
+            "film\tday\tticket_type\tcurrency\ttickets\tamount\tbox_office_tickets\tbox_office_amount\tunpaid_tickets\tunpaid_amount\trevenue_tickets\trevenue\tpaid_online\tcollected\tdue\tnever_collected",
+            "'=Arrival\t2027-03-12\tAdult\tKRW\t1\t14000\t0\t0\t0\t0\t1\t14000\t14000\t0\t0\t0",
+            "Dune 2\t2027-03-12\tAdult\tKRW\t2\t28000\t1\t14000\t0\t0\t2\t28000\t14000\t14000\t0\t0",
+            "Dune 2\t2027-03-12\tYouth\tKRW\t1\t11000\t0\t0\t0\t0\t1\t11000\t11000\t0\t0\t0",
+            "Dune 2\t2027-03-13\tYouth\tKRW\t1\t8000\t1\t8000\t0\t0\t1\t8000\t8000\t0\t0\t0",
         ]
     );
     assert_eq!(
         csv_lines(&app, "report?format=csv&by=showing&only=late,unsold").await[1..],
-        ["Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0"]
+        [
+            "Dune 2\t2027-03-12\t2027-03-13 01:10\tLumen\tHall\tlate\tAdult\tKRW\t1\t14000\t1\t14000\t0\t0\t1\t14000\t0\t14000\t0\t0"
+        ]
     );
 }

@@ -4,6 +4,7 @@
 mod changes;
 mod figures;
 mod history;
+mod takings;
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,7 @@ const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 /// The names and keys of two sales channels.
 const CHANNELS: [(&str, &str); 2] =
     [("kiosk-1", "a-key-of-the-first-kiosk-in-the-foyer"), ("app", "a-key-of-the-chains-own-app-server")];
-const ANALYTICS_TABLES: [&str; 11] = [
+const ANALYTICS_TABLES: [&str; 13] = [
     "sales_v1",
     "holds_v2",
     "sell_through_v2",
@@ -38,6 +39,8 @@ const ANALYTICS_TABLES: [&str; 11] = [
     "showings_v1",
     "channels_v1",
     "booked_seats_v1",
+    "showings_v2",
+    "booked_seats_v2",
 ];
 
 /// The HTTP API of one opening.
@@ -153,6 +156,7 @@ async fn assert_sources_agree(
         let stream = printed_events(&["--opening", &api.opening], environment).await;
         shop.assert_all_are_in(&stream, &api.opening);
         assert_stream_has_the_sales(&stream, &sources.sales["total"]);
+        sources.assert_takings_agree(&stream);
         disagreements.extend(
             sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
         );

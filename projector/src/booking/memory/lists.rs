@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use usher_events::ids::{RefundId, ShowingId, Ticket};
 use usher_events::ledger;
 
-use super::super::{BookedSeats, GuestCounts, HoldView, Refund, RefundView, booked_seats};
+use super::super::{BookingSale, GuestCounts, HoldView, Refund, RefundView, booked_seats};
 use super::bookings::Bookings;
 
 impl Bookings {
@@ -44,7 +44,7 @@ impl Bookings {
         })
     }
 
-    pub(super) fn booked_seats(&self, showings: &[ShowingId]) -> Vec<BookedSeats> {
+    pub(super) fn booking_sales(&self, showings: &[ShowingId]) -> Vec<BookingSale> {
         booked_seats::select(self.bookings.iter().map(|(_, booking)| booking), showings)
     }
 

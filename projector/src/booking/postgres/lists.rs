@@ -12,7 +12,8 @@ use usher_log::Partition;
 use uuid::Uuid;
 
 use super::super::{
-    BookedSeats, BookingFilter, CommonFilter, GuestCounts, HoldFilter, RefundFilter, RefundState, RefundView,
+    BookedSeats, BookingFilter, BookingSale, CommonFilter, GuestCounts, HoldFilter, RefundFilter,
+    RefundState, RefundView,
 };
 use super::read::{former_plan_from_row, json_or_default};
 use super::write::hold_state_code;
@@ -129,10 +130,10 @@ impl<'a> ListQueries<'a> {
         .bind(filter.refund.map(|refund| i64::from(refund.seats_left)))
     }
 
-    pub(super) fn booked_seats(self, showings: &'a [ShowingId]) -> Query<'a> {
+    pub(super) fn booking_sales(self, showings: &'a [ShowingId]) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, ticket, seats::text AS seats, fares::text AS fares,
-                    is_unpaid(bookings) AS unpaid
+                    is_unpaid(bookings) AS unpaid, booked_at, collected_at
              FROM bookings WHERE opening = $2 AND NOT cancelled AND showing = ANY($3)"
         );
         let showings: Vec<&str> = showings.iter().map(ShowingId::as_str).collect();
@@ -181,14 +182,16 @@ pub(super) fn refund_from_row(row: &PgRow) -> Result<RefundView, sqlx::Error> {
     })
 }
 
-pub(super) fn booked_seats_from_row(row: &PgRow) -> Result<BookedSeats, sqlx::Error> {
-    Ok(BookedSeats {
+pub(super) fn booking_sale_from_row(row: &PgRow) -> Result<BookingSale, sqlx::Error> {
+    let time = |column| row.try_get::<Option<i64>, _>(column).map(|at| at.map(Timestamp));
+    let booked = BookedSeats {
         showing: decode_id(ShowingId::new(row.try_get("showing")?))?,
         ticket: decode_ticket(row)?,
         seats: decode_json(row.try_get("seats")?)?,
         fares: json_or_default(row, "fares")?,
         unpaid: row.try_get("unpaid")?,
-    })
+    };
+    Ok(BookingSale { booked, booked_at: time("booked_at")?, paid_at: time("collected_at")? })
 }
 
 pub(super) fn guest_counts_from_row(row: &PgRow) -> Result<(ShowingId, GuestCounts), sqlx::Error> {

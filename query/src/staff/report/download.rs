@@ -4,9 +4,11 @@ use serde::Deserialize;
 use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 
-use super::totals::{business_day, film_namer, group, local_start};
+use super::totals::{film_namer, group};
 use crate::seats::only::ShowingFilter;
-use crate::staff::sales::tickets::ShowingTickets;
+use crate::staff::sales::business_day::{business_day, local_start};
+use crate::staff::sales::takings::Takings;
+use crate::staff::sales::tickets::{ShowingTickets, Subtotal};
 use crate::staff::sales::{Sales, ShowingSales};
 use crate::staff::spreadsheet::{DecimalSeparator, Table, format_amount, format_cell};
 use crate::state::QueryState;
@@ -14,8 +16,20 @@ use crate::state::QueryState;
 const FILM_COLUMNS: [&str; 2] = ["film", "day"];
 const SHOWING_COLUMNS: [&str; 6] = ["film", "day", "start", "venue", "hall", "showing"];
 const KIND_COLUMNS: [&str; 2] = ["ticket_type", "currency"];
-const FIGURE_COLUMNS: [&str; 6] =
-    ["tickets", "amount", "box_office_tickets", "box_office_amount", "unpaid_tickets", "unpaid_amount"];
+const FIGURE_COLUMNS: [&str; 12] = [
+    "tickets",
+    "amount",
+    "box_office_tickets",
+    "box_office_amount",
+    "unpaid_tickets",
+    "unpaid_amount",
+    "revenue_tickets",
+    "revenue",
+    "paid_online",
+    "collected",
+    "due",
+    "never_collected",
+];
 
 /// What the table's rows are grouped by, besides ticket type and currency.
 #[derive(Debug, Clone, Copy, Default, Deserialize)]
@@ -81,10 +95,14 @@ fn ticket_rows(
         row.extend([format_cell(&kind.ticket_type), format_cell(&kind.currency)]);
         // Tickets without a currency have no known price, so leave their amount empty instead of writing 0.
         let no_amount = if kind.currency.is_some() { "0" } else { "" };
-        for part in [figures.all, figures.box_office, figures.unpaid] {
-            let amount = part.amount.first().map(|money| format_amount(money, decimal));
-            row.extend([part.tickets.to_string(), amount.unwrap_or_else(|| no_amount.to_owned())]);
+        let amount = |part: Subtotal| {
+            part.amount.first().map_or_else(|| no_amount.to_owned(), |money| format_amount(money, decimal))
+        };
+        let Takings { revenue, paid_online, collected, due, never_collected } = figures.takings;
+        for part in [figures.all, figures.box_office, figures.unpaid, revenue] {
+            row.extend([part.tickets.to_string(), amount(part)]);
         }
+        row.extend([paid_online, collected, due, never_collected].map(amount));
         rows.push(row);
     }
     rows

@@ -2,18 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use jiff::civil::{Date, DateTime};
-use jiff::tz::TimeZone;
+use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::plan::{Showing, Titles};
 use usher_events::text;
 use utoipa::ToSchema;
 
 use crate::staff::sales::ShowingSales;
-use crate::staff::sales::tickets::{TicketTotals, add_missing_titles};
-
-/// The hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
-const DAY_START_HOUR: i8 = 5;
+use crate::staff::sales::business_day::{business_day, local_start};
+use crate::staff::sales::tickets::{Subtotal, TicketTotals, add_missing_titles};
 
 /// The booked seats of all showings that have the same title.
 #[derive(Serialize, ToSchema)]
@@ -39,6 +36,25 @@ pub(super) struct DaySales {
     day: Date,
     #[serde(flatten)]
     totals: TicketTotals,
+}
+
+/// The booked seats whose price staff took at the venue on one day. Seats that have been cancelled since do not count.
+#[derive(Serialize, ToSchema)]
+pub(super) struct DayCollection {
+    /// The business day of the payment; null for box office sales that an early release stored without a time.
+    #[schema(value_type = Option<String>, format = Date, required = true, example = "2026-03-02")]
+    day: Option<Date>,
+    #[serde(flatten)]
+    collected: Subtotal,
+}
+
+/// Returns what was collected at the venue on each day, earliest first.
+pub(super) fn collected_by_day(showings: &[ShowingSales]) -> Vec<DayCollection> {
+    let mut days = BTreeMap::<_, Subtotal>::new();
+    for (day, collected) in showings.iter().flat_map(|showing| &showing.tickets().collected_by_day) {
+        days.entry(*day).or_default().add_subtotal(collected);
+    }
+    days.into_iter().map(|(day, collected)| DayCollection { day, collected }).collect()
 }
 
 /// Returns the sales of every film that has a showing, ordered by title. A film without bookings has no days.
@@ -90,17 +106,4 @@ pub(super) fn film_namer(showings: &[ShowingSales]) -> impl Fn(&Showing) -> Stri
     move |showing: &Showing| {
         names.get(&title_of(showing, "").to_lowercase()).unwrap_or(&showing.title).clone()
     }
-}
-
-/// Returns a showing's start on the venue's clock, or in UTC if it has no known time zone.
-pub(super) fn local_start(showing: &Showing) -> DateTime {
-    let zone = showing.time_zone.as_deref().and_then(|name| TimeZone::get(name).ok());
-    let start = jiff::Timestamp::from_millisecond(showing.starts_at.0).unwrap_or(jiff::Timestamp::MAX);
-    zone.unwrap_or(TimeZone::UTC).to_datetime(start)
-}
-
-/// Returns the day that a showing which starts at `start` counts towards.
-pub(super) fn business_day(start: DateTime) -> Date {
-    let date = start.date();
-    if start.hour() < DAY_START_HOUR { date.yesterday().unwrap_or(date) } else { date }
 }

@@ -7,9 +7,10 @@ use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::Showing;
 use usher_events::states::SeatState;
 use usher_http::problem::Problem;
-use usher_projector::booking::{BookedSeats, GuestCounts, SeatCounts};
+use usher_projector::booking::{BookingSale, GuestCounts, SeatCounts};
 
 use super::figures::{CategoryFigures, count_by_category};
+use super::takings::Payment;
 use super::tickets::ShowingTickets;
 use crate::state::{QueryState, view_unavailable};
 use crate::status::halls::count_booking_view_read;
@@ -22,31 +23,34 @@ const BATCH_SEATS: u64 = 50_000;
 pub(super) struct ShowingCount {
     pub(super) categories: Vec<CategoryFigures>,
     pub(super) tickets: ShowingTickets,
+    /// Whether the showing had ended when it was counted.
+    pub(super) has_ended: bool,
 }
 
 impl QueryState {
-    /// Computes the sales figures of each of `showings`. The seat counts in `guests` are used to size the batches.
+    /// Computes the sales figures of each of `showings`, which come with whether they have ended. The seat counts in `guests` are used to size the batches.
     pub(super) async fn count_showings(
         &self,
         opening: &OpeningId,
-        showings: &[&Showing],
+        showings: &[(&Showing, bool)],
         guests: &BTreeMap<ShowingId, GuestCounts>,
     ) -> Result<Vec<(ShowingId, Arc<ShowingCount>)>, Problem> {
         let partition = self.partition_of(opening);
         let mut counts = Vec::with_capacity(showings.len());
-        for batch in batches(showings, |it| guests.get(&it.showing).map_or(0, |guests| guests.seats)) {
-            let ids: Vec<_> = batch.iter().map(|it| it.showing.clone()).collect();
+        for batch in batches(showings, |(it, _)| guests.get(&it.showing).map_or(0, |guests| guests.seats)) {
+            let ids: Vec<_> = batch.iter().map(|(it, _)| it.showing.clone()).collect();
             count_booking_view_read("sales");
             let booked =
-                self.bookings.booked_seats(opening, partition, &ids).await.map_err(view_unavailable)?;
+                self.bookings.booking_sales(opening, partition, &ids).await.map_err(view_unavailable)?;
             let states = self.bookings.counts_of(opening, partition, &ids).await.map_err(view_unavailable)?;
             let mut by_showing = HashMap::<_, Vec<_>>::new();
-            for booking in booked.value {
-                by_showing.entry(booking.showing.clone()).or_default().push(booking);
+            for sale in booked.value {
+                by_showing.entry(sale.booked.showing.clone()).or_default().push(sale);
             }
-            for (showing, id) in batch.iter().zip(ids) {
+            for (&(showing, has_ended), id) in batch.iter().zip(ids) {
                 let bookings = by_showing.remove(&id).unwrap_or_default();
-                let count = self.count_showing(opening, showing, &bookings, states.value.get(&id)).await?;
+                let count =
+                    self.count_showing(opening, showing, has_ended, bookings, states.value.get(&id)).await?;
                 counts.push((id, Arc::new(count)));
                 // In-memory views never yield, so let visitors' requests run between showings.
                 tokio::task::yield_now().await;
@@ -59,7 +63,8 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         showing: &Showing,
-        bookings: &[BookedSeats],
+        has_ended: bool,
+        sales: Vec<BookingSale>,
         states: Option<&SeatCounts>,
     ) -> Result<ShowingCount, Problem> {
         let mut hall = self.seat_names.hall(opening, &showing.plan).await.map_err(view_unavailable)?;
@@ -79,9 +84,15 @@ impl QueryState {
             hall = self.seat_names.hall(opening, &changes.plan).await.map_err(view_unavailable)?;
             changed = changes.seats;
         }
+        let with_payment = |sale: BookingSale| {
+            let payment = Payment::of(&sale, has_ended);
+            (sale.booked, payment)
+        };
+        let bookings: Vec<_> = sales.into_iter().map(with_payment).collect();
         Ok(ShowingCount {
-            categories: count_by_category(showing, &hall, &changed, bookings),
-            tickets: ShowingTickets::count(showing, &hall, bookings),
+            categories: count_by_category(showing, &hall, &changed, &bookings),
+            tickets: ShowingTickets::count(showing, &hall, &bookings),
+            has_ended,
         })
     }
 }

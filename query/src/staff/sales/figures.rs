@@ -9,6 +9,8 @@ use usher_events::states::SeatState;
 use usher_projector::booking::{BookedSeats, GuestCounts, NamedHall, SeatView};
 use utoipa::ToSchema;
 
+use super::takings::{Payment, Takings};
+
 /// Seat counts by state, and revenue. Every seat is free, kept (reserved for the house), held, booked or
 /// blocked.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
@@ -27,17 +29,18 @@ pub(super) struct Figures {
     /// Number of blocked seats, including the otherwise free seats of cancelled showings.
     #[schema(example = 2)]
     blocked: u64,
-    /// Number of seats booked by visitors.
+    /// Number of seats booked by visitors and sales channels. Box office sales are in `house_booked`.
     #[schema(example = 234)]
     sold: u64,
-    /// Revenue from visitors' bookings, by currency: the amounts that the shop reported as paid, or else the
-    /// seats' prices.
+    /// The price of the `sold` seats, by currency. This is not the whole revenue, which is `takings.revenue`: it leaves
+    /// out box office sales, and includes amounts that were never collected.
     revenue: Vec<Money>,
     /// Number of seats booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
     /// Total value of the seats booked by staff, by currency.
     house_value: Vec<Money>,
+    takings: Takings,
 }
 
 /// Adds `amounts` to `sums`, which has one entry per currency, ordered by its code.
@@ -61,10 +64,12 @@ impl Figures {
         self.house_booked += other.house_booked;
         add_money(&mut self.revenue, &other.revenue);
         add_money(&mut self.house_value, &other.house_value);
+        self.takings.add(&other.takings);
         self
     }
 
-    fn add_booked_seat(&mut self, price: Option<Money>, by_house: bool) {
+    fn add_booked_seat(&mut self, price: Option<Money>, by_house: bool, payment: Payment) {
+        self.takings.add_seat(price.as_ref(), payment);
         let (count, sums) = if by_house {
             (&mut self.house_booked, &mut self.house_value)
         } else {
@@ -92,7 +97,7 @@ pub(super) fn count_by_category(
     showing: &Showing,
     hall: &NamedHall,
     changed: &[SeatView],
-    bookings: &[BookedSeats],
+    bookings: &[(BookedSeats, Payment)],
 ) -> Vec<CategoryFigures> {
     let is_reserved = |seat: &&SeatId| {
         hall.details.kinds.get(*seat) == Some(&SeatKind::House) && !showing.released.contains(*seat)
@@ -103,7 +108,7 @@ pub(super) fn count_by_category(
     let mut states: HashMap<_, _> =
         reserved.chain(blocked).chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
     let booking_of: HashMap<_, _> =
-        bookings.iter().flat_map(|booking| booking.seats.iter().map(move |seat| (seat, booking))).collect();
+        bookings.iter().flat_map(|sale| sale.0.seats.iter().map(move |seat| (seat, sale))).collect();
     states.extend(booking_of.keys().map(|seat| (*seat, SeatState::Booked)));
     let all_free =
         |(name, free): (&String, &u64)| (name.clone(), Figures { free: *free, ..Figures::default() });
@@ -117,10 +122,11 @@ pub(super) fn count_by_category(
             SeatState::Free => figures.free += 1,
             SeatState::Held => figures.held += 1,
             SeatState::Booked => match booking_of.get(seat) {
-                Some(booking) => {
+                Some((booking, payment)) => {
                     figures.add_booked_seat(
                         booking.fares.fare_for(&place).price,
                         booking.ticket == Ticket::HOUSE,
+                        *payment,
                     );
                 }
                 // The seat was booked after the bookings were read, so its price is not known yet. Count it as held.

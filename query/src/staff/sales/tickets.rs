@@ -2,12 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use jiff::civil::Date;
 use serde::Serialize;
 use usher_events::plan::{Money, Showing, Titles};
 use usher_projector::booking::{BookedSeats, NamedHall};
 use utoipa::ToSchema;
 
+use super::business_day::{business_day, local_time};
 use super::figures::add_money;
+use super::takings::{Payment, Takings};
 
 /// A number of booked seats and their value. Cancelled seats do not count.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
@@ -20,28 +23,35 @@ pub(crate) struct Subtotal {
 }
 
 impl Subtotal {
-    fn add(&mut self, tickets: u64, amount: &[Money]) {
+    pub(super) fn add(&mut self, tickets: u64, amount: &[Money]) {
         self.tickets += tickets;
         add_money(&mut self.amount, amount);
     }
+
+    pub(crate) fn add_subtotal(&mut self, other: &Self) {
+        self.add(other.tickets, &other.amount);
+    }
 }
 
-/// The seats that visitors, staff and sales channels have booked.
+/// The seats that visitors, staff and sales channels have booked. `tickets` and `amount` include seats whose price was
+/// never collected, which `takings.revenue` leaves out.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub(crate) struct TicketFigures {
     #[serde(flatten)]
     pub(crate) all: Subtotal,
     /// The booked seats that staff and sales channels sold.
     pub(crate) box_office: Subtotal,
-    /// The booked seats that are still to be paid for at the venue, excluding those that cost nothing.
+    /// The booked seats that are unpaid: `due` and `never_collected` in `takings`.
     pub(crate) unpaid: Subtotal,
+    pub(crate) takings: Takings,
 }
 
 impl TicketFigures {
     fn add(&mut self, other: &Self) {
-        self.all.add(other.all.tickets, &other.all.amount);
-        self.box_office.add(other.box_office.tickets, &other.box_office.amount);
-        self.unpaid.add(other.unpaid.tickets, &other.unpaid.amount);
+        self.all.add_subtotal(&other.all);
+        self.box_office.add_subtotal(&other.box_office);
+        self.unpaid.add_subtotal(&other.unpaid);
+        self.takings.add(&other.takings);
     }
 }
 
@@ -106,12 +116,14 @@ pub(crate) struct ShowingTickets {
     /// The translations of each ticket type that has been sold.
     titles: BTreeMap<String, Titles>,
     channels: BTreeMap<String, ChannelSales>,
+    /// What staff took at the venue, by the business day of the payment.
+    pub(crate) collected_by_day: BTreeMap<Option<Date>, Subtotal>,
 }
 
 impl ShowingTickets {
-    pub(super) fn count(showing: &Showing, hall: &NamedHall, bookings: &[BookedSeats]) -> Self {
+    pub(super) fn count(showing: &Showing, hall: &NamedHall, bookings: &[(BookedSeats, Payment)]) -> Self {
         let mut counted = Self::default();
-        bookings.iter().for_each(|booking| counted.add_booking(hall, booking));
+        bookings.iter().for_each(|(booking, payment)| counted.add_booking(showing, hall, booking, *payment));
         // Visit the showing's ticket types after the plan's, so that the showing's translations override the plan's.
         for it in hall.details.ticket_types.iter().chain(&showing.prices.ticket_types) {
             if counted.by_kind.keys().any(|kind| kind.ticket_type.as_ref() == Some(&it.name)) {
@@ -121,7 +133,7 @@ impl ShowingTickets {
         counted
     }
 
-    fn add_booking(&mut self, hall: &NamedHall, booking: &BookedSeats) {
+    fn add_booking(&mut self, showing: &Showing, hall: &NamedHall, booking: &BookedSeats, payment: Payment) {
         let channel = booking.ticket.channel();
         let is_box_office = booking.ticket.is_reserved();
         let mut whole = Subtotal::default();
@@ -136,8 +148,15 @@ impl ShowingTickets {
             if is_box_office {
                 figures.box_office.add(1, price);
             }
-            if booking.unpaid && price.iter().any(|price| price.amount > 0) {
-                figures.unpaid.add(1, price);
+            figures.takings.add_seat(price.first(), payment);
+            match payment {
+                _ if price.iter().all(|price| price.amount == 0) => {}
+                Payment::Online => {}
+                Payment::Collected(at) => {
+                    let day = at.map(|at| business_day(local_time(showing, at)));
+                    self.collected_by_day.entry(day).or_default().add(1, price);
+                }
+                Payment::Due | Payment::NeverCollected => figures.unpaid.add(1, price),
             }
         }
         if let Some(name) = channel {

@@ -355,7 +355,7 @@ impl FigureSources {
 
     /// Compares exports with SQL views. Times are left out, because SQL and JSON format them differently.
     fn compare_tables(&self, found: &mut Disagreements) {
-        let columns: [&[&str]; 11] = [
+        let columns: [&[&str]; 13] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
             &["showing", "category", "booked", "cancelled", "sold", "seats"],
@@ -367,6 +367,8 @@ impl FigureSources {
             &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
             &["channel", "ticket"],
             &["booking", "seat", "hall", "ticket_type", "sold_by", "channel", "paid", "refunded"],
+            &["showing", "business_day", "hall", "capacity"],
+            &["booking", "seat", "business_day", "paid_online", "collected", "collected_day", "due"],
         ];
         for (((name, columns), exported), sql) in
             ANALYTICS_TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())

@@ -1,0 +1,36 @@
+//! Compares how much was paid online, collected at the venue and left unpaid, according to each data source.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::ANALYTICS_TABLES;
+use super::figures::FigureSources;
+
+/// Sums the amounts that `pointer` finds for each of the three parts in `rows`.
+fn parts<'a>(rows: impl Iterator<Item = &'a Value> + Clone, pointer: impl Fn(&str) -> String) -> [u64; 3] {
+    ["paid_online", "collected", "due"]
+        .map(|part| rows.clone().filter_map(|row| row.pointer(&pointer(part))?.as_u64()).sum())
+}
+
+impl FigureSources {
+    /// No showing of a random sale has ended, so all that is unpaid is still due.
+    pub(super) fn assert_takings_agree(&self, stream: &[Value]) {
+        let in_api = |part: &str| format!("/takings/{part}/amount/0/amount");
+        let expected = parts([&self.sales["total"]].into_iter(), in_api);
+        assert_eq!(parts(self.report["films"].as_array().unwrap().iter(), in_api), expected, "films");
+
+        let table = ANALYTICS_TABLES.iter().position(|name| *name == "booked_seats_v2").unwrap();
+        let booked = self.exports[table].iter().filter(|seat| seat["cancelled_at"].is_null());
+        assert_eq!(parts(booked, |part| format!("/{part}")), expected, "export");
+
+        let changes =
+            stream.iter().map(|event| &event["data"]).filter(|data| data["pay_at_venue"].is_boolean());
+        let latest: BTreeMap<_, _> = changes.map(|data| (data["booking"].as_str(), data)).collect();
+        assert_eq!(
+            parts(latest.values().copied(), |part| format!("/{part}/amount")),
+            expected,
+            "public events"
+        );
+    }
+}
