@@ -24,6 +24,7 @@ import tempfile
 import urllib.error
 import uuid
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 from service import KEY, send, serving, until
 
@@ -166,7 +167,7 @@ if __name__ == "__main__":
     binary, out, *formats = sys.argv[1:]
     with tempfile.TemporaryDirectory() as data:
         # The writer logs its refusal counts when it stops, so export afterwards.
-        with serving(binary, USHER_DATA__DIR=data):
+        with serving(Path(binary).resolve(), USHER_DATA__DIR=data):
             sell_all()
         for name in formats:
             flags = ["--log", data, "--all", "--time-zone", "Asia/Seoul", "--format", name, "--out", out]

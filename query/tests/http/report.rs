@@ -219,7 +219,7 @@ async fn revenue_includes_every_seller_and_loses_unpaid_tickets_once_their_showi
         unpaid_sale(3, "evening", &[("A3", "Adult", 4_000)]),
         unpaid_sale(4, "evening", &[("B1", "Adult", 8_000), ("B2", "Adult", 0)]),
     ];
-    let ended = Showing { starts_at: at(0), ends_at: Some(at(60)), ..upcoming };
+    let ended = Showing { starts_at: Timestamp(0), ends_at: Some(Timestamp(7_200_000)), ..upcoming };
     let part = |tickets: u64, won| json!({"tickets": tickets, "amount": Vec::from_iter((won > 0).then(|| krw(won)))});
     let steps: [(Vec<Event>, _); 2] = [
         (

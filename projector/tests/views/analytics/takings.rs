@@ -51,10 +51,10 @@ async fn an_unpaid_seat_counts_as_revenue_only_until_its_showing_has_ended() {
         [(ended, [11_000, 22_000, 0, 22_000, 33_000]), (postponed, [11_000, 22_000, 22_000, 0, 55_000])]
     {
         assert_eq!(
-            run_documented_query(&database, "-- What did each film take", &columns).await,
+            run_documented_query(&database, "and how was it paid?", &columns).await,
             json!([expected])
         );
-        for query in ["-- What did each ticket type earn?", "-- What was each opening's revenue"] {
+        for query in ["-- What did each ticket type earn?", "-- What was each opening's revenue?"] {
             assert_eq!(
                 run_documented_query(&database, query, &["revenue"]).await,
                 json!([[expected[4]]]),
@@ -72,7 +72,8 @@ async fn cash_counts_on_the_day_on_which_staff_took_it() {
     let day =
         |days_ago: i64| Timestamp(sale.now.0 - (24 * days_ago + 5) * 3_600_000).to_rfc3339()[..10].to_owned();
     assert_eq!(
-        run_documented_query(&database, "-- How much cash", &["collected_day", "sold_by", "collected"]).await,
+        run_documented_query(&database, "was refunded later?", &["collected_day", "sold_by", "collected"])
+            .await,
         json!([[day(1), "staff", 11_000], [day(0), "queue", 11_000]])
     );
     database.remove().await;
