@@ -12,6 +12,15 @@ import { messages } from "./messages/bookings.messages.js";
  * @typedef {import("./booking-actions.js").Booking} Booking
  */
 
+/** Whether a showing has ended. Without an end, it ends when its sale does, but not before it starts.
+ * @param {Shell} shell @param {string} id */
+function hasEnded(shell, id) {
+  const showing = shell.showings.find((candidate) => candidate.showing === id);
+  if (!showing) return false;
+  const endOfSale = Date.parse(showing.starts_at) + Math.max(shell.status.rules.sold_until_s, 0) * 1_000;
+  return shell.now() >= (showing.ends_at ? Date.parse(showing.ends_at) : endOfSale);
+}
+
 /** Returns the amount due at the venue, or the time when it was paid. Empty if the booking is not paid at the venue.
  * @param {Booking} booking @param {string | undefined} zone */
 export function venuePaymentText({ due, paid_at: paidAt }, zone) {
@@ -37,10 +46,11 @@ export function paymentSourceText({ payment_reference: payment, ticket }) {
   return hasNote ? `${messages.atBoxOffice} (${payment})` : messages.atBoxOffice;
 }
 
-/** Describes the payment of any booking. @param {Booking} booking @param {string | undefined} zone */
-export function paymentText(booking, zone) {
+/** Describes the payment of any booking. @param {Booking} booking @param {Shell} shell */
+export function paymentText(booking, shell) {
+  if (booking.due && hasEnded(shell, booking.showing)) return messages.neverCollected(money(booking.due));
   const isPaid = booking.ticket === STAFF_TICKET || isOnlinePayment(booking);
-  return venuePaymentText(booking, zone) || (isPaid ? paymentSourceText(booking) : messages.noPayment);
+  return venuePaymentText(booking, shell.zone) || (isPaid ? paymentSourceText(booking) : messages.noPayment);
 }
 
 /** The label of the button that calls `recordPayment`. */

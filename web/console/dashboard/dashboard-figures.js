@@ -12,6 +12,7 @@ import {
   showingName,
   formatTotals,
 } from "../localization/localization.js";
+import { revenueOf } from "../report/revenue.js";
 import { draw as svgElement } from "../../seats/element.js";
 import { messages } from "./messages/dashboard.messages.js";
 import { units } from "../localization/messages/units.messages.js";
@@ -101,8 +102,8 @@ function salesTable({ showings, watch: monitor }) {
         categorySales.category,
         number(categorySales.free),
         number(categorySales.held),
-        number(categorySales.sold),
-        formatTotals(categorySales.revenue),
+        number(categorySales.booked),
+        formatTotals(revenueOf(categorySales)),
         [number(categorySales.house_booked), formatTotals(categorySales.house_value)].filter(Boolean).join(" · "),
       ]),
     ),

@@ -5,6 +5,7 @@ import { STALE_AFTER_MS, viewAgeMs, activeAlarm, isReceiverFailing } from "../mo
 import { axisMaximum, drawLineChart, scaleSeries } from "../widgets/chart.js";
 import { definitionList, html, redraw } from "../widgets/markup.js";
 import { number, formatTotals, formatShortTime } from "../localization/localization.js";
+import { revenueOf } from "../report/revenue.js";
 import { searchField } from "../showings/showing-search.js";
 import { detailedFigures } from "./dashboard-figures.js";
 import { hallTiles } from "./dashboard-halls.js";
@@ -21,7 +22,8 @@ const alarmText = (/** @type {boolean} */ isRed, /** @type {string} */ text) =>
 
 /** The sales pipeline from the queue to revenue, with the rates between its stages.
  * @param {Shell} shell @param {Total} total */
-function salesPipeline(shell, { free, held, booked, bookings, revenue, house_booked: byStaff }) {
+function salesPipeline(shell, total) {
+  const { free, held, booked, bookings } = total;
   const { status, watch: monitor } = shell;
   const alarm = activeAlarm(shell)?.name;
   /** @param {string} name @param {string} term @param {string} value @param {import("../widgets/markup.js").Child} [detail] */
@@ -37,7 +39,7 @@ function salesPipeline(shell, { free, held, booked, bookings, revenue, house_boo
     );
   const rateItem = (/** @type {string | false} */ text, isRed = false) =>
     html("li", { class: isRed ? "flow alarm" : "flow" }, html("small", {}, text));
-  const outOf = (/** @type {number} */ total) => `${messages.outOf} ${number(total)}`;
+  const outOf = (/** @type {number} */ limit) => `${messages.outOf} ${number(limit)}`;
   const [admittedPerMinute, seatsPerBooking, soldPerMinute] = [
     monitor.flow.points.at(-1)?.out ?? 0,
     booked / bookings,
@@ -62,7 +64,7 @@ function salesPipeline(shell, { free, held, booked, bookings, revenue, house_boo
     rateItem(monitor.pace.perMinute > 0 && messages.seatsPerMinute(soldPerMinute)),
     stage("booked", messages.sold, number(booked), outOf(free + held + booked)),
     rateItem(false),
-    stage("revenue", byStaff > 0 ? messages.revenueWithoutStaff : messages.revenue, formatTotals(revenue) || "0"),
+    stage("revenue", messages.revenue, formatTotals(revenueOf(total)) || "0"),
   ];
 }
 

@@ -15,11 +15,16 @@ import { messages } from "./messages/door.messages.js";
 export const expectedPlaces = ({ places, entries }) =>
   places.filter(({ seat }) => checkedInSeats(entries, [seat]).length === 0);
 
-/** The check-in result's note about a payment that was just recorded or refused, or is still due.
+/** The note that undoing a check-in returns no money, if the booking was paid for. @param {DoorBooking} guest */
+export const paymentStaysNote = ({ due, places }) =>
+  !due && places.some(({ price }) => price?.amount) && messages.paymentStays;
+
+/** The check-in result's note about a payment that was just recorded or refused, stays after an undo, or is still due.
  * @param {Verdict} verdict @param {boolean} isOffline */
 export function paymentNote({ outcome, guest, paid, unrecorded }, isOffline) {
   if (paid) return outcome !== "paid" && messages.paymentTaken(money(paid));
   if (unrecorded) return outcome !== "already-paid" && messages.paymentNotRecorded(money(unrecorded));
+  if (outcome === "undone" && guest) return paymentStaysNote(guest);
   if (!guest?.due) return "";
   if (outcome === "unpaid") return isOffline && messages.mayHavePaidMeanwhile;
   return ["admitted", "already"].includes(outcome) && messages.stillDue(money(guest.due));

@@ -3,7 +3,7 @@
 
 import { checkedInSeats } from "./arrivals.js";
 import { seatsOf } from "./check-ins.js";
-import { expectedPlaces } from "./door-payment.js";
+import { expectedPlaces, paymentStaysNote } from "./door-payment.js";
 import { typeCounts } from "../prices/fares.js";
 import { html } from "../widgets/markup.js";
 import { confirmDialog } from "../widgets/dialogs.js";
@@ -137,7 +137,7 @@ export async function askWhoIsHere(places, types) {
 export const askToUndo = (shell, guest, entry) =>
   confirmDialog({
     title: messages.undoTitle(shortPlaceNames(checkInPlaces({ guest, entry }))),
-    lines: [`${formatTime(entry.at, shell.zone)}, ${entry.door}`, messages.undoEffect],
+    lines: [`${formatTime(entry.at, shell.zone)}, ${entry.door}`, messages.undoEffect, paymentStaysNote(guest)],
     danger: true,
     no: messages.keepCheckIn,
     yes: messages.undoCheckIn,

@@ -192,7 +192,7 @@ function renderVisitorRecord(shell, match, record) {
       actions.length > 0 && [html("h3", {}, messages.actions), actionList(actions)],
       definitionList([
         [messages.showing, booking && showingLabelOf(shell, booking.showing)],
-        [messages.payment, booking ? paymentText(booking, shell.zone) : match.payment],
+        [messages.payment, booking ? paymentText(booking, shell) : match.payment],
         [messages.ticketType, record.types],
         [messages.price, formatTotals([booking?.amount])],
         [messages.checkIn, booking && checkInSummary(booking, shell.zone)],

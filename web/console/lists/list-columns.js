@@ -145,7 +145,7 @@ export function listDefinitions(shell) {
       seats,
       amount,
       [messages.bookedAt, (row) => timeText(row.booked_at), "wider"],
-      [payment, (row) => paymentText(row, shell.zone), "wider"],
+      [payment, (row) => paymentText(row, shell), "wider"],
       [state, bookingState],
       [door, (row) => checkInSummary(row, shell.zone), "wider"],
     ],

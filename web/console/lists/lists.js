@@ -3,6 +3,7 @@
 
 import { doorList, doorListLinks } from "../door/door-list.js";
 import { typeCounts } from "../prices/fares.js";
+import { revenueOf } from "../report/revenue.js";
 import { ignoreApiError } from "../shell/api-client.js";
 import { listDefinitions, showingChoices } from "./list-columns.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
@@ -28,18 +29,13 @@ async function listHeadline(shell, name, total, isUnfiltered) {
     return messages.refundsDue(units.refunds(due), sum);
   }
   if (isUnfiltered && name === "bookings") {
-    const {
-      bookings,
-      booked,
-      revenue,
-      house_value: house,
-    } = (await shell.fresh("/sales", listedShowingsParam(shell))).total;
+    const { total: sales } = await shell.fresh("/sales", listedShowingsParam(shell));
     // Ignore errors, because an instance of the previous release rejects the `unpaid` filter.
     const unpaid = (await shell.fresh("/bookings", { unpaid: true, limit: 1 }).catch(ignoreApiError))?.total ?? 0;
     const parts = [
-      messages.listTotals.bookings(units.bookings(bookings)),
-      units.seats(booked),
-      formatTotals([...revenue, ...house]),
+      messages.listTotals.bookings(units.bookings(sales.bookings)),
+      units.seats(sales.booked),
+      formatTotals(revenueOf(sales)),
       unpaid > 0 && messages.unpaidBookings(units.bookings(unpaid)),
     ];
     return parts.filter(Boolean).join(", ");

@@ -5,7 +5,8 @@ import { drawLineChart } from "../widgets/chart.js";
 import { allBookings } from "../door/door-list.js";
 import { downloadButtons } from "../widgets/download-buttons.js";
 import { extractPanel } from "./extract.js";
-import { filmSalesPanel } from "./film-sales.js";
+import { collectedPanel, filmSalesPanel } from "./film-sales.js";
+import { revenueOf } from "./revenue.js";
 import { drawOverview } from "../hall/hall-drawing.js";
 import { button, html, redraw } from "../widgets/markup.js";
 import {
@@ -54,6 +55,8 @@ const refusalLabel = (reason) =>
     "too-many-tickets": messages.refusedQueueFull,
     "already-in": messages.refusedAlreadyCheckedIn,
     "other-showing": messages.refusedWrongShowing,
+    "payment-due": messages.refusedUnpaid,
+    "nothing-due": messages.refusedAlreadyPaid,
   })[reason] ??
   lookUp(problems.types, reason) ??
   problems.types.malformed;
@@ -232,9 +235,7 @@ export async function mount(section, shell) {
     units.bookings(total.bookings),
   ];
   const [opensAt, now] = [shell.status.opens_at, shell.now()].map((at) => formatDateTime(at, shell.zone));
-  const takings = [messages.bookingCount(bookings), formatTotals([...total.revenue, ...total.house_value])]
-    .filter(Boolean)
-    .join(", ");
+  const takings = [messages.bookingCount(bookings), formatTotals(revenueOf(total))].filter(Boolean).join(", ");
   const panel = (
     /** @type {string} */ className,
     /** @type {string} */ title,
@@ -264,6 +265,7 @@ export async function mount(section, shell) {
     ),
     // During a rolling release, the report may come from the previous release, which does not send `films`.
     report.films ? filmSalesPanel(report, shell) : "",
+    collectedPanel(report),
     html(
       "div",
       { class: "money" },

@@ -3,41 +3,44 @@
 
 import { html, table } from "../widgets/markup.js";
 import { number, formatTotals } from "../localization/localization.js";
+import { takingsOf } from "./revenue.js";
 import { messages } from "./messages/report.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
- * @typedef {{tickets: number, amount: Price[]}} Subtotal
- * @typedef {Subtotal & {box_office?: Subtotal, unpaid?: Subtotal}} Figures
+ * @typedef {import("./revenue.js").Subtotal} Subtotal
+ * @typedef {import("./revenue.js").Takings & {box_office?: Subtotal}} Figures
  * @typedef {{name: import("../widgets/markup.js").Content, figures: Figures, kind?: "sum" | "detail"}} Row
  */
 
-/** The table's figures for a showing, a price category or the whole opening. The API reports the value of staff
- * bookings separately from `revenue`, so this combines the two.
- * @param {{booked: number, revenue: Price[], house_value: Price[], box_office?: Subtotal, unpaid?: Subtotal}} sales
- * @returns {Figures} */
-export const ticketFigures = ({ booked, revenue, house_value: house, box_office, unpaid }) => ({
-  tickets: booked,
-  amount: [...revenue, ...house],
-  box_office,
-  unpaid,
-});
+/** The columns after the revenue, each with its heading. */
+const partColumns = () =>
+  /** @type {[keyof Figures, string][]} */ ([
+    ["paid_online", messages.paidOnline],
+    ["collected", messages.collected],
+    ["due", messages.stillDue],
+    ["never_collected", messages.neverCollected],
+    ["box_office", messages.boxOffice],
+  ]);
+
+/** @param {import("./revenue.js").Sales & {box_office?: Subtotal}} sales @returns {Figures} */
+export const ticketFigures = (sales) => ({ ...takingsOf(sales), box_office: sales.box_office });
 
 /** The figures of the whole opening. @param {any} report */
-export const openingFigures = ({ total, box_office, unpaid }) => ticketFigures({ ...total, box_office, unpaid });
+export const openingFigures = ({ total, box_office }) => ticketFigures({ ...total, box_office });
 
 /** @param {Figures[]} all @returns {Figures} */
 export function sumFigures(all) {
-  const sum = (/** @type {(Subtotal | undefined)[]} */ parts) => ({
-    tickets: parts.reduce((count, part) => count + (part?.tickets ?? 0), 0),
-    amount: parts.flatMap((part) => part?.amount ?? []),
+  const sum = (/** @type {keyof Figures} */ name) => ({
+    tickets: all.reduce((count, figures) => count + (figures[name]?.tickets ?? 0), 0),
+    amount: all.flatMap((figures) => figures[name]?.amount ?? []),
   });
-  return { ...sum(all), box_office: sum(all.map((it) => it.box_office)), unpaid: sum(all.map((it) => it.unpaid)) };
+  return { revenue: sum("revenue"), ...Object.fromEntries(partColumns().map(([name]) => [name, sum(name)])) };
 }
 
 /** Formats the sum of `prices`, with one line per currency. @param {Price[]} prices */
-const amountLines = (prices) =>
+export const amountLines = (prices) =>
   [...new Set(prices.map(({ currency }) => currency))]
     .sort()
     .map((code) => html("div", {}, formatTotals(prices.filter(({ currency }) => currency === code)), " "));
@@ -49,12 +52,16 @@ function partContent(part) {
 }
 
 /** @param {Row} row */
-const rowCells = ({ name, figures: { tickets, amount, box_office: boxOffice, unpaid }, kind }) => [
-  html("th", { scope: "row", class: kind }, name),
-  ...[number(tickets), amount.length > 0 ? amountLines(amount) : "–", partContent(boxOffice), partContent(unpaid)].map(
-    (content) => html("td", { class: "n" }, content),
-  ),
-];
+function rowCells({ name, figures, kind }) {
+  const { tickets, amount } = figures.revenue;
+  const parts = partColumns().map(([part]) => partContent(figures[part]));
+  return [
+    html("th", { scope: "row", class: kind }, name),
+    ...[number(tickets), amount.length > 0 ? amountLines(amount) : "–", ...parts].map((content) =>
+      html("td", { class: "n" }, content),
+    ),
+  ];
+}
 
 /**
  * @param {string} label The table's accessible name
@@ -64,7 +71,7 @@ const rowCells = ({ name, figures: { tickets, amount, box_office: boxOffice, unp
  * @param {string} [totalName]
  */
 export function ticketTable(label, heading, rows, total, totalName = messages.total) {
-  const columns = [messages.tickets, messages.amount, messages.boxOffice, messages.unpaid];
+  const columns = [messages.tickets, messages.revenue, ...partColumns().map(([, text]) => text)];
   return table(
     label,
     [heading, ...columns.map((text) => html("th", { scope: "col", class: "n" }, text))],

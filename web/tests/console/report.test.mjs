@@ -20,7 +20,7 @@ import {
   waitForText,
 } from "../support/index.mjs";
 
-/** @import { Page } from "playwright-core" */
+/** @import { Page, Route } from "playwright-core" */
 
 const { service, browser } = await startBrowserAndService();
 
@@ -93,9 +93,9 @@ test("the report totals a week by film, day and ticket type, with box office and
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { opening, screen: "report" });
   assert.deepEqual(await tableText(page, ".films"), [
-    ["Northern Lights", "4", "₩53,000", "₩28,000 2 tickets", "₩25,000 2 tickets"],
-    [FILMS[1].title, "1", "₩14,000", "–", "–"],
-    ["Total", "5", "₩67,000", "₩28,000 2 tickets", "₩25,000 2 tickets"],
+    ["Northern Lights", "4", "₩53,000", "–", "₩28,000 2 tickets", "₩25,000 2 tickets", "–", "₩28,000 2 tickets"],
+    [FILMS[1].title, "1", "₩14,000", "–", "₩14,000 1 ticket", "–", "–", "–"],
+    ["Total", "5", "₩67,000", "–", "₩42,000 3 tickets", "₩25,000 2 tickets", "–", "₩28,000 2 tickets"],
   ]);
   await page.selectOption("#report [name=film]", "Northern Lights");
   const amounts = async (/** @type {string} */ selector) =>
@@ -115,7 +115,7 @@ test("the report totals a week by film, day and ticket type, with box office and
   await page.fill("[name=showing-search]", "h2-d1-t25");
   const [[name, ...figures]] = await tableText(page, ".money");
   assert.match(name ?? "", /^Northern Lights · Lumen · Hall 2, .*01:00$/);
-  assert.deepEqual(figures, ["2", "₩28,000", "₩28,000 2 tickets", "–"]);
+  assert.deepEqual(figures, ["2", "₩28,000", "–", "₩28,000 2 tickets", "–", "–", "₩28,000 2 tickets"]);
   await page.setViewportSize(PHONE.viewport);
   assert.deepEqual(await scrollingTables(page), []);
   await closeContexts(context);
@@ -152,5 +152,18 @@ test("on a phone in Korean, films and ticket types are translated and no table s
   await waitForText(page, ".ticket-types", "청소년");
   assert.deepEqual(await scrollingTables(page), []);
   await assertAccessibleFullPage(page, "report-phone");
+  await closeContexts(context);
+});
+
+test("scans of unpaid tickets are listed as requests to pay, and not as changed amounts", async () => {
+  const context = await newContext(browser, DESKTOP);
+  // usher counts refusals only once a minute, so add them to the response.
+  await context.route(/\/v1\/openings\/.*\/report/, async (/** @type {Route} */ route) => {
+    const response = await route.fetch();
+    const refusals = [{ reason: "payment-due", count: 3 }];
+    await route.fulfill({ response, json: { ...(await response.json()), refusals } });
+  });
+  const page = await openConsole(context, service, { opening, screen: "report" });
+  await waitForText(page, "#report .refusals tr", "Asked to pay before check-in3");
   await closeContexts(context);
 });

@@ -93,6 +93,8 @@ test("a fan's ticket and the door show the amount due, and one tap records the p
   await assertAccessible(fan, "ticket-paid-phone");
 
   assert.equal(await tap(door, "undo"), "undone");
+  await waitForText(door, ".result", "The payment stays");
+  await assertAccessible(door, "door-undone-phone");
   assert.equal(await scanAtDoor(door, reference), "admitted", "undoing a check-in must keep the payment");
   await closeContexts(context, fanContext);
 });

@@ -53,6 +53,8 @@ export const en = {
 
   /** @param {string} amount */
   amountDue: (amount) => `${amount} due at the venue`,
+  /** @param {string} amount */
+  neverCollected: (amount) => `${amount} never collected`,
   /** @param {string} time */
   paidAtVenue: (time) => `paid at the venue, ${time}`,
   atVenue: "at the venue",

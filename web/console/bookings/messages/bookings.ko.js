@@ -39,6 +39,7 @@ export const ko = {
   markedRefunded: "환불 완료로 표시했습니다.",
 
   amountDue: (amount) => `${amount} 현장 결제 필요`,
+  neverCollected: (amount) => `${amount} 미수납`,
   paidAtVenue: (time) => `현장 결제 완료, ${time}`,
   atVenue: "현장 결제",
   atBoxOffice: "매표소",

@@ -42,7 +42,7 @@ export const en = {
   showing: "Showing",
   category: "Category",
   available: "Available",
-  boxOfficeSales: "Box office sales",
+  boxOfficeSales: "Of which box office",
 
   cancelled: "Cancelled",
   seatsLeftSuffix: " left",
@@ -57,7 +57,6 @@ export const en = {
   /** @param {string} count */
   seatsPerMinute: (count) => `${count} per minute`,
   sold: "Sold",
-  revenueWithoutStaff: "Revenue, excluding box office",
   revenue: "Revenue",
   unknown: "unknown",
   allDelivered: "all delivered",

@@ -40,7 +40,7 @@ export const ko = {
   showing: "회차",
   category: "등급",
   available: "잔여",
-  boxOfficeSales: "현장 판매",
+  boxOfficeSales: "그중 현장 판매",
 
   cancelled: "취소됨",
   seatsLeftSuffix: "석 남음",
@@ -52,7 +52,6 @@ export const ko = {
   held: "선택·결제 중",
   seatsPerMinute: (count) => `분당 ${count}석`,
   sold: "판매",
-  revenueWithoutStaff: "매출 (현장 판매 제외)",
   revenue: "매출",
   unknown: "알 수 없음",
   allDelivered: "모두 전달됨",

@@ -52,6 +52,7 @@ export const en = {
   /** @param {string} seats */
   undoTitle: (seats) => `Undo the check-in of ${seats}?`,
   undoEffect: "The ticket can then be used for these seats again.",
+  paymentStays: "The payment stays. To give the money back, cancel the booking at the box office.",
   keepCheckIn: "Keep check-in",
   undoCheckIn: "Undo check-in",
 

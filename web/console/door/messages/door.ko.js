@@ -46,6 +46,7 @@ export const ko = {
   checkInSelected: "선택한 좌석만 입장",
   undoTitle: (seats) => `${seats} 입장을 취소할까요?`,
   undoEffect: "이 티켓으로 다시 입장할 수 있게 됩니다.",
+  paymentStays: "결제는 그대로 유지됩니다. 환불하려면 매표소에서 예매를 취소하세요.",
   keepCheckIn: "입장 유지",
   undoCheckIn: "입장 취소",
 

@@ -27,6 +27,8 @@ export const en = {
   refusedQueueFull: "Queue full",
   refusedAlreadyCheckedIn: "Already checked in",
   refusedWrongShowing: "Ticket for another showing",
+  refusedUnpaid: "Asked to pay before check-in",
+  refusedAlreadyPaid: "Already paid",
   /** @param {string} count @param {string} reason */
   dropOff: (count, reason) => `${count} ${reason}`,
   joined: "Joined",
@@ -48,7 +50,8 @@ export const en = {
   allFilms: "All films",
   /** @param {string} count @param {string} total */
   topFilms: (count, total) => `The ${count} best-selling of ${total} films. The total and the downloads include all.`,
-  figuresNote: "Tickets and Amount include box office and unpaid tickets, but not cancelled ones.",
+  figuresNote:
+    "Revenue is what was paid online, collected at the venue or is still due. Box office sales are part of it. Tickets and Revenue leave out cancelled tickets, and those that were still unpaid when the showing ended.",
   dayNote: "A showing that starts before 05:00 at the venue counts towards the day before.",
   film: "Film",
   day: "Day",
@@ -56,7 +59,15 @@ export const en = {
   noTicketType: "No ticket type",
   tickets: "Tickets",
   boxOffice: "Box office",
-  unpaid: "Unpaid",
+  revenue: "Revenue",
+  paidOnline: "Paid online",
+  collected: "Collected",
+  stillDue: "Still due",
+  neverCollected: "Never collected",
+  collectedByDay: "Collected at the venue, by day of payment",
+  collectedNote:
+    "Payments at the door and box office sales, from 05:00 to 05:00. Tickets that were cancelled since are left out.",
+  unknownDay: "Unknown",
   cancelled: "Cancelled",
   nothingSoldInListed: "The listed showings have no bookings.",
   total: "Total",
