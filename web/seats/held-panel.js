@@ -3,7 +3,7 @@
 
 import { total } from "./choice.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
-import { Purchase, rows as definitionList, typeMenu, warnings } from "./purchase.js";
+import { Purchase, definitionList, typeMenu, warnings } from "./purchase.js";
 import { onward as organiserUrl } from "../shared/onward.js";
 import { clock as formatDuration, localMoment as formatLocalDateTime } from "../shared/words.js";
 

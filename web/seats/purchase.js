@@ -147,6 +147,3 @@ export class Purchase {
     });
   }
 }
-
-/** @deprecated Use `definitionList`. */
-export const rows = definitionList;

@@ -191,6 +191,3 @@ export class SectionMap {
     );
   }
 }
-
-/** @deprecated Use `fitLabels`. */
-export const fitted = fitLabels;

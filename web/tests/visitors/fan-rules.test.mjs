@@ -8,7 +8,7 @@ import { total } from "../../seats/choice.js";
 import { Fares } from "../../seats/fares.js";
 import { Hall } from "../../seats/hall.js";
 import { seatList } from "../../seats/seat-names.js";
-import { fitted } from "../../seats/section-map.js";
+import { fitLabels } from "../../seats/section-map.js";
 import { period } from "../../seats/showings.js";
 import { Refusal } from "../../waiting-room/refusal.js";
 import { scene } from "../../waiting-room/scene.js";
@@ -199,7 +199,7 @@ test("a section's label shows only the lines that fit, and labels do not overlap
     [308, 8, 8],
   ].map(([x, width, height]) => ({ x, y: 0, width, height }));
   assert.deepEqual(
-    fitted(areas.map((area) => ({ area, lines }))).map(({ length }) => length),
+    fitLabels(areas.map((area) => ({ area, lines }))).map(({ length }) => length),
     [3, 2, 1, 1, 0],
   );
 });
