@@ -204,7 +204,13 @@ async fn seat_route_returns_the_owner_block_reason_and_history() {
 async fn report_counts_visitor_sales_separately_from_house_bookings() {
     let world = app_after_sale().await;
     let report = get_as_operator(&world, "report").await;
+    let (none, one) =
+        (json!({"tickets": 0, "amount": []}), json!({"tickets": 1, "amount": [money_in_krw(19_000)]}));
     let total = json!({
+        "takings": {
+            "revenue": {"tickets": 2, "amount": [money_in_krw(38_000)]},
+            "paid_online": one, "collected": one, "due": none, "never_collected": none,
+        },
         "free": 10, "kept": 0, "held": 1, "booked": 2, "blocked": 3,
         "sold": 1, "revenue": [money_in_krw(19_000)], "house_booked": 1, "house_value": [money_in_krw(19_000)],
         "bookings": 2, "checked_in": 1, "guests_in": 1, "twice": 1, "no_shows": 1,
