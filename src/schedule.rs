@@ -1,6 +1,7 @@
-//! `usher schedule import`: applies a schedule file to an opening's JSON file, or to a published opening through
-//! the API.
+//! `usher schedule`: imports a schedule file into an opening's JSON file, or into a published opening through the API,
+//! and writes templates for it.
 
+use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -11,11 +12,14 @@ use clap::{Args, Subcommand};
 use futures::{StreamExt, TryStreamExt, stream};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_import::schedule::{ImportFiles, OpeningContent, ScheduleError, ScheduleImport};
+use usher_import::schedule::{
+    ImportFiles, ImportTarget, OpeningContent, ScheduleAnswers, ScheduleError, ScheduleImport,
+    TemplateLanguage,
+};
 use usher_reach::fetch::{FetchError, Fetcher};
 use usher_text::terminal::{fail, print};
 use usher_text::text_file;
@@ -29,25 +33,49 @@ const MAX_CONCURRENT_REQUESTS: usize = 8;
 pub(crate) enum ScheduleCommand {
     /// Preview the showings that a schedule adds or changes, and import them with --apply (see docs/schedules.md).
     ///
-    /// Importing the same file again changes nothing, and no published showing is cancelled. The operator key comes
-    /// from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
-    Import(ImportArgs),
+    /// Importing the same file again changes nothing. A showing is cancelled only with --remove-omitted, and only if
+    /// nothing is sold. The operator key comes from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
+    Import(Box<ImportArgs>),
+    /// Write an opening's halls, showings and prices as CSV files, to edit and import.
+    Template(TemplateArgs),
 }
 
 #[derive(Debug, Args)]
-pub(crate) struct ImportArgs {
-    /// Import into this JSON file: the body of `PUT /v1/openings/{opening}`.
+struct OpeningArgs {
+    /// A draft, as a JSON file: the body of `PUT /v1/openings/{opening}`.
     #[arg(long, value_name = "FILE", required_unless_present = "opening", conflicts_with = "opening")]
     draft: Option<PathBuf>,
-    /// Import into this published opening.
-    #[arg(long, value_name = "ID", requires = "url", conflicts_with = "remove_omitted")]
+    /// A published opening.
+    #[arg(long, value_name = "ID", requires = "url")]
     opening: Option<OpeningId>,
     /// URL of the usher server that hosts the opening.
     #[arg(long, requires = "opening")]
     url: Option<String>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct TemplateArgs {
+    /// Directory for schedule.csv and the price tables. Existing files are never replaced.
+    directory: PathBuf,
+    #[command(flatten)]
+    opening: OpeningArgs,
+    /// Language of the headings.
+    #[arg(long, default_value = "en")]
+    language: TemplateLanguage,
+    /// IANA time zone for showings that have none. Defaults to UTC.
+    #[arg(long, value_name = "ZONE")]
+    time_zone: Option<String>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ImportArgs {
+    #[command(flatten)]
+    opening: OpeningArgs,
     /// Make the changes, instead of only listing them.
     #[arg(long)]
     apply: bool,
+    #[command(flatten)]
+    answers: ScheduleAnswers,
     #[command(flatten)]
     files: ImportFiles,
 }
@@ -57,7 +85,7 @@ enum CommandError {
     #[error(transparent)]
     Schedule(#[from] ScheduleError),
     #[error("{0}: {1}")]
-    Draft(PathBuf, String),
+    File(PathBuf, String),
     #[error("give --draft, or --opening with --url")]
     NoTarget,
     #[error("set USHER_AUTH__OPERATOR_KEY to an operator key")]
@@ -78,14 +106,13 @@ enum CommandError {
 
 impl ScheduleCommand {
     pub(crate) async fn run(self, config: Config) -> ExitCode {
-        let Self::Import(args) = self;
-        let result = match (&args.draft, &args.url, &args.opening) {
-            (Some(draft), ..) => import_into_draft(draft, &args),
-            (None, Some(url), Some(opening)) => {
-                let url = format!("{}/v1/openings/{opening}", url.trim_end_matches('/'));
-                import_into_published(url, config.auth.operator_key, &args).await
-            }
-            _ => Err(CommandError::NoTarget),
+        let key = config.auth.operator_key;
+        let result = match self {
+            Self::Import(args) => match &args.opening.draft {
+                Some(draft) => import_into_draft(draft, &args),
+                None => import_into_published(key, &args).await,
+            },
+            Self::Template(args) => write_templates(key, &args).await,
         };
         result.map_or_else(|error| fail(&error.to_string()), |output| print(&output))
     }
@@ -100,17 +127,45 @@ fn output(import: &ScheduleImport, args: &ImportArgs) -> String {
     format!("{}{outcome}\n", import.preview)
 }
 
+fn file_error(file: &Path, cause: impl std::fmt::Display) -> CommandError {
+    CommandError::File(file.to_owned(), cause.to_string())
+}
+
+fn read_draft(file: &Path) -> Result<(Value, OpeningContent), CommandError> {
+    let bytes = std::fs::read(file).map_err(|cause| file_error(file, cause))?;
+    let text = text_file::decode(bytes).map_err(|cause| file_error(file, cause))?;
+    let draft: Value = serde_json::from_str(&text).map_err(|cause| file_error(file, cause))?;
+    let content = OpeningContent::from_draft(&draft).map_err(|cause| file_error(file, cause))?;
+    Ok((draft, content))
+}
+
+async fn write_templates(key: SecretString, args: &TemplateArgs) -> Result<String, CommandError> {
+    let content = match &args.opening.draft {
+        Some(draft) => read_draft(draft)?.1,
+        None => OpeningApi::new(&args.opening, key)?.content().await?.0,
+    };
+    let templates = content.templates(args.language, args.time_zone.as_deref(), Timestamp::now());
+    let files = [("schedule.csv".to_owned(), templates.schedule)].into_iter().chain(templates.prices);
+    let files = Vec::from_iter(files.map(|(name, text)| (args.directory.join(name), text)));
+    if let Some((file, _)) = files.iter().find(|(file, _)| file.exists()) {
+        return Err(file_error(file, "the file exists: choose another directory"));
+    }
+    std::fs::create_dir_all(&args.directory).map_err(|cause| file_error(&args.directory, cause))?;
+    let mut output = String::new();
+    for (file, text) in files {
+        std::fs::write(&file, text).map_err(|cause| file_error(&file, cause))?;
+        output += &format!("Wrote {}\n", file.display());
+    }
+    Ok(output)
+}
+
 fn import_into_draft(file: &Path, args: &ImportArgs) -> Result<String, CommandError> {
-    let error = |cause: &dyn std::fmt::Display| CommandError::Draft(file.to_owned(), cause.to_string());
-    let bytes = std::fs::read(file).map_err(|cause| error(&cause))?;
-    let text = text_file::decode(bytes).map_err(|cause| error(&cause))?;
-    let mut draft: Value = serde_json::from_str(&text).map_err(|cause| error(&cause))?;
-    let content = OpeningContent::from_draft(&draft).map_err(|cause| error(&cause))?;
-    let import = content.import(&args.files, Timestamp::now())?;
+    let (mut draft, content) = read_draft(file)?;
+    let import = content.import_into(ImportTarget::Draft, &args.files, &args.answers, Timestamp::now())?;
     let output = output(&import, args);
     if args.apply && !import.is_empty() {
         import.apply_to_draft(&mut draft)?;
-        replace_file(file, &format!("{draft:#}\n")).map_err(|cause| error(&cause))?;
+        replace_file(file, &format!("{draft:#}\n")).map_err(|cause| file_error(file, cause))?;
     }
     Ok(output)
 }
@@ -125,16 +180,15 @@ fn replace_file(file: &Path, text: &str) -> std::io::Result<()> {
     Ok(())
 }
 
-async fn import_into_published(
-    url: String,
-    key: SecretString,
-    args: &ImportArgs,
-) -> Result<String, CommandError> {
-    if key.expose_secret().is_empty() {
-        return Err(CommandError::NoKey);
-    }
-    let api = OpeningApi { fetcher: Fetcher::new()?, url, key };
-    let import = api.content().await?.import(&args.files, Timestamp::now())?;
+async fn import_into_published(key: SecretString, args: &ImportArgs) -> Result<String, CommandError> {
+    let api = OpeningApi::new(&args.opening, key)?;
+    let (content, bookings) = api.content().await?;
+    let import = content.import_into(
+        ImportTarget::Published(bookings),
+        &args.files,
+        &args.answers,
+        Timestamp::now(),
+    )?;
     let output = output(&import, args);
     if args.apply {
         api.apply(import).await.map_err(|error| CommandError::Interrupted(error.into()))?;
@@ -150,6 +204,7 @@ struct Sales {
 #[derive(Deserialize)]
 struct ShowingSales {
     showing: String,
+    bookings: u64,
     booked: u64,
     held: u64,
 }
@@ -161,6 +216,18 @@ struct OpeningApi {
 }
 
 impl OpeningApi {
+    fn new(args: &OpeningArgs, key: SecretString) -> Result<Self, CommandError> {
+        let (url, opening) = args.url.as_ref().zip(args.opening.as_ref()).ok_or(CommandError::NoTarget)?;
+        if key.expose_secret().is_empty() {
+            return Err(CommandError::NoKey);
+        }
+        Ok(Self {
+            fetcher: Fetcher::new()?,
+            url: format!("{}/v1/openings/{opening}", url.trim_end_matches('/')),
+            key,
+        })
+    }
+
     async fn send(&self, method: Method, path: &str, body: Option<Value>) -> Result<Value, CommandError> {
         let url = format!("{}{path}", self.url);
         let authorization = format!("Bearer {}", self.key.expose_secret());
@@ -183,7 +250,8 @@ impl OpeningApi {
         }
     }
 
-    async fn content(&self) -> Result<OpeningContent, CommandError> {
+    /// Returns the opening, and the number of bookings of each showing.
+    async fn content(&self) -> Result<(OpeningContent, BTreeMap<String, u64>), CommandError> {
         let mut listing = self.send(Method::GET, "/showings", None).await?;
         let showings =
             serde_json::from_value(listing.get_mut("showings").map(Value::take).unwrap_or_default())?;
@@ -194,20 +262,25 @@ impl OpeningApi {
             content.plans.insert(name, serde_json::from_value(plan)?);
         }
         let sales: Sales = serde_json::from_value(self.send(Method::GET, "/sales", None).await?)?;
+        let bookings = sales.showings.iter().map(|it| (it.showing.clone(), it.bookings)).collect();
         let sold = sales.showings.into_iter().map(|it| (it.showing, it.booked + it.held));
         content.sold = sold.filter(|(_, seats)| *seats > 0).collect();
-        Ok(content)
+        Ok((content, bookings))
     }
 
-    /// Applies the import. Existing showings are changed before new ones are added, so that a new showing never
-    /// overlaps one that has yet to move.
+    /// Applies the import. Existing showings are cancelled and changed before new ones are added, so that a new showing
+    /// never overlaps one that has yet to move.
     async fn apply(&self, import: ScheduleImport) -> Result<(), CommandError> {
+        let cancel = |id: &str| (id.to_owned(), Map::from_iter([("cancelled".to_owned(), true.into())]));
+        let cancelled = import.removed_showings().map(cancel).collect();
         for (name, plan) in import.new_plans {
             self.send(Method::PUT, &format!("/plans/{name}"), Some(serde_json::to_value(plan)?)).await?;
         }
-        for (method, showings) in
-            [(Method::PATCH, import.changed_showings), (Method::PUT, import.new_showings)]
-        {
+        for (method, showings) in [
+            (Method::PATCH, cancelled),
+            (Method::PATCH, import.changed_showings),
+            (Method::PUT, import.new_showings),
+        ] {
             let requests = stream::iter(showings).map(async |(id, body)| {
                 self.send(method.clone(), &format!("/showings/{id}"), Some(body.into())).await
             });

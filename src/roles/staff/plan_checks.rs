@@ -55,7 +55,8 @@ struct PlanCheckBody {
     #[schema(example = "EUR")]
     currency: Option<String>,
     decimal: Option<Decimal>,
-    /// Column with the categories or seats: its heading, or its number from 1.
+    /// Column with the categories or seats: its heading, or its number from 1. For a table without one, `none` prices
+    /// all categories, and `only:NAME` one.
     name_column: Option<String>,
     /// The columns with prices, by heading or number. If there are several, each is a ticket type, and the
     /// first is the default.
@@ -68,7 +69,8 @@ struct PlanCheckBody {
     band_columns: Option<Vec<String>>,
     /// The name of the band with the standard prices.
     standard_band: Option<String>,
-    /// Columns of the price table to ignore, by heading or number. `comments` ignores a workbook's comments.
+    /// Columns of the price table to ignore, by heading or number. `comments` ignores a workbook's comments, and
+    /// `line:7` the note or row in line 7.
     ignore_columns: Option<Vec<String>>,
     unit: Option<Unit>,
 }

@@ -1,4 +1,4 @@
-//! The preview of `usher schedule import` as an HTTP route, for the console.
+//! The preview of `usher schedule import` and `usher schedule template` as HTTP routes, for the console.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use usher_events::time::Timestamp;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE_LIMIT_BYTES, Query};
 use usher_http::problem::Problem;
-use usher_import::schedule::{Programme, ScheduleCheck, ScheduleOptions};
+use usher_import::schedule::{OptionsAndAnswers, Programme, ScheduleCheck, TemplateLanguage, Templates};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -29,6 +29,7 @@ struct ScheduleChecksState {
 pub(super) fn routes(keys: Keys) -> OpenApiRouter {
     OpenApiRouter::new()
         .routes(routes!(check_schedule))
+        .routes(routes!(schedule_templates))
         .with_state(ScheduleChecksState { keys, check_lock: Arc::default() })
 }
 
@@ -44,7 +45,7 @@ struct ScheduleCheckBody {
     /// The schedule (CSV or xlsx), base64-encoded.
     schedule: String,
     #[serde(default)]
-    options: ScheduleOptions,
+    options: OptionsAndAnswers,
     #[serde(default)]
     programme: Programme,
 }
@@ -65,13 +66,56 @@ async fn check_schedule(
     let check_guard = checks.check_lock.lock_owned().await;
     let ScheduleCheckBody { schedule, options, programme } =
         read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
-    if programme.is_too_large() {
-        return Err(Problem::invalid("programme", "more halls or showings than an opening can have"));
-    }
+    check_size(&programme)?;
     let checking = tokio::task::spawn_blocking(move || {
         let _check_guard = check_guard;
         let file = STANDARD.decode(schedule).map_err(|_| Problem::invalid("schedule", "expected base64"))?;
-        Ok(Json(ScheduleCheck::new(&file, &options, &programme, Timestamp::now())).into_response())
+        let OptionsAndAnswers { options, answers, .. } = options;
+        let check = ScheduleCheck::with_answers(&file, &options, &answers, &programme, Timestamp::now());
+        Ok(Json(check).into_response())
     });
     checking.await.map_err(Problem::internal)?
+}
+
+fn check_size(programme: &Programme) -> Result<(), Problem> {
+    if programme.is_too_large() {
+        return Err(Problem::invalid("programme", "more halls or showings than an opening can have"));
+    }
+    Ok(())
+}
+
+/// The opening to write as tables.
+#[derive(Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"programme": {"halls": [{"plan": "hall-1", "name": "Hall 1", "categories": ["Standard"]}]}}))]
+struct ScheduleTemplatesBody {
+    programme: Programme,
+    #[serde(default)]
+    language: TemplateLanguage,
+    /// IANA time zone for showings that have none. Defaults to UTC.
+    time_zone: Option<String>,
+}
+
+/// Write an opening's halls, showings and prices as CSV files, to edit and import. Changes nothing.
+#[utoipa::path(
+    post, path = "/v1/schedule-templates", tag = "console",
+    security(("operator" = [])),
+    request_body = ScheduleTemplatesBody,
+    responses((status = 200, description = "The files' contents", body = Templates))
+)]
+async fn schedule_templates(
+    State(checks): State<ScheduleChecksState>,
+    _: Query<NoParams>,
+    request: Request,
+) -> Result<Response, Problem> {
+    checks.keys.caller(request.headers())?.authorize(Right::Manage, None)?;
+    let check_guard = checks.check_lock.lock_owned().await;
+    let ScheduleTemplatesBody { programme, language, time_zone } =
+        read_json_body::<_, LARGE_LIMIT_BYTES>(request).await?;
+    check_size(&programme)?;
+    let writing = tokio::task::spawn_blocking(move || {
+        let _check_guard = check_guard;
+        Json(Templates::new(&programme, language, time_zone.as_deref(), Timestamp::now())).into_response()
+    });
+    writing.await.map_err(Problem::internal)
 }

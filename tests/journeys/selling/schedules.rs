@@ -103,16 +103,35 @@ async fn an_import_adds_a_hall_and_moves_a_showing_with_held_seats_only_when_tol
 
     let unpriced = correction.replace("--prices prices.csv", "");
     let refusal = cinema.run(&format!("{unpriced} --hall 3관=hall.csv 2>&1 || echo exit $?"));
-    for part in ["(seats booked or held: 2)", "`morning` has no prices", "`3관` has seats without", "exit 1"]
-    {
+    for part in [
+        "(seats booked or held: 2) would become `Paper Moons` at 2036-03-14 19:10",
+        "`morning` has no prices",
+        "`3관` has seats without",
+        "exit 1",
+    ] {
         assert!(refusal.contains(part), "{part}: {refusal}");
     }
     let kept = import("--sold-showings keep");
     assert!(kept.contains("1 new, 0 changed, 4 unchanged, 1 kept for its buyers"), "{kept}");
     assert_eq!(cinema.showing("hall-3-0315-1400").await["titles"]["ko"], "겨울 기차");
     assert_eq!(cinema.showing("hall-1-0314-1900").await["starts_at"], "2036-03-14T10:00:00Z");
-    import("--sold-showings change");
+    import("--change hall-1-0314-1900");
     assert_eq!(cinema.showing("hall-1-0314-1900").await["starts_at"], "2036-03-14T10:10:00Z");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_template_imports_unchanged_and_an_edited_one_replaces_a_pulled_film() {
+    let _permit = machine::light_permit().await;
+    let cinema = Cinema::start().await;
+    cinema.publish().await;
+    let output = cinema.run(&documented("Templates"));
+    assert!(output.ends_with("0 new, 0 changed, 5 unchanged\nNothing to import.\n"), "{output}");
+
+    let output = cinema.run(&documented("Replacing a film"));
+    assert!(output.contains("1 new, 0 changed, 0 unchanged, 1 cancelled\nImported."), "{output}");
+    assert_eq!(cinema.showing("hall-2-0315-1400").await["cancelled"], true);
+    assert_ne!(cinema.showing("hall-2-0314-2230").await["cancelled"], true);
+    assert_eq!(cinema.showing("hall-2-0315-1330").await["title"], "Summer Orchard");
 }
 
 #[tokio::test]

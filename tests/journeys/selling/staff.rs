@@ -304,7 +304,13 @@ async fn invalid_staff_requests_return_the_expected_problem_types() {
     let _permit = machine::light_permit().await;
     let dir = tempfile::tempdir().unwrap();
     let usher = start_serve(&dir).await;
-    let with_body = ["POST keys", "POST plan-checks", "POST schedule-checks", "POST rehearsals"];
+    let with_body = [
+        "POST keys",
+        "POST plan-checks",
+        "POST schedule-checks",
+        "POST schedule-templates",
+        "POST rehearsals",
+    ];
     for route in ["GET keys", "DELETE keys/a", "GET vitals", "POST vitals"].into_iter().chain(with_body) {
         send_expecting(401, &usher, "", route, NO_BODY).await;
         send_expecting(403, &usher, &Visitor::new().secret, route, NO_BODY).await;

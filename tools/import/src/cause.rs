@@ -54,6 +54,9 @@ causes! {
         StruckThrough => "cell {} (`{}`) is struck through: delete it, or remove the strikethrough",
         NoPrices => "there is no price: expected rows of a category or seat and an amount, like `Prime;50`",
         Transposed => "the categories are columns: transpose the table, so that each has a row",
+        WhichCategories => "the table names no seat category, and there are several: which do its prices apply to?",
+        TypeOrOther => "is `{}` a ticket type that anybody can choose for a seat?",
+        BandAmongTypes => "`{}` is a time, not a ticket type: put the times into their own column",
         SecondTable => "another table with other headings starts here: keep only one",
         NoName => "`{}`: expected a category or seat",
         NoType => "category `{}` has no ticket type",
@@ -165,21 +168,31 @@ causes! {
     }
     Schedule {
         NotASchedule => "no showings were found: expected a row for each under the headings Film, Hall, Date and Start",
+        UnsupportedLayout => "the times under `{}` cannot be assigned to a day, a hall and a start",
         TooManyShowings => "this makes {} showings, but an opening has at most {}: put the rest into another one",
-        MissingScheduleColumn => "no column has each showing's {}: add one, or choose it",
+        MissingScheduleColumn => "no column is headed as each showing's {}",
         UnknownScheduleColumn => "column `{}`, with `{}`, may change what is sold: say what it is, or ignore it",
         EmptyScheduleCell => "the cell under `{}` is empty: fill it, or confirm that empty cells repeat the one above",
         HeadingBetweenRows => "this row has empty cells under the heading in line {}: fill them in",
+        SkippedNote => "`{}` is not a showing, but may change what is sold: put it into the table's columns, or \
+            confirm that it changes nothing",
+        UnreadComment => "the comment `{}` may change what is sold: put it into the table's columns, or confirm \
+            that it changes nothing",
+        DateBetweenRows => "`{}` looks like the date of the rows below it: put the dates into a `Date` column",
+        WhichHall => "the file has no hall column: which hall are all its showings in?",
+        DateInTitle => "the file has no date column: are all its showings on `{}`?",
+        OneEndForSeveral => "the end `{}` cannot apply to several starts: write ranges like 10:00~11:50, or give a \
+            running time",
         BadName => "`{}` is not a name: expected at most {} characters, without control characters",
         UnknownLanguage => "the language of `{}` is not known: head its column `English title` or `Korean title`",
         BadDate => "`{}` is not a date: expected one like 2027-03-02",
-        BadTime => "`{}` is not a time: expected one like 19:30, 7:30 PM or 25:10, and a row for each showing",
+        BadTime => "`{}` is not a time: expected one like 19:30, 7:30 PM or 25:10, without a remark",
         BadRunningTime => "`{}` is not a running time: expected minutes, like 120",
         Contradiction => "`{}` and `{}` contradict each other: correct one",
         WrongWeekday => "{} is not on the weekday that this row names: correct one",
         WhichYear => "`{}` has no year: in which year is the first date?",
         WhichDateOrder => "which day is `{}`?",
-        WhichNight => "`{}` follows later showings of the same date: on which day is it?",
+        WhichNight => "`{}` has a start after midnight: on which day is it?",
         MorningOrEvening => "`{}` can be morning or evening: write it like 07:30, 19:30 or 7:30 PM",
         EndBeforeStart => "the end `{}` is not after the start `{}`",
         SkippedTime => "there is no {}, because the clocks go forward: correct the time",
@@ -191,8 +204,12 @@ causes! {
         UnpricedHall => "`{}` has seats without a price",
         ShowingTwice => "line {} has the same hall and start: remove or correct one",
         Overlap => "this showing overlaps the one in line {}, in the same hall",
-        OverlapWithExisting => "this showing overlaps `{}` at {}, which is not in the file: move or cancel that first",
-        SoldShowing => "this row changes the film or the start of `{}` at {} (seats booked or held: {}): change it?",
+        OverlapWithExisting => "this showing overlaps `{}` at {}, which is not in the file: remove or move that, or skip \
+            this one",
+        OverlapWithKept => "this showing overlaps `{}` at {}, which stays as it is: move or cancel that first, or \
+            skip this one",
+        UnknownShowing => "the answer about `{}` matches no showing: check its id",
+        SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
     }
 }
 
@@ -200,6 +217,22 @@ impl Cause {
     pub(crate) fn message(self, values: &[String]) -> String {
         let values = values.iter().map(String::as_str).chain(std::iter::repeat(""));
         self.template().split("{}").zip(values).flat_map(<[&str; 2]>::from).collect()
+    }
+
+    /// Returns whether the error may mean that the table is laid out in a way that usher cannot read.
+    pub(crate) fn concerns_layout(self) -> bool {
+        use ImportErrorKind::{Column, Name, Table, Twice};
+        matches!(self.kind(), Table | Column | Name | Twice)
+            || matches!(
+                self,
+                Self::NotASchedule
+                    | Self::UnsupportedLayout
+                    | Self::MissingScheduleColumn
+                    | Self::HeadingBetweenRows
+                    | Self::DateBetweenRows
+                    | Self::BadDate
+                    | Self::BadTime
+            )
     }
 
     /// Recovers the cause and the values of a plan error, which `usher-events` provides only as a message.

@@ -99,7 +99,15 @@ pub(super) enum MappingField {
     NightTimes,
     RepeatedTimes,
     EmptyCells,
+    // Not offered as a candidate, because it answers for all showings at once. Generated clients have the value.
+    #[expect(dead_code, reason = "released in the API's schema")]
     SoldShowings,
+    KeepShowings,
+    ChangeShowings,
+    RemoveOmitted,
+    SkipNotes,
+    OnlyHall,
+    OnlyDate,
 }
 
 impl MappingField {
@@ -125,6 +133,12 @@ impl MappingField {
             Self::RepeatedTimes => "--repeated-times",
             Self::EmptyCells => "--empty-cells",
             Self::SoldShowings => "--sold-showings",
+            Self::KeepShowings => "--keep",
+            Self::ChangeShowings => "--change",
+            Self::RemoveOmitted => "--remove-omitted",
+            Self::SkipNotes => "--skip-note",
+            Self::OnlyHall => "--only-hall",
+            Self::OnlyDate => "--only-date",
         }
     }
 }
@@ -139,6 +153,12 @@ pub(super) struct MappingCandidate {
     pub(super) value: String,
     /// A description of the candidate: the column's heading or first cell, or the unit's meaning.
     pub(super) label: String,
+}
+
+impl MappingCandidate {
+    pub(super) fn new(field: MappingField, value: impl fmt::Display, label: impl fmt::Display) -> Self {
+        Self { field, value: value.to_string(), label: label.to_string() }
+    }
 }
 
 /// A validation error and its location.
@@ -195,6 +215,15 @@ impl ImportError {
             self.problem = format!("{}{stop} Candidates: {}", self.problem, named.join(", "));
         }
         Self { candidates: candidates.into(), ..self }
+    }
+
+    /// Returns the error without its candidates, and the candidates.
+    pub(super) fn split_candidates(mut self) -> (Self, Vec<MappingCandidate>) {
+        let candidates = std::mem::take(&mut self.candidates).into_vec();
+        if !candidates.is_empty() {
+            self.problem = self.cause.message(&self.values);
+        }
+        (self, candidates)
     }
 
     pub(super) fn at_line(self, line: usize) -> Self {

@@ -13,13 +13,14 @@ pub mod files;
 mod halls;
 mod misplaced;
 pub mod prices;
+mod remarks;
 pub mod schedule;
 mod sheet;
 mod svg;
 mod text;
 
 use std::fmt::Write as _;
-use std::io::Read as _;
+use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -27,7 +28,7 @@ use clap::{Args, Subcommand};
 use usher_text::terminal::{fail, print};
 
 use self::cause::Cause;
-use self::files::{ImportError, ImportResult, InputFile, MappingCandidate};
+use self::files::{ImportError, ImportResult, InputFile, MappingCandidate, MappingField};
 use self::prices::{PriceHints, TableMapping};
 use self::sheet::BYTES_PER_MB;
 
@@ -71,6 +72,9 @@ struct PricingOptions {
     /// Write the plan with its prices to this file, ready to add to an opening.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
+    /// Write a price table with the plan's categories and prices to this new file, to fill in.
+    #[arg(long, value_name = "FILE")]
+    price_template: Option<PathBuf>,
 }
 
 /// Why `usher plan check` fails.
@@ -125,9 +129,13 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
             table.filter(|_| faults.iter().all(|fault| fault.file == InputFile::Prices)).unwrap_or(file);
         let mut output =
             format!("{}: {} wrong", named.display(), count_with_noun(faults.len(), "thing is", "things are"));
-        for fault in faults {
-            let _ = write!(output, "\n  {}", text::sanitize(&message_with_flags(&fault)));
-            output.push_str(&answer_hints(&fault));
+        let suggests_template = faults
+            .iter()
+            .any(|it| it.file == InputFile::Prices && it.candidates.is_empty() && it.cause.concerns_layout());
+        output.extend(faults.into_iter().map(describe_error));
+        if suggests_template {
+            output
+                .push_str("\nFor a table that usher can read, replace --prices with --price-template FILE.");
         }
         return Err(CheckError::InvalidPlan(output));
     };
@@ -136,6 +144,12 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
     }
     if let Some(json) = &pricing.json {
         write(json, serde_json::to_string(&plan)?)?;
+    }
+    if let Some(file) = &pricing.price_template {
+        let template = schedule::Templates::for_plan(&plan, bands.clone());
+        std::fs::File::create_new(file)
+            .and_then(|mut created| created.write_all(template.as_bytes()))
+            .map_err(|error| CheckError::File(file.clone(), error))?;
     }
     let mut output = text::draw(&plan);
     for line in ignored_in_hall.lines {
@@ -177,20 +191,20 @@ fn check_plan(file: &Path, svg: Option<&Path>, pricing: &PricingOptions) -> Resu
     Ok(output)
 }
 
-/// Returns lines that show how to answer a question: one example, or every answer if they need different flags.
-fn answer_hints(error: &ImportError) -> String {
-    let as_flag = |candidate: &MappingCandidate| {
-        let value = text::sanitize(&candidate.value);
+/// Describes an error for a terminal. A question lists the flag for each answer, and favours none.
+fn describe_error(error: ImportError) -> String {
+    let as_line = |MappingCandidate { field, value, label }: &MappingCandidate| {
         let is_plain = value.chars().all(|c| c.is_alphanumeric() || "=-_.:".contains(c));
-        let value = if is_plain { value } else { format!("'{}'", value.replace('\'', r"'\''")) };
-        format!("{} {value}", candidate.field.flag())
+        let value = match field {
+            MappingField::RemoveOmitted => String::new(),
+            _ if is_plain => format!(" {value}"),
+            _ => format!(" '{}'", value.replace('\'', r"'\''")),
+        };
+        format!("\n    {}", text::sanitize(&format!("{label}: {}{value}", field.flag())))
     };
-    let Some(first) = error.candidates.first() else { return String::new() };
-    if error.candidates.iter().all(|other| other.field == first.field) {
-        return format!("\n  choose with, for example, {}", as_flag(first));
-    }
-    let line = |one: &MappingCandidate| format!("\n  {}: {}", text::sanitize(&one.label), as_flag(one));
-    Vec::from_iter(error.candidates.iter().map(line)).concat()
+    let (error, candidates) = error.split_candidates();
+    let answers = String::from_iter(candidates.iter().map(as_line));
+    format!("\n  {}{answers}", text::sanitize(&message_with_flags(&error)))
 }
 
 fn read_file(file: &Path) -> Result<Vec<u8>, CheckError> {
@@ -314,13 +328,18 @@ mod tests {
             check_plan(&file, None, &pricing)
         };
         assert!(run("").unwrap_err().to_string().contains("평일(천 원): --price-column 2\n"));
-        assert!(run("--price-column 3").unwrap_err().to_string().ends_with("--unit thousands"));
+        assert!(run("--price-column 3").unwrap_err().to_string().contains("--unit thousands\n"));
         let output = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
         assert!(output.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{output}");
         assert!(output.contains("line 3: ignored"), "{output}");
         assert!(run("").unwrap_err().to_string().ends_with("--band-column headings"));
         let bands = "--band-column headings --unit thousands";
-        assert!(run(bands).unwrap_err().to_string().ends_with("--standard-band 평일"));
+        assert!(
+            run(bands)
+                .unwrap_err()
+                .to_string()
+                .ends_with("--standard-band 평일\n    주말: --standard-band 주말")
+        );
         let output = run(&format!("{bands} --standard-band 평일")).unwrap();
         assert!(output.contains("`Prime`, band `주말`: 30500 KRW"), "{output}");
     }

@@ -2,14 +2,17 @@
 //! wrong price before anybody noticed.
 
 mod amount;
+mod answers;
 mod bands;
 mod columns;
 mod default_type;
 pub(crate) mod heading;
 mod merge;
+mod notation;
 mod reader;
 mod seats;
 mod table;
+mod uncategorised;
 mod unit;
 mod unused;
 
@@ -24,6 +27,7 @@ use usher_events::text;
 
 pub(super) use self::amount::AmountReading;
 pub use self::amount::Decimal;
+pub(crate) use self::bands::mentions_band;
 use self::heading::ColumnRole;
 pub(super) use self::merge::apply_prices;
 use self::reader::PriceReader;
@@ -55,7 +59,8 @@ pub struct TableMapping {
     /// Sheet with the prices, in a workbook that has several.
     #[arg(long, value_name = "NAME", requires = "prices")]
     pub prices_sheet: Option<String>,
-    /// Column with the categories or seats: its heading, or its number from 1.
+    /// Column with the categories or seats: its heading, or its number from 1. For a table without one, `none` prices
+    /// all categories, and `only:NAME` one.
     #[arg(long, value_name = "COLUMN", requires = "prices")]
     pub name_column: Option<String>,
     /// Column with the prices. Repeat it for ticket types; the first is the default.
@@ -74,7 +79,8 @@ pub struct TableMapping {
     /// Name of the band with the standard prices.
     #[arg(long, value_name = "NAME", requires = "prices")]
     pub standard_band: Option<String>,
-    /// Column of the price table to ignore. Repeatable. `comments` ignores a workbook's comments.
+    /// Column of the price table to ignore. Repeatable. `comments` ignores a workbook's comments, and `line:7` the
+    /// note or row in line 7.
     #[arg(long = "ignore-column", value_name = "COLUMN", requires = "prices")]
     pub ignore_columns: Vec<String>,
     /// Unit of the amounts. Required if the table mentions cents or thousands.
@@ -136,7 +142,8 @@ pub(super) struct PriceLine {
     pub(super) price: Money,
 }
 
-/// A plan's categories and seats, indexed by normalised name.
+/// A plan's categories and seats, indexed by normalised name. Empty while reading a table that names none.
+#[derive(Default)]
 struct PlanNames(HashMap<String, Vec<PriceTarget>>);
 
 fn normalize_name(name: &str) -> String {
@@ -154,6 +161,10 @@ impl PlanNames {
             names.entry(normalize_name(one.name())).or_default().push(one);
         }
         Self(names)
+    }
+
+    fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
 
     fn contains_name(&self, name: &str) -> bool {
@@ -222,22 +233,23 @@ fn index_of_name(names: &[String], name: &str) -> Option<usize> {
 
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &PriceHints, mapping: &TableMapping) -> ParsedPrices {
     let reader = PriceReader {
-        plan_names: PlanNames::from_plan(plan),
-        seats: SeatIndex::from_plan(plan),
+        plan_names: &PlanNames::from_plan(plan),
+        seats: &SeatIndex::from_plan(plan),
         plan,
         hints,
         mapping,
         plan_currency: plan_currencies(plan).first().copied(),
     };
     match sheet::open(bytes, mapping.prices_sheet.as_deref(), MappingField::PricesSheet) {
-        Ok(DecodedFile::Text(sheet)) => reader.read(&sheet),
+        Ok(DecodedFile::Text(sheet)) => answers::read(reader, &sheet),
         // The file is not Unicode, so choose the encoding under which it best matches the plan's names.
         Ok(DecodedFile::LegacyEncoding) => {
             // Never decode Korean text as Windows-1252: a price unit in a heading would be garbled and
             // silently ignored.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
-            let tried =
-                encodings.iter().map(|encoding| reader.read(&Sheet::from_text(&encoding.decode(bytes).0)));
+            let tried = encodings
+                .iter()
+                .map(|encoding| answers::read(reader, &Sheet::from_text(&encoding.decode(bytes).0)));
             let mut read =
                 tried.min_by_key(|read| (read.lines.is_empty(), read.errors.len())).unwrap_or_default();
             if read.errors.iter().any(|error| error.kind == ImportErrorKind::Name) {

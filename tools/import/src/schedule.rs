@@ -4,15 +4,20 @@
 //! `POST /v1/schedule-checks`, and `usher schedule import` through [`OpeningContent`]. A file with any error or
 //! open question is not imported at all.
 
+mod answers;
 mod cells;
 mod changes;
 mod columns;
 mod halls;
+mod headings;
+mod implied;
 mod inputs;
 mod names;
 mod opening;
 mod preview;
 mod rows;
+mod skipped;
+mod template;
 mod times;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,10 +28,14 @@ use usher_events::plan::Titles;
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 
+pub use self::answers::{OptionsAndAnswers, ScheduleAnswers};
 use self::changes::Comparison;
-use self::columns::{Columns, known_headings};
+use self::columns::Columns;
+use self::headings::known_headings;
 pub use self::inputs::ImportFiles;
-pub use self::opening::{OpeningContent, ScheduleError, ScheduleImport};
+pub use self::opening::{ImportTarget, OpeningContent, ScheduleError, ScheduleImport};
+use self::skipped::SkippedLines;
+pub use self::template::{TemplateLanguage, Templates};
 use crate::cause::Cause;
 use crate::files::{ImportError, InputFile, MAX_ERRORS, MappingCandidate, MappingField};
 use crate::sheet::{self, BYTES_PER_MB, DecodedFile, Sheet};
@@ -116,12 +125,14 @@ pub struct ScheduleOptions {
     /// Fill empty film, venue, hall and date cells from the row above, as for merged cells.
     #[arg(long)]
     pub empty_cells: Option<EmptyCells>,
-    /// Whether to change the film or the start of a showing with booked or held seats.
+    /// Whether to change the film or the start of all showings with booked or held seats that have no answer of their
+    /// own.
     #[arg(long)]
     pub sold_showings: Option<SoldShowings>,
-    /// In a draft, remove showings that the file does not list, within the halls and dates that it covers.
+    /// Remove the showings that the file does not list, on the days that it covers in each hall, unless they have booked
+    /// or held seats. In a published opening, they are cancelled.
     #[arg(long)]
-    #[serde(default)]
+    #[serde(default, deserialize_with = "answers::deserialize_switch")]
     pub remove_omitted: bool,
 }
 
@@ -139,6 +150,12 @@ pub struct Programme {
     /// The number of booked and held seats of each showing that has any.
     #[serde(default)]
     sold: BTreeMap<String, u64>,
+    /// The number of bookings of each showing in `sold`, for the questions about them.
+    #[serde(default)]
+    bookings: BTreeMap<String, u64>,
+    /// True for the CLI's draft, which is not published, but needs all its halls and prices.
+    #[serde(skip)]
+    is_file: bool,
     /// True if halls and prices can still be added. Unknown halls are then accepted, and bands are returned by name
     /// instead of being resolved to prices.
     #[serde(default)]
@@ -150,6 +167,24 @@ impl Programme {
     /// bound the cost of the comparison.
     pub fn is_too_large(&self) -> bool {
         self.halls.len().max(self.showings.len()) > MAX_SHOWINGS
+    }
+
+    fn is_published(&self) -> bool {
+        !self.draft && !self.is_file
+    }
+
+    fn sold_seats(&self, showing: &ScheduledShowing) -> u64 {
+        self.sold.get(&showing.showing).copied().unwrap_or(0)
+    }
+
+    fn has_hall(&self, name: &str) -> bool {
+        let key = names::hall_key(name);
+        self.halls.iter().any(|hall| hall.plan == name || names::hall_key(&hall.name) == key)
+    }
+
+    fn has_venue(&self, name: &str) -> bool {
+        let key = names::name_key(name);
+        self.halls.iter().flat_map(|hall| &hall.venue).any(|venue| names::name_key(venue) == key)
     }
 }
 
@@ -214,7 +249,7 @@ pub struct ScheduledShowing {
 }
 
 /// The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-/// if its showing is `cancelled`, or if its start is in the `past`.
+/// if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = ScheduleChange)]
@@ -225,6 +260,7 @@ enum Change {
     Sold,
     Cancelled,
     Past,
+    Skipped,
 }
 
 /// A row of the schedule, and the showing that it results in.
@@ -237,6 +273,14 @@ struct ScheduleLine {
     #[schema(value_type = Vec<String>, example = json!(["ends_at"]))]
     fields: Vec<&'static str>,
     showing: ScheduledShowing,
+    /// The row's film and times, if they differ from those of a showing with booked or held seats. Present whether or
+    /// not the change is accepted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proposed: Option<Box<ScheduledShowing>>,
+    /// True if the showing keeps its own prices instead of getting the standard ones, because the file has no bands.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    keeps_own_prices: bool,
 }
 
 /// A hall that the schedule names and the opening lacks.
@@ -257,11 +301,11 @@ pub struct ScheduleCheck {
     /// The file's showings. Incomplete if there are `faults`.
     showings: Vec<ScheduleLine>,
     new_halls: Vec<NewHall>,
-    /// The opening's showings that the file does not list, within the halls and dates that it covers. They are kept.
+    /// The opening's showings that the file does not list, on the days that it covers in each hall. They are kept.
     not_in_file: Vec<ScheduledShowing>,
     /// The showings that `remove_omitted` removes. Without that option, they are in `not_in_file`.
     removed: Vec<ScheduledShowing>,
-    /// Line numbers of titles, totals and footnotes.
+    /// Line numbers of titles, totals, and the notes in `skip_notes`.
     ignored_lines: Vec<usize>,
     /// Headings of the columns that were not read.
     ignored_columns: Vec<String>,
@@ -272,7 +316,18 @@ pub struct ScheduleCheck {
 impl ScheduleCheck {
     /// Reads `file` and compares it with `programme`. Showings that start before `now` are left out.
     pub fn new(file: &[u8], options: &ScheduleOptions, programme: &Programme, now: Timestamp) -> Self {
-        let mut check = Self::read(file, options, programme, now)
+        Self::with_answers(file, options, &ScheduleAnswers::default(), programme, now)
+    }
+
+    /// Like [`Self::new`], with answers about single showings and lines.
+    pub fn with_answers(
+        file: &[u8],
+        options: &ScheduleOptions,
+        answers: &ScheduleAnswers,
+        programme: &Programme,
+        now: Timestamp,
+    ) -> Self {
+        let mut check = Self::read(file, options, answers, programme, now)
             .unwrap_or_else(|faults| Self { faults, ..Self::default() });
         check.faults.truncate(MAX_ERRORS);
         check.faults.iter_mut().for_each(|error| error.file = InputFile::Schedule);
@@ -282,22 +337,23 @@ impl ScheduleCheck {
     fn read(
         file: &[u8],
         options: &ScheduleOptions,
+        answers: &ScheduleAnswers,
         programme: &Programme,
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
         let table = read_table(file, options).map_err(|error| vec![error])?;
-        let columns = Columns::find(&table, &options.schedule_columns)?;
-        let read = rows::read(&columns, options.empty_cells);
-        if !read.errors.is_empty() {
-            return Err(read.errors);
-        }
+        let columns = Columns::find(&table, &options.schedule_columns, programme)?;
+        let only_date = implied::date(&columns, answers).map_err(|error| vec![error])?;
+        let mut skipped = SkippedLines::new(&columns, programme, answers);
+        let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;
+        let ignored_lines = skipped.finish(entries.is_empty())?;
+        implied::fill_halls(&mut entries, &columns, programme, answers).map_err(|error| vec![error])?;
         let today = times::wall_clock(now, options.time_zone.as_deref());
-        let times = times::local_times(&read.entries, options, today.year())?;
-        let titles = table.iter().map(|row| row.line).take_while(|line| *line < columns.headings.line);
+        let times = times::local_times(&entries, options, today.year())?;
         Ok(Self {
-            ignored_lines: titles.chain(read.ignored_lines).collect(),
+            ignored_lines,
             ignored_columns: columns.ignored,
-            ..Comparison::new(programme, options, &read.entries).run(&read.entries, &times, now)
+            ..Comparison::new(programme, options, answers, &entries).run(&entries, &times, now)
         })
     }
 }
@@ -329,11 +385,7 @@ fn question(
     field: MappingField,
     choices: impl IntoIterator<Item = (impl Display, impl Display)>,
 ) -> ImportError {
-    let candidates = choices.into_iter().map(|(value, label)| MappingCandidate {
-        field,
-        value: value.to_string(),
-        label: label.to_string(),
-    });
+    let candidates = choices.into_iter().map(|(value, label)| MappingCandidate::new(field, value, label));
     ImportError::new(cause, values).with_candidates(candidates.collect())
 }
 

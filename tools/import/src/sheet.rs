@@ -48,12 +48,14 @@ pub(crate) struct CellFormat {
 }
 
 /// A workbook row's cell formats and comments.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct RowFormat {
     /// The cells that are coloured or merged, from left to right.
     pub(crate) cells: Vec<CellFormat>,
     /// The comments with their columns.
     pub(crate) comments: Vec<(usize, String)>,
+    /// The comments in the empty rows next to this one.
+    pub(crate) stray_comments: Vec<String>,
 }
 
 /// A non-empty table row with its line number.
@@ -86,6 +88,16 @@ impl Row {
 
     pub(crate) fn non_empty_cells(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().filter(|cell| !cell.is_empty())
+    }
+
+    /// Returns the row's cells as one text.
+    pub(crate) fn text(&self) -> String {
+        Vec::from_iter(self.non_empty_cells()).join(" ")
+    }
+
+    pub(crate) fn comments(&self) -> impl Iterator<Item = &str> {
+        let own = self.format.comments.iter().map(|(_, text)| text);
+        own.chain(&self.format.stray_comments).map(|text| text.trim()).filter(|text| !text.is_empty())
     }
 
     /// Returns the number of cells, excluding empty ones at the end.
@@ -196,6 +208,11 @@ impl Sheet {
             separators: self.separators,
             formats: self.formats.clone(),
         }
+    }
+
+    /// Returns the size of the text, in bytes.
+    pub(crate) fn len(&self) -> usize {
+        self.text.len()
     }
 
     pub(crate) fn is_json_list(&self) -> bool {

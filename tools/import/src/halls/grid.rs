@@ -18,7 +18,7 @@ const STAGE_WORDS: &str = "stage screen bühne leinwand 무대 스크린";
 const GAP_WORDS: &str = "- _ . aisle gang 통로";
 /// Grid cell symbols that some people use for seats and others for gaps.
 const AMBIGUOUS_MARKS: &str = "x × 0";
-const LEGEND_WORDS: &str = "legend key legende 범례 + ■";
+pub(super) const LEGEND_WORDS: &str = "legend key legende 범례 + ■";
 /// The key in `--plan-mark MEANING=unheaded-numbers`. With it, the user says whether a number in a grid is a seat if
 /// the heading row has no seat number above it.
 const UNHEADED_NUMBERS: &str = "unheaded-numbers";

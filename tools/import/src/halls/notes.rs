@@ -3,12 +3,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use super::grid::LEGEND_WORDS;
 use super::marks::{self, Marks, Meaning};
 use super::{MAX_NOTE_CHARS, SeatEntry, colors, split_label};
 use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
 use crate::prices::heading::{is_in_word_list, words};
-use crate::sheet::Row;
+use crate::remarks;
+use crate::sheet::{CellFormat, Row};
 
 /// Applies the notes to `entries`, and returns questions about those that are not understood. `ignored_lines` are the
 /// sorted line numbers of titles, totals and footnotes.
@@ -19,6 +21,7 @@ pub(super) fn apply(
     marks: &Marks,
 ) -> Vec<ImportError> {
     let ignored = Vec::from_iter(rows.iter().filter(|row| ignored_lines.binary_search(&row.line).is_ok()));
+    let unread = unread_comments(entries, rows);
     entries.retain_mut(|entry| apply_category(entry, marks));
     let mut questions = apply_notes(entries, marks);
     if questions.is_empty() {
@@ -27,7 +30,9 @@ pub(super) fn apply(
         questions = apply_notes(entries, marks);
     }
     if questions.is_empty() {
-        questions = footnote_questions(entries, &ignored, marks);
+        let notes = significant_lines(entries, &ignored).into_iter().chain(unread);
+        questions =
+            notes.filter_map(|(line, text)| confirmation(line, &text, marks)).take(MAX_ERRORS).collect();
     }
     inherit_categories(entries, marks);
     questions
@@ -85,9 +90,30 @@ fn question(cause: Cause, text: &str, entry: &SeatEntry, is_one_of_several: bool
     error.with_candidates(candidates).at_line(entry.line)
 }
 
-/// Asks about titles and footnotes that mention blocked or special seats, such as `※ A1, A2 판매불가` (not for sale).
-/// Skips a text that is probably a legend: it names no seat or row, and some seat already has each mark in it.
-fn footnote_questions(entries: &[SeatEntry], ignored: &[&Row], marks: &Marks) -> Vec<ImportError> {
+/// Returns the comments that belong to no seat, such as one on a row's name, with their lines.
+fn unread_comments(entries: &[SeatEntry], rows: &[Row]) -> Vec<(usize, String)> {
+    let read: HashSet<_> = entries
+        .iter()
+        .flat_map(|entry| entry.notes.iter().map(|(_, text)| (entry.line, text.as_str())))
+        .collect();
+    let all =
+        rows.iter().flat_map(|row| row.comments().map(|text| (row.line, format!("{text:.MAX_NOTE_CHARS$}"))));
+    all.filter(|(line, text)| !read.contains(&(*line, text.as_str()))).collect()
+}
+
+/// Asks the user to confirm that a text changes nothing, unless they already have.
+fn confirmation(line: usize, text: &str, marks: &Marks) -> Option<ImportError> {
+    (marks.answer(text).is_none() && !marks.ignores_other_notes()).then(|| {
+        let mut candidates = marks::candidates(text, |meaning| meaning == Meaning::Seat);
+        candidates.iter_mut().for_each(|one| "it changes nothing".clone_into(&mut one.label));
+        ImportError::new(Cause::UnusedNote, &[&text]).with_candidates(candidates).at_line(line)
+    })
+}
+
+/// Returns the lines without seats that are not a title, a total or a legend, such as `※ A1, A2 판매불가` (not for sale)
+/// or the name of a second hall. A legend explains colours, or it names no seat or row and some seat already has each
+/// mark in it.
+fn significant_lines(entries: &[SeatEntry], ignored: &[&Row]) -> Vec<(usize, String)> {
     let kinds: HashSet<_> = entries.iter().filter_map(|entry| entry.kind.map(|kind| kind as usize)).collect();
     let has_blocked = entries.iter().any(|entry| entry.is_blocked);
     let is_marked = |meaning: &Meaning| match meaning {
@@ -97,17 +123,25 @@ fn footnote_questions(entries: &[SeatEntry], ignored: &[&Row], marks: &Marks) ->
     let names_seats = |word: &String| {
         word.contains('열') || is_in_word_list(word, "row rows reihe") || split_label(word, false).is_some()
     };
-    let question = |row: &&Row| {
-        let text = Vec::from_iter(row.non_empty_cells()).join(" ");
-        let (mentioned, text) = (marks::mentioned_meanings(&text), format!("{text:.MAX_NOTE_CHARS$}"));
-        let matters = !mentioned.iter().all(is_marked)
-            || (!mentioned.is_empty() && words(&text.replace(['~', '–'], " ")).iter().any(names_seats));
-        (matters && marks.answer(&text).is_none() && !marks.ignores_other_notes()).then(|| {
-            let candidates = marks::candidates(&text, |meaning| meaning == Meaning::Seat);
-            ImportError::new(Cause::UnusedNote, &[&text]).with_candidates(candidates).at_line(row.line)
-        })
+    let seat_colors: HashSet<_> = entries.iter().map(|entry| entry.color).collect();
+    let first_seat_line = entries.first().map_or(0, |entry| entry.line);
+    let is_significant = |row: &&&Row| {
+        let text = row.text();
+        let mentioned = marks::mentioned_meanings(&text);
+        if !mentioned.is_empty() {
+            return !mentioned.iter().all(is_marked)
+                || words(&text.replace(['~', '–'], " ")).iter().any(names_seats);
+        }
+        let is_swatch = |cell: &CellFormat| cell.color != 0 && seat_colors.contains(&cell.color);
+        let is_legend =
+            row.format.cells.iter().any(is_swatch) || is_in_word_list(&words(&text).concat(), LEGEND_WORDS);
+        let is_title = row.line < first_seat_line && remarks::is_title(&text);
+        let is_total =
+            words(&text).iter().any(|word| remarks::is_total(word)) && !remarks::is_instruction(&text);
+        remarks::has_text(&text) && !is_legend && !is_title && !is_total
     };
-    ignored.iter().filter_map(question).take(MAX_ERRORS).collect()
+    let significant = ignored.iter().filter(is_significant);
+    significant.map(|row| (row.line, format!("{:.MAX_NOTE_CHARS$}", row.text()))).collect()
 }
 
 /// Gives seats whose cell has only a mark, such as `Kill`, the category of the other seats in their row. Otherwise

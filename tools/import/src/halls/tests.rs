@@ -38,7 +38,7 @@ fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
     for table in [
         "Row|Seat|Category|Kind\nA|1|Prime|wheelchair\nA|2|Prime|\na|４|prime.|\nB|2|Rest|standard\nB|4|Rest|",
         "Seats of 2027\n\nNo|Price category|Seat No.|Row|Accessible\n1|Prime|4.0|A|no\n2|Rest|B4|B|\n3|Prime|01|A|x\n\
-         4|Rest|2|B|\n5|Prime|2|A|\nTotal||5||\n* as built",
+         4|Rest|2|B|\n5|Prime|2|A|\nTotal||5||",
         "좌석번호|등급|휠체어석\nA열 1번|R석|O\nA열 2번|R석|X\nA열 4번|R석|X\nB열 2번|S석|X\nB열 4번|S석|X",
         "id|x|y|category|type\nA1|1,5|2|Prime|Wheelchair\nA2|2|2|Prime|\nA4|3|2|Prime|\nB2|2|3|Rest|\nB4|3|3|Rest|",
         "|STAGE\nPrime:A1+|Prime:A2||Prime:A4\n|B2|-|B4",

@@ -17,22 +17,22 @@ const BAND_WORDS: &str = "morning matinee matinée afternoon daytime evening nig
     sunday vormittag nachmittag abend werktag werktags wochenende feiertag 조조 심야 주간 야간 오전 오후 저녁 낮 브런치 \
     평일 주중 주말 공휴일 휴일 성수기 비수기 월 화 수 목 금 토 일 월요일 화요일 수요일 목요일 금요일 토요일 일요일 금토일";
 /// Words that may be part of a band's name, as in `Off-peak` or `Early bird`.
-const FILLER_WORDS: &str = "off bird show and & to 및";
+const FILLER_WORDS: &str = "off bird show shows and & to before after until from am pm 및 이전 이후 전 후";
 const STANDARD_WORDS: &str = "standard regular normal default 일반 기본";
 const HEADING_WORDS: &str = "band timeband time times showtime slot timeslot session daypart day days weekday period \
-    season zeit uhrzeit tag wochentag 시간대 시간 요일 회차 시즌";
+    season zeit uhrzeit tag wochentag 시간대 시간 요일 회차 시즌 요금대";
 
 fn band_words(text: &str) -> Vec<String> {
     words(&text.replace(['~', '–'], " "))
 }
 
-pub(super) fn mentions_band(text: &str) -> bool {
+pub(crate) fn mentions_band(text: &str) -> bool {
     // Ignore one-syllable Korean weekdays, such as 일 and 수, because they have many other meanings in free text.
     let is_band = |word: &str| word.chars().count() > 1 && is_in_word_list(word, BAND_WORDS);
     band_words(text).iter().any(|word| is_band(word) || is_band(&String::from_iter(word.chars().take(2))))
 }
 
-fn is_band_name(text: &str) -> bool {
+pub(super) fn is_band_name(text: &str) -> bool {
     let (bands, others): (Vec<_>, Vec<_>) =
         band_words(text).into_iter().partition(|word| is_in_word_list(word, BAND_WORDS));
     !bands.is_empty()
@@ -54,6 +54,14 @@ pub(super) fn has_band_names(column: &Column<'_>, table: &PriceTable, names: &Pl
         && !column.is_numeric()
         && values.iter().any(|cell| is_band_name(cell) && !names.contains_name(cell))
         && values.iter().all(|cell| is_standard(cell) || heading::ticket_type_words(cell).is_empty())
+}
+
+/// Splits a name such as `평일 성인` or `Adult (matinee)` into its band, which may be empty, and its ticket type.
+pub(super) fn split_name(name: &str) -> PriceHeading {
+    let tokens = name.split([' ', '(', ')']).filter(|token| !token.is_empty());
+    let (band, rest): (Vec<_>, Vec<_>) = tokens.partition(|token| is_band_name(token));
+    let ticket_type = if band.is_empty() { name.to_owned() } else { rest.join(" ") };
+    PriceHeading { band: band.join(" "), ticket_type }
 }
 
 /// Splits price column headings, such as `Weekday` or `조조 성인` (morning, adult), into a band and a ticket type.

@@ -5,8 +5,9 @@ use std::collections::HashSet;
 
 use super::heading::{self, ColumnRole};
 use super::table::PriceTable;
-use super::unit::{self, Unit};
-use super::{PlanNames, TableMapping, amount, bands, default_type, normalize_name, seats, unused};
+use super::{
+    PlanNames, TableMapping, amount, bands, default_type, normalize_name, seats, uncategorised, unused,
+};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingCandidate, MappingField};
 use crate::sheet::{Row, is_hangul};
@@ -17,7 +18,7 @@ pub(super) struct Column<'a> {
     pub(super) heading: &'a str,
     pub(super) role: ColumnRole,
     /// The column's non-empty cells, from the rows that name a category or seat of the plan.
-    cells: Vec<&'a str>,
+    pub(super) cells: Vec<&'a str>,
 }
 
 impl Column<'_> {
@@ -114,13 +115,13 @@ impl<'a> PriceLayout<'a> {
             currency_column: None,
             ignored_columns: Vec::new(),
         };
-        for wanted in mapping.ignore_columns.iter().filter(|wanted| *wanted != unused::COMMENTS) {
+        for wanted in mapping.ignore_columns.iter().filter(|wanted| unused::names_column(wanted)) {
             layout.ignored_columns.push(layout.find_chosen_column(MappingField::IgnoreColumns, wanted)?);
         }
         for wanted in mapping.band_columns.iter().filter(|wanted| *wanted != bands::IN_HEADINGS) {
             layout.band_columns.push(layout.find_chosen_column(MappingField::BandColumns, wanted)?);
         }
-        if let Some(wanted) = &mapping.name_column {
+        if let Some(wanted) = mapping.name_column.as_ref().filter(|_| !names.is_empty()) {
             layout.name_columns.push(layout.find_chosen_column(MappingField::NameColumn, wanted)?);
         }
         if let Some(wanted) = &mapping.type_column {
@@ -132,7 +133,9 @@ impl<'a> PriceLayout<'a> {
         // Find the band columns first, because the band `Standard` could be mistaken for a category, and `일반`
         // (standard) for a ticket type.
         layout.add_band_columns(|column| bands::has_band_names(column, table, names));
-        if layout.name_columns.is_empty() {
+        if names.is_empty() {
+            layout.find_types_without_categories();
+        } else if layout.name_columns.is_empty() {
             layout.name_columns = layout.find_name_columns(names)?;
         }
         if layout.name_columns.iter().any(|column| column.role == ColumnRole::Seat) {
@@ -178,6 +181,19 @@ impl<'a> PriceLayout<'a> {
             column.role != ColumnRole::Section && used().all(|used| used.index != column.index)
         };
         self.columns.iter().filter(is_unused).collect()
+    }
+
+    /// In a table without categories, finds the column of ticket types. Bands may then be the other headings.
+    fn find_types_without_categories(&mut self) {
+        let found = || self.unused_columns().into_iter().find(|column| uncategorised::has_types(column));
+        self.ticket_type_column = self.ticket_type_column.or_else(found);
+        let amounts = Vec::from_iter(self.unused_columns().into_iter().filter(|column| column.is_numeric()));
+        let is_band_and_type = |one: &PriceHeading| {
+            one.ticket_type.is_empty() || !heading::ticket_type_words(&one.ticket_type).is_empty()
+        };
+        self.has_band_headings |= self.price_columns.is_empty()
+            && amounts.len() > 1
+            && bands::split_headings(&amounts).is_some_and(|all| all.iter().all(is_band_and_type));
     }
 
     fn add_band_columns(&mut self, is_band: impl Fn(&Column<'_>) -> bool) {
@@ -342,7 +358,8 @@ impl<'a> PriceLayout<'a> {
             let mut ranked = found.to_vec();
             ranked.sort_by_key(|column| default_type::rank(column.heading));
             let columns = ranked.iter().map(|column| column.to_mapping_candidate(MappingField::PriceColumns));
-            let as_bands = bands::split_headings(found).map(|_| MappingCandidate {
+            let may_be_bands = self.ticket_type_column.is_some() || bands::split_headings(found).is_some();
+            let as_bands = may_be_bands.then(|| MappingCandidate {
                 field: MappingField::BandColumns,
                 value: bands::IN_HEADINGS.to_owned(),
                 label: "all, as price bands".to_owned(),
@@ -405,79 +422,5 @@ impl<'a> PriceLayout<'a> {
             types.push(name);
         }
         Ok(types.into_iter().map(|ticket_type| PriceHeading { band: String::new(), ticket_type }).collect())
-    }
-
-    /// Returns the currency signs in the price headings, titles and footnotes.
-    pub(super) fn currencies(&self) -> Vec<String> {
-        let of_notes = self.table.notes.iter().filter_map(|note| {
-            if note.is_heading {
-                heading::currency_in_heading(&note.text)
-            } else {
-                heading::declared_currency(&note.text)
-            }
-        });
-        let mut signs: Vec<_> = self
-            .price_columns
-            .iter()
-            .filter_map(|column| heading::currency_in_heading(column.heading))
-            .chain(of_notes)
-            .collect();
-        signs.sort();
-        signs.dedup();
-        signs
-    }
-
-    /// Returns the amount unit that the user chose, or else major units such as euros. Fails if none was
-    /// chosen but the table mentions a unit such as cents.
-    pub(super) fn unit(&self, chosen: Option<Unit>) -> Result<Unit, ImportError> {
-        let headed: Vec<_> =
-            self.price_columns.iter().filter_map(|column| unit::unit_in_heading(column.heading)).collect();
-        if let Some([(_, one), (_, other)]) = headed.array_windows().find(|[one, other]| one.0 != other.0) {
-            return Err(ImportError::new(Cause::MixedUnits, &[one, other]).at_line(self.heading_line()));
-        }
-        if let Some(unit) = chosen {
-            return Ok(unit);
-        }
-        let of_notes = self.table.notes.iter().filter_map(|note| {
-            let mention = if note.is_heading {
-                unit::unit_in_heading(&note.text)
-            } else {
-                unit::unit_in_note(&note.text)
-            };
-            Some((mention?, note.line))
-        });
-        let beside = self.unused_columns().into_iter().filter(|column| column.role == ColumnRole::Unknown);
-        let beside = beside.filter_map(|column| unit::unit_in_note(column.cells.first()?));
-        let mut mentions =
-            headed.into_iter().chain(beside).map(|mention| (mention, self.heading_line())).chain(of_notes);
-        let Some(((likely, text), line)) = mentions.next() else { return Ok(Unit::Major) };
-        let likely =
-            likely.ok_or_else(|| ImportError::new(Cause::UnsupportedUnit, &[&text]).at_line(line))?;
-        // `x100` may mean that amounts were multiplied or divided by 100, so offer both cents and hundreds.
-        let units = [Some(likely), (text == "100").then_some(Unit::Minor), Some(Unit::Major)];
-        let candidates = units.into_iter().flatten().map(Unit::name_and_example).map(|(value, label)| {
-            MappingCandidate { field: MappingField::Unit, value: value.to_owned(), label: label.to_owned() }
-        });
-        Err(ImportError::new(Cause::WhichUnit, &[&text]).with_candidates(candidates.collect()).at_line(line))
-    }
-
-    /// Rejects an unquoted decimal comma, so that `Prime,19,50` is not read as 19, unless the next column is
-    /// known to hold numbers.
-    pub(super) fn reject_unquoted_decimal_comma(&self, row: &Row) -> Result<(), ImportError> {
-        let is_wider = self.table.heading_row.as_ref().is_some_and(|head| row.len() > head.len());
-        for column in self.price_columns.iter().filter(|_| self.table.separator == b',') {
-            let (amount, next) = (row.cell(column.index), row.cell(column.index + 1));
-            let may_continue = amount.ends_with(|c: char| c.is_ascii_digit())
-                && !amount.contains(',')
-                && next.starts_with(|c: char| c.is_ascii_digit())
-                && amount::is_amount(&format!("{amount},{next}"));
-            let is_text =
-                |column: &Column<'_>| matches!(column.role, ColumnRole::Note | ColumnRole::Currency);
-            let is_stray = self.columns.get(column.index + 1).is_some_and(is_text) && !amount.contains('.');
-            if may_continue && (is_wider || is_stray || next.starts_with("00")) {
-                return Err(ImportError::new(Cause::UnquotedComma, &[&amount, &next]));
-            }
-        }
-        Ok(())
     }
 }

@@ -10,7 +10,7 @@ use super::seats::SeatIndex;
 use super::table::PriceTable;
 use super::{
     ParsedPrices, PlanNames, PriceHints, PriceLine, PriceTarget, TableMapping, Unit, amount, bands,
-    default_type, index_of_name, unused,
+    default_type, index_of_name, uncategorised, unused,
 };
 use crate::cause::Cause;
 use crate::files::{ImportError, MAX_ERRORS};
@@ -25,9 +25,10 @@ const MAX_PRICES_IN_BANDS: usize = 1_000_000;
 /// Names of bands and ticket types are truncated to this length, because every price stores a copy of them.
 const MAX_NAME_CHARS: usize = 200;
 
+#[derive(Clone, Copy)]
 pub(super) struct PriceReader<'a> {
-    pub(super) plan_names: PlanNames,
-    pub(super) seats: SeatIndex<'a>,
+    pub(super) plan_names: &'a PlanNames,
+    pub(super) seats: &'a SeatIndex<'a>,
     pub(super) plan: &'a Plan,
     pub(super) hints: &'a PriceHints,
     pub(super) mapping: &'a TableMapping,
@@ -37,26 +38,44 @@ pub(super) struct PriceReader<'a> {
 
 impl PriceReader<'_> {
     pub(super) fn read(&self, sheet: &Sheet) -> ParsedPrices {
-        self.read_rows(sheet).unwrap_or_else(ParsedPrices::from_error)
+        if !uncategorised::is_chosen(self.mapping) {
+            let read = self.read_with_names(sheet).unwrap_or_else(ParsedPrices::from_error);
+            if read.errors.is_empty() || self.mapping.name_column.is_some() {
+                return read;
+            }
+            return uncategorised::read(self, sheet).unwrap_or(read);
+        }
+        let no_prices = || ParsedPrices::from_error(ImportError::new(Cause::NoPrices, &[]));
+        uncategorised::read(self, sheet).unwrap_or_else(no_prices)
     }
 
-    fn read_rows(&self, sheet: &Sheet) -> Result<ParsedPrices, ImportError> {
-        let table = PriceTable::read(sheet, &self.plan_names)?;
-        let columns = columns::table_columns(&table, &self.plan_names);
-        let layout = PriceLayout::detect(&table, &columns, &self.plan_names, self.mapping)?;
+    fn read_with_names(&self, sheet: &Sheet) -> Result<ParsedPrices, ImportError> {
+        let table = PriceTable::read(sheet, self.plan_names, self.mapping)?;
+        let columns = columns::table_columns(&table, self.plan_names);
+        self.read_rows(&PriceLayout::detect(&table, &columns, self.plan_names, self.mapping)?, &[])
+    }
+
+    /// Reads the prices. Each row prices all `implied` categories, or the one that it names if there are none.
+    pub(super) fn read_rows(
+        &self,
+        layout: &PriceLayout<'_>,
+        implied: &[PriceTarget],
+    ) -> Result<ParsedPrices, ImportError> {
+        let table = layout.table;
         let parser = RowParser {
             reader: self,
+            implied,
             unit: layout.unit(self.mapping.unit)?,
             currencies: layout.currencies(),
             headings: layout.price_headings()?,
             sign_of_cells: layout
                 .price_columns
                 .iter()
-                .flat_map(|column| column.values(&table))
+                .flat_map(|column| column.values(table))
                 .find_map(currency_sign),
-            layout: &layout,
+            layout,
         };
-        let ignored_columns = unused::ignored_columns(&layout, &self.plan_names, self.mapping)?;
+        let ignored_columns = unused::ignored_columns(layout, self.plan_names)?;
         let mut cells = parser.parse(false);
         // An empty band cell normally means the standard band. If that gives something two prices, the cell is
         // probably part of a merged cell, so parse again and repeat the band from the row above.
@@ -66,7 +85,12 @@ impl PriceReader<'_> {
             cells = Some(parser.parse(true)).filter(|filled| filled.errors.is_empty()).unwrap_or(cells);
         }
         let ignored_lines = table.notes.iter().map(|note| note.line).collect();
-        Ok(ParsedPrices { ignored_lines, ignored_columns, ..cells.into_prices(self, &table) })
+        let mut prices = ParsedPrices { ignored_lines, ignored_columns, ..cells.into_prices(self, table) };
+        // Ask about notes last, so that nobody confirms them for a table that is then refused.
+        if prices.errors.is_empty() {
+            prices.errors = unused::note_questions(table, self.mapping);
+        }
+        Ok(prices)
     }
 }
 
@@ -112,6 +136,8 @@ fn intern(names: &mut Vec<String>, name: &str, max: usize) -> Option<usize> {
 struct RowParser<'a> {
     reader: &'a PriceReader<'a>,
     layout: &'a PriceLayout<'a>,
+    /// The categories that every row prices, in a table that names none.
+    implied: &'a [PriceTarget],
     headings: Vec<PriceHeading>,
     unit: Unit,
     currencies: Vec<String>,
@@ -122,6 +148,7 @@ struct RowParser<'a> {
 impl<'a> RowParser<'a> {
     fn parse(&self, repeats_bands: bool) -> PriceCells<'a> {
         let (mut parsed, mut previous) = (PriceCells::default(), None);
+        let mut type_above = "";
         let mut band = vec![""; self.layout.band_columns.len()];
         for row in &self.layout.table.rows {
             for (part, column) in band.iter_mut().zip(&self.layout.band_columns) {
@@ -130,9 +157,14 @@ impl<'a> RowParser<'a> {
                     *part = if amount::is_blank(cell) { "" } else { cell };
                 }
             }
-            let added = self
-                .row_target(row, previous.take())
-                .and_then(|target| self.add_row(&mut parsed, row, previous.insert(target), &band));
+            let added = if self.implied.is_empty() {
+                self.row_target(row, previous.take()).and_then(|target| {
+                    let target = previous.insert(target);
+                    self.add_row(&mut parsed, row, target, &band, self.row_ticket_type(row, target)?)
+                })
+            } else {
+                self.add_to_implied(&mut parsed, row, &band, &mut type_above)
+            };
             parsed.errors.extend(added.err().map(|error| error.at_line(row.line)));
             if parsed.errors.len() == MAX_ERRORS {
                 break;
@@ -141,16 +173,38 @@ impl<'a> RowParser<'a> {
         parsed
     }
 
+    /// Adds a row of a table without categories to each implied category.
+    fn add_to_implied(
+        &self,
+        parsed: &mut PriceCells<'a>,
+        row: &'a Row,
+        band: &[&str],
+        type_above: &mut &'a str,
+    ) -> Result<(), ImportError> {
+        let cell = self.layout.ticket_type_column.map(|column| row.cell(column.index));
+        // A type that is merged across its bands is saved in its first row only.
+        if band.is_empty() || cell != Some("") {
+            *type_above = cell.unwrap_or_default();
+        }
+        if cell.is_some() && type_above.is_empty() {
+            return Err(ImportError::new(Cause::NoType, &[&self.implied[0].name()]));
+        }
+        let own = bands::split_name(type_above);
+        let band = [band, &[own.band.as_str()]].concat();
+        let ticket_type = cell.map(|_| own.ticket_type.as_str());
+        self.implied.iter().try_for_each(|target| self.add_row(parsed, row, target, &band, ticket_type))
+    }
+
     fn add_row(
         &self,
         parsed: &mut PriceCells<'a>,
         row: &'a Row,
         target: &PriceTarget,
         band: &[&str],
+        row_type: Option<&str>,
     ) -> Result<(), ImportError> {
         self.layout.reject_unquoted_decimal_comma(row)?;
         let is_seat = matches!(target, PriceTarget::Seat(_));
-        let row_type = self.row_ticket_type(row, target)?;
         let seat_prices = self.layout.table.rows.len() + self.reader.plan.details.seat_prices.len();
         let max_bands = (MAX_PRICES_IN_BANDS / seat_prices).clamp(1, MAX_BANDS);
         let mut cells: Vec<PriceCell<'a>> = Vec::new();

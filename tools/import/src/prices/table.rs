@@ -1,9 +1,10 @@
 //! Splits a table into its heading, its rows of prices, and the titles, totals and footnotes around them.
 
 use super::heading::{self, ColumnRole, TOTAL_WORDS};
-use super::{PlanNames, amount};
+use super::{PlanNames, TableMapping, amount, uncategorised, unused};
 use crate::cause::Cause;
 use crate::files::ImportError;
+use crate::remarks;
 use crate::sheet::{Row, SAMPLE_ROWS, Sheet};
 
 const MAX_COLUMNS: usize = 100;
@@ -20,7 +21,12 @@ impl Row {
     }
 
     fn is_price_row(&self, names: &PlanNames) -> bool {
-        self.has_amount() && self.names_category_or_seat(names)
+        self.has_amount()
+            && if names.is_empty() {
+                uncategorised::is_price_row(self)
+            } else {
+                self.names_category_or_seat(names)
+            }
     }
 
     /// Returns whether the row is certainly a heading. Categories may be called `Standard` or `Category 1`,
@@ -64,8 +70,8 @@ impl Row {
         labels.peek().is_some_and(is_total) && !labels.any(|label| names.contains_name(label))
     }
 
-    /// Returns whether the row is a footnote. A price row with a misspelt name or the wrong separator is not
-    /// one.
+    /// Returns whether the row is a footnote. A price row with a misspelt name, the wrong separator or a ticket
+    /// type without an amount is not one.
     fn is_footnote(&self, names: &PlanNames) -> bool {
         let first = self.non_empty_cells().next().unwrap_or("");
         let is_marked = first.starts_with(FOOTNOTE_MARKS);
@@ -76,6 +82,9 @@ impl Row {
         }
         if is_marked {
             return !names.contains_name(first.trim_matches(FOOTNOTE_MARKS).trim_end_matches(')'));
+        }
+        if self.non_empty_cells().count() > 1 && !heading::ticket_type_words(first).is_empty() {
+            return false;
         }
         let has_digit = |cell: &str| cell.contains(|c: char| c.is_ascii_digit());
         let last_word = first.rsplit(WORD_SEPARATORS).next().unwrap_or("");
@@ -94,6 +103,9 @@ pub(super) struct TableNote {
     pub(super) text: String,
     /// Whether the line is an upper level of a multi-line heading.
     pub(super) is_heading: bool,
+    /// Whether the line is a title or a total, which is skipped without asking.
+    pub(super) is_harmless: bool,
+    pub(super) comments: Vec<String>,
 }
 
 pub(super) struct PriceTable {
@@ -105,18 +117,28 @@ pub(super) struct PriceTable {
 }
 
 impl PriceTable {
-    pub(super) fn read(sheet: &Sheet, names: &PlanNames) -> Result<Self, ImportError> {
-        let (separator, mut above) = sheet.rows(MAX_COLUMNS, |row| row.names_category_or_seat(names))?;
+    pub(super) fn read(
+        sheet: &Sheet,
+        names: &PlanNames,
+        mapping: &TableMapping,
+    ) -> Result<Self, ImportError> {
+        let fits = |row: &Row| row.names_category_or_seat(names) || row.is_price_row(names);
+        let (separator, mut above) = sheet.rows(MAX_COLUMNS, fits)?;
         let width = above.iter().map(Row::width).max().unwrap_or(0);
         let (first, has_head) = find_first_price_row(&above, names);
         let below = above.split_off(first);
         let head = above.pop_if(|_| has_head);
         let mut table = Self { separator, width, heading_row: head, rows: Vec::new(), notes: Vec::new() };
         for row in &above {
-            table.add_note(row, row.may_be_heading(names));
+            let is_heading = row.may_be_heading(names);
+            table.add_note(row, is_heading, is_heading || remarks::is_title(&row.text()));
         }
         for row in below {
-            table.add_row(row, names)?;
+            if unused::is_skipped(row.line, mapping) {
+                table.add_note(&row, false, true);
+            } else {
+                table.add_row(row, names)?;
+            }
         }
         if table.rows.is_empty() {
             return Err(ImportError::new(Cause::NoPrices, &[]));
@@ -138,16 +160,17 @@ impl PriceTable {
             return Err(ImportError::new(Cause::SecondTable, &[]).at_line(row.line));
         }
         if row.is_total(names) || row.is_footnote(names) {
-            self.add_note(&row, false);
+            self.add_note(&row, false, remarks::is_total(&row.text()));
         } else {
             self.rows.push(row);
         }
         Ok(())
     }
 
-    fn add_note(&mut self, row: &Row, is_heading: bool) {
+    fn add_note(&mut self, row: &Row, is_heading: bool, is_harmless: bool) {
         let text = Vec::from_iter(row.non_empty_cells()).join(&char::from(self.separator).to_string());
-        self.notes.push(TableNote { line: row.line, text, is_heading });
+        let comments = row.comments().map(str::to_owned).collect();
+        self.notes.push(TableNote { line: row.line, text, is_heading, is_harmless, comments });
     }
 
     pub(super) fn row_text(&self, row: &Row) -> String {

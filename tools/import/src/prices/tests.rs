@@ -1,4 +1,5 @@
 mod sales;
+mod uncategorised;
 
 use std::collections::BTreeMap;
 
@@ -193,16 +194,15 @@ fn only_iso_4217_codes_and_known_signs_are_currencies() {
 }
 
 #[test]
-fn totals_footnotes_and_columns_without_prices_are_ignored() {
+fn titles_totals_and_columns_without_prices_are_ignored() {
     for table in [
         "Price category|Price\nPrime|27000",
         "등급|가격|좌석수\nPrime|27,000|28\n합계|27,000|28",
         "No|좌석등급|판매가\n1|Prime|27000",
-        "구분|요금(원)\nPrime|27000*\n※ VAT 포함, 수수료 1,000원 별도|\n2천원 할인은 현장에서만|",
+        "구분|요금(원)\nPrime|27000*",
         "No|Category|Price\n#1|Prime|27000",
         "Ticket type|Description|Price\nPrime|near|27000",
-        "Prices|Hall 1\nCategory|Type|Price per seat (incl. fee)|Fee\nPrime|Recliner|27000|500\nTotal||27000|\n\
-         Prime seats are in row K|",
+        "Prices|Hall 1\nCategory|Type|Price per seat (incl. fee)|Fee\nPrime|Recliner|27000|500\nTotal||27000|",
         "Gruppe|Eintrittspreis\nPrime|27000",
         "Category|Weekend price (incl. 10% VAT)\nPrime|27000",
         "Catégorie|Tarif\nPrime|27000",
@@ -285,7 +285,7 @@ fn ambiguous_price_columns_are_listed_as_candidates_and_can_be_chosen() {
     }
     let table = "Old|New|For|Price|Club\nB|Prime|Guest|5|3\nB|Prime|Crew|4|2";
     let mut mapping = TableMapping::default();
-    assert!(import_summary_with_mapping(table, "EUR", &mapping).ends_with("1 (`Old`), 2 (`New`)"));
+    assert!(import_summary_with_mapping(table, "EUR", &mapping).ends_with("Candidates: 2 (`New`)"));
     (mapping.name_column, mapping.type_column) = (Some("new".to_owned()), Some("3".to_owned()));
     mapping.price_columns = vec!["Cost".to_owned()];
     assert!(

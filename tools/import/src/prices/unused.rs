@@ -1,4 +1,4 @@
-//! Checks the columns and comments of a price table that the import does not read, and asks the user about any that
+//! Checks the columns, notes and comments of a price table that the import does not read, and asks the user about any that
 //! could affect what is sold.
 
 use std::collections::HashSet;
@@ -7,13 +7,18 @@ use super::columns::{Column, PriceLayout};
 use super::heading::{
     self, AMOUNT_WORDS, COUNT_WORDS, ColumnRole, REDUCED_TYPE_WORDS, TOTAL_WORDS, mentions,
 };
+use super::table::{PriceTable, TableNote};
 use super::{PlanNames, TableMapping, amount, bands, unit};
 use crate::cause::Cause;
-use crate::files::{ImportError, MappingCandidate, MappingField};
-use crate::halls::mentions_blocking;
+use crate::files::{ImportError, MAX_ERRORS, MappingCandidate, MappingField};
+use crate::remarks;
 
 /// The value of `--ignore-column` that ignores a workbook's cell comments.
-pub(super) const COMMENTS: &str = "comments";
+const COMMENTS: &str = "comments";
+/// The start of a value of `--ignore-column` that ignores a line, such as `line:7`.
+const LINE_PREFIX: &str = "line:";
+/// A line with more words than this says more than the currency or the unit.
+const MAX_DECLARATION_WORDS: usize = 5;
 
 /// Headings of columns that only describe a category, and can be ignored.
 const DESCRIPTIVE_WORDS: &str = "location position view benefits includes label lage 위치 혜택 색상 색";
@@ -21,9 +26,11 @@ const DESCRIPTIVE_WORDS: &str = "location position view benefits includes label 
 const EVENT_WORDS: &str =
     "hall venue screen event show film title date saal 상영관 극장 공연장 공연 공연명 영화 날짜";
 const DATE_WORDS: &str = "date datum 날짜";
-/// Words that suggest that a note restricts or changes a price.
-const CONDITION_WORDS: &str =
-    "only except extra surcharge supplement until nur zuschlag 한정 전용 제외 추가 할증 까지";
+/// Words that suggest that a price applies only for a time.
+const DEADLINE_WORDS: &str = "until 까지";
+const INCLUSION_WORDS: &str = "incl inkl include includes included including 포함 부가세포함";
+/// The other words of a note such as `All prices include VAT`.
+const TAX_WORDS: &str = "vat tax gst mwst 부가세 부가가치세 all prices 가격 요금";
 const QUANTITY_WORDS: &str =
     "quantity qty sold tickets admissions menge verkauft 수량 매수 인원 관객수 판매수 판매량";
 const REVENUE_WORDS: &str = "revenue sales takings settlement umsatz 매출 정산 판매현황 실적";
@@ -32,11 +39,7 @@ const REVENUE_WORDS: &str = "revenue sales takings settlement umsatz 매출 정�
 pub(super) fn ignored_columns(
     layout: &PriceLayout<'_>,
     names: &PlanNames,
-    mapping: &TableMapping,
 ) -> Result<Vec<String>, ImportError> {
-    if !mapping.ignore_columns.iter().any(|column| column == COMMENTS) {
-        check_comments(layout)?;
-    }
     let mut unused = layout.unused_columns();
     unused.retain(|column| column.values(layout.table).next().is_some());
     for column in &unused {
@@ -60,8 +63,8 @@ pub(super) fn ignored_columns(
 
 fn is_condition(note: &str) -> bool {
     bands::mentions_band(note)
-        || mentions_blocking(note)
-        || mentions(note, CONDITION_WORDS)
+        || remarks::is_instruction(note)
+        || mentions(note, DEADLINE_WORDS)
         || mentions(note, REDUCED_TYPE_WORDS)
 }
 
@@ -91,17 +94,64 @@ fn significant_value<'a>(
     values().find(|cell| is_unknown || (!names.contains_name(cell) && is_condition(cell)))
 }
 
-fn check_comments(layout: &PriceLayout<'_>) -> Result<(), ImportError> {
-    let rows = layout.table.heading_row.iter().chain(&layout.table.rows);
-    let mut comments =
-        rows.flat_map(|row| row.format.comments.iter().map(|(_, text)| (row.line, text.trim())));
-    let Some((line, text)) = comments.find(|(_, text)| is_condition(text)) else { return Ok(()) };
-    let ignore = MappingCandidate {
-        field: MappingField::IgnoreColumns,
-        value: COMMENTS.to_owned(),
-        label: "ignore the comments".to_owned(),
+/// Returns whether a value of `--ignore-column` names a column, and not comments or a line.
+pub(super) fn names_column(value: &str) -> bool {
+    value != COMMENTS && !value.starts_with(LINE_PREFIX)
+}
+
+pub(super) fn is_skipped(line: usize, mapping: &TableMapping) -> bool {
+    mapping
+        .ignore_columns
+        .iter()
+        .any(|value| value.strip_prefix(LINE_PREFIX).is_some_and(|it| it.parse() == Ok(line)))
+}
+
+pub(super) fn skip_line_candidate(line: usize, label: &str) -> MappingCandidate {
+    MappingCandidate::new(MappingField::IgnoreColumns, format!("{LINE_PREFIX}{line}"), label)
+}
+
+/// Returns whether a note only says how to read the amounts: their currency, their unit, or that they include tax.
+fn is_declaration(note: &TableNote) -> bool {
+    let words = heading::words(&note.text);
+    let includes_tax = mentions(&note.text, INCLUSION_WORDS)
+        && words.iter().all(|word| {
+            [INCLUSION_WORDS, TAX_WORDS].iter().any(|known| heading::is_in_word_list(word, known))
+        });
+    let names_money =
+        heading::declared_currency(&note.text).is_some() || unit::unit_in_note(&note.text).is_some();
+    includes_tax
+        || (names_money && words.len() <= MAX_DECLARATION_WORDS && !remarks::is_instruction(&note.text))
+}
+
+/// Asks about each note and comment that the user has not confirmed, except titles and totals.
+pub(super) fn note_questions(table: &PriceTable, mapping: &TableMapping) -> Vec<ImportError> {
+    let question = |line, text: &str, answer| {
+        ImportError::new(Cause::UnusedNote, &[&text]).with_candidates(vec![answer]).at_line(line)
     };
-    Err(ImportError::new(Cause::UnusedNote, &[&text]).with_candidates(vec![ignore]).at_line(line))
+    let notes = table.notes.iter().filter(|note| {
+        !note.is_harmless
+            && remarks::has_text(&note.text)
+            && !is_declaration(note)
+            && !is_skipped(note.line, mapping)
+    });
+    let notes = notes
+        .map(|note| question(note.line, &note.text, skip_line_candidate(note.line, "it changes nothing")));
+    let in_rows = table
+        .heading_row
+        .iter()
+        .chain(&table.rows)
+        .flat_map(|row| row.comments().map(|text| (row.line, text)));
+    let in_notes =
+        table.notes.iter().flat_map(|note| note.comments.iter().map(|text| (note.line, text.as_str())));
+    let are_ignored = mapping.ignore_columns.iter().any(|value| value == COMMENTS);
+    let comments = in_rows.chain(in_notes).filter(|_| !are_ignored).map(|(line, text)| {
+        question(
+            line,
+            text,
+            MappingCandidate::new(MappingField::IgnoreColumns, COMMENTS, "ignore the comments"),
+        )
+    });
+    notes.chain(comments).take(MAX_ERRORS).collect()
 }
 
 /// Returns whether a column with a heading such as `금액` or `Amount` may hold each row's revenue.

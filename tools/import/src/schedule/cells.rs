@@ -1,13 +1,19 @@
 //! Parses the dates and times in a schedule's cells, as people write them in English and Korean.
 
+use std::collections::BTreeSet;
+
 use jiff::civil::Weekday;
 
 use super::DateOrder;
 
 /// Longer cells are not parsed as dates or times. This bounds the search for the split between date and time.
 const MAX_CELL_CHARS: usize = 80;
+/// The longest cell that is parsed as a list of times.
+const MAX_LIST_CHARS: usize = 400;
+/// The most tokens in a range of times, as in `익일 오전 1시 30분 ~ 익일 오전 3시 30분`.
+const MAX_RANGE_TOKENS: usize = 13;
 /// Cinemas write times after midnight with hours above 24: 25:10 is 01:10 on the next day.
-const MAX_HOUR: u32 = 30;
+pub(super) const MAX_HOUR: u32 = 30;
 const MONTHS: &str = "january february march april may june july august september october november december";
 const WEEKDAYS: &str = "monday tuesday wednesday thursday friday saturday sunday";
 const KOREAN_WEEKDAYS: &str = "월 화 수 목 금 토 일";
@@ -75,6 +81,11 @@ pub(super) struct WrittenDate {
 impl WrittenDate {
     pub(super) fn read_as(&self, order: DateOrder) -> Option<DateParts> {
         self.readings[order as usize]
+    }
+
+    /// Returns the date's possible months and days, to compare two spellings of which one may lack the year.
+    pub(super) fn months_and_days(&self) -> BTreeSet<(i8, i8)> {
+        self.readings.iter().flatten().map(|parts| (parts.month, parts.day)).collect()
     }
 
     pub(super) fn lacks_year(&self) -> bool {
@@ -166,10 +177,10 @@ fn parse_time(tokens: &[Token<'_>]) -> Option<WrittenTime> {
         _ => (0, tokens),
     };
     let (is_pm, tokens) = match tokens {
-        [Word("am" | "오전" | "아침" | "새벽", _), rest @ ..] | [rest @ .., Word("am" | "오전", _)] => {
+        [Word("am" | "오전" | "아침" | "새벽", _), rest @ ..] | [rest @ .., Word("am" | "a" | "오전", _)] => {
             (Some(false), rest)
         }
-        [Word("pm" | "오후" | "저녁", _), rest @ ..] | [rest @ .., Word("pm" | "오후", _)] => {
+        [Word("pm" | "오후" | "저녁", _), rest @ ..] | [rest @ .., Word("pm" | "p" | "오후", _)] => {
             (Some(true), rest)
         }
         // Accept 밤 (night) only with 7 to 11 o'clock. For 밤 12시 and 밤 1시, people disagree on which date is
@@ -229,17 +240,27 @@ fn parse_times(tokens: &[Token<'_>]) -> Option<WrittenCell> {
     Some(WrittenCell { date: None, time: Some(time), until })
 }
 
+fn normalized(cell: &str) -> String {
+    let text = cell.to_lowercase().replace("a.m.", "am").replace("p.m.", "pm");
+    text.replace("a.m", "am").replace("p.m", "pm").replace('：', ":")
+}
+
+/// Returns whether a time has a colon, 시, AM or PM, so that it cannot be a year, a count or a price.
+fn is_clearly_time(tokens: &[Token<'_>]) -> bool {
+    let is_sign = |token: &Token<'_>| {
+        matches!(token, Token::Mark(':') | Token::Word("시" | "am" | "pm", _) | Token::Word("a" | "p", true))
+    };
+    tokens.iter().any(is_sign)
+}
+
 fn parse_cell(cell: &str, whole: fn(&[Token<'_>]) -> Option<WrittenCell>) -> Option<WrittenCell> {
     if cell.chars().nth(MAX_CELL_CHARS).is_some() {
         return None;
     }
-    let text = cell.to_lowercase().replace("a.m.", "am").replace("p.m.", "pm").replace('：', ":");
+    let text = normalized(cell);
     let tokens = tokenize(&text);
-    // A time after a date needs a colon, 시, AM or PM. Otherwise the year of a mistyped date such as 30/02/2027 could
-    // be read as the time 20:27.
-    let is_clearly_time = |tokens: &[Token<'_>]| {
-        tokens.iter().any(|token| matches!(token, Token::Mark(':') | Token::Word("시" | "am" | "pm", _)))
-    };
+    // A time after a date must clearly be one. Otherwise the year of a mistyped date such as 30/02/2027 could be read
+    // as the time 20:27.
     whole(&tokens).or_else(|| {
         (1..tokens.len()).map(|at| tokens.split_at(at)).find_map(|(date, times)| {
             let times = parse_times(times).filter(|_| is_clearly_time(times))?;
@@ -256,6 +277,45 @@ pub(super) fn date_cell(cell: &str) -> Option<WrittenCell> {
 /// Parses a time or a range of times, which may follow a date.
 pub(super) fn time_cell(cell: &str) -> Option<WrittenCell> {
     parse_cell(cell, parse_times)
+}
+
+/// Parses a heading that is a date, above that day's times.
+pub(super) fn date_heading(cell: &str) -> Option<WrittenDate> {
+    date_cell(cell).filter(|cell| cell.time.is_none())?.date
+}
+
+/// Parses a cell with one start or several, such as `10:00 13:00` or `1:15p, 7:30p`.
+pub(super) fn time_list(cell: &str) -> Option<Vec<WrittenCell>> {
+    if let Some(only) = time_cell(cell) {
+        return Some(vec![only]);
+    }
+    let text = Some(cell).filter(|cell| cell.chars().nth(MAX_LIST_CHARS).is_none()).map(normalized)?;
+    let tokens = tokenize(&text);
+    // `lists[at]` is the list that starts at token `at`. Working backwards finds the right split of `10시 13시`, which
+    // also starts like 10:13.
+    let mut lists = vec![None; tokens.len()];
+    lists.push(Some(Vec::new()));
+    for at in (0..tokens.len()).rev() {
+        lists[at] = match tokens[at] {
+            Token::Mark(',' | ';' | '/' | '|' | '·' | '•' | '&' | '、' | '，')
+            | Token::Word("and" | "ㆍ", _) => lists[at + 1].clone(),
+            _ => (at + 1..=tokens.len().min(at + MAX_RANGE_TOKENS)).rev().find_map(|end| {
+                let rest = lists[end].as_deref()?;
+                Some([&[parse_times(&tokens[at..end])?], rest].concat())
+            }),
+        };
+    }
+    lists.swap_remove(0).filter(|list| !list.is_empty())
+}
+
+/// Returns whether a cell has times that cannot be anything else, unlike `1930` or `12.50`.
+pub(super) fn has_clear_times(cell: &str) -> bool {
+    time_list(cell).is_some() && is_clearly_time(&tokenize(&normalized(cell)))
+}
+
+/// Returns whether a cell is empty or a dash.
+pub(super) fn is_blank(cell: &str) -> bool {
+    ["", "-", "–", "—"].contains(&cell)
 }
 
 /// Parses a running time, in minutes.

@@ -1,32 +1,39 @@
 //! Compares a schedule with an opening's showings. A showing is identified by its hall and its start, so that one
 //! entered by hand is recognised whatever its id.
 
+mod decisions;
+mod omitted;
+mod overlaps;
+
 use std::collections::{HashMap, HashSet};
 
-use jiff::ToSpan;
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use usher_events::time::Timestamp;
 
-use super::halls::{BandNames, Halls, Location, Room};
-use super::names::{hall_key, name_key, shortened, unique_id};
+use super::halls::{BandNames, Halls, Location, Room, with_seat_prices};
+use super::names::{hall_key, name_key, shortened, tidy, unique_id};
 use super::rows::Entry;
-use super::times::{DAY_START_MINUTES, LocalTimes, wall_clock};
+use super::times::{LocalTimes, wall_clock};
 use super::{
-    Change, MAX_SHOWINGS, Programme, ScheduleCheck, ScheduleLine, ScheduleOptions, ScheduledShowing,
-    SoldShowings, question,
+    Change, MAX_SHOWINGS, Programme, ScheduleAnswers, ScheduleCheck, ScheduleLine, ScheduleOptions,
+    ScheduledShowing,
 };
 use crate::cause::Cause;
-use crate::files::{ImportError, MappingField};
+use crate::files::ImportError;
 
 /// A row that starts within this time of an existing showing of the same film in the same hall reschedules that
 /// showing instead of adding one.
-const MAX_MOVE_MS: i64 = 60 * 60_000;
+const MAX_MOVE_MS: i64 = 60 * MINUTE_MS;
+const MINUTE_MS: i64 = 60_000;
 
 /// A schedule row whose hall, time zone and timestamps have been resolved.
 struct Placed<'a> {
     entry: &'a Entry,
     location: Location<'a>,
     zone: String,
+    /// The date in the row.
+    date: Date,
     starts_at: Timestamp,
     ends_at: Option<Timestamp>,
 }
@@ -34,6 +41,7 @@ struct Placed<'a> {
 pub(super) struct Comparison<'a> {
     programme: &'a Programme,
     options: &'a ScheduleOptions,
+    answers: &'a ScheduleAnswers,
     halls: Halls<'a>,
     bands: BandNames,
     /// The opening's showings in each physical hall, as indexes into `programme.showings`.
@@ -46,7 +54,12 @@ pub(super) struct Comparison<'a> {
 }
 
 impl<'a> Comparison<'a> {
-    pub(super) fn new(programme: &'a Programme, options: &'a ScheduleOptions, entries: &[Entry]) -> Self {
+    pub(super) fn new(
+        programme: &'a Programme,
+        options: &'a ScheduleOptions,
+        answers: &'a ScheduleAnswers,
+        entries: &[Entry],
+    ) -> Self {
         let (halls, mut by_room) = (Halls::new(programme, entries), HashMap::<_, Vec<_>>::new());
         for (at, showing) in programme.showings.iter().enumerate() {
             by_room.entry(halls.room_of(showing)).or_default().push(at);
@@ -54,6 +67,7 @@ impl<'a> Comparison<'a> {
         Self {
             programme,
             options,
+            answers,
             halls,
             bands: BandNames::new(programme),
             by_room,
@@ -86,13 +100,17 @@ impl<'a> Comparison<'a> {
             }
             lines.push(line);
         }
-        let (removed, kept): (Vec<_>, Vec<_>) = self.omitted(&rows).into_iter().partition(|at| {
-            self.options.remove_omitted && self.sold_seats(&self.programme.showings[*at]) == 0
-        });
+        let (removed, kept): (Vec<_>, Vec<_>) = self
+            .omitted(&rows, now)
+            .into_iter()
+            .partition(|at| self.options.remove_omitted && self.is_removable(&self.programme.showings[*at]));
         self.matched.extend(&removed);
-        self.check_overlaps(&rows, &lines);
+        self.check_overlaps(&rows, &lines, &kept);
+        self.check_answered_ids();
         let added = lines.iter().filter(|it| it.change == Change::New).count();
-        let total = self.programme.showings.len() + added - removed.len();
+        // A published opening cancels the removed showings, and they still count.
+        let total = self.programme.showings.len() + added
+            - if self.programme.is_published() { 0 } else { removed.len() };
         if total > MAX_SHOWINGS {
             self.errors.push(ImportError::new(Cause::TooManyShowings, &[&total, &MAX_SHOWINGS]));
         }
@@ -107,31 +125,6 @@ impl<'a> Comparison<'a> {
             faults: self.errors,
             ..ScheduleCheck::default()
         }
-    }
-
-    fn sold_seats(&self, showing: &ScheduledShowing) -> u64 {
-        self.programme.sold.get(&showing.showing).copied().unwrap_or(0)
-    }
-
-    /// Returns whether `old` must stay unchanged, because it has booked or held seats and `row` would change its film
-    /// or start. Adds a question if the user has not decided about such showings.
-    fn is_kept_for_buyers(&mut self, old: &ScheduledShowing, row: &Placed<'_>) -> bool {
-        let seats = self.sold_seats(old);
-        if seats == 0 || (old.starts_at == row.starts_at && is_same_film(old, row.entry)) {
-            return false;
-        }
-        if self.options.sold_showings.is_none() {
-            let start = wall_clock(old.starts_at, Some(&row.zone)).strftime("%F %R");
-            let choices = [("keep", "leave it as it is"), ("change", "change it, and keep its bookings")];
-            let error = question(
-                Cause::SoldShowing,
-                &[&format!("{} · {}", old.title, row.entry.hall), &start, &seats],
-                MappingField::SoldShowings,
-                choices,
-            );
-            self.errors.push(error.at_line(row.entry.line));
-        }
-        self.options.sold_showings == Some(SoldShowings::Keep)
     }
 
     fn report_once(&mut self, error: ImportError, entry: &Entry) {
@@ -165,7 +158,7 @@ impl<'a> Comparison<'a> {
             match times.in_zone(entry, &zone, options.repeated_times) {
                 Ok((starts_at, ends_at)) => {
                     let zone = zone.iana_name().unwrap_or(name).to_owned();
-                    rows.push(Placed { entry, location, zone, starts_at, ends_at });
+                    rows.push(Placed { entry, location, zone, date: times.date, starts_at, ends_at });
                 }
                 Err(error) => self.errors.push(error.at_line(entry.line)),
             }
@@ -192,9 +185,9 @@ impl<'a> Comparison<'a> {
         let indexes = self.by_room.get(&row.location.room)?.iter();
         let (at, _) = indexes
             .map(|at| (*at, &self.programme.showings[*at]))
-            .filter(|(at, old)| old.starts_at == row.starts_at && !self.matched.contains(at))
+            .filter(|(at, old)| is_same_minute(old.starts_at, row.starts_at) && !self.matched.contains(at))
             .filter(|(_, old)| !old.cancelled || is_same_film(old, row.entry))
-            .min_by_key(|(_, old)| old.cancelled)?;
+            .min_by_key(|(_, old)| (old.cancelled, !is_same_film(old, row.entry)))?;
         self.matched.insert(at);
         Some(at)
     }
@@ -212,39 +205,44 @@ impl<'a> Comparison<'a> {
     }
 
     fn line(&mut self, row: &Placed<'_>, old: Option<&ScheduledShowing>, now: Timestamp) -> ScheduleLine {
-        let Placed { entry, location, starts_at, ends_at, .. } = row;
-        let mut showing = old.cloned().unwrap_or_else(|| self.new_showing(row));
-        let skipped = match old {
-            Some(old) if old.cancelled => Some(Change::Cancelled),
-            _ if *starts_at <= now => Some(Change::Past),
-            Some(old) => self.is_kept_for_buyers(old, row).then_some(Change::Sold),
-            None => None,
+        let current = old.cloned().unwrap_or_else(|| self.new_showing(row));
+        let proposed = old
+            .filter(|old| row.starts_at > now && self.affects_buyers(old, row))
+            .map(|old| Box::new(with_row(old.clone(), row)));
+        let line = |change, fields, showing| ScheduleLine {
+            line: row.entry.line,
+            change,
+            fields,
+            showing,
+            proposed: proposed.clone(),
+            keeps_own_prices: false,
         };
-        if let Some(change) = skipped {
-            return ScheduleLine { line: entry.line, change, fields: Vec::new(), showing };
+        if let Some(change) = self.reason_to_skip(&current, proposed.as_deref(), row, now) {
+            return line(change, Vec::new(), current);
         }
-        // Keep the existing values of fields that the file does not provide.
-        if !is_same_film(&showing, entry) {
-            (showing.title, showing.titles) = (entry.title.clone(), entry.titles.clone());
-        } else if !entry.titles.is_empty() || showing.title.to_lowercase() == entry.title.to_lowercase() {
-            showing.title.clone_from(&entry.title);
-            showing.titles.extend(entry.titles.clone());
-        }
-        let moved_end = showing.ends_at.map(|end| Timestamp(end.0 + starts_at.ms_since(showing.starts_at)));
-        (showing.starts_at, showing.ends_at) = (*starts_at, ends_at.or(moved_end));
-        showing.venue =
-            showing.venue.or(location.hall.and_then(|it| it.venue.clone())).or(entry.venue.clone());
-        let has_standard_prices = location.hall.is_some_and(|hall| hall.bands.contains_key(""));
-        if let Some(band) = entry.band.as_deref().or(has_standard_prices.then_some("")) {
-            self.apply_band(&mut showing, band, entry);
-        }
+        let mut showing = with_row(current, row);
+        let keeps_own_prices = self.apply_prices(&mut showing, old.is_some(), row);
         let fields = old.map(|old| changed_fields(old, &showing, self.programme.draft)).unwrap_or_default();
         let change = match old {
             None => Change::New,
             Some(_) if fields.is_empty() => Change::Unchanged,
             Some(_) => Change::Changed,
         };
-        ScheduleLine { line: entry.line, change, fields, showing }
+        ScheduleLine { keeps_own_prices, ..line(change, fields, showing) }
+    }
+
+    /// Gives `showing` the prices of the row's band. Returns true if it keeps its own prices although the price table
+    /// has other standard prices, because the file has no band column to say which apply.
+    fn apply_prices(&mut self, showing: &mut ScheduledShowing, exists: bool, row: &Placed<'_>) -> bool {
+        let table = row.location.hall.and_then(|hall| Some((hall, hall.bands.get("")?)));
+        match (row.entry.band.as_deref(), table) {
+            (Some(band), _) if exists && self.bands.means_current(band) => {}
+            (Some(band), _) => self.apply_band(showing, band, row.entry),
+            (None, Some(_)) if showing.prices.is_empty() => self.apply_band(showing, "", row.entry),
+            (None, Some((hall, _))) => return !hall.has_band(&showing.prices, ""),
+            (None, None) => {}
+        }
+        false
     }
 
     fn new_showing(
@@ -276,76 +274,51 @@ impl<'a> Comparison<'a> {
         let band = self.bands.resolve(written);
         if let Some(hall) = self.halls.with_plan(&showing.plan).filter(|_| !self.programme.draft) {
             match hall.band_prices(&band) {
-                Some(mut prices) => {
-                    if prices.seat_prices.is_empty() {
-                        prices.seat_prices.clone_from(&showing.prices.seat_prices);
-                    }
-                    if prices.merged_over(&hall.prices) != showing.prices.merged_over(&hall.prices) {
-                        showing.prices = prices;
-                    }
-                }
+                Some(_) if hall.has_band(&showing.prices, &band) => {}
+                Some(prices) => showing.prices = with_seat_prices(prices, &showing.prices),
                 None => self.report_once(ImportError::new(Cause::UnpricedBand, &[&band]), entry),
             }
         }
         showing.band = Some(band);
     }
+}
 
-    /// Reports showings that overlap in a hall, but only if the file adds or reschedules at least one of the two.
-    fn check_overlaps(&mut self, rows: &[Placed<'_>], lines: &[ScheduleLine]) {
-        let mut rooms = HashMap::<&Room, Vec<(&ScheduledShowing, Option<&ScheduleLine>)>>::new();
-        for (row, line) in rows.iter().zip(lines).filter(|(_, line)| line.change != Change::Cancelled) {
-            rooms.entry(&row.location.room).or_default().push((&line.showing, Some(line)));
-        }
-        let is_rescheduled = |line: &&ScheduleLine| {
-            line.change == Change::New || line.fields.iter().any(|field| field.ends_with("_at"))
-        };
-        let mut errors = Vec::new();
-        for (room, mut showings) in rooms {
-            showings.extend(
-                self.unmatched_in(room).filter(|(_, old)| !old.cancelled).map(|(_, old)| (old, None)),
-            );
-            showings.sort_by_key(|(showing, line)| (showing.starts_at, line.map(|it| it.line)));
-            let end =
-                |showing: &ScheduledShowing| showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0 + 1));
-            let Some((&(mut longest), rest)) = showings.split_first() else { continue };
-            for &next in rest {
-                let pairs = [(next.1, longest), (longest.1, next)].into_iter();
-                let culprit =
-                    pairs.filter_map(|(line, other)| Some((line.filter(is_rescheduled)?, other))).next();
-                if let Some((line, other)) = culprit.filter(|_| next.0.starts_at < end(longest.0)) {
-                    errors.push(overlap_error(line, other));
-                }
-                if end(next.0) > end(longest.0) {
-                    longest = next;
-                }
-            }
-        }
-        self.errors.append(&mut errors);
-    }
+/// A schedule has no seconds, so they are not a difference.
+fn is_same_minute(one: Timestamp, other: Timestamp) -> bool {
+    one.0.div_euclid(MINUTE_MS) == other.0.div_euclid(MINUTE_MS)
+}
 
-    /// Returns the indexes of the showings that the file omits, in the halls and on the days that it covers.
-    fn omitted(&self, rows: &[Placed<'_>]) -> Vec<usize> {
-        let day = |at, zone: &str| {
-            wall_clock(at, Some(zone)).saturating_sub(i64::from(DAY_START_MINUTES).minutes()).date()
-        };
-        let days = || rows.iter().map(|row| day(row.starts_at, &row.zone));
-        let Some((first, last)) = days().min().zip(days().max()) else { return Vec::new() };
-        let rooms: HashMap<_, _> = rows.iter().map(|row| (&row.location.room, &row.zone)).collect();
-        let mut omitted = Vec::new();
-        for (room, zone) in rooms {
-            let covered = self
-                .unmatched_in(room)
-                .filter(|(_, old)| !old.cancelled && (first..=last).contains(&day(old.starts_at, zone)));
-            omitted.extend(covered.map(|(at, _)| at));
+/// Applies a row's film, times and venue. Fields that the file does not provide keep their values.
+fn with_row(mut showing: ScheduledShowing, row: &Placed<'_>) -> ScheduledShowing {
+    let Placed { entry, location, starts_at, ends_at, .. } = row;
+    let title = tidy(&showing.title);
+    if !is_same_film(&showing, entry) {
+        (showing.title, showing.titles) = (entry.title.clone(), entry.titles.clone());
+    } else if !entry.titles.is_empty() || title.to_lowercase() == entry.title.to_lowercase() {
+        if title != entry.title {
+            showing.title.clone_from(&entry.title);
         }
-        omitted.sort_by_key(|at: &usize| (self.programme.showings[*at].starts_at, *at));
-        omitted
+        showing.titles.extend(entry.titles.clone());
     }
+    if !is_same_minute(showing.starts_at, *starts_at) {
+        showing.ends_at = showing.ends_at.map(|end| Timestamp(end.0 + starts_at.ms_since(showing.starts_at)));
+        showing.starts_at = *starts_at;
+    }
+    if let Some(end) = ends_at.filter(|end| showing.ends_at.is_none_or(|old| !is_same_minute(old, *end))) {
+        showing.ends_at = Some(end);
+    }
+    showing.venue = showing.venue.or(location.hall.and_then(|it| it.venue.clone())).or(entry.venue.clone());
+    showing.cancelled = false;
+    showing
 }
 
 fn is_same_film(showing: &ScheduledShowing, entry: &Entry) -> bool {
     let is_in_entry = |title: &String| {
-        entry.titles.values().chain([&entry.title]).any(|other| other.to_lowercase() == title.to_lowercase())
+        entry
+            .titles
+            .values()
+            .chain([&entry.title])
+            .any(|other| other.to_lowercase() == tidy(title).to_lowercase())
     };
     showing.titles.values().chain([&showing.title]).any(is_in_entry)
 }
@@ -357,25 +330,9 @@ fn changed_fields(old: &ScheduledShowing, new: &ScheduledShowing, is_draft: bool
         ("starts_at", old.starts_at != new.starts_at),
         ("ends_at", old.ends_at != new.ends_at),
         ("venue", old.venue != new.venue),
+        ("cancelled", old.cancelled != new.cancelled),
         ("prices", old.prices != new.prices),
         ("band", is_draft && old.band.as_deref().unwrap_or("") != new.band.as_deref().unwrap_or("")),
     ];
     fields.into_iter().filter_map(|(name, differs)| differs.then_some(name)).collect()
-}
-
-fn overlap_error(
-    line: &ScheduleLine,
-    (other, other_line): (&ScheduledShowing, Option<&ScheduleLine>),
-) -> ImportError {
-    let error = match other_line {
-        Some(other_line) if other.starts_at == line.showing.starts_at => {
-            ImportError::new(Cause::ShowingTwice, &[&other_line.line])
-        }
-        Some(other_line) => ImportError::new(Cause::Overlap, &[&other_line.line]),
-        None => {
-            let start = wall_clock(other.starts_at, line.showing.time_zone.as_deref()).strftime("%F %R");
-            ImportError::new(Cause::OverlapWithExisting, &[&other.title, &start])
-        }
-    };
-    error.at_line(line.line)
 }

@@ -12,13 +12,15 @@ use crate::cause::Cause;
 use crate::files::ImportError;
 
 const STANDARD_BANDS: [&str; 7] = ["", "standard", "regular", "normal", "default", "일반", "기본"];
+/// The English and the Korean word in a band column for "leave this showing's prices as they are".
+pub(super) const CURRENT_PRICES: [&str; 2] = ["current", "유지"];
 const MAX_LISTED_NAMES: usize = 12;
 
 /// A physical hall, identified by its normalised venue and name. It is not identified by its plan: plans are
 /// immutable, so one hall's showings may use several.
 pub(super) type Room = (String, String);
 
-fn venue_key(venue: Option<&String>) -> String {
+pub(super) fn venue_key(venue: Option<&String>) -> String {
     venue.map(|venue| name_key(venue)).unwrap_or_default()
 }
 
@@ -154,26 +156,54 @@ fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
 }
 
 /// Maps each normalised band name to one spelling, so that `Weekend` and `weekend` are the same band.
-pub(super) struct BandNames(HashMap<String, String>);
+pub(super) struct BandNames {
+    spellings: HashMap<String, String>,
+    /// The normalised names of the bands that have prices.
+    priced: HashSet<String>,
+}
 
 impl BandNames {
     pub(super) fn new(programme: &Programme) -> Self {
         let priced = programme.halls.iter().flat_map(|hall| hall.bands.keys());
-        let names = programme.showings.iter().filter_map(|showing| showing.band.as_ref()).chain(priced);
-        Self(names.map(|name| (name_key(name), name.clone())).collect())
+        let names =
+            programme.showings.iter().filter_map(|showing| showing.band.as_ref()).chain(priced.clone());
+        Self {
+            spellings: names.map(|name| (name_key(name), name.clone())).collect(),
+            priced: priced.map(|name| name_key(name)).collect(),
+        }
+    }
+
+    pub(super) fn means_current(&self, written: &str) -> bool {
+        let key = name_key(written);
+        CURRENT_PRICES.contains(&key.as_str()) && !self.priced.contains(&key)
     }
 
     /// Returns the band's name, which is empty for the standard prices.
     pub(super) fn resolve(&mut self, written: &str) -> String {
         let key = name_key(written);
-        if !self.0.contains_key(&key) && STANDARD_BANDS.contains(&key.as_str()) {
+        if !self.spellings.contains_key(&key) && STANDARD_BANDS.contains(&key.as_str()) {
             return String::new();
         }
-        self.0.entry(key).or_insert_with(|| written.to_owned()).clone()
+        self.spellings.entry(key).or_insert_with(|| written.to_owned()).clone()
     }
 }
 
+/// Adds a showing's `own` prices of single seats to a band's `prices`, unless the band has some.
+pub(super) fn with_seat_prices(mut prices: Prices, own: &Prices) -> Prices {
+    if prices.seat_prices.is_empty() {
+        prices.seat_prices.clone_from(&own.seat_prices);
+    }
+    prices
+}
+
 impl Hall {
+    /// Returns whether a showing with the overrides `own` already has the prices of `band`.
+    pub(super) fn has_band(&self, own: &Prices, band: &str) -> bool {
+        self.band_prices(band).is_some_and(|prices| {
+            with_seat_prices(prices, own).merged_over(&self.prices) == own.merged_over(&self.prices)
+        })
+    }
+
     /// Returns the overrides that give a showing the prices of `band`, or `None` if this hall has no prices for it.
     pub(super) fn band_prices(&self, band: &str) -> Option<Prices> {
         let key = name_key(band);

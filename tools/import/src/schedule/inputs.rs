@@ -14,7 +14,7 @@ use crate::prices::{PriceHints, TableMapping};
 /// The files of `usher schedule import`.
 #[derive(Debug, clap::Args)]
 pub struct ImportFiles {
-    /// Schedule (CSV or xlsx), with a row for each showing: film, hall, date and start.
+    /// Schedule (CSV or xlsx), with each showing's film, hall, date and start.
     pub file: PathBuf,
     /// Add a hall from a plan file, unless the opening already has it. NAME defaults to the file's name. Repeatable.
     #[arg(long = "hall", value_name = "[[VENUE/]NAME=]FILE")]
@@ -47,7 +47,7 @@ fn named_file(argument: &str) -> (Option<&str>, &Path) {
 
 fn valid_plan(result: &mut ImportResult, file: &Path) -> Result<Plan, ScheduleError> {
     let plan = result.plan.take().filter(|_| result.faults.is_empty());
-    plan.ok_or_else(|| ScheduleError::Invalid(preview::errors(file, &result.faults)))
+    plan.ok_or_else(|| ScheduleError::Invalid(preview::errors(file, std::mem::take(&mut result.faults))))
 }
 
 /// Reads the hall of a `--hall` argument, and returns it with its venue.

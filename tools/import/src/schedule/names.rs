@@ -36,6 +36,12 @@ pub(super) fn hall_key(name: &str) -> String {
     }
 }
 
+/// Returns whether `name` has a word for a hall and a number, as `Screen 1` and `1관` do.
+pub(super) fn is_numbered_hall(name: &str) -> bool {
+    name.contains(char::is_alphabetic)
+        && hall_key(name).strip_prefix("hall").is_some_and(|number| number.parse::<u16>().is_ok())
+}
+
 /// Returns a plan name for a hall, such as `gangnam-hall-1`.
 pub(super) fn hall_slug(venue: Option<&str>, name: &str) -> String {
     let prefix = if name.contains(|c: char| c.is_ascii_alphabetic()) { "" } else { "hall" };

@@ -10,7 +10,10 @@ use usher_events::time::Timestamp;
 
 use super::inputs::{ImportFiles, SharedPrices, read_file, read_hall, set_prices};
 use super::names::{hall_key, hall_slug, name_key, unique_id};
-use super::{Change, Hall, Programme, ScheduleCheck, ScheduledShowing, preview};
+use super::{
+    Change, Hall, Programme, ScheduleAnswers, ScheduleCheck, ScheduledShowing, TemplateLanguage, Templates,
+    preview,
+};
 use crate::text::sanitize;
 
 /// Why a schedule cannot be imported.
@@ -34,6 +37,15 @@ pub struct OpeningContent {
     pub sold: BTreeMap<String, u64>,
 }
 
+/// The kind of opening that a schedule is imported into.
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum ImportTarget {
+    Draft,
+    /// A published opening, with the number of bookings of each showing.
+    Published(BTreeMap<String, u64>),
+}
+
 /// The venues of each plan's showings.
 type Venues = BTreeMap<String, BTreeSet<Option<String>>>;
 
@@ -51,6 +63,12 @@ pub struct ScheduleImport {
 
 fn seat_ids(plan: &Plan) -> impl Iterator<Item = &SeatId> {
     plan.seating.seats().map(|seat| &seat.seat_guid)
+}
+
+/// Returns a copy of `hall` for each venue that uses its plan.
+fn at_venues(hall: Hall, venues: &mut Venues) -> Vec<Hall> {
+    let venues = venues.remove(&hall.plan).unwrap_or_else(|| BTreeSet::from([None]));
+    venues.into_iter().map(|venue| Hall { venue, ..hall.clone() }).collect()
 }
 
 impl OpeningContent {
@@ -76,13 +94,37 @@ impl OpeningContent {
         self.showings.iter().map(|showing| showing.plan.clone()).collect()
     }
 
-    /// Works out how to import `files`, without changing anything.
-    pub fn import(mut self, files: &ImportFiles, now: Timestamp) -> Result<ScheduleImport, ScheduleError> {
-        let schedule = read_file(&files.file)?;
+    fn venues(&self) -> Venues {
         let mut venues = Venues::new();
         for showing in &self.showings {
             venues.entry(showing.plan.clone()).or_default().insert(showing.venue.clone());
         }
+        venues
+    }
+
+    /// Writes the opening as tables to edit and import. `zone` is for showings without a time zone.
+    pub fn templates(self, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> Templates {
+        let mut venues = self.venues();
+        let halls =
+            self.plans.iter().flat_map(|(name, plan)| at_venues(Hall::from_plan(name, plan), &mut venues));
+        let programme = Programme { halls: halls.collect(), showings: self.showings, ..Programme::default() };
+        Templates::new(&programme, language, zone, now)
+    }
+
+    /// Works out how to import `files` into a draft, without changing anything.
+    pub fn import(self, files: &ImportFiles, now: Timestamp) -> Result<ScheduleImport, ScheduleError> {
+        self.import_into(ImportTarget::Draft, files, &ScheduleAnswers::default(), now)
+    }
+
+    /// Works out how to import `files` into `target`, without changing anything.
+    pub fn import_into(
+        mut self,
+        target: ImportTarget,
+        files: &ImportFiles,
+        answers: &ScheduleAnswers,
+        now: Timestamp,
+    ) -> Result<ScheduleImport, ScheduleError> {
+        let (schedule, mut venues) = (read_file(&files.file)?, self.venues());
         let (added, mut preview) = self.add_halls(files, &mut venues)?;
         let (prices, mut halls) = (SharedPrices::read(files, self.plans.values())?, Vec::new());
         for (name, plan) in &mut self.plans {
@@ -90,14 +132,17 @@ impl OpeningContent {
             if let Some(standard) = bands.get("").filter(|_| added.contains(name)) {
                 set_prices(plan, standard.clone());
             }
-            let priced = Hall { bands, ..Hall::from_plan(name, plan) };
-            let venues = venues.remove(name).unwrap_or_else(|| BTreeSet::from([None]));
-            halls.extend(venues.into_iter().map(|venue| Hall { venue, ..priced.clone() }));
+            halls.extend(at_venues(Hall { bands, ..Hall::from_plan(name, plan) }, &mut venues));
         }
-        let programme = Programme { halls, showings: self.showings, sold: self.sold, draft: false };
-        let check = ScheduleCheck::new(&schedule, &files.options, &programme, now);
+        let (is_file, bookings) = match target {
+            ImportTarget::Draft => (true, BTreeMap::new()),
+            ImportTarget::Published(bookings) => (false, bookings),
+        };
+        let (showings, sold) = (self.showings, self.sold);
+        let programme = Programme { halls, showings, sold, bookings, is_file, draft: false };
+        let check = ScheduleCheck::with_answers(&schedule, &files.options, answers, &programme, now);
         if !check.faults.is_empty() {
-            return Err(ScheduleError::Invalid(preview::errors(&files.file, &check.faults)));
+            return Err(ScheduleError::Invalid(preview::errors(&files.file, check.faults)));
         }
         preview += &preview::describe(&check, &programme);
         self.plans.retain(|name, _| added.contains(name));
@@ -156,12 +201,18 @@ impl ScheduleImport {
             } else if line.change == Change::Changed {
                 // Serialisation omits empty `titles` and `prices` from `body`. Send `{}` for a changed field that is
                 // missing, which makes the `PATCH` clear it.
+                body.insert("cancelled".to_owned(), line.showing.cancelled.into());
                 let fields =
                     line.fields.iter().map(|it| ((*it).to_owned(), body.remove(*it).unwrap_or(json!({}))));
                 import.changed_showings.push((line.showing.showing, fields.collect()));
             }
         }
         Ok(import)
+    }
+
+    /// Returns the ids of the showings to remove from a draft, or to cancel in a published opening.
+    pub fn removed_showings(&self) -> impl Iterator<Item = &str> {
+        self.removed_showings.iter().map(String::as_str)
     }
 
     pub fn is_empty(&self) -> bool {

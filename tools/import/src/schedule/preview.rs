@@ -1,61 +1,174 @@
 //! Describes an import, or its errors, for a terminal.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Write as _;
 use std::path::Path;
 
-use super::times::wall_clock;
-use super::{Change, Programme, ScheduleCheck, ScheduledShowing};
-use crate::cause::Cause;
-use crate::files::ImportError;
-use crate::text::sanitize;
-use crate::{answer_hints, count_with_noun};
+use usher_events::plan::Money;
+use usher_events::prices::Prices;
 
-const CHANGES: [(Change, &str); 6] = [
+use super::times::wall_clock;
+use super::{Change, Hall, Programme, ScheduleCheck, ScheduleLine, ScheduledShowing};
+use crate::cause::Cause;
+use crate::files::{ImportError, InputFile};
+use crate::text::sanitize;
+use crate::{count_with_noun, describe_error};
+
+const CHANGES: [(Change, &str); 7] = [
     (Change::New, "new"),
     (Change::Changed, "changed"),
     (Change::Unchanged, "unchanged"),
     (Change::Sold, "kept for its buyers"),
+    (Change::Skipped, "skipped"),
     (Change::Cancelled, "left cancelled"),
     (Change::Past, "skipped as past"),
 ];
+/// A showing can have a price for each of its seats, and the preview has a line for each showing.
+const MAX_LISTED_PRICES: usize = 24;
 
-pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
-    let halls: HashMap<_, _> = programme.halls.iter().map(|hall| (&hall.plan, hall)).collect();
-    let summary = |showing: &ScheduledShowing| {
+struct Preview<'a> {
+    programme: &'a Programme,
+    halls: HashMap<&'a String, &'a Hall>,
+    before: HashMap<&'a String, &'a ScheduledShowing>,
+}
+
+/// Returns each price by what it is for, such as `Prime` or `Prime Youth`.
+fn amounts(prices: Prices) -> BTreeMap<String, Money> {
+    let default = prices.ticket_types.first().map(|kind| format!(" {}", kind.name)).unwrap_or_default();
+    let standard = prices.category_prices.into_iter().map(|(name, price)| (name + &default, price));
+    let typed = prices.ticket_types.into_iter().flat_map(|kind| {
+        kind.category_prices.into_iter().map(move |(name, price)| (format!("{name} {}", kind.name), price))
+    });
+    let seats = prices.seat_prices.into_iter().map(|(seat, price)| (format!("seat {seat}"), price));
+    standard.chain(typed).chain(seats).collect()
+}
+
+fn listed(items: impl Iterator<Item = String>) -> String {
+    let mut items = Vec::from_iter(items.take(MAX_LISTED_PRICES + 1));
+    if let Some(last) = items.get_mut(MAX_LISTED_PRICES) {
+        "…".clone_into(last);
+    }
+    items.join(", ")
+}
+
+impl Preview<'_> {
+    fn prices(&self, showing: &ScheduledShowing) -> BTreeMap<String, Money> {
+        let hall = self.halls.get(&showing.plan);
+        amounts(hall.map_or_else(|| showing.prices.clone(), |hall| showing.prices.merged_over(&hall.prices)))
+    }
+
+    fn price_list(&self, showing: &ScheduledShowing) -> String {
+        listed(self.prices(showing).into_iter().map(|(name, price)| format!("{name} {price}")))
+    }
+
+    fn summary(&self, showing: &ScheduledShowing) -> String {
         let at = |time| wall_clock(time, showing.time_zone.as_deref());
         let end = showing.ends_at.map(|end| at(end).strftime("-%R").to_string()).unwrap_or_default();
-        let hall = halls.get(&showing.plan).map(|hall| &hall.name);
+        let hall = self.halls.get(&showing.plan).map(|hall| &hall.name);
         let names = [&showing.title].into_iter().chain(showing.titles.values());
         let parts = names.chain(&showing.venue).chain(hall).chain(&showing.band).filter(|it| !it.is_empty());
         let parts: Vec<_> = parts.map(String::as_str).collect();
-        let sold = programme.sold.get(&showing.showing).map(|seats| format!(" [{seats} booked or held]"));
+        let sold = self.programme.sold.get(&showing.showing).map(|seats| {
+            let bookings = self.programme.bookings.get(&showing.showing).copied().unwrap_or(0);
+            format!(" [bookings: {bookings}, seats booked or held: {seats}]")
+        });
         let start = at(showing.starts_at).strftime("%a %F %R");
-        sanitize(&format!("{start}{end}  {}{}", parts.join(" · "), sold.unwrap_or_default()))
+        format!("{start}{end}  {}{}", parts.join(" · "), sold.unwrap_or_default())
+    }
+
+    /// Returns a line for each difference, with its old and its new value.
+    fn differences(&self, old: &ScheduledShowing, new: &ScheduledShowing) -> Vec<String> {
+        let values = |showing: &ScheduledShowing| {
+            let at = |time| wall_clock(time, showing.time_zone.as_deref()).strftime("%F %R").to_string();
+            [
+                ("film", Some(showing.title.clone())),
+                ("translated title", showing.titles.values().cloned().reduce(|all, one| all + ", " + &one)),
+                ("start", Some(at(showing.starts_at))),
+                ("end", showing.ends_at.map(at)),
+                ("venue", showing.venue.clone()),
+                ("state", Some(if showing.cancelled { "cancelled" } else { "on sale" }.to_owned())),
+            ]
+        };
+        let arrow = |old: Option<String>, new: Option<String>| {
+            let shown = |value: Option<String>| value.unwrap_or_else(|| "none".to_owned());
+            (old != new).then(|| format!("{} -> {}", shown(old), shown(new)))
+        };
+        let fields = values(old).into_iter().zip(values(new));
+        let mut lines = Vec::from_iter(
+            fields.filter_map(|((name, old), (_, new))| Some(format!("{name}: {}", arrow(old, new)?))),
+        );
+        let (before, after) = (self.prices(old), self.prices(new));
+        let prices = BTreeSet::from_iter(before.keys().chain(after.keys())).into_iter().filter_map(|name| {
+            let [old, new] = [&before, &after].map(|prices| prices.get(name).map(Money::to_string));
+            Some(format!("{name} {}", arrow(old, new)?))
+        });
+        if before != after {
+            let is_reset = !old.prices.is_empty() && new.prices.is_empty();
+            lines.push(format!(
+                "prices{}: {}",
+                if is_reset { ", reset to the standard" } else { "" },
+                listed(prices)
+            ));
+        }
+        lines
+    }
+
+    fn details(&self, line: &ScheduleLine) -> Vec<String> {
+        let showing = &line.showing;
+        let mut details = match (self.before.get(&showing.showing), line.change) {
+            (None, Change::New) => {
+                let prices = Some(self.price_list(showing)).filter(|list| !list.is_empty());
+                Vec::from_iter(prices.map(|list| format!("prices: {list}")))
+            }
+            (_, Change::Cancelled) => vec![format!("to put it on sale again: --change {}", showing.showing)],
+            (Some(old), Change::Changed) => self.differences(old, showing),
+            (Some(old), Change::Sold) => {
+                let refused = line.proposed.iter().flat_map(|proposed| self.differences(old, proposed));
+                refused.map(|difference| format!("not applied: {difference}")).collect()
+            }
+            _ => Vec::new(),
+        };
+        if line.keeps_own_prices {
+            details.push(format!(
+                "keeps its own prices, as the file names no band: {}",
+                self.price_list(showing)
+            ));
+        }
+        details
+    }
+}
+
+pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
+    let preview = Preview {
+        programme,
+        halls: programme.halls.iter().map(|hall| (&hall.plan, hall)).collect(),
+        before: programme.showings.iter().map(|showing| (&showing.showing, showing)).collect(),
     };
-    let (mut text, mut totals) = (String::new(), Vec::new());
+    let removed = if programme.is_published() { "cancelled" } else { "removed" };
+    let (mut entries, mut totals) = (Vec::new(), Vec::new());
+    entries.extend(check.removed.iter().map(|showing| (removed, showing, Vec::new())));
     for (change, label) in CHANGES {
         let lines: Vec<_> = check.showings.iter().filter(|line| line.change == change).collect();
         if !lines.is_empty() || matches!(change, Change::New | Change::Changed | Change::Unchanged) {
             totals.push(format!("{} {label}", lines.len()));
         }
-        for line in lines.into_iter().filter(|_| change != Change::Unchanged) {
-            let fields =
-                if line.fields.is_empty() { String::new() } else { format!(" ({})", line.fields.join(", ")) };
-            let _ = writeln!(text, "{label}: {}{fields}", summary(&line.showing));
-        }
+        let listed = lines.into_iter().filter(|line| change != Change::Unchanged || line.keeps_own_prices);
+        entries.extend(listed.map(|line| (label, &line.showing, preview.details(line))));
     }
-    for showing in &check.not_in_file {
-        let _ = writeln!(text, "not in the file, kept: {}", summary(showing));
-    }
-    for showing in &check.removed {
-        let _ = writeln!(text, "removed: {}", summary(showing));
-    }
+    entries.extend(check.not_in_file.iter().map(|showing| ("not in the file, kept", showing, Vec::new())));
     if !check.removed.is_empty() {
-        totals.push(format!("{} removed", check.removed.len()));
+        totals.push(format!("{} {removed}", check.removed.len()));
+    }
+    // Buyers come first, and new showings last, so that hundreds of them cannot hide a change.
+    entries
+        .sort_by_key(|(_, it, _)| (programme.sold_seats(it) == 0, !preview.before.contains_key(&it.showing)));
+    let mut text = String::new();
+    for (label, showing, details) in entries {
+        let _ = writeln!(text, "{label}: {}", sanitize(&preview.summary(showing)));
+        text.extend(details.iter().map(|detail| format!("  {}\n", sanitize(detail))));
     }
     let unpriced = check.showings.iter().filter_map(|line| {
-        halls.get(&line.showing.plan).filter(|hall| !hall.is_priced_with(&line.showing.prices))
+        preview.halls.get(&line.showing.plan).filter(|hall| !hall.is_priced_with(&line.showing.prices))
     });
     for name in BTreeSet::from_iter(unpriced.map(|hall| &hall.name)) {
         let _ = writeln!(text, "hall `{}`: has seats without a price; add --prices", sanitize(name));
@@ -70,26 +183,29 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
 }
 
 /// Returns a hint about the command-line flag that resolves `error`, if there is one.
-fn remedy(error: &ImportError) -> Option<String> {
-    let remedy = match error.cause {
-        Cause::UnknownHall => "add a hall with --hall NAME=FILE, or VENUE/NAME=FILE",
-        Cause::UnpricedBand => "give a price table that has this band with --prices",
-        Cause::UnpricedHall => "give a price table with --prices",
-        Cause::NoTimeZone => "give it with --time-zone",
-        Cause::OverlapWithExisting => "in a draft, --remove-omitted removes it",
-        _ => return None,
-    };
-    Some(remedy.to_owned())
+fn remedy(error: &ImportError) -> Option<&'static str> {
+    match error.cause {
+        Cause::UnknownHall => Some("add a hall with --hall NAME=FILE, or VENUE/NAME=FILE"),
+        Cause::UnpricedBand => Some("give a price table that has this band with --prices"),
+        Cause::UnpricedHall => Some("give a price table with --prices"),
+        Cause::NoTimeZone => Some("give it with --time-zone"),
+        _ => None,
+    }
 }
 
-pub(super) fn errors(file: &Path, errors: &[ImportError]) -> String {
+pub(super) fn errors(file: &Path, mut errors: Vec<ImportError>) -> String {
     let mut text =
         format!("{}: {} wrong", file.display(), count_with_noun(errors.len(), "thing is", "things are"));
+    let suggests_template = errors
+        .iter()
+        .any(|it| it.file != InputFile::Plan && it.candidates.is_empty() && it.cause.concerns_layout());
+    errors.sort_by_key(|error| error.cause != Cause::SoldShowing);
     for error in errors {
-        let _ = write!(text, "\n  {}{}", sanitize(&error.to_string()), answer_hints(error));
-        if let Some(remedy) = remedy(error).filter(|_| error.candidates.is_empty()) {
-            let _ = write!(text, "\n  {remedy}");
-        }
+        let remedy = remedy(&error).map(|remedy| format!("\n    {remedy}"));
+        text.extend([describe_error(error)].into_iter().chain(remedy));
+    }
+    if suggests_template {
+        text.push_str("\n`usher schedule template` writes the opening as tables that usher can read.");
     }
     text
 }

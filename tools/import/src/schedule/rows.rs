@@ -1,21 +1,24 @@
-//! Parses a schedule's rows into entries, skipping titles, totals and footnotes.
+//! Parses a schedule's rows into entries, one for each showing.
 
 use std::collections::{BTreeMap, HashMap};
 
 use jiff::civil::Weekday;
 use usher_events::plan::Titles;
 
-use super::cells::{self, WrittenDate, WrittenTime};
-use super::columns::{Columns, Role, known_headings};
+use super::cells::{self, ClockStyle, WrittenCell, WrittenDate, WrittenTime};
+use super::columns::Columns;
+use super::headings::Role;
 use super::names::{name_key, tidy};
-use super::{EmptyCells, question};
+use super::skipped::SkippedLines;
+use super::times::DAY_START_MINUTES;
+use super::{EmptyCells, MAX_SHOWINGS, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
+use crate::prices::heading::words;
 use crate::sheet::{Row, is_hangul};
 
 const MAX_NAME_CHARS: usize = 200;
 const DITTO_MARKS: [&str; 6] = ["\"", "〃", "″", "”", "ditto", "상동"];
-const TOTAL_WORDS: [&str; 7] = ["total", "subtotal", "sum", "합계", "소계", "총계", "계"];
 const TITLE_ROLES: [Role; 4] = [Role::Film, Role::KoreanTitle, Role::EnglishTitle, Role::TranslatedTitle];
 
 /// One showing as the file describes it.
@@ -23,7 +26,10 @@ pub(super) struct Entry {
     pub(super) line: usize,
     pub(super) title: String,
     pub(super) titles: Titles,
+    /// The words of the format columns, which are added to the titles once all rows are read.
+    formats: Vec<String>,
     pub(super) venue: Option<String>,
+    /// Empty if the file has no hall column.
     pub(super) hall: String,
     /// The price band's name. `None` if the file has no band column, and empty for the standard prices.
     pub(super) band: Option<String>,
@@ -32,52 +38,84 @@ pub(super) struct Entry {
     pub(super) weekday: Option<Weekday>,
     pub(super) start: WrittenTime,
     pub(super) start_text: String,
+    /// Whether the date and the start are in one cell, which makes it the calendar date even after midnight.
+    pub(super) is_timestamp: bool,
+    /// Whether the start follows a later one in its row, and may therefore be in the evening, as in `11:00 10:15`.
+    pub(super) is_out_of_order: bool,
     pub(super) end: Option<WrittenTime>,
     pub(super) end_date: Option<WrittenDate>,
     pub(super) end_text: String,
     pub(super) running_minutes: Option<u32>,
 }
 
-#[derive(Default)]
-pub(super) struct Entries {
-    pub(super) entries: Vec<Entry>,
-    pub(super) ignored_lines: Vec<usize>,
-    pub(super) errors: Vec<ImportError>,
+/// One of a row's starts.
+struct Start<'a> {
+    written: WrittenCell,
+    text: &'a str,
+    /// The heading of its column, which may be its date.
+    heading: &'a str,
 }
 
 struct RowReader<'a> {
     columns: &'a Columns<'a>,
     empty_cells: Option<EmptyCells>,
+    /// The date of all showings, in a file that has none.
+    only_date: &'a str,
     /// The cells of the previous showing's row, including values that it inherited from the rows above it.
     above: BTreeMap<Role, &'a str>,
+    formats: Vec<&'a str>,
     /// The line number of a subheading between the previous showing and this row, if any. Rows below a subheading do
     /// not inherit cells from above it, because it may introduce another hall or day.
     interruption: Option<usize>,
 }
 
-pub(super) fn read(columns: &Columns<'_>, empty_cells: Option<EmptyCells>) -> Entries {
-    let mut reader = RowReader { columns, empty_cells, above: BTreeMap::new(), interruption: None };
-    let mut read = Entries::default();
-    for row in columns.rows {
-        if reader.is_remark(row) {
-            read.ignored_lines.push(row.line);
-            if row.non_empty_cells().nth(1).is_none() {
+pub(super) fn read<'a>(
+    columns: &'a Columns<'a>,
+    empty_cells: Option<EmptyCells>,
+    only_date: &'a str,
+    skipped: &mut SkippedLines<'_>,
+) -> Result<Vec<Entry>, Vec<ImportError>> {
+    let (above, formats) = Default::default();
+    let mut reader = RowReader { columns, empty_cells, only_date, above, formats, interruption: None };
+    let (mut entries, mut errors) = (Vec::new(), Vec::new());
+    for (at, row) in columns.rows.iter().enumerate() {
+        if skipped.skip(row, columns.rows.get(at + 1)) {
+            // A row without times may still start a block of merged cells.
+            let is_subheading = row.non_empty_cells().nth(1).is_none();
+            if is_subheading || (skipped.has_no_times(row) && reader.fill(row).is_err()) {
                 reader.interruption = Some(row.line);
             }
             continue;
         }
-        match reader.fill(row).and_then(|()| reader.entry(row.line)) {
-            Ok(entry) => read.entries.push(entry),
+        match reader.fill(row).and_then(|()| reader.entries(row)) {
+            Ok(of_row) => entries.extend(of_row),
             // Stop at the first error that asks the user to choose, because the choice applies to all rows.
-            Err(error) if !error.candidates.is_empty() => {
-                read.errors = vec![error.at_line(row.line)];
-                return read;
-            }
-            Err(error) => read.errors.push(error.at_line(row.line)),
+            Err(error) if !error.candidates.is_empty() => return Err(vec![error.at_line(row.line)]),
+            Err(error) => errors.push(error.at_line(row.line)),
+        }
+        if entries.len() > 2 * MAX_SHOWINGS {
+            let count = format!("{}+", entries.len());
+            return Err(vec![ImportError::new(Cause::TooManyShowings, &[&count, &MAX_SHOWINGS])]);
         }
     }
-    share_translations(&mut read.entries);
-    read
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    share_translations(&mut entries);
+    for Entry { title, titles, formats, .. } in &mut entries {
+        titles.values_mut().chain([title]).for_each(|title| add_formats(title, formats));
+    }
+    Ok(entries)
+}
+
+/// Appends the formats that `title` does not mention yet: `Dune (3D 자막)`.
+fn add_formats(title: &mut String, formats: &[String]) {
+    let own = words(title);
+    let lacking = formats.iter().filter(|format| !words(format).iter().all(|word| own.contains(word)));
+    let lacking = Vec::from_iter(lacking.map(String::as_str)).join(" ");
+    if !lacking.is_empty() {
+        *title = format!("{title} ({lacking})");
+    }
 }
 
 /// Copies a film's translated title from any row that has it to the film's other rows.
@@ -96,21 +134,6 @@ fn share_translations(entries: &mut [Entry]) {
 }
 
 impl<'a> RowReader<'a> {
-    /// Whether `row` is a repeated heading, a total, or a note in a single cell.
-    fn is_remark(&self, row: &Row) -> bool {
-        let time_role = if self.columns.has(Role::Start) { Role::Start } else { Role::Date };
-        if cells::time_cell(self.columns.cell(row, time_role)).is_some_and(|_| !is_total(row)) {
-            return false;
-        }
-        let is_same_headings = known_headings(row) >= 2
-            && (0..row.width()).all(|at| name_key(row.cell(at)) == name_key(self.columns.headings.cell(at)));
-        let is_lone_note = row.non_empty_cells().nth(1).is_none()
-            && !self.columns.cell(row, time_role).starts_with(|c: char| c.is_ascii_digit());
-        is_same_headings
-            || is_lone_note
-            || (is_total(row) && !self.columns.cell(row, time_role).contains(':'))
-    }
-
     fn empty_cell_error(&self, role: Role) -> ImportError {
         ImportError::new(Cause::EmptyCell, &[&self.columns.cell(self.columns.headings, role)])
     }
@@ -137,7 +160,7 @@ impl<'a> RowReader<'a> {
             let value = if is_repeated { above.ok_or_else(|| self.empty_cell_error(role))? } else { cell };
             filled.insert(role, value);
         }
-        for role in [Role::Weekday, Role::Start, Role::End, Role::RunningTime] {
+        for role in [Role::Weekday, Role::End, Role::RunningTime] {
             filled.insert(role, columns.cell(row, role));
         }
         if let Some(above) = self.above.get(&Role::RunningTime)
@@ -146,7 +169,16 @@ impl<'a> RowReader<'a> {
         {
             filled.insert(Role::RunningTime, above);
         }
-        (self.above, self.interruption) = (filled, None);
+        // Under a repeated film, an empty format can mean the one above or the ordinary one, so the file must say.
+        let mut formats = Vec::from_iter(columns.formats.iter().map(|at| row.cell(*at)));
+        for ((format, above), at) in formats.iter_mut().zip(&self.formats).zip(&columns.formats) {
+            if DITTO_MARKS.contains(format) {
+                *format = above;
+            } else if !has_title && format.is_empty() && !cells::is_blank(above) {
+                return Err(ImportError::new(Cause::EmptyCell, &[&columns.headings.cell(*at)]));
+            }
+        }
+        (self.above, self.formats, self.interruption) = (filled, formats, None);
         Ok(())
     }
 
@@ -168,16 +200,12 @@ impl<'a> RowReader<'a> {
     }
 
     /// Returns a cell of the current row. A cell with only a dash counts as empty.
-    fn cell(&self, role: Role) -> &str {
-        self.above.get(&role).copied().filter(|cell| !["-", "–", "—"].contains(cell)).unwrap_or_default()
+    fn cell(&self, role: Role) -> &'a str {
+        self.above.get(&role).copied().filter(|cell| !cells::is_blank(cell)).unwrap_or_default()
     }
 
     fn name(&self, role: Role) -> Result<String, ImportError> {
-        let name = tidy(self.cell(role));
-        if name.chars().count() > MAX_NAME_CHARS || usher_events::text::validation_error(&name).is_some() {
-            return Err(ImportError::new(Cause::BadName, &[&name, &MAX_NAME_CHARS]));
-        }
-        Ok(name)
+        checked_name(self.cell(role))
     }
 
     /// Returns the title and its translations. If there are English and Korean titles, the English one is the main
@@ -212,12 +240,55 @@ impl<'a> RowReader<'a> {
         cell.map(|cell| parse(cell).ok_or_else(|| ImportError::new(cause, &[&cell]))).transpose()
     }
 
-    fn entry(&self, line: usize) -> Result<Entry, ImportError> {
-        let day = self.parse(Role::Date, cells::date_cell, Cause::BadDate)?.unwrap_or_default();
-        let start = self.parse(Role::Start, cells::time_cell, Cause::BadTime)?.unwrap_or_default();
+    fn starts(&self, row: &'a Row) -> Result<Vec<Start<'a>>, ImportError> {
+        let mut starts = Vec::new();
+        for at in self.columns.starts.iter().filter(|at| !cells::is_blank(row.cell(**at))) {
+            let (text, heading) = (row.cell(*at), self.columns.headings.cell(*at));
+            let times = cells::time_list(text).ok_or_else(|| ImportError::new(Cause::BadTime, &[&text]))?;
+            starts.extend(times.into_iter().map(|written| Start { written, text, heading }));
+        }
+        if starts.is_empty() {
+            // The date's cell may have the time.
+            let text = if self.columns.has(Role::Start) { "" } else { self.cell(Role::Date) };
+            starts.push(Start { written: WrittenCell::default(), text, heading: "" });
+        }
+        Ok(starts)
+    }
+
+    fn entries(&self, row: &'a Row) -> Result<Vec<Entry>, ImportError> {
+        let (starts, mut entries) = (self.starts(row)?, Vec::<Entry>::new());
+        if starts.len() > 1 && !self.cell(Role::End).is_empty() {
+            return Err(ImportError::new(Cause::OneEndForSeveral, &[&self.cell(Role::End)]));
+        }
+        for start in starts {
+            let mut entry = self.entry(row.line, start)?;
+            entry.is_out_of_order = entries.last().is_some_and(|before| {
+                before.date == entry.date
+                    && before.start.minutes > entry.start.minutes
+                    && entry.start.style == ClockStyle::Unknown
+                    && (before.start.style == ClockStyle::Unknown || entry.start.minutes >= DAY_START_MINUTES)
+            });
+            entries.push(entry);
+        }
+        Ok(entries)
+    }
+
+    fn entry(&self, line: usize, start: Start<'_>) -> Result<Entry, ImportError> {
+        let Start { written: start, text: start_text, heading } = start;
+        let date_text = match self.cell(Role::Date) {
+            cell if self.columns.has(Role::Date) => cell,
+            _ if cells::date_heading(heading).is_some() => heading,
+            _ => self.only_date,
+        };
+        let bad_date = |text: &str| ImportError::new(Cause::BadDate, &[&text]);
+        let day = match date_text {
+            "" => WrittenCell::default(),
+            text => cells::date_cell(text).ok_or_else(|| bad_date(text))?,
+        };
         let end = self.parse(Role::End, cells::time_cell, Cause::BadTime)?.unwrap_or_default();
-        let text = |role, other| self.cell(if self.columns.has(role) { role } else { other }).to_owned();
-        let (date_text, start_text) = (text(Role::Date, Role::Start), text(Role::Start, Role::Date));
+        let is_in_start = date_text.is_empty() && !self.columns.has(Role::Date);
+        let date_text = if is_in_start { start_text } else { date_text }.to_owned();
+        let start_text = start_text.to_owned();
         let end_text = end.time.map_or(start_text.clone(), |_| self.cell(Role::End).to_owned());
         // Ignore 00:00 in the date column if there is a start column, because databases export plain dates that way.
         let time_in_date = day.time.filter(|time| time.minutes > 0 || !self.columns.has(Role::Start));
@@ -232,17 +303,21 @@ impl<'a> RowReader<'a> {
         }
         let (title, titles) = self.titles()?;
         let hall = self.name(Role::Hall)?;
-        if name_key(&hall).is_empty() {
+        if name_key(&hall).is_empty() && self.columns.has(Role::Hall) {
             return Err(self.empty_cell_error(Role::Hall));
         }
+        let formats = self.formats.iter().filter(|cell| !cells::is_blank(cell));
         Ok(Entry {
             line,
             title,
             titles,
+            formats: formats.map(|cell| checked_name(cell)).collect::<Result<_, _>>()?,
+            is_timestamp: start.date.is_some() || time_in_date.is_some(),
+            is_out_of_order: false,
             venue: Some(self.name(Role::Venue)?).filter(|venue| !venue.is_empty()),
             hall,
             band: self.columns.has(Role::Band).then(|| self.name(Role::Band)).transpose()?,
-            date: day.date.or(start.date).ok_or_else(|| ImportError::new(Cause::BadDate, &[&date_text]))?,
+            date: day.date.or(start.date).ok_or_else(|| bad_date(&date_text))?,
             weekday: self.parse(Role::Weekday, cells::weekday, Cause::BadDate)?,
             start: start
                 .time
@@ -258,10 +333,12 @@ impl<'a> RowReader<'a> {
     }
 }
 
-fn is_total(row: &Row) -> bool {
-    let first_word = row.non_empty_cells().next().and_then(|cell| cell.split([' ', ':']).next());
-    first_word.is_some_and(|word| TOTAL_WORDS.contains(&name_key(word).as_str()))
-        && row.non_empty_cells().count() <= 2
+fn checked_name(cell: &str) -> Result<String, ImportError> {
+    let name = tidy(cell);
+    if name.chars().count() > MAX_NAME_CHARS || usher_events::text::validation_error(&name).is_some() {
+        return Err(ImportError::new(Cause::BadName, &[&name, &MAX_NAME_CHARS]));
+    }
+    Ok(name)
 }
 
 fn differ<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {

@@ -1,3 +1,6 @@
+mod corrections;
+mod layouts;
+
 use serde_json::{Value, json};
 
 use super::*;
@@ -6,10 +9,16 @@ const SAMPLE: &str = include_str!("../../../../docs/samples/schedule.csv");
 const HEADINGS: &str = "Film,Hall,Date,Start,End\n";
 
 fn check_bytes(file: &[u8], options: &Value, programme: &Value) -> ScheduleCheck {
-    let mut options: ScheduleOptions = serde_json::from_value(options.clone()).unwrap();
+    let OptionsAndAnswers { mut options, answers } = serde_json::from_value(options.clone()).unwrap();
     options.time_zone.get_or_insert("Asia/Seoul".to_owned());
     let now = Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap();
-    ScheduleCheck::new(file, &options, &serde_json::from_value(programme.clone()).unwrap(), now)
+    ScheduleCheck::with_answers(
+        file,
+        &options,
+        &answers,
+        &serde_json::from_value(programme.clone()).unwrap(),
+        now,
+    )
 }
 
 fn check(file: &str, programme: &Value) -> ScheduleCheck {
@@ -27,6 +36,11 @@ fn outcome(check: &ScheduleCheck) -> Vec<String> {
         format!("{} {} {}{}", showing.title, showing.plan, utc(showing.starts_at), end.unwrap_or_default())
     };
     check.showings.iter().map(describe).collect()
+}
+
+/// Returns the answers to the first question, as flags.
+fn offered(check: &ScheduleCheck) -> Vec<String> {
+    check.faults[0].candidates.iter().map(|one| format!("{} {}", one.field.flag(), one.value)).collect()
 }
 
 fn read_with(file: &str, options: Value) -> Vec<String> {
@@ -91,12 +105,17 @@ fn every_spelling_of_a_date_and_a_time_gives_the_same_showing() {
 }
 
 #[test]
+fn an_unknown_option_is_refused() {
+    assert!(serde_json::from_value::<OptionsAndAnswers>(json!({"keep_showing": ["a"]})).is_err());
+}
+
+#[test]
 fn every_layout_of_a_table_gives_the_same_showing() {
     for file in [
         "영화명,상영관,상영일,시작 시간,종료 시간\nA,1관,2027-03-14,19:30,21:30",
         "회차;상영일;요일;상영시간;상영관;제목\n1;2027-03-14;일;19:30~21:30;제1관;A",
         "영화,관,날짜,상영시간,시작\nA,1,2027-03-14,120분,19:30",
-        "Star Cinema\n\nWeek 11,,\nStart\tMovie\tScreen\tRuntime\n14 Mar 2027 7:30 pm\tA\t1\t2:00\nTotal\t1\n* May change",
+        "Star Cinema\n\nWeek 11,,\nStart\tMovie\tScreen\tRuntime\n14 Mar 2027 7:30 pm\tA\t1\t2:00\nTotal\t1",
         "Film,Hall,Day,Time (HH:MM),End (optional),Notes\nA,Hall 1,2027-03-14,19:30,21:30,\nFilm,Hall,Day",
     ] {
         assert_eq!(read(file).concat().replace("hall-1", ""), "A  2027-03-14 10:30 +120", "{file}");
@@ -133,7 +152,6 @@ fn a_wrong_or_doubtful_row_is_refused_with_its_line_and_cause() {
         ("A,1,2027-03-14,0.8125", "2 BadTime"),
         ("A,1,2027-03-14,0.25", "2 BadTime"),
         ("A,1,2027-03-14,19:75", "2 BadTime"),
-        ("A,1,2027-03-14,10:00 13:00", "2 BadTime"),
         ("A,1,2027-03-14,\nA,1,2027-03-14,19:30", "2 BadTime"),
         ("A,1,2027-03-14,2027-03-14T19:30Z", "2 BadTime"),
         ("A,1,2027-03-14,2027-03-15 19:30", "2 Contradiction"),
@@ -173,7 +191,10 @@ fn dates_without_a_year_raise_one_question_and_january_follows_december_in_the_n
 #[test]
 fn a_time_skipped_by_daylight_saving_is_refused_and_a_repeated_one_raises_a_question() {
     let berlin = |text: &str, repeated: Option<&str>| {
-        read_with(&rows(text), json!({"time_zone": "Europe/Berlin", "repeated_times": repeated}))
+        read_with(
+            &rows(text),
+            json!({"time_zone": "Europe/Berlin", "repeated_times": repeated, "night_times": "same-day"}),
+        )
     };
     assert_eq!(berlin("A,1,2027-03-27,26:30", None), ["2 SkippedTime"]);
     assert_eq!(berlin("A,1,2027-03-27,25:00,28:00", None), ["A hall-1 2027-03-28 00:00 +120"]);

@@ -27,6 +27,8 @@ const HALF_YEAR_DAYS: i32 = 183;
 pub(super) struct LocalTimes {
     start: DateTime,
     end: Option<DateTime>,
+    /// The date in the showing's row.
+    pub(super) date: Date,
 }
 
 /// Interprets a file's dates with one `DateOrder`.
@@ -78,7 +80,17 @@ fn choose_calendar(
 ) -> Result<Calendar, ImportError> {
     let year = options.year.as_deref().and_then(parse_year);
     if let Some(entry) = entries.iter().find(|entry| entry.date.lacks_year() && year.is_none()) {
-        let years = [this_year, this_year + 1].map(|year| (year, year));
+        // Offer only the years in which the dates exist and match their weekdays, unless there is none.
+        let fits = |year: &i16| {
+            let mut calendars =
+                DateOrder::ALL.into_iter().map(|order| Calendar::new(order, entries, Some(*year)));
+            calendars.any(|calendar| entries.iter().all(|entry| calendar.checked_date(entry).is_ok()))
+        };
+        let mut years = vec![this_year, this_year + 1];
+        if years.iter().any(fits) {
+            years.retain(fits);
+        }
+        let years = years.into_iter().map(|year| (year, year));
         return Err(
             question(Cause::WhichYear, &[&entry.date_text], MappingField::Year, years).at_line(entry.line)
         );
@@ -127,11 +139,12 @@ pub(super) fn local_times(
             }
         };
         let latest = latest_starts.entry((&entry.venue, &entry.hall, date)).or_insert(0);
-        let is_after_evening = entry.start.minutes < DAY_START_MINUTES && *latest >= DAY_START_MINUTES;
+        let may_be_next_day =
+            entry.start.minutes < DAY_START_MINUTES && (!entry.is_timestamp || *latest >= DAY_START_MINUTES);
         *latest = entry.start.minutes.max(*latest);
         let is_next_day = match options.night_times {
             Some(choice) => choice == NightTimes::NextDay && entry.start.minutes < DAY_START_MINUTES,
-            None if is_after_evening && (is_24_hours || entry.start.style != ClockStyle::Unknown) => {
+            None if may_be_next_day && (is_24_hours || entry.start.style != ClockStyle::Unknown) => {
                 let choices = [("next-day", date.saturating_add(1.day())), ("same-day", date)];
                 let error =
                     question(Cause::WhichNight, &[&entry.start_text], MappingField::NightTimes, choices);
@@ -144,6 +157,8 @@ pub(super) fn local_times(
             Err(error) => errors.push(error.at_line(entry.line)),
         }
     }
+    // A row with several starts has the same error for each.
+    errors.dedup_by(|one, other| one.line == other.line && one.problem == other.problem);
     if errors.is_empty() { Ok(times) } else { Err(errors) }
 }
 
@@ -160,10 +175,13 @@ fn entry_times(
         }
         Ok(time.minutes)
     };
+    if entry.is_out_of_order {
+        return Err(ImportError::new(Cause::MorningOrEvening, &[&entry.start_text]));
+    }
     let at = |date: Date, minutes: u32| date.at(0, 0, 0, 0).saturating_add(i64::from(minutes).minutes());
     let start_minutes = minutes(entry.start, &entry.start_text)? + if is_next_day { DAY_MINUTES } else { 0 };
     let start = at(date, start_minutes);
-    let Some(end) = entry.end else { return Ok(LocalTimes { start, end: None }) };
+    let Some(end) = entry.end else { return Ok(LocalTimes { start, end: None, date }) };
     let end_minutes = minutes(end, &entry.end_text)?;
     let is_overnight = end_minutes <= start_minutes
         && end_minutes <= LATEST_MORNING_END_MINUTES
@@ -178,7 +196,7 @@ fn entry_times(
     if end <= start {
         return Err(ImportError::new(Cause::EndBeforeStart, &[&entry.end_text, &entry.start_text]));
     }
-    Ok(LocalTimes { start, end: Some(end) })
+    Ok(LocalTimes { start, end: Some(end), date })
 }
 
 /// Returns the timestamps of the wall-clock time `local` in `zone`. There is normally one, but a daylight saving
@@ -224,6 +242,11 @@ impl LocalTimes {
         let end = self.end.map(|end| choose(end, Some(start))).transpose()?;
         Ok((start, end.or(entry.running_minutes.map(|minutes| start.plus_s(minutes * 60)))))
     }
+}
+
+/// Returns the day of the programme that a wall-clock time belongs to.
+pub(super) fn programme_day(time: DateTime) -> Date {
+    time.saturating_sub(i64::from(DAY_START_MINUTES).minutes()).date()
 }
 
 /// Returns the wall-clock time of `at` in the zone named `zone`, or in UTC without one.

@@ -88,6 +88,13 @@ fn a_footnote_that_marks_seats_is_ignored_only_if_the_user_says_so() {
 }
 
 #[test]
+fn a_line_between_rows_such_as_a_second_halls_name_is_ignored_only_if_the_user_says_so() {
+    let table = "1관\nA,1,2\n\n2관\nB,1,2";
+    assert_eq!(read(table), Err(Cause::UnusedNote));
+    assert_eq!(answered(table, "", &["seat=2관"]).as_deref(), Ok("A:AA/B:AA"));
+}
+
+#[test]
 fn an_unknown_column_whose_values_differ_between_seats_raises_a_question() {
     let list = |heading: &str, one: &str, two: &str| format!("Row,Seat,{heading}\nA,1,{one}\nA,2,{two}");
     for (table, cause, answer, drawn) in [

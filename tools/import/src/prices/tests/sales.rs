@@ -7,13 +7,17 @@ const HALL: &str = "Section,Row,Seat,Category\nStalls,A,1,R석\nStalls,A,2,R석\
 
 /// Imports `table` in won, with the command line's `flags`.
 fn import(table: impl AsRef<[u8]>, flags: &str) -> ImportResult {
+    import_into(HALL, table, flags)
+}
+
+pub(super) fn import_into(hall: &str, table: impl AsRef<[u8]>, flags: &str) -> ImportResult {
     let command = <TableMapping as clap::Args>::augment_args(clap::Command::new("check"))
         .arg(clap::Arg::new("prices").long("prices"));
     let matches =
         command.get_matches_from(["check", "--prices=table"].into_iter().chain(flags.split_whitespace()));
     let mapping = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
     let hints = PriceHints { currency: Some("KRW".to_owned()), decimal: None };
-    ImportResult::with_mapping(HALL.into(), Some(table.as_ref()), &hints, &mapping)
+    ImportResult::with_mapping(hall.into(), Some(table.as_ref()), &hints, &mapping)
 }
 
 fn summary(table: &str, flags: &str) -> String {

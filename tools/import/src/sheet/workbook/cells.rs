@@ -123,6 +123,7 @@ struct TableWriter<'a> {
     formats: HashMap<usize, Arc<RowFormat>>,
     /// The index of the last row that was written to `text`.
     written_row: usize,
+    first_unwritten_row: usize,
     cell_count: usize,
     /// The row that is being collected, and its cells by column.
     row: usize,
@@ -145,6 +146,7 @@ impl<'a> TableWriter<'a> {
             text: String::new(),
             formats: HashMap::new(),
             written_row: 0,
+            first_unwritten_row: 0,
             cell_count: 0,
             row: 0,
             cells: BTreeMap::new(),
@@ -180,11 +182,12 @@ impl<'a> TableWriter<'a> {
         cells.extend(self.merged.clone());
         self.check_size(row - self.written_row)?;
         self.text.extend(repeat_n('\n', row - self.written_row));
-        self.written_row = row;
+        let stray_comments = self.stray_comments(row);
+        (self.written_row, self.first_unwritten_row) = (row, row + 1);
         let comments = self.structure.comments.range((row, 0)..(row, MAX_SHEET_COLUMNS));
         let comments =
             comments.map(|(at, text)| (self.visible_before[at.1], without_author(text).to_owned())).collect();
-        let mut format = RowFormat { cells: Vec::new(), comments };
+        let mut format = RowFormat { cells: Vec::new(), comments, stray_comments };
         let (mut written_column, mut first_uncovered) = (0, 0);
         for (sheet_column, cell) in cells {
             // Skip cells covered by a merged cell, because some spreadsheet applications keep their hidden values.
@@ -207,10 +210,17 @@ impl<'a> TableWriter<'a> {
                 self.merged.insert(sheet_column, Cell { is_merged_from_above: true, ..cell });
             }
         }
-        if !format.cells.is_empty() || !format.comments.is_empty() {
+        if !format.cells.is_empty() || !format.comments.is_empty() || !format.stray_comments.is_empty() {
             self.formats.insert(row + 1, Arc::new(format));
         }
         Ok(())
+    }
+
+    /// Returns the comments in the empty rows between the last written row and `end`.
+    fn stray_comments(&self, end: usize) -> Vec<String> {
+        let comments = self.structure.comments.range((self.first_unwritten_row.min(end), 0)..(end, 0));
+        let visible = comments.filter(|(at, _)| !self.structure.hidden_rows.contains(&at.0));
+        visible.map(|(_, text)| without_author(text).to_owned()).collect()
     }
 
     fn write_cell(&mut self, tabs: usize, text: &str) -> Result<(), ImportError> {
@@ -228,6 +238,8 @@ impl<'a> TableWriter<'a> {
 
     fn finish(mut self) -> Result<Sheet, ImportError> {
         self.write_row()?;
+        let below = self.stray_comments(usize::MAX);
+        Arc::make_mut(self.formats.entry(self.written_row + 1).or_default()).stray_comments.extend(below);
         Ok(Sheet { text: self.text, separators: b"\t", formats: self.formats })
     }
 }

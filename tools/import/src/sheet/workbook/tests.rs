@@ -1,11 +1,13 @@
 use std::io::Write;
 
+use usher_events::time::Timestamp;
 use zip::write::{SimpleFileOptions, ZipWriter};
 
 use super::*;
 use crate::files::ImportResult;
 use crate::halls::tests::rows_of;
 use crate::prices::{PriceHints, TableMapping};
+use crate::schedule::ScheduleCheck;
 
 const RELATIONSHIPS_NAMESPACE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 const SAMPLE_HALL_TABLE: &str = "Row|Seat|Category\nA|1|Prime\nA|2|Prime\n\nB|1|R석";
@@ -150,14 +152,36 @@ fn a_seat_colour_raises_a_question_unless_it_is_in_a_legend_or_only_decorative()
     }
 }
 
-#[test]
-fn a_cells_comment_is_a_note_about_its_seat() {
+fn comment_parts(cell: &str, text: &str) -> [(&'static str, String); 2] {
     let link = format!(
         r#"<Relationships><Relationship Id="c" Type="{RELATIONSHIPS_NAMESPACE}/comments" Target="../comments1.xml"/></Relationships>"#
     );
-    let comments = "<comments><comment ref=\"B1\"><text><t>Box office:\nKill</t></text></comment></comments>";
-    let parts = [("xl/worksheets/_rels/sheet0.xml.rels", link.as_str()), ("xl/comments1.xml", comments)];
-    assert_eq!(drawn_hall(&rows_xml("A1|A2|A3"), &parts, false).as_deref(), Ok("A:AxA"));
+    let comments =
+        format!("<comments><comment ref=\"{cell}\"><text><t>{text}</t></text></comment></comments>");
+    [("xl/worksheets/_rels/sheet0.xml.rels", link), ("xl/comments1.xml", comments)]
+}
+
+#[test]
+fn a_comment_is_a_note_about_its_seat_and_elsewhere_in_a_hall_raises_a_question() {
+    for (cell, expected) in
+        [("C1", Ok("A:AxA")), ("A1", Err(&Cause::UnusedNote)), ("B7", Err(&Cause::UnusedNote))]
+    {
+        let parts = comment_parts(cell, "Box office:\nKill");
+        let parts = parts.each_ref().map(|(name, xml)| (*name, xml.as_str()));
+        assert_eq!(drawn_hall(&rows_xml("A|1|2|3"), &parts, false).as_deref(), expected, "{cell}");
+    }
+}
+
+#[test]
+fn a_comment_anywhere_in_a_schedule_raises_a_question() {
+    for cell in ["A1", "D3", "A2", "F9"] {
+        let parts = comment_parts(cell, "private hire");
+        let parts = parts.each_ref().map(|(name, xml)| (*name, xml.as_str()));
+        let file = workbook(&[("Week", &rows_xml("Film|Hall|Date|Start\n\nA|1|2036-03-14|19:00"))], &parts);
+        let check = ScheduleCheck::new(&file, &Default::default(), &Default::default(), Timestamp(0));
+        let fault = serde_json::to_value(check).unwrap()["faults"][0].take();
+        assert_eq!([&fault["cause"], &fault["values"][0]], ["unread-comment", "private hire"], "{cell}");
+    }
 }
 
 #[test]

@@ -1,0 +1,75 @@
+//! Answers about single showings and lines of a schedule, and the API's form of all options.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Deserializer};
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
+
+use super::ScheduleOptions;
+
+/// The answers that accompany [`ScheduleOptions`].
+#[derive(Debug, Clone, Default, Deserialize, clap::Args, ToSchema)]
+#[non_exhaustive]
+pub struct ScheduleAnswers {
+    /// Ids of showings to leave as they are, whatever the file says. They take precedence over `sold_showings`.
+    #[arg(long = "keep", value_name = "SHOWING", value_delimiter = ',')]
+    #[serde(default)]
+    pub keep_showings: Vec<String>,
+    /// Ids of showings to change as the file says, although they have bookings or are cancelled.
+    #[arg(long = "change", value_name = "SHOWING", value_delimiter = ',')]
+    #[serde(default)]
+    pub change_showings: Vec<String>,
+    /// Numbers of the lines whose notes or comments change nothing.
+    #[arg(long = "skip-note", value_name = "LINE", value_delimiter = ',')]
+    #[serde(default)]
+    pub skip_notes: Vec<String>,
+    /// The hall of all showings, for a file without a hall column.
+    #[arg(long, value_name = "HALL")]
+    pub only_hall: Option<String>,
+    /// The date of all showings, for a file without dates.
+    #[arg(long, value_name = "DATE")]
+    pub only_date: Option<String>,
+}
+
+/// The `options` of `POST /v1/schedule-checks`, which has the fields of both types in one object.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OptionsAndAnswers {
+    #[serde(flatten)]
+    pub options: ScheduleOptions,
+    #[serde(flatten)]
+    pub answers: ScheduleAnswers,
+}
+
+// A derived schema would be an `allOf`, in which `ScheduleOptions` forbids the other type's fields.
+impl PartialSchema for OptionsAndAnswers {
+    fn schema() -> RefOr<Schema> {
+        let mut schema = ScheduleOptions::schema();
+        if let (RefOr::T(Schema::Object(all)), RefOr::T(Schema::Object(answers))) =
+            (&mut schema, ScheduleAnswers::schema())
+        {
+            all.properties.extend(answers.properties);
+        }
+        schema
+    }
+}
+
+impl ToSchema for OptionsAndAnswers {
+    fn name() -> Cow<'static, str> {
+        ScheduleOptions::name()
+    }
+
+    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        ScheduleOptions::schemas(schemas);
+    }
+}
+
+/// Also accepts the string `"true"`, because a candidate's `value` is always a string.
+pub(super) fn deserialize_switch<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
+    match serde_json::Value::deserialize(deserializer)? {
+        value if value == "true" => Ok(true),
+        value => bool::deserialize(value).map_err(serde::de::Error::custom),
+    }
+}

@@ -1,0 +1,83 @@
+//! Reports showings that would overlap in a hall, with the answers that resolve each overlap.
+
+use std::collections::{HashMap, HashSet};
+
+use usher_events::time::Timestamp;
+
+use super::{Comparison, Placed};
+use crate::cause::Cause;
+use crate::files::{ImportError, MappingCandidate, MappingField};
+use crate::schedule::halls::Room;
+use crate::schedule::times::wall_clock;
+use crate::schedule::{Change, ScheduleLine, ScheduledShowing};
+
+/// A showing as it would be after the import, and its row if the file has one.
+type Slot<'a> = (&'a ScheduledShowing, Option<&'a ScheduleLine>);
+
+fn is_rescheduled(line: &&ScheduleLine) -> bool {
+    line.change == Change::New
+        || line.fields.iter().any(|field| field.ends_with("_at") || *field == "cancelled")
+}
+
+fn end(showing: &ScheduledShowing) -> Timestamp {
+    showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0 + 1))
+}
+
+impl Comparison<'_> {
+    /// Reports overlaps in which the file adds or reschedules at least one showing. `omitted` has the indexes of the
+    /// showings that the file omits and that stay.
+    pub(super) fn check_overlaps(&mut self, rows: &[Placed<'_>], lines: &[ScheduleLine], omitted: &[usize]) {
+        let existing = HashSet::<_>::from_iter(self.programme.showings.iter().map(|it| &it.showing));
+        let omitted = omitted.iter().map(|at| &self.programme.showings[*at]);
+        let removable =
+            omitted.filter(|old| self.is_removable(old)).map(|old| old.showing.as_str()).collect();
+        let takes_place = |line: &ScheduleLine| {
+            !line.showing.cancelled
+                && (line.change != Change::Skipped || existing.contains(&line.showing.showing))
+        };
+        let mut rooms = HashMap::<&Room, Vec<Slot<'_>>>::new();
+        for (row, line) in rows.iter().zip(lines).filter(|(_, line)| takes_place(line)) {
+            rooms.entry(&row.location.room).or_default().push((&line.showing, Some(line)));
+        }
+        let mut errors = Vec::new();
+        for (room, mut slots) in rooms {
+            slots.extend(
+                self.unmatched_in(room).filter(|(_, old)| !old.cancelled).map(|(_, old)| (old, None)),
+            );
+            slots.sort_by_key(|(showing, line)| (showing.starts_at, line.map(|it| it.line)));
+            let Some((&(mut longest), rest)) = slots.split_first() else { continue };
+            for &next in rest {
+                let mut pairs = [(next.1, longest), (longest.1, next)].into_iter();
+                let culprit = pairs.find_map(|(line, other)| Some((line.filter(is_rescheduled)?, other)));
+                if let Some((line, other)) = culprit.filter(|_| next.0.starts_at < end(longest.0)) {
+                    errors.push(overlap_error(line, other, &removable).at_line(line.line));
+                }
+                if end(next.0) > end(longest.0) {
+                    longest = next;
+                }
+            }
+        }
+        self.errors.append(&mut errors);
+    }
+}
+
+fn overlap_error(
+    line: &ScheduleLine,
+    (other, other_line): Slot<'_>,
+    removable: &HashSet<&str>,
+) -> ImportError {
+    let start = wall_clock(other.starts_at, line.showing.time_zone.as_deref()).strftime("%F %R");
+    let skip = MappingCandidate::new(MappingField::KeepShowings, &line.showing.showing, "skip this showing");
+    match other_line.filter(|it| !matches!(it.change, Change::Sold | Change::Skipped)) {
+        Some(other_line) if other.starts_at == line.showing.starts_at => {
+            ImportError::new(Cause::ShowingTwice, &[&other_line.line])
+        }
+        Some(other_line) => ImportError::new(Cause::Overlap, &[&other_line.line]),
+        None if removable.contains(other.showing.as_str()) => {
+            let label = "remove the unsold showings that the file omits";
+            ImportError::new(Cause::OverlapWithExisting, &[&other.title, &start])
+                .with_candidates(vec![MappingCandidate::new(MappingField::RemoveOmitted, true, label), skip])
+        }
+        None => ImportError::new(Cause::OverlapWithKept, &[&other.title, &start]).with_candidates(vec![skip]),
+    }
+}

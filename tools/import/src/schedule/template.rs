@@ -1,0 +1,231 @@
+//! Writes an opening as a schedule and price tables. Importing them unedited changes nothing.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+
+use jiff::civil::{Date, DateTime};
+use serde::{Deserialize, Serialize};
+use usher_events::plan::{Money, Plan};
+use usher_events::prices::Prices;
+use usher_events::time::Timestamp;
+
+use super::cells::MAX_HOUR;
+use super::halls::{CURRENT_PRICES, venue_key};
+use super::names::hall_key;
+use super::times::{programme_day, wall_clock};
+use super::{Hall, Programme, ScheduledShowing};
+
+/// The language of a template's headings.
+#[derive(Debug, Clone, Copy, Default, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum TemplateLanguage {
+    #[default]
+    En,
+    Ko,
+}
+
+impl TemplateLanguage {
+    fn pick<T>(self, [english, korean]: [T; 2]) -> T {
+        match self {
+            Self::En => english,
+            Self::Ko => korean,
+        }
+    }
+}
+
+/// An opening as CSV files to edit and import.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = ScheduleTemplates)]
+#[non_exhaustive]
+pub struct Templates {
+    /// The showings that have not started and are not cancelled, and a line for each hall without any.
+    pub schedule: String,
+    /// Price tables by file name. Halls with the same prices share one.
+    pub prices: BTreeMap<String, String>,
+}
+
+impl Templates {
+    /// Writes `programme`. `zone` is the time zone of showings that have none, and defaults to UTC.
+    pub fn new(
+        programme: &Programme,
+        language: TemplateLanguage,
+        zone: Option<&str>,
+        now: Timestamp,
+    ) -> Self {
+        let mut groups: Vec<Hall> = Vec::new();
+        for hall in programme.halls.iter().filter(|hall| !hall.categories.is_empty()) {
+            match groups.iter_mut().find(|group| group.has_prices_of(hall)) {
+                Some(group) => group.add_prices_of(hall),
+                None => groups.push(hall.clone()),
+            }
+        }
+        let name = |hall: &Hall| match groups.len() {
+            1 => "prices.csv".to_owned(),
+            _ => format!("prices-{}.csv", hall.plan.replace(|c: char| !c.is_alphanumeric(), "-")),
+        };
+        Self {
+            schedule: schedule(programme, language, zone, now),
+            prices: groups.iter().map(|group| (name(group), price_table(group, language))).collect(),
+        }
+    }
+
+    pub(crate) fn for_plan(plan: &Plan, bands: BTreeMap<String, Prices>) -> String {
+        price_table(&Hall { bands, ..Hall::from_plan("", plan) }, TemplateLanguage::En)
+    }
+}
+
+impl Hall {
+    /// Returns whether one price table can serve both halls: they differ only in which categories they have.
+    fn has_prices_of(&self, other: &Self) -> bool {
+        let common = || self.categories.intersection(&other.categories);
+        let are_equal = |own: &Prices, theirs: &Prices| {
+            type_names(own) == type_names(theirs) && common().all(|name| row(own, name) == row(theirs, name))
+        };
+        self.prices.currency() == other.prices.currency()
+            && are_equal(&self.prices, &other.prices)
+            && self.bands.keys().eq(other.bands.keys())
+            && self.bands.values().zip(other.bands.values()).all(|(own, theirs)| are_equal(own, theirs))
+    }
+
+    fn add_prices_of(&mut self, other: &Self) {
+        self.categories.extend(other.categories.iter().cloned());
+        let own = self.bands.values_mut().chain([&mut self.prices]);
+        for (own, theirs) in own.zip(other.bands.values().chain([&other.prices])) {
+            own.category_prices.extend(theirs.category_prices.clone());
+            for (own, theirs) in own.ticket_types.iter_mut().zip(&theirs.ticket_types) {
+                own.category_prices.extend(theirs.category_prices.clone());
+            }
+        }
+    }
+}
+
+fn type_names(prices: &Prices) -> Vec<&str> {
+    prices.ticket_types.iter().map(|kind| kind.name.as_str()).collect()
+}
+
+/// Returns a category's price for each ticket type, the default first.
+fn row<'a>(prices: &'a Prices, category: &str) -> Vec<Option<&'a Money>> {
+    let lists = prices.ticket_types.iter().skip(1).map(|kind| &kind.category_prices);
+    [&prices.category_prices].into_iter().chain(lists).map(|list| list.get(category)).collect()
+}
+
+/// Writes CSV with a byte order mark, which Excel needs for UTF-8. Each heading says whether its column is
+/// written even without content.
+fn to_csv<const N: usize>(headings: [(&str, bool); N], rows: &[[String; N]]) -> String {
+    let is_used =
+        |at: &usize| headings[*at].1 || rows.iter().any(|row| !["", "-"].contains(&row[*at].as_str()));
+    let used = Vec::from_iter((0..N).filter(is_used));
+    // A leading space stops a spreadsheet from running the text as a formula, and the import trims it.
+    let inert = |cell: &str| {
+        format!("{}{cell}", if cell.len() > 1 && cell.starts_with(['=', '+', '-', '@']) { " " } else { "" })
+    };
+    let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(Vec::new());
+    for row in [&headings.map(|(heading, _)| heading.to_owned())].into_iter().chain(rows) {
+        // Writing rows of equal length to memory cannot fail.
+        let _ = writer.write_record(used.iter().map(|at| inert(&row[*at])));
+    }
+    format!("\u{feff}{}", String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()))
+}
+
+fn price_table(hall: &Hall, language: TemplateLanguage) -> String {
+    let standard = hall.bands.get("").map_or(hall.prices.clone(), |own| own.merged_over(&hall.prices));
+    let bands = hall.bands.iter().filter(|(name, _)| !name.is_empty());
+    let bands = bands.map(|(name, own)| (name.as_str(), own.merged_over(&hall.prices)));
+    let mut rows = Vec::new();
+    for (band, prices) in [("", standard.clone())].into_iter().chain(bands) {
+        // A band inherits what it omits, so it lists the standard ticket types that it does not sell.
+        let own = type_names(&prices);
+        let unsold = Vec::from_iter(type_names(&standard).into_iter().filter(|name| !own.contains(name)));
+        for category in hall.categories.iter().filter(|name| !name.is_empty()) {
+            let amounts = row(&prices, category).into_iter().enumerate().map(|(nth, price)| {
+                let missing = if nth == 0 { "" } else { "-" };
+                let amount =
+                    price.map(|price| price.to_string().replace(&format!(" {}", price.currency), ""));
+                (own.get(nth).copied().unwrap_or_default(), amount.unwrap_or_else(|| missing.to_owned()))
+            });
+            for (kind, amount) in amounts.chain(unsold.iter().map(|kind| (*kind, "-".to_owned()))) {
+                rows.push([band.to_owned(), category.clone(), kind.to_owned(), amount]);
+            }
+        }
+    }
+    let [band, category, kind, price] =
+        language.pick([["Band", "Category", "Ticket type", "Price"], ["요금대", "등급", "권종", "요금"]]);
+    let price = standard.currency().map_or(price.to_owned(), |currency| format!("{price} ({currency})"));
+    to_csv([(band, false), (category, true), (kind, false), (&price, true)], &rows)
+}
+
+/// Writes a time as cinemas do, such as 24:30, so that the import need not ask which day it is on.
+fn time_on(day: Date, time: DateTime) -> String {
+    let hour = (time.date() - day).get_days() * 24 + i32::from(time.hour());
+    match u32::try_from(hour) {
+        Ok(hour @ ..=MAX_HOUR) => format!("{hour:02}:{:02}", time.minute()),
+        _ => time.strftime("%F %R").to_string(),
+    }
+}
+
+/// Returns the band column's value that leaves a showing's prices as they are.
+fn band<'a>(showing: &'a ScheduledShowing, hall: Option<&'a Hall>, language: TemplateLanguage) -> &'a str {
+    let priced = hall.and_then(|hall| {
+        let mut names = [""].into_iter().chain(hall.bands.keys().map(String::as_str));
+        names.find(|name| hall.has_band(&showing.prices, name))
+    });
+    match showing.band.as_deref().or(priced) {
+        Some("") => language.pick(["standard", "일반"]),
+        Some(name) => name,
+        None => language.pick(CURRENT_PRICES),
+    }
+}
+
+fn schedule(programme: &Programme, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> String {
+    let by_plan: HashMap<_, _> = programme.halls.iter().map(|hall| (&hall.plan, hall)).collect();
+    let mut by_name = HashMap::<_, BTreeSet<_>>::new();
+    for hall in &programme.halls {
+        by_name.entry(hall_key(&hall.name)).or_default().insert((venue_key(hall.venue.as_ref()), &hall.plan));
+    }
+    // A hall whose name is not enough to find it is written as its plan's name.
+    let place = |plan: &String, venue: Option<&String>| {
+        let is_unique = |hall: &&&Hall| {
+            let (key, own) = (hall_key(&hall.name), venue_key(venue));
+            let mut rivals = by_name[&key].iter().filter(|(at, _)| own.is_empty() || *at == own);
+            !key.is_empty() && rivals.all(|(_, other)| *other == plan)
+        };
+        let name = by_plan.get(plan).filter(is_unique).map_or(plan, |hall| &hall.name);
+        (venue.cloned().unwrap_or_else(|| "-".to_owned()), name.clone())
+    };
+    let mut showings =
+        Vec::from_iter(programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now));
+    let at = |showing: &ScheduledShowing, time| wall_clock(time, showing.time_zone.as_deref().or(zone));
+    showings.sort_by_cached_key(|it| {
+        (programme_day(at(it, it.starts_at)), place(&it.plan, it.venue.as_ref()), it.starts_at)
+    });
+    let (mut rows, mut listed) = (Vec::new(), HashSet::new());
+    for showing in showings {
+        let (start, (venue, hall)) =
+            (at(showing, showing.starts_at), place(&showing.plan, showing.venue.as_ref()));
+        let day = programme_day(start);
+        listed.insert((venue.clone(), hall.clone()));
+        rows.push([
+            showing.title.clone(),
+            showing.titles.get("ko").cloned().unwrap_or_default(),
+            venue,
+            hall,
+            day.to_string(),
+            time_on(day, start),
+            showing.ends_at.map(|end| time_on(day, at(showing, end))).unwrap_or_default(),
+            band(showing, by_plan.get(&showing.plan).copied(), language).to_owned(),
+        ]);
+    }
+    for hall in &programme.halls {
+        let (venue, hall) = place(&hall.plan, hall.venue.as_ref());
+        if listed.insert((venue.clone(), hall.clone())) {
+            let mut row: [String; 8] = Default::default();
+            (row[2], row[3]) = (venue, hall);
+            rows.push(row);
+        }
+    }
+    let headings = language.pick([
+        ["Film", "Korean title", "Venue", "Hall", "Date", "Start", "End", "Band"],
+        ["영화", "한글 제목", "극장", "상영관", "날짜", "시작", "종료", "요금대"],
+    ]);
+    to_csv(headings.map(|heading| (heading, heading != headings[2])), &rows)
+}

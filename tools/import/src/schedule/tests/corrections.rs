@@ -1,0 +1,190 @@
+//! Tests of correcting a published programme, and of the template to start from.
+
+use super::*;
+
+/// A two-hour showing in March 2027. `start` is the day and the time in Seoul, as in `02 19:00`.
+fn showing(id: &str, title: &str, hall: u8, start: &str) -> Value {
+    let at = Timestamp::parse_rfc3339(&format!("2027-03-{}:00+09:00", start.replace(' ', "T"))).unwrap();
+    json!({
+        "showing": id, "title": title, "plan": format!("plan-{hall}"), "time_zone": "Asia/Seoul",
+        "starts_at": at.to_string(), "ends_at": at.plus_s(7_200).to_string(),
+    })
+}
+
+fn with_bookings(showings: Value, ids: &[&str]) -> Value {
+    let mut opening = published(showings);
+    for id in ids {
+        (opening["sold"][id], opening["bookings"][id]) = (3.into(), 2.into());
+    }
+    opening
+}
+
+fn answered(text: &str, options: Value, opening: &Value) -> ScheduleCheck {
+    check_bytes(rows(text).as_bytes(), &options, opening)
+}
+
+fn ids(showings: &[ScheduledShowing]) -> Vec<&str> {
+    showings.iter().map(|it| it.showing.as_str()).collect()
+}
+
+fn described(check: &ScheduleCheck, opening: &Value) -> String {
+    preview::describe(check, &serde_json::from_value(opening.clone()).unwrap())
+}
+
+#[test]
+fn each_booked_showing_needs_its_own_answer_and_comes_first_in_the_preview() {
+    let showings = json!([showing("late", "A", 1, "02 19:00"), showing("swapped", "B", 2, "02 19:00")]);
+    let opening = with_bookings(showings, &["late", "swapped"]);
+    let file = "C,1,2027-03-02,10:00\nA,1,2027-03-02,19:20\nA,2,2027-03-02,19:00";
+    let open = answered(file, json!({"change_showings": ["late"]}), &opening);
+    assert_eq!(offered(&open), ["--keep swapped", "--change swapped"]);
+    assert_eq!(*open.faults[0].values, ["B · 2", "2027-03-02 19:00", "3", "A", "2027-03-02 19:00", "2"]);
+    let decided =
+        answered(file, json!({"change_showings": ["late"], "keep_showings": ["swapped"]}), &opening);
+    assert_eq!(changes(&decided), ["New", "Changed starts_at ends_at", "Sold"]);
+    let expected = "\
+changed: Tue 2027-03-02 19:20-21:20  A · 1관 [bookings: 2, seats booked or held: 3]
+  start: 2027-03-02 19:00 -> 2027-03-02 19:20
+  end: 2027-03-02 21:00 -> 2027-03-02 21:20
+kept for its buyers: Tue 2027-03-02 19:00-21:00  B · 2관 [bookings: 2, seats booked or held: 3]
+  not applied: film: B -> A
+new: Tue 2027-03-02 10:00  C · 1관
+  prices: Standard 14000 KRW
+1 new, 1 changed, 0 unchanged, 1 kept for its buyers
+";
+    assert_eq!(described(&decided, &opening), expected);
+    let mistyped = answered(file, json!({"sold_showings": "change", "keep_showings": ["swaped"]}), &opening);
+    assert_eq!(outcome(&mistyped), ["0 UnknownShowing"]);
+}
+
+#[test]
+fn a_pulled_film_is_removed_only_where_the_file_covers_the_hall_and_the_day_and_nothing_is_sold() {
+    let showings = json!([
+        showing("unsold", "Old", 1, "02 12:20"),
+        showing("after-midnight", "Old", 1, "03 00:30"),
+        showing("booked", "Old", 1, "02 19:00"),
+        showing("day-between", "Old", 1, "03 12:20"),
+        showing("other-hall", "Old", 2, "02 12:20"),
+    ]);
+    let opening = with_bookings(showings, &["booked"]);
+    let file = "New,1,2027-03-02,12:00,13:40\nNew,1,2027-03-04,12:00,13:40\nNew,2,2027-03-04,12:00,13:40";
+    assert_eq!(
+        offered(&answered(file, json!({}), &opening)),
+        ["--remove-omitted true", "--keep plan-1-0302-1200"]
+    );
+    let replaced = answered(file, json!({"remove_omitted": "true"}), &opening);
+    assert_eq!(changes(&replaced), ["New"; 3]);
+    assert_eq!(
+        (ids(&replaced.removed), ids(&replaced.not_in_file)),
+        (vec!["unsold", "after-midnight"], vec!["booked"])
+    );
+
+    let options = json!({"remove_omitted": true, "night_times": "same-day"});
+    assert!(answered("New,2,2027-03-03,00:30", options, &opening).removed.is_empty());
+}
+
+#[test]
+fn a_showing_that_has_started_is_never_removed() {
+    let mut started = showing("started", "Old", 1, "02 19:00");
+    (started["starts_at"], started["ends_at"]) = ("2026-12-31T23:00:00Z".into(), Value::Null);
+    let check =
+        answered("New,1,2027-01-01,19:00", json!({"remove_omitted": true}), &published(json!([started])));
+    assert_eq!((changes(&check).len(), check.removed.len()), (1, 0));
+}
+
+#[test]
+fn a_row_that_overlaps_a_showing_kept_for_its_buyers_can_be_skipped() {
+    let opening = with_bookings(json!([showing("booked", "A", 1, "02 19:00")]), &["booked"]);
+    let file = "A,1,2027-03-02,18:00,20:00\nB,1,2027-03-02,20:10,22:00";
+    let kept = answered(file, json!({"keep_showings": ["booked"]}), &opening);
+    assert_eq!(offered(&kept), ["--keep plan-1-0302-2010"]);
+    let skipped = answered(file, json!({"keep_showings": ["booked", "plan-1-0302-2010"]}), &opening);
+    assert_eq!(changes(&skipped), ["Sold", "Skipped"]);
+}
+
+#[test]
+fn a_cancelled_showing_goes_on_sale_again_only_when_named() {
+    let mut cancelled = showing("pulled", "A", 1, "02 19:00");
+    cancelled["cancelled"] = true.into();
+    let check = answered(
+        "A,1,2027-03-02,19:00",
+        json!({"change_showings": ["pulled"]}),
+        &published(json!([cancelled])),
+    );
+    assert_eq!(changes(&check), ["Changed cancelled"]);
+}
+
+#[test]
+fn own_prices_are_reset_only_by_a_band_column_and_the_preview_has_both_amounts() {
+    let mut special = showing("special", "A", 1, "02 19:00");
+    special["prices"] = won(7_000);
+    let mut opening = published(json!([special]));
+    opening["halls"][0]["bands"][""] = won(14_000);
+    let without_bands = answered("A,1,2027-03-02,19:00", json!({}), &opening);
+    assert_eq!(changes(&without_bands), ["Unchanged"]);
+    assert!(
+        described(&without_bands, &opening)
+            .contains("keeps its own prices, as the file names no band: Standard 7000")
+    );
+    let banded = |band| check(&format!("Film,Hall,Date,Start,Band\nA,1,2027-03-02,19:00,{band}"), &opening);
+    assert_eq!(changes(&banded("current")), ["Unchanged"]);
+    let reset = described(&banded("standard"), &opening);
+    assert!(reset.contains("prices, reset to the standard: Standard 7000 KRW -> 14000 KRW"), "{reset}");
+}
+
+fn templates(opening: &Value, language: TemplateLanguage) -> Templates {
+    let now = Timestamp::parse_rfc3339("2027-01-01T00:00:00Z").unwrap();
+    Templates::new(&serde_json::from_value(opening.clone()).unwrap(), language, Some("Asia/Seoul"), now)
+}
+
+#[test]
+fn the_schedule_template_imports_unchanged() {
+    let mut showings = json!([
+        by_hand(),
+        showing("formula", "=1+1, \"two\"", 1, "03 10:00"),
+        showing("night", "Total", 1, "04 04:30"),
+        showing("morning", "A", 1, "04 09:00"),
+        showing("special", "A  B", 1, "04 19:00"),
+    ]);
+    showings[1]["starts_at"] = "2027-03-03T01:00:17.250Z".into();
+    (showings[3]["prices"], showings[4]["prices"]) = (won(9_000), won(7_000));
+    let opening = published(showings);
+    for language in [TemplateLanguage::En, TemplateLanguage::Ko] {
+        let schedule = templates(&opening, language).schedule;
+        assert!(
+            schedule.contains("\" =1+1") && schedule.contains("Morning") && schedule.contains("2관"),
+            "{schedule}"
+        );
+        let check = check_bytes(schedule.as_bytes(), &json!({"remove_omitted": true}), &opening);
+        assert_eq!(
+            (changes(&check), check.removed.len()),
+            (vec!["Unchanged".to_owned(); 5], 0),
+            "{schedule}"
+        );
+        let empty = published(json!([]));
+        assert!(changes(&super::check(&templates(&empty, language).schedule, &empty)).is_empty());
+    }
+}
+
+#[test]
+fn the_price_template_imports_unchanged_and_halls_with_other_prices_get_their_own() {
+    let read = |table: &str| {
+        let hall = "A,Prime:1,2".into();
+        let result =
+            crate::files::ImportResult::from_files(hall, Some(table.as_bytes()), &Default::default());
+        assert!(result.faults.is_empty(), "{table}: {:?}", result.faults);
+        (result.plan.unwrap().details.prices(), result.bands)
+    };
+    let (prices, bands) = read(
+        "Band,Category,Type,Price (EUR)\n,Prime,Guest,19.50\n,Standard,Guest,12\n,Standard,Crew,9\nGala,Prime,Guest,30\n\
+         Gala,Standard,Crew,-",
+    );
+    let hall = json!({"plan": "a", "name": "A", "categories": ["Prime", "Standard"], "prices": prices, "bands": bands});
+    for language in [TemplateLanguage::En, TemplateLanguage::Ko] {
+        let tables = templates(&json!({"halls": [hall, hall]}), language).prices;
+        assert_eq!(read(&tables["prices.csv"]), (prices.clone(), bands.clone()));
+    }
+    let other = json!({"plan": "b", "name": "B", "categories": ["Standard"], "prices": won(1)});
+    let tables = templates(&json!({"halls": [hall, other]}), TemplateLanguage::En).prices;
+    assert_eq!(Vec::from_iter(tables.keys()), ["prices-a.csv", "prices-b.csv"]);
+}
