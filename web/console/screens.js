@@ -11,6 +11,7 @@ import * as webhooks from "./monitoring/webhooks.js";
 import * as newOpening from "./new-opening/new-opening.js";
 import * as report from "./report/report.js";
 import * as rules from "./rules/rules.js";
+import * as programme from "./schedule/programme.js";
 import * as changeShowing from "./showings/change-showing.js";
 import * as sources from "./sources/sources.js";
 import { en } from "./shell/messages/shell.en.js";
@@ -41,6 +42,7 @@ export const SCREENS = new Map(
       door: { name: [en.doorScreen, ko.doorScreen], right: "check-in", mount: door.mount, hides: "call dock" },
       webhooks: { name: [en.webhooksScreen, ko.webhooksScreen], right: "see", mount: webhooks.mount },
       report: { name: [en.reportScreen, ko.reportScreen], right: "see", mount: report.mount, hides: "dock" },
+      programme: { name: [en.programmeScreen, ko.programmeScreen], right: "manage", mount: programme.mount },
       rules: { name: [en.rulesScreen, ko.rulesScreen], right: "manage", mount: rules.mount },
       keys: { name: [en.keysScreen, ko.keysScreen], right: "see", mount: keys.mount, anyOpening: true },
       sources: { name: [en.sourcesScreen, ko.sourcesScreen], right: "see", mount: sources.mount },

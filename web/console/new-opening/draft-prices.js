@@ -8,6 +8,8 @@ import { placeOf } from "./draft-names.js";
 import { seatsOf, editablePrices } from "./draft.js";
 import { base64, selectInput, currencies, fileInput } from "../widgets/draft-fields.js";
 import { fileErrorList, ignoredText } from "../plans/file-errors.js";
+import { programmeHalls } from "./hall-prices.js";
+import { priceTemplateButton } from "../schedule/templates.js";
 import { groupBy } from "../widgets/group-by.js";
 import { lazyDetails, shortList } from "../widgets/long-lists.js";
 import { button, field, html, table } from "../widgets/markup.js";
@@ -192,6 +194,7 @@ function sheetEditor(context, halls, title) {
       { class: "fields dropzone" },
       field(messages.currency, selectInput("currency", currencies(sheet.currency), sheet.currency, setCurrency)),
       field(messages.uploadPrices, picker),
+      priceTemplateButton(context.shell, () => programmeHalls(halls)),
     ),
     priceTableErrors(context, halls),
     html(

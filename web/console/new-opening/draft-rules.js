@@ -1,7 +1,7 @@
 // @ts-check
 // The new-opening wizard's "Rules" step: the policy and its later phases.
 
-import { appliesTo } from "./draft.js";
+import { appliesTo, setPayment } from "./draft.js";
 import { readInput } from "../widgets/edits.js";
 import { html } from "../widgets/markup.js";
 import { phasesEditor, phasesTitle } from "../rules/phases-editor.js";
@@ -13,10 +13,8 @@ import { messages } from "./messages/new-opening.messages.js";
 /** @typedef {import("../rules/rule-meanings.js").Rule} Rule */
 
 /** @param {StepContext} context @param {Rule} rule */
-function ruleItem(
-  { draft: { policy }, changed },
-  { name, says: label, means: explanation, range, unit = 1, values, isList },
-) {
+function ruleItem({ draft, changed }, { name, says: label, means: explanation, range, unit = 1, values, isList }) {
+  const { policy } = draft;
   const control = html(
     "input",
     range
@@ -26,7 +24,12 @@ function ruleItem(
         : { name, type: "checkbox", "data-values": values?.join(" "), checked: policy[name] === (values?.[1] ?? true) },
   );
   control.addEventListener("input", () => {
-    policy[name] = range && control.value !== "" ? control.valueAsNumber * unit : readInput(control);
+    if (name === "payment") {
+      setPayment(draft, readInput(control));
+      const cutoff = control.closest(".step")?.querySelector("[name=cancel_until_s]");
+      if (cutoff instanceof HTMLInputElement && !policy.cancel_until_s)
+        cutoff.value = String(policy.cancel_until_s ?? "");
+    } else policy[name] = range && control.value !== "" ? control.valueAsNumber * unit : readInput(control);
     changed();
   });
   return html("li", {}, html("label", {}, control, html("span", {}, label)), html("small", {}, explanation));

@@ -2,6 +2,7 @@
 // Imports and copies showings in a draft.
 
 import { hallName } from "./draft-names.js";
+import { programmeHalls } from "./hall-prices.js";
 import { lazyDetails } from "../widgets/long-lists.js";
 import { sheetOf } from "../prices/price-sheets.js";
 import { scheduleCopy } from "../schedule/schedule-copy.js";
@@ -86,11 +87,7 @@ function draftTarget({ draft, shell, again: rerender }) {
     showings,
     hallOf: ({ plan }) => plan,
     async describe() {
-      const halls = draft.halls.map((hall) => ({
-        plan: hall.id,
-        name: hallName(hall),
-        venue: hall.venue?.trim() || undefined,
-      }));
+      const halls = programmeHalls(draft.halls);
       return { programme: { draft: true, halls, showings: await showings() }, zone: draft.zone };
     },
     apply(lines, newHalls) {

@@ -84,6 +84,8 @@ export { detailsOf, displayTitle, hallName, seatsOf };
  */
 
 const LATE_SALES_WARNING_S = 3_600;
+/** A fan who has paid nothing can cancel until the showing starts, so that the seat is sold again. */
+const VENUE_CANCEL_UNTIL_S = 0;
 
 /** A new draft. Unlike the API's defaults, its policy works without a shop, admits nobody once seats are sold out,
  * stops selling a showing when it starts, and limits bots and resellers.
@@ -105,6 +107,7 @@ export const blankDraft = (key, zone, hasShop) => ({
   policy: {
     ...Object.fromEntries(allRules().map(({ name, usual: defaultValue }) => [name, defaultValue])),
     payment: hasShop ? "merchant" : "none",
+    cancel_until_s: hasShop ? null : VENUE_CANCEL_UNTIL_S,
     only_while_seats_last: true,
     sold_until_s: 0,
     max_per_source: 10,
@@ -114,6 +117,15 @@ export const blankDraft = (key, zone, hasShop) => ({
     rejoin: true,
   },
 });
+
+/** Sets who takes the payment. Self-service cancellation follows it, unless staff have set that rule themselves.
+ * @param {Draft} draft @param {string} payment */
+export function setPayment(draft, payment) {
+  const usual = (/** @type {string} */ value) => (value === "merchant" ? null : VENUE_CANCEL_UNTIL_S);
+  const { policy } = draft;
+  if (policy.cancel_until_s === usual(policy.payment)) policy.cancel_until_s = usual(payment);
+  policy.payment = payment;
+}
 
 /** Fills in the fields that a draft saved by an earlier release lacks.
  * @param {Draft} stored @param {Draft} empty @returns {Draft} */

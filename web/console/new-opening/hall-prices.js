@@ -2,7 +2,7 @@
 // Works out and validates the prices of a draft's halls from their price sheets.
 
 import { parsePrice, parsePrices } from "../prices/amounts.js";
-import { placeOf } from "./draft-names.js";
+import { hallName, placeOf } from "./draft-names.js";
 import { groupBy } from "../widgets/group-by.js";
 import { bandError, findBand, overridesOf, priceListFor, sheetOf } from "../prices/price-sheets.js";
 import { ticketTypesError } from "../prices/ticket-types.js";
@@ -50,7 +50,7 @@ function pricesOf(hall, band) {
 /** @param {DraftHall} hall */
 export const detailsOf = (hall) => ({ ...hall.plan?.details, ...pricesOf(hall) });
 
-/** The price overrides of each band, by hall id and band name. @param {Draft} draft */
+/** The price overrides of each band, by hall id and band name. @param {Pick<Draft, "halls">} draft */
 export const bandPrices = ({ halls }) =>
   Object.fromEntries(
     halls.map((hall) => {
@@ -62,6 +62,20 @@ export const bandPrices = ({ halls }) =>
       ];
     }),
   );
+
+/** Describes halls for `POST /v1/schedule-checks` and `POST /v1/schedule-templates`. @param {DraftHall[]} halls
+ * @returns {import("../schedule/schedule-preview.js").ProgrammeHall[]} */
+export function programmeHalls(halls) {
+  const bands = bandPrices({ halls });
+  return halls.map((hall) => ({
+    plan: hall.id,
+    name: hallName(hall),
+    venue: hall.venue?.trim() || undefined,
+    categories: [...new Set(seatsOf(hall).map(({ category }) => category))],
+    prices: pricesOf(hall),
+    bands: bands[hall.id],
+  }));
+}
 
 /** The categories that a band must price: those with a seat that has no price of its own. @param {DraftHall} hall */
 const bandCategories = (hall) => [

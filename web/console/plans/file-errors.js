@@ -18,13 +18,23 @@ const MAX_SHOWN_ERRORS = 20;
 
 /** The fields of an import request that hold lists. When staff answer an import question, the answer is appended if
  * its field is one of these, and otherwise replaces the field's value. */
-const LIST_FIELDS = ["plan_columns", "plan_marks", "band_columns", "ignore_columns"];
+const LIST_FIELDS = [
+  "plan_columns",
+  "plan_marks",
+  "band_columns",
+  "ignore_columns",
+  "schedule_columns",
+  "skip_notes",
+  "keep_showings",
+];
 
 /** @param {FileError["cause"]} cause @param {Candidate} candidate */
 function answerLabel(cause, { field: name, value, label }) {
   const [choice] = value.split("=");
   if (cause === "hidden-cells") return value.endsWith("[all]") ? messages.readHidden : messages.skipHidden;
   if (cause === "unused-note") return messages.changesNothing;
+  if (cause === "type-or-other") return name === "type_column" ? messages.areTicketTypes : messages.skipLine;
+  if (cause === "which-categories" && value === "none") return messages.allCategories;
   if (name === "plan_marks") return value === "seat=*" ? messages.ignoreOtherNotes : messages.meanings[choice];
   if (cause === "unused-column" || cause === "prices-in-hall")
     return messages.columnUses[name === "plan_columns" ? choice : name];

@@ -20,7 +20,6 @@ import { phasesForm, phasesTitle } from "./phases-editor.js";
 import { planFileFields } from "../plans/plan-files.js";
 import { disableInactive, policyErrors, policyPatch } from "./policy.js";
 import { allRules } from "./rule-meanings.js";
-import { scheduleSections } from "../schedule/published-schedule.js";
 import { admit } from "../shell/sale-actions.js";
 import { number } from "../localization/localization.js";
 import { messages } from "./messages/rules.messages.js";
@@ -214,7 +213,6 @@ export async function mount(section, shell) {
       admitForm(shell),
       collapsibleSection(phasesTitle(), phases.node),
       collapsibleSection(messages.detailsTitle, times),
-      scheduleSections(shell),
       collapsibleSection(messages.addPlanTitle, planForm(shell, plan)),
       collapsibleSection(messages.addShowingTitle, showingForm(shell, plan)),
       beaconSection,

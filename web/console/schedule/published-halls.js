@@ -16,6 +16,7 @@ import { readPriceTable } from "../prices/price-table.js";
 import { recallBands } from "../prices/remembered-bands.js";
 import { editableTypes } from "../prices/ticket-types.js";
 import { showingPlace } from "../../shared/showing-name.js";
+import { priceTemplateButton } from "./templates.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/schedule.messages.js";
 
@@ -40,6 +41,10 @@ export class PublishedHalls {
   #sheets = new Map();
   /** @type {Record<string, Record<string, Prices>>} */
   #remembered = {};
+  /** Each plan's standard prices according to a price table. @type {Map<string, Prices>} */
+  #standard = new Map();
+  /** @type {import("./schedule-preview.js").ProgrammeHall[]} */
+  #described = [];
   #shell;
 
   /** @param {import("../shell/shell.js").Shell} shell */
@@ -51,7 +56,9 @@ export class PublishedHalls {
    * @param {string} [model] The plan that this one is a copy of, and whose bands it shares */
   #register(id, name, prices, model = "") {
     const categories = [...new Set(prices.categories.values())].sort();
-    const bands = Object.entries(this.#remembered[id] ?? {});
+    const { "": standard = this.#standard.get(model), ...named } = this.#remembered[id] ?? {};
+    if (standard) this.#standard.set(id, standard);
+    const bands = Object.entries(named);
     const signature = JSON.stringify([categories, prices.category_prices, prices.ticket_types, bands]);
     let sheet = this.#plans.get(model)?.sheet ?? this.#sheets.get(signature);
     if (!sheet) {
@@ -63,7 +70,8 @@ export class PublishedHalls {
     this.#plans.set(id, { name, prices, categories, sheet });
   }
 
-  /** Returns each plan's band prices, omitting bands with a missing or invalid price. */
+  /** Returns each plan's band prices, omitting bands with a missing or invalid price. The empty name has a price
+   * table's standard prices. */
   bands() {
     const bandsOf = (/** @type {LoadedPlan} */ { sheet, categories, prices: { categories: seats } }) =>
       (sheet.bands ?? []).flatMap((band) => {
@@ -80,7 +88,10 @@ export class PublishedHalls {
         );
         return [[band.name, { ...prices, seat_prices: { ...prices.seat_prices, ...typed } }]];
       });
-    return Object.fromEntries([...this.#plans].map(([id, plan]) => [id, Object.fromEntries(bandsOf(plan))]));
+    const standardOf = (/** @type {string} */ id) => (this.#standard.has(id) ? [["", this.#standard.get(id)]] : []);
+    return Object.fromEntries(
+      [...this.#plans].map(([id, plan]) => [id, Object.fromEntries([...standardOf(id), ...bandsOf(plan)])]),
+    );
   }
 
   /** Builds the `halls` field of a `POST /v1/schedule-checks` request. @param {ScheduledShowing[]} showings */
@@ -91,15 +102,20 @@ export class PublishedHalls {
     loaded.forEach(({ hall, prices }, index) => this.#register(unloaded[index], hall.name, prices));
     const places = [...showings, ...[...this.added].map(([plan, { venue }]) => ({ plan, venue }))];
     const bands = this.bands();
-    return [...groupBy(places, ({ plan, venue }) => `${plan} ${venue ?? ""}`).values()].map(([{ plan, venue }]) => {
-      const { name, categories, prices: list } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
-      const { categories: seats, ...prices } = list;
-      const unpriced = [...seats]
-        .filter(([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of))
-        .map(([, category]) => category);
-      const details = { categories, unpriced: [...new Set(unpriced)], prices, bands: bands[plan] };
-      return { plan, name, venue: venue ?? undefined, ...details };
-    });
+    this.#described = [...groupBy(places, ({ plan, venue }) => `${plan} ${venue ?? ""}`).values()].map(
+      ([{ plan, venue }]) => {
+        const { name, categories, prices: list } = /** @type {LoadedPlan} */ (this.#plans.get(plan));
+        const { categories: seats, ...prices } = list;
+        const unpriced = [...seats]
+          .filter(
+            ([seat, of]) => !Object.hasOwn(prices.seat_prices, seat) && !Object.hasOwn(prices.category_prices, of),
+          )
+          .map(([, category]) => category);
+        const details = { categories, unpriced: [...new Set(unpriced)], prices, bands: bands[plan] };
+        return { plan, name, venue: venue ?? undefined, ...details };
+      },
+    );
+    return this.#described;
   }
 
   /** Asks for the layout and prices of each hall that the opening lacks.
@@ -138,37 +154,45 @@ export class PublishedHalls {
     });
   }
 
-  /** @param {import("../plans/file-errors.js").Upload} upload @param {string[]} ids The plans that need the bands
+  /** @param {import("../plans/file-errors.js").Upload} upload @param {string[]} ids The plans to price
    * @returns {Promise<import("../plans/file-errors.js").FileError[]>} */
   async #importBands(upload, ids) {
     const all = [...this.#plans.values()].flatMap(({ categories }) => categories);
-    for (const [sheet, [id]] of groupBy(ids, (plan) => /** @type {LoadedPlan} */ (this.#plans.get(plan)).sheet)) {
+    const updates = [];
+    for (const [sheet, plans] of groupBy(ids, (plan) => /** @type {LoadedPlan} */ (this.#plans.get(plan)).sheet)) {
+      const [id] = plans;
       const { seating } = this.added.get(id)?.plan ?? (await this.#shell.read(`/plans/${id}`));
       const { faults, standard, bands } = await readPriceTable(this.#shell.desk, upload, sheet, seating, all);
       if (faults.length > 0) return faults;
+      updates.push({ sheet, plans, standard, bands });
+    }
+    for (const { sheet, plans, standard, bands } of updates) {
+      const { category_prices, seat_prices, ticket_types } = standard;
+      for (const id of plans) this.#standard.set(id, { category_prices, seat_prices, ticket_types });
       for (const [name, prices] of Object.entries(bands)) setBand(sheet, name, prices, standard);
     }
     return [];
   }
 
-  /** The form for entering the prices of each price band that the imported showings use.
+  /** The form for a price table, and for the prices of each band that the imported showings use.
    * @param {ScheduledShowing[]} showings @param {boolean} isIncomplete @param {() => unknown} checkAgain */
   bandsEditor(showings, isIncomplete, checkAgain) {
-    const banded = showings.filter(({ band, plan }) => band && this.#plans.has(plan));
-    if (banded.length === 0) return null;
+    const inKnownHalls = showings.filter(({ plan }) => this.#plans.has(plan));
+    if (inKnownHalls.length === 0) return null;
     const planOf = (/** @type {{plan: string}} */ { plan }) => /** @type {LoadedPlan} */ (this.#plans.get(plan));
     const errorArea = html("div", { class: "file-faults", role: "alert" });
     const importTable = async (/** @type {import("../plans/file-errors.js").Upload} */ upload) => {
-      const faults = await this.#importBands(upload, [...new Set(banded.map(({ plan }) => plan))]);
+      const faults = await this.#importBands(upload, [...new Set(inKnownHalls.map(({ plan }) => plan))]);
       if (faults.length === 0) await checkAgain();
       else errorArea.replaceChildren(fileErrorList(upload, faults, (answers) => importTable({ ...upload, answers })));
     };
     const { picker } = fileInput({ shell: this.#shell }, "band-prices", async (file) =>
       importTable({ name: file.name, bytes: await base64(file) }),
     );
-    const sheets = [...groupBy(banded, (showing) => planOf(showing).sheet)].map(([sheet, ofSheet]) => {
+    const sheets = [...groupBy(inKnownHalls, (showing) => planOf(showing).sheet)].map(([sheet, ofSheet]) => {
       const setCurrency = (/** @type {string} */ currency) => Object.assign(sheet, { currency });
-      const bands = new Set(ofSheet.map(({ band = "" }) => bandNamed(sheet, band)));
+      const bands = new Set(ofSheet.flatMap(({ band }) => (band ? bandNamed(sheet, band) : [])));
+      const halls = () => this.#described.filter((hall) => planOf(hall).sheet === sheet);
       return [
         html("p", {}, html("b", {}, shortList([...new Set(ofSheet.map(showingPlace))]))),
         !currencyOf(planOf(ofSheet[0]).prices) &&
@@ -177,6 +201,7 @@ export class PublishedHalls {
             selectInput("band-currency", currencies(sheet.currency), sheet.currency, setCurrency),
           ),
         ...[...bands].map((band) => bandFieldset(sheet, band, planOf(ofSheet[0]).categories)),
+        html("p", {}, priceTemplateButton(this.#shell, halls)),
       ];
     });
     return html(

@@ -2,13 +2,10 @@
 // Imports and copies showings in a published opening.
 
 import { ApiError, errorMessage } from "../shell/api-client.js";
-import { lazyDetails } from "../widgets/long-lists.js";
 import { html } from "../widgets/markup.js";
 import { formatDateTime, number } from "../localization/localization.js";
 import { PublishedHalls } from "./published-halls.js";
 import { rememberBands } from "../prices/remembered-bands.js";
-import { scheduleCopy } from "./schedule-copy.js";
-import { scheduleImport } from "./schedule-import.js";
 import { messages } from "./messages/schedule.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
@@ -35,8 +32,9 @@ const NEW_SHOWING_FIELDS = [
 /** @param {ScheduleLine} line @returns {Request} */
 function showingRequest({ change, showing, fields = [] }) {
   /** @type {Record<string, unknown>} */
-  const values = showing;
+  const values = { cancelled: false, ...showing };
   const path = `/showings/${showing.showing}`;
+  if (change === "removed") return { method: "PATCH", path, body: { cancelled: true } };
   // A removed field is sent as `{}`, which clears it. Only `titles` and `prices` can be removed.
   if (change === "changed")
     return { method: "PATCH", path, body: Object.fromEntries(fields.map((name) => [name, values[name] ?? {}])) };
@@ -73,7 +71,7 @@ async function sendAll(shell, opening, stages) {
 }
 
 /** @param {Shell} shell @returns {import("./schedule-preview.js").ScheduleTarget} */
-function publishedTarget(shell) {
+export function publishedTarget(shell) {
   const { opening } = shell;
   const halls = new PublishedHalls(shell);
   const zone = shell.zone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -89,8 +87,9 @@ function publishedTarget(shell) {
       /** @type {[string, number][]} */
       const taken = sales.showings.map((/** @type {any} */ { showing, booked, held }) => [showing, booked + held]);
       const sold = Object.fromEntries(taken.filter(([, seats]) => seats > 0));
+      const bookings = Object.fromEntries(sales.showings.map((/** @type {any} */ it) => [it.showing, it.bookings]));
       return {
-        programme: { halls: await halls.describe(current), showings: current, sold },
+        programme: { halls: await halls.describe(current), showings: current, sold, bookings },
         zone: current.some((showing) => showing.time_zone) ? undefined : zone,
       };
     },
@@ -98,7 +97,7 @@ function publishedTarget(shell) {
       halls.newHallForms(newHalls, checkAgain),
       halls.bandsEditor(
         lines.map(({ showing }) => showing),
-        faults.some(({ cause }) => cause === "unpriced-band"),
+        faults.some(({ cause }) => cause === "unpriced-band" || cause === "unpriced-hall"),
         checkAgain,
       ),
     ],
@@ -109,23 +108,18 @@ function publishedTarget(shell) {
       return outlastsSale && html("p", {}, messages.saleEndsEarlier(formatDateTime(closesAt, zone)));
     },
     async apply(lines) {
-      const [changed, added] = ["changed", "new"].map((kind) => lines.filter(({ change }) => change === kind));
+      const [removed, changed, added] = ["removed", "changed", "new"].map((kind) =>
+        lines.filter(({ change }) => change === kind),
+      );
       const plans = [...halls.added]
         .filter(([id]) => added.some(({ showing }) => showing.plan === id))
         .map(([id, { plan }]) => ({ method: "PUT", path: `/plans/${id}`, body: plan }));
       await rememberBands(opening, halls.bands());
-      if (await sendAll(shell, opening, [plans, changed.map(showingRequest), added.map(showingRequest)]))
-        shell.tell(messages.saved(units.showings(changed.length + added.length)));
+      // Cancel first, to leave a visitor the least time to book a showing that was just found unsold.
+      const stages = [removed.map(showingRequest), plans, changed.map(showingRequest), added.map(showingRequest)];
+      if (await sendAll(shell, opening, stages))
+        shell.tell(messages.saved(units.showings(removed.length + changed.length + added.length)));
       void shell.refresh();
     },
   };
-}
-
-/** The sections that import a schedule and copy showings. @param {Shell} shell */
-export function scheduleSections(shell) {
-  const target = publishedTarget(shell);
-  return [
-    lazyDetails({ id: "import-schedule" }, {}, messages.importTitle, () => scheduleImport(shell, target)),
-    lazyDetails({ id: "copy-schedule" }, {}, messages.copyTitle, () => scheduleCopy(shell, target, shell.showings)),
-  ];
 }

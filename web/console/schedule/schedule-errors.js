@@ -11,7 +11,9 @@ import { messages } from "./messages/schedule-causes.messages.js";
  */
 
 /** @param {string} cause @param {import("../plans/file-errors.js").Candidate} candidate */
-function answerLabel(cause, { value, label }) {
+function answerLabel(cause, { field, value, label }) {
+  if (Object.hasOwn(messages.fieldAnswers, field)) return messages.fieldAnswers[field] ?? label;
+  if (field === "only_hall") return label;
   if (cause === "unknown-schedule-column") return messages.columnAnswers[value.split("=")[0]] ?? label;
   if (cause === "which-date-order" || cause === "which-night") return formatDay(label);
   return messages.answers[value] ?? label;
@@ -35,10 +37,4 @@ function translated(error) {
 
 /** @param {import("../plans/file-errors.js").Upload} upload @param {FileError[]} errors
  * @param {(answers: Answers) => unknown} retry Checks the file again with these answers */
-export function scheduleErrorList(upload, errors, retry) {
-  const earlier = upload.answers?.schedule_columns ?? [];
-  return fileErrorList(upload, errors.map(translated), (answers) => {
-    const { schedule_columns: chosen } = answers;
-    return retry(typeof chosen === "string" ? { ...answers, schedule_columns: [...earlier, chosen] } : answers);
-  });
-}
+export const scheduleErrorList = (upload, errors, retry) => fileErrorList(upload, errors.map(translated), retry);

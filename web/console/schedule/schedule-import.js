@@ -2,19 +2,23 @@
 // Imports a schedule file into a draft or a published opening. The server parses the file and compares it with the
 // existing showings.
 
+import { bookedShowings, withDecision } from "./booked-showings.js";
 import { base64 } from "../widgets/draft-fields.js";
 import { ignoredText } from "../plans/file-errors.js";
 import { shortList } from "../widgets/long-lists.js";
-import { field, html } from "../widgets/markup.js";
+import { button, field, html } from "../widgets/markup.js";
+import { localizedTitle } from "../localization/localization.js";
 import { scheduleErrorList } from "./schedule-errors.js";
 import { schedulePreview } from "./schedule-preview.js";
 import { showingPlace } from "../../shared/showing-name.js";
+import { scheduleTemplateButton } from "./templates.js";
+import { messages as fileMessages } from "../plans/messages/plans.messages.js";
 import { messages } from "./messages/schedule.messages.js";
 
 /**
  * @typedef {import("./schedule-preview.js").ScheduleLine} ScheduleLine
  * @typedef {import("./schedule-preview.js").ScheduleTarget} ScheduleTarget
- * @typedef {import("../plans/file-errors.js").Upload & {removesOmitted?: boolean}} ScheduleUpload
+ * @typedef {import("../plans/file-errors.js").Upload} ScheduleUpload
  *
  * @typedef {object} ScheduleCheck
  * @property {ScheduleLine[]} lines The file's showings, and the opening's that it omits
@@ -25,20 +29,40 @@ import { messages } from "./messages/schedule.messages.js";
 
 /** The server's size limit for a schedule file. It is checked here too, so that a larger file is never uploaded. */
 const MAX_FILE_MB = 5;
+/** The errors that may mean that the file is laid out in a way that usher cannot read. */
+const LAYOUT_CAUSES = [
+  "not-a-schedule",
+  "unsupported-layout",
+  "missing-schedule-column",
+  "heading-between-rows",
+  "date-between-rows",
+  "bad-date",
+  "bad-time",
+];
 
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target @param {ScheduleUpload} upload
  * @returns {Promise<ScheduleCheck>} */
-async function checkSchedule(shell, target, { bytes, answers, removesOmitted }) {
+async function checkSchedule(shell, target, { bytes, answers }) {
   const { programme, zone } = await target.describe();
-  const options = { time_zone: zone, remove_omitted: removesOmitted, ...answers };
+  const options = { time_zone: zone, ...answers, remove_omitted: Boolean(answers?.remove_omitted) };
   const check = await shell.desk.command("POST", "/v1/schedule-checks", { schedule: bytes, options, programme });
   const hallNames = new Map([...programme.halls, ...check.new_halls].map(({ plan, name }) => [plan, name]));
   /** @type {(change: ScheduleLine["change"], showings: ScheduleLine["showing"][]) => ScheduleLine[]} */
   const linesOf = (change, showings) => showings.map((showing) => ({ change, showing }));
   const lines = [...check.showings, ...linesOf("removed", check.removed), ...linesOf("kept", check.not_in_file)];
-  for (const { showing } of lines) showing.hall = hallNames.get(showing.plan);
   const current = new Map(programme.showings.map((showing) => [showing.showing, showing]));
-  for (const line of lines) if (line.change === "changed") line.before = current.get(line.showing.showing);
+  const halls = new Map(programme.halls.map((hall) => [hall.plan, { ...hall, isDraft: target.isDraft }]));
+  const [sold, bookings] = [programme.sold, programme.bookings].map((counts) => new Map(Object.entries(counts ?? {})));
+  for (const line of lines) {
+    const { showing: id, plan } = line.showing;
+    line.showing.hall = hallNames.get(plan);
+    Object.assign(line, { before: current.get(id), hall: halls.get(plan) });
+    if (sold.has(id)) line.sales = { bookings: bookings.get(id) ?? 0, seats: sold.get(id) };
+  }
+  for (const { cause, values } of check.faults) {
+    const other = cause.startsWith("overlap-with") && programme.showings.find(({ title }) => title === values[0]);
+    if (other) values[0] = localizedTitle(other);
+  }
   const zones = [...new Set(programme.showings.flatMap(({ time_zone: known }) => known ?? []))];
   // If the opening has several time zones, the server cannot infer a new hall's zone, so offer the zones in use.
   for (const fault of check.faults)
@@ -52,34 +76,43 @@ async function checkSchedule(shell, target, { bytes, answers, removesOmitted }) 
   };
 }
 
-/** @param {ScheduleUpload} upload @param {ScheduleCheck} check @param {(upload: ScheduleUpload) => unknown} checkAgain */
-function removalCheckbox(upload, { lines, faults }, checkAgain) {
-  const omitsShowings =
-    lines.some(({ change }) => change === "kept") || faults.some(({ cause }) => cause === "overlap-with-existing");
-  if (!omitsShowings && !upload.removesOmitted) return null;
+/** What must not change between the preview and the import. It omits the counts of bookings, because sales go on. A
+ * showing's first booking still shows, as it changes what happens to that showing.
+ * @param {ScheduleCheck} check */
+const fingerprint = ({ lines, ...rest }) =>
+  JSON.stringify([rest, lines.map(({ change, showing, before, proposed }) => [change, showing, before, proposed])]);
+
+/** @param {ScheduleTarget} target @param {ScheduleLine[]} lines @param {boolean} isChecked
+ * @param {(isChecked: boolean) => unknown} onChange */
+function removalCheckbox({ isDraft }, lines, isChecked, onChange) {
+  if (!isChecked && !lines.some(({ change, sales }) => change === "kept" && !sales)) return null;
   const checkbox = html("input", {
     type: "checkbox",
+    id: "remove-omitted",
     name: "remove-omitted",
-    checked: upload.removesOmitted,
-    onchange: ({ target }) => checkAgain({ ...upload, removesOmitted: target.checked }),
+    checked: isChecked,
+    onchange: ({ target }) => onChange(target.checked),
   });
-  return html("label", { class: "tick" }, checkbox, " ", messages.removeOmitted);
+  return html("label", { class: "tick" }, checkbox, " ", isDraft ? messages.removeOmitted : messages.cancelOmitted);
 }
 
 /** @param {import("../shell/shell.js").Shell} shell @param {ScheduleTarget} target */
 export function scheduleImport(shell, target) {
   const result = html("div", { class: "step schedule-result", tabindex: -1 });
   let latestRequest = 0;
+  /** Has every answer so far, including those whose preview has not arrived yet. @type {ScheduleUpload} */
+  let latestUpload;
 
   function discard() {
     latestRequest += 1;
     result.replaceChildren();
   }
 
-  /** @param {ScheduleUpload} upload @param {ScheduleCheck} previewed */
-  async function apply(upload, previewed) {
+  /** @param {ScheduleCheck} previewed */
+  async function apply(previewed) {
+    const upload = latestUpload;
     const current = await checkSchedule(shell, target, upload);
-    if (JSON.stringify(current) !== JSON.stringify(previewed)) {
+    if (fingerprint(current) !== fingerprint(previewed)) {
       shell.tell(messages.previewOutdated, true);
       return show(upload, current);
     }
@@ -89,33 +122,52 @@ export function scheduleImport(shell, target) {
 
   /** @param {ScheduleUpload} upload @param {ScheduleCheck} check */
   function show(upload, check) {
-    const { lines, newHalls, ignored, faults } = check;
-    const errors = () => scheduleErrorList(upload, faults, (answers) => preview({ ...upload, answers }));
+    const [{ lines, newHalls, ignored, faults }, { answers = {} }] = [check, upload];
+    const errors = faults.filter(({ cause }) => cause !== "sold-showing");
+    const answer = (/** @type {import("../plans/file-errors.js").Answers} */ all) =>
+      preview({ ...upload, answers: all });
+    /** @type {import("./booked-showings.js").Decide} */
+    const decide = (id, decision) => answer(withDecision(latestUpload.answers ?? {}, id, decision));
+    const setRemoval = (/** @type {boolean} */ isOn) =>
+      answer({ ...latestUpload.answers, remove_omitted: isOn ? "true" : undefined });
+    const isRefused = errors.some(({ candidates, cause }) => !candidates && LAYOUT_CAUSES.includes(cause));
     const content = html(
       "div",
       {},
-      faults.length > 0 && html("div", { role: "alert" }, errors()),
-      target.remedies?.(check, () => preview(upload)),
-      target.isDraft && removalCheckbox(upload, check, preview),
-      faults.length === 0 &&
+      bookedShowings(lines, answers, target.zone, decide),
+      errors.length > 0 && html("div", { role: "alert" }, scheduleErrorList(upload, errors, answer)),
+      isRefused && html("p", {}, messages.tryTemplate),
+      removalCheckbox(target, lines, Boolean(answers.remove_omitted), setRemoval),
+      target.remedies?.(check, () => preview(latestUpload)),
+      errors.length === 0 && [
         schedulePreview(target, lines, {
           facts: [
             [messages.newHalls, shortList(newHalls.map(({ name, venue }) => showingPlace({ venue, hall: name })))],
             [messages.ignored, ignoredText(ignored)],
           ],
           confirm: messages.importShowings,
-          apply: () => apply(upload, check),
+          apply: () => apply(check),
           discard,
+          reinstate: (id) => decide(id, "change_showings"),
+          undecided: faults.length,
         }),
+        Object.keys(answers).length > 0 &&
+          html(
+            "p",
+            {},
+            button(fileMessages.chooseAgain, () => answer({}), { name: "choose-again" }),
+          ),
+      ],
     );
-    const hadFocus = result.contains(document.activeElement);
+    const focused = result.contains(document.activeElement) ? document.activeElement : null;
     result.replaceChildren(...content.childNodes);
-    if (hadFocus) result.focus({ preventScroll: true });
+    if (focused) (document.getElementById(focused.id) ?? result).focus({ preventScroll: true });
   }
 
   /** @param {ScheduleUpload} upload */
   async function preview(upload) {
     const request = ++latestRequest;
+    latestUpload = upload;
     const check = await checkSchedule(shell, target, upload);
     if (request === latestRequest) show(upload, check);
   }
@@ -158,6 +210,7 @@ export function scheduleImport(shell, target) {
       "div",
       { class: "fields dropzone" },
       field(messages.scheduleFile, picker),
+      scheduleTemplateButton(shell, target),
       html("small", {}, messages.columnsHint),
     ),
     result,

@@ -1,6 +1,8 @@
 // @ts-check
 // Shows what an import or a copy would do to an opening's showings, with the button that does it.
 
+import { salesText } from "./booked-showings.js";
+import { differences, priceDifference, priceText } from "./differences.js";
 import { groupBy } from "../widgets/group-by.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, definitionList, html, table } from "../widgets/markup.js";
@@ -15,11 +17,25 @@ import { units } from "../localization/messages/units.messages.js";
  * @typedef {Pick<import("../shell/shell.js").Showing, "showing" | "title" | "titles" | "starts_at" | "ends_at" | "time_zone" | "plan" | "hall" | "venue" | "region" | "prices" | "cancelled"> & {band?: string}} ScheduledShowing
  * @typedef {{plan: string, name: string, venue?: string}} NewHall
  *
+ * @typedef {import("../prices/fares.js").Prices} Prices
+ * @typedef {NewHall & {categories?: string[], prices?: Prices, bands?: Record<string, Prices>}} ProgrammeHall
+ * @typedef {ProgrammeHall & {isDraft: boolean}} PricedHall
+ *
+ * @typedef {object} Programme The `programme` of `POST /v1/schedule-checks`
+ * @property {ProgrammeHall[]} halls
+ * @property {ScheduledShowing[]} showings
+ * @property {Record<string, number>} [sold]
+ * @property {Record<string, number>} [bookings]
+ *
  * @typedef {object} ScheduleLine
  * @property {keyof typeof messages.changes} change
  * @property {ScheduledShowing} showing As it would be afterwards
  * @property {(keyof typeof messages.fields)[]} [fields] The fields that change
- * @property {ScheduledShowing} [before] A changed showing as it is now
+ * @property {ScheduledShowing} [before] The showing as it is now
+ * @property {ScheduledShowing} [proposed] The file's film and times, if they need a decision because seats are sold
+ * @property {{bookings: number, seats: number}} [sales] Set if seats are booked or held
+ * @property {boolean} [keeps_own_prices] Set if the showing does not get the price table's standard prices
+ * @property {PricedHall} [hall]
  * @property {ScheduledShowing} [original] The showing that this one is a copy of
  * @property {string} [local] The wall-clock time of a copy, if the clocks skip it
  *
@@ -28,7 +44,7 @@ import { units } from "../localization/messages/units.messages.js";
  * @property {boolean} isDraft
  * @property {() => Promise<ScheduledShowing[]>} showings
  * @property {(showing: ScheduledShowing) => string} hallOf Identifies the room that a showing occupies
- * @property {() => Promise<{programme: {halls: NewHall[], showings: ScheduledShowing[]}, zone?: string}>} describe
+ * @property {() => Promise<{programme: Programme, zone?: string}>} describe
  *   The `programme` for `POST /v1/schedule-checks`, and the time zone of the file's times unless each hall has its own
  * @property {(lines: ScheduleLine[], newHalls: NewHall[]) => unknown} apply
  * @property {(lines: ScheduleLine[]) => Content} [notes] Consequences to show in a preview
@@ -39,7 +55,7 @@ import { units } from "../localization/messages/units.messages.js";
 
 const PAGE_ROWS = 100;
 /** The kinds of change, in the preview's order. Conflicts come first, so that hundreds of new showings cannot hide
- * them.
+ * them. Only showings with bookings come before them.
  * @type {ScheduleLine["change"][]} */
 const CHANGES = [
   "overlap",
@@ -47,6 +63,7 @@ const CHANGES = [
   "removed",
   "changed",
   "sold",
+  "skipped",
   "cancelled",
   "kept",
   "new",
@@ -57,37 +74,43 @@ const CHANGES = [
 /** @param {ScheduleLine} line */
 export const isChange = ({ change }) => ["new", "changed", "removed"].includes(change);
 
-/** Names a field that changes, with its current value if that is short.
- * @param {keyof typeof messages.fields} name @param {ScheduledShowing | undefined} before @param {string} zone */
-function changedField(name, before, zone) {
-  /** @type {Record<string, string | null | undefined>} */
-  const values = {
-    title: before?.title,
-    starts_at: before && formatTime(before.starts_at, zone),
-    ends_at: before?.ends_at && formatTime(before.ends_at, zone),
-    venue: before?.venue,
-    band: before?.band,
-  };
-  const value = values[name];
-  return value ? messages.fieldWas(messages.fields[name], value) : messages.fields[name];
+/** @param {ScheduleLine["change"]} change @param {ScheduleTarget} target */
+const changeName = (change, { isDraft }) =>
+  change === "removed" && !isDraft ? messages.willBeCancelled : messages.changes[change];
+
+/** @param {ScheduleLine} line @param {string} zone */
+function details(line, zone) {
+  const { change, showing, before, hall } = line;
+  return [
+    salesText(line),
+    ...(change === "changed" && before
+      ? [...differences(before, showing, zone), ...priceDifference(before, showing, hall)]
+      : []),
+    change === "new" && priceText(showing, hall),
+    line.keeps_own_prices && messages.keepsOwnPrices(priceText(showing, hall)),
+  ].map((text) => text && html("small", {}, text));
 }
 
-/** @param {ScheduleLine} line @param {string} defaultZone */
-function row({ change, showing, fields = [], before, local }, defaultZone) {
-  const zone = showing.time_zone ?? defaultZone;
+/** @param {ScheduleLine} line @param {ScheduleTarget} target @param {(showing: string) => unknown} [reinstate] */
+function row(line, target, reinstate) {
+  const { change, showing, local } = line;
+  const zone = showing.time_zone ?? target.zone;
   const end = showing.ends_at ? `–${formatTime(showing.ends_at, zone)}` : "";
   return [
     local ? `${formatDay(local.slice(0, 10))} ${local.slice(11)}` : formatDateTime(showing.starts_at, zone) + end,
     [showingName(showing), showing.band && html("small", {}, showing.band)],
     [
-      messages.changes[change],
-      fields.length > 0 && html("small", {}, fields.map((name) => changedField(name, before, zone)).join(", ")),
+      html("div", {}, changeName(change, target)),
+      ...details(line, zone),
+      change === "cancelled" &&
+        reinstate &&
+        button(messages.reinstate, () => reinstate(showing.showing), { name: "reinstate" }),
     ],
   ];
 }
 
-/** @param {ScheduleLine[]} lines @param {string} zone */
-function linesTable(lines, zone) {
+/** @param {ScheduleLine[]} lines @param {(line: ScheduleLine) => Content[]} cells */
+function linesTable(lines, cells) {
   const area = html("div", { class: "schedule-lines" });
   const show = (/** @type {number} */ first) => {
     const page = lines.slice(first, first + PAGE_ROWS);
@@ -102,11 +125,7 @@ function linesTable(lines, zone) {
       );
     const headers = [messages.timeColumn, messages.showingColumn, messages.changeColumn];
     area.replaceChildren(
-      table(
-        messages.preview,
-        headers,
-        page.map((line) => row(line, zone)),
-      ),
+      table(messages.preview, headers, page.map(cells)),
       lines.length > PAGE_ROWS
         ? html(
             "p",
@@ -143,13 +162,23 @@ function overview(showings, zone) {
 /**
  * @param {ScheduleTarget} target
  * @param {ScheduleLine[]} lines
- * @param {{facts?: Content[][], confirm: (showings: string) => string, apply: () => unknown, discard: () => unknown}} options
+ * @param {object} options
+ * @param {Content[][]} [options.facts]
+ * @param {(showings: string) => string} options.confirm
+ * @param {() => unknown} options.apply
+ * @param {() => unknown} options.discard
+ * @param {(showing: string) => unknown} [options.reinstate]
+ * @param {number} [options.undecided] The number of showings with bookings that still need a decision
  */
-export function schedulePreview(target, lines, { facts = [], confirm, apply, discard }) {
+export function schedulePreview(target, lines, { facts = [], confirm, apply, discard, reinstate, undecided = 0 }) {
   const byChange = groupBy(lines, ({ change }) => change);
   const present = CHANGES.filter((change) => byChange.has(change));
   const changes = lines.filter(isChange);
-  const listed = present.flatMap((change) => (change === "unchanged" ? [] : (byChange.get(change) ?? [])));
+  const listed = present
+    .flatMap((change) => byChange.get(change) ?? [])
+    .filter((line) => line.change !== "unchanged" || line.keeps_own_prices)
+    .sort((a, b) => Number(!a.sales) - Number(!b.sales));
+  const repriced = changes.filter(({ fields = [] }) => fields.includes("prices") || fields.includes("band"));
   const incoming = changes.filter(({ change }) => change !== "removed").map(({ showing }) => showing);
   return html(
     "div",
@@ -158,16 +187,24 @@ export function schedulePreview(target, lines, { facts = [], confirm, apply, dis
       "p",
       { role: "status" },
       html("b", {}, changes.length === 0 && `${messages.nothingToChange} `),
-      present.map((change) => `${messages.changes[change]}: ${number(byChange.get(change)?.length ?? 0)}`).join(" · "),
+      present
+        .map((change) => `${changeName(change, target)}: ${number(byChange.get(change)?.length ?? 0)}`)
+        .join(" · "),
     ),
     definitionList([...overview(incoming, target.zone), ...facts]),
-    listed.length > 0 && linesTable(listed, target.zone),
+    listed.length > 0 && linesTable(listed, (line) => row(line, target, reinstate)),
+    repriced.length > 0 && html("p", {}, html("b", {}, messages.repriced(units.showings(repriced.length)))),
     target.notes?.(changes),
+    undecided > 0 && html("p", { class: "fault" }, messages.undecided(units.showings(undecided))),
     html(
       "p",
       { class: "acts" },
       changes.length > 0 &&
-        button(confirm(units.showings(changes.length)), apply, { class: "main", name: "apply-schedule" }),
+        button(confirm(units.showings(changes.length)), apply, {
+          class: "main",
+          name: "apply-schedule",
+          disabled: undecided > 0,
+        }),
       button(changes.length > 0 ? messages.cancel : messages.close, discard, { name: "discard-schedule" }),
     ),
   );

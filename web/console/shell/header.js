@@ -76,7 +76,7 @@ export function renderHeader(shell) {
           "a",
           {
             href: shell.link(screen),
-            accesskey: (index + 1) % 10,
+            accesskey: index < 10 && (index + 1) % 10,
             "data-screen": screen,
             "aria-current": screen === shell.screen && "page",
           },

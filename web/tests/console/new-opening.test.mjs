@@ -171,6 +171,7 @@ test("a draft lists its validation errors, survives a reload, and is published a
     payment: "none",
     only_while_seats_last: true,
     sold_until_s: 0,
+    cancel_until_s: 0,
     hold_for_s: 420,
     join: "claim",
     max_per_source: 10,

@@ -239,8 +239,7 @@ test("importing into a published opening adds showings and halls, and asks befor
   const context = await newContext(browser, DESKTOP);
   const page = await openConsole(context, service, { screen: "new-opening" });
   const [morning, evening] = await publishFriday(page, "live");
-  await goToScreen(page, "rules");
-  await page.click("#import-schedule summary");
+  await goToScreen(page, "programme");
   await chooseSchedule(page, [morning, evening]);
   await waitForText(page, ".schedule-preview", "Nothing to change. Unchanged: 2");
 
@@ -254,16 +253,20 @@ test("importing into a published opening adds showings and halls, and asks befor
     ["Paper Moons", "Hall 1", FRIDAY, "22:00", "24:00", "Late"],
   ];
   await chooseSchedule(page, rows);
-  await waitForText(page, "ul.fault", /Winter Train.*booked or held: 1.*no hall “Hall 2”.*band “Late”/s);
+  await waitForText(
+    page,
+    ".schedule-result",
+    /Winter Train → Another Film.*booked or held: 1.*no hall “Hall 2”.*band “Late”/s,
+  );
   await assertAccessibleEverywhere(page, "schedule-published");
-  await page.click(".answers [value=keep]");
-  await page.waitForSelector(".answers [value=keep]", { state: "detached" });
+  await page.check(".booked-showing [value=keep_showings]");
+  await page.waitForSelector(".booked-showing [value=keep_showings][checked]");
   await page.selectOption(".new-hall [name=same-as]", "hall-1");
   await page.waitForSelector(".new-hall", { state: "detached" });
   await fillBand(page, "Late", { Standard: "6", Prime: "7" });
   await page.click("[name=use-bands]");
   await waitForText(page, ".schedule-preview", "Changed: 1 · Has bookings, left as it is: 1 · New: 2");
-  await waitForText(page, ".schedule-lines", /start \(was \d\d:\d\d\)/);
+  await waitForText(page, ".schedule-lines", /start: 09:30 → 09:45/);
 
   // A colleague changes a showing between the preview and the import.
   await service.operate("PATCH", `live/showings/${(await publishedShowings("live", 2))[0].showing}`, { title: "Typo" });
@@ -298,8 +301,7 @@ test("a browser without stored bands imports them from a table, and a repeated w
   const [first, context] = [await newContext(browser, DESKTOP), await newContext(browser, KOREAN_PHONE)];
   const rows = await publishFriday(await openConsole(first, service, { screen: "new-opening" }), "copied");
   await closeContexts(first);
-  const page = await openConsole(context, service, { screen: "rules", opening: "copied" });
-  await page.click("#import-schedule summary");
+  const page = await openConsole(context, service, { screen: "programme", opening: "copied" });
   await chooseSchedule(page, rows);
   await waitForText(page, "ul.fault", "Morning 요금대에");
   await assertAccessibleEverywhere(page, "schedule-published-ko");
@@ -367,8 +369,7 @@ test("5,000 showings can be imported, edited and published, and a 5,001st is ref
   await publish(page);
   await publishedShowings("chain", 5_000);
 
-  await goToScreen(page, "rules");
-  await page.click("#import-schedule summary");
+  await goToScreen(page, "programme");
   await chooseSchedule(page, rows, headings);
   await waitForText(page, ".schedule-result", "Changed: 1 · Unchanged: 4,999");
   await chooseSchedule(page, [rows[0].with(3, dateAfter(FRIDAY, 20))], headings);

@@ -9,6 +9,9 @@ export const en = {
   skipHidden: "Skip hidden cells",
   readHidden: "Read hidden cells too",
   changesNothing: "It changes nothing",
+  areTicketTypes: "Yes, and so are all other lines",
+  skipLine: "No, skip this line",
+  allCategories: "All categories",
   ignoreOtherNotes: "Ignore all these notes",
   /** The answers offered when the import asks what a note, word or colour in a hall's file means.
    * @type {Record<string, string | undefined>} */

@@ -10,6 +10,9 @@ export const ko = {
   skipHidden: "숨긴 셀 빼고 읽기",
   readHidden: "숨긴 셀도 읽기",
   changesNothing: "판매와 관계없음",
+  areTicketTypes: "예, 다른 줄도 모두 권종입니다",
+  skipLine: "아니요, 이 줄은 건너뜁니다",
+  allCategories: "모든 등급",
   ignoreOtherNotes: "이런 메모 모두 무시",
   meanings: {
     blocked: "판매 안 함",

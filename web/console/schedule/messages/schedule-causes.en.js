@@ -10,16 +10,27 @@ export const en = {
     "unknown-schedule-column": "what is in the column “{0}”, such as “{1}”? It may change what is sold.",
     "empty-schedule-cell": "the cell under “{0}” is empty. Fill it in, or confirm what empty cells mean.",
     "heading-between-rows": "this row has empty cells under the heading in line {0}. Fill them in.",
+    "unsupported-layout": "the times under “{0}” cannot be assigned to a day, a hall and a start.",
+    "skipped-note":
+      "“{0}” is not a showing, but may change what is sold. Put it into the columns, or confirm that it changes nothing.",
+    "unread-comment":
+      "the comment “{0}” may change what is sold. Put it into the columns, or confirm that it changes nothing.",
+    "date-between-rows": "“{0}” looks like the date of the rows below it. Put the dates into a Date column.",
+    "which-hall": "the file has no hall column. Which hall are all its showings in?",
+    "date-in-title": "the file has no date column. Are all its showings on “{0}”?",
+    "one-end-for-several":
+      "the end “{0}” cannot apply to several starts. Write ranges like 10:00~11:50, or give a running time.",
+    "unknown-showing": "one of your answers is about a showing that has changed since. Choose again.",
     "bad-name": "“{0}” is not a valid name. Use up to {1} characters on one line.",
     "unknown-language": "the language of “{0}” is unclear. Head its column “English title” or “Korean title”.",
     "bad-date": "“{0}” is not a date. Write it like 2027-03-02.",
-    "bad-time": "“{0}” is not a time. Write it like 19:30, 7:30 PM or 25:10, with a row for each showing.",
+    "bad-time": "“{0}” is not a time. Write it like 19:30, 7:30 PM or 25:10, without a remark.",
     "bad-running-time": "“{0}” is not a running time. Write the minutes, like 120.",
     contradiction: "“{0}” and “{1}” contradict each other. Correct one of them.",
     "wrong-weekday": "{0} is not on the weekday in this row. Correct the date or the weekday.",
     "which-year": "“{0}” has no year. In which year is the first date?",
     "which-date-order": "which day is “{0}”?",
-    "which-night": "“{0}” follows later showings of the same date. On which day is it?",
+    "which-night": "“{0}” has a start after midnight. On which day is it?",
     "morning-or-evening": "“{0}” can be morning or evening. Write it like 07:30, 19:30 or 7:30 PM.",
     "end-before-start": "the end “{0}” is not after the start “{1}”.",
     "skipped-time": "{0} does not exist, because the clocks go forward. Correct the time.",
@@ -31,9 +42,10 @@ export const en = {
     "unpriced-hall": "“{0}” has seats without a price.",
     "showing-twice": "line {0} has the same hall and start. Remove or correct one of them.",
     overlap: "this showing overlaps the one in line {0}, in the same hall.",
-    "overlap-with-existing":
-      "this showing overlaps “{0}” at {1}, which is not in the file. Move or remove one of them.",
-    "sold-showing": "this row changes the film or the start of “{0}” at {1}. Seats booked or held: {2}.",
+    "overlap-with-existing": "this showing overlaps “{0}” at {1}, which is not in the file.",
+    "overlap-with-kept":
+      "this showing overlaps “{0}” at {1}, which stays as it is. Move or cancel that one first, or skip this one.",
+    "sold-showing": "“{0}” at {1} would become “{3}” at {4}. Bookings: {5}.",
   },
   /** @type {Record<string, string | undefined>} */
   roles: { film: "film", hall: "hall", date: "date", start: "start time" },
@@ -42,7 +54,11 @@ export const en = {
     ignore: "Ignore it",
     band: "Price band",
     venue: "Venue",
+    hall: "Hall",
+    start: "More start times",
     end: "End time",
+    "running-time": "Running time",
+    format: "Format, added to the title",
     "translated-title": "Translated title",
   },
   /** @type {Record<string, string | undefined>} */
@@ -51,7 +67,12 @@ export const en = {
     "repeat-with-band": "Also repeat the price band",
     first: "Before the clocks go back",
     second: "After the clocks go back",
-    keep: "Leave all showings with bookings as they are",
-    change: "Change them all, with their bookings",
+  },
+  /** The answers that are the same whatever their value, by request field. @type {Record<string, string | undefined>} */
+  fieldAnswers: {
+    skip_notes: "It changes nothing",
+    only_date: "Yes, all on that day",
+    keep_showings: "Skip this showing",
+    remove_omitted: "Remove the unsold showings that the file omits",
   },
 };

@@ -3,13 +3,19 @@
 
 export const en = {
   importTitle: "Import a schedule",
-  scheduleFile: "Schedule (CSV or xlsx), with a row for each showing",
-  columnsHint: "Columns: Film, Hall, Date, Start. Optional: End, Venue, Korean title, Band. You see a preview first.",
+  scheduleFile: "Schedule (CSV or xlsx)",
+  columnsHint:
+    "Columns: Film, Date, and one or several start times. Optional: Hall, End, Venue, Korean title, Format, Band. You see a preview first.",
+  scheduleTemplate: "Download the schedule as a template",
+  priceTemplate: "Download the prices as a template",
+  tryTemplate: "If this file’s layout cannot be read, download the template above and fill it in.",
+  reason: "Reason for the next import or copy",
   /** @param {string} file @param {number} megabytes */
   fileTooLarge: (file, megabytes) => `${file} is larger than ${megabytes} MB, the limit for a schedule.`,
   /** @param {string} file */
   reading: (file) => `Reading ${file}…`,
   removeOmitted: "Remove the showings that the file omits in its halls and on its days",
+  cancelOmitted: "Cancel the unsold showings that the file omits in its halls and on its days",
   newHalls: "New halls",
   ignored: "Ignored",
   /** @param {string} showings */
@@ -36,6 +42,7 @@ export const en = {
     changed: "Changed",
     removed: "Removed",
     unchanged: "Unchanged",
+    skipped: "Skipped, as you chose",
     kept: "Not in the file, kept",
     sold: "Has bookings, left as it is",
     cancelled: "Stays cancelled",
@@ -51,9 +58,25 @@ export const en = {
     venue: "venue",
     prices: "prices",
     band: "price band",
+    cancelled: "state",
   },
-  /** @param {string} field @param {string} value */
-  fieldWas: (field, value) => `${field} (was ${value})`,
+  willBeCancelled: "To be cancelled",
+  reinstate: "Put back on sale",
+  isCancelled: "cancelled",
+  isOnSale: "on sale",
+  noValue: "none",
+  standardBand: "standard",
+  pricesReset: "prices reset to the standard",
+  /** @param {string} prices */
+  keepsOwnPrices: (prices) => `Keeps its own prices, as the file names no band: ${prices}`,
+  /** @param {string} bookings @param {string} seats */
+  sales: (bookings, seats) => `Bookings: ${bookings}. Seats booked or held: ${seats}.`,
+  /** @param {string} showings */
+  repriced: (showings) => `This changes the prices of ${showings}. Existing bookings keep theirs.`,
+  bookedTitle: "Changes to showings with bookings",
+  decisions: { keep_showings: "Leave it as it is", change_showings: "Change it, with its bookings" },
+  /** @param {string} showings */
+  undecided: (showings) => `Decide about ${showings} with bookings first.`,
   nothingToChange: "Nothing to change.",
   period: "Period",
   timeZone: "Time zone",
@@ -72,14 +95,14 @@ export const en = {
   previewOutdated: "Something changed since the preview, so nothing was saved. Check the new preview.",
   /** @param {string} time */
   saleEndsEarlier: (time) =>
-    `The sale ends on ${time}, before some of these showings. You can extend it under “Title, poster and times”.`,
+    `The sale ends on ${time}, before some of these showings. You can extend it in Rules, under “Title, poster and times”.`,
 
   /** @param {string} hall */
   addHall: (hall) => `Add ${hall}`,
   sameHallAs: "Same layout and prices as",
   useHallFiles: "Use these files",
-  bandPrices: "Prices of the bands",
-  bandTable: "Type them below, or upload a price table with a band column",
+  bandPrices: "Prices",
+  bandTable: "Price table (CSV or xlsx), with the standard prices and any bands",
   currency: "Currency",
   useBandPrices: "Preview with these prices",
 

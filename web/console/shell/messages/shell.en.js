@@ -16,6 +16,7 @@ export const en = {
   doorScreen: "Door",
   webhooksScreen: "Webhooks",
   reportScreen: "Report",
+  programmeScreen: "Programme",
   rulesScreen: "Rules",
   keysScreen: "Keys",
   sourcesScreen: "Sources",

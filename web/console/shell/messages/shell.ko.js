@@ -17,6 +17,7 @@ export const ko = {
   doorScreen: "입장 확인",
   webhooksScreen: "웹훅",
   reportScreen: "보고서",
+  programmeScreen: "시간표",
   rulesScreen: "규칙",
   keysScreen: "접속 키",
   sourcesScreen: "접속지",
