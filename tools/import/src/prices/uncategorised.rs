@@ -83,7 +83,10 @@ fn check_types(layout: &PriceLayout<'_>, mapping: &TableMapping) -> Result<(), I
         if bands::is_band_name(cell) {
             return Err(ImportError::new(Cause::BandAmongTypes, &[&cell]).at_line(row.line));
         }
-        let is_doubtful = !cell.is_empty() && (!is_known_type(cell) || mentions(cell, FORMAT_WORDS));
+        // `2 adults` is the price of a pair, while `65+ Senior` has an age.
+        let is_bundle = cell.split(' ').next().is_some_and(|count| matches!(count.parse::<u8>(), Ok(2..10)));
+        let is_doubtful =
+            !cell.is_empty() && (!is_known_type(cell) || is_bundle || mentions(cell, FORMAT_WORDS));
         if is_doubtful && mapping.type_column.is_none() {
             let label = "yes, and so are all other lines";
             let accept = MappingCandidate::new(MappingField::TypeColumn, column.index + 1, label);

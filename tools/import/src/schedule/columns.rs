@@ -119,12 +119,17 @@ impl<'a> Columns<'a> {
             && (headings::is_plural(self.headings.cell(left)) || is_unheaded(left) || is_unheaded(at + 1))
     }
 
+    /// Returns whether there is no column of starts yet, or the first has the same heading.
+    fn repeats_first_start(&self, heading: &str) -> bool {
+        self.starts.first().is_none_or(|first| name_key(self.headings.cell(*first)) == name_key(heading))
+    }
+
     fn detected_role(&self, at: usize) -> Option<Role> {
         let heading = self.headings.cell(at);
         let has_heading =
             |role| (0..self.samples.len()).any(|other| heading_role(self.headings.cell(other)) == Some(role));
         let is_start = self.has_times(at)
-            && (headings::may_head_starts(heading)
+            && ((heading_role(heading) != Some(Role::Start) && headings::may_head_starts(heading))
                 || self.continues_starts(at)
                 || (self.is_day(at) && !has_heading(Role::Date)));
         match heading_role(heading) {
@@ -142,6 +147,12 @@ impl<'a> Columns<'a> {
                 None
             }
             _ if is_start => Some(Role::Start),
+            // Beside `Start`, a column headed `Time` may be the opening of the doors or the running time.
+            Some(Role::Start)
+                if !headings::is_numbered_start(heading) && !self.repeats_first_start(heading) =>
+            {
+                None
+            }
             None if self.samples[at].iter().all(|cell| headings::is_format(cell)) => Some(Role::Format),
             role => role,
         }

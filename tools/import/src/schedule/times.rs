@@ -144,7 +144,10 @@ pub(super) fn local_times(
         *latest = entry.start.minutes.max(*latest);
         let is_next_day = match options.night_times {
             Some(choice) => choice == NightTimes::NextDay && entry.start.minutes < DAY_START_MINUTES,
-            None if may_be_next_day && (is_24_hours || entry.start.style != ClockStyle::Unknown) => {
+            None if may_be_next_day
+                && !entry.is_out_of_order
+                && (is_24_hours || entry.start.style != ClockStyle::Unknown) =>
+            {
                 let choices = [("next-day", date.saturating_add(1.day())), ("same-day", date)];
                 let error =
                     question(Cause::WhichNight, &[&entry.start_text], MappingField::NightTimes, choices);

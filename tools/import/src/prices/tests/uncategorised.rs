@@ -67,6 +67,7 @@ fn a_row_that_may_not_be_a_ticket_type_is_not_put_on_sale() {
     );
     assert_eq!(read(ONE_CATEGORY, table("3D glasses,2"), "--ignore-column line:3"), "plan 14");
     assert_eq!(read(ONE_CATEGORY, table("Film club,8"), "--type-column 1"), "plan 14/8");
+    assert!(read(ONE_CATEGORY, table("2 adults,25"), "").starts_with("TypeOrOther"));
     assert_eq!(read(ONE_CATEGORY, table("Matinee,8"), ""), "BandAmongTypes");
     assert_eq!(read(ONE_CATEGORY, "Category,Adult,Child\nStandrad,14,9", ""), "UnknownName");
     assert_eq!(read(TWO_CATEGORIES, table("Prime,20"), ""), "UnknownName");

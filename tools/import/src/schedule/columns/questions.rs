@@ -6,7 +6,7 @@ use super::Columns;
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 use crate::prices::mentions_band;
-use crate::schedule::headings::{Role, heading_role, role_name};
+use crate::schedule::headings::{Role, is_numbered_start, role_name};
 use crate::schedule::names::{is_numbered_hall, name_key};
 use crate::schedule::{Programme, cells, question};
 use crate::sheet::is_hangul;
@@ -51,8 +51,7 @@ impl Columns<'_> {
         // hall.
         let is_unreadable = |at: &&usize| {
             self.has_times(**at)
-                && (self.names_day_or_hall(**at)
-                    || heading_role(self.headings.cell(**at)) == Some(Role::Start))
+                && (self.names_day_or_hall(**at) || (self.has(Role::End) && self.is_further_start(**at)))
         };
         if let Some(at) = unknown.iter().find(is_unreadable) {
             return vec![ImportError::new(Cause::UnsupportedLayout, &[&self.label(*at)])];
@@ -70,6 +69,12 @@ impl Columns<'_> {
             return vec![self.ask_for(Role::Hall, [at].into_iter())];
         }
         unknown.iter().map(|at| self.ask_about(*at, programme)).collect()
+    }
+
+    /// Returns whether the heading repeats or numbers the starts, as in `Start,End,Start,End`.
+    fn is_further_start(&self, at: usize) -> bool {
+        let heading = self.headings.cell(at);
+        is_numbered_start(heading) || (self.has(Role::Start) && self.repeats_first_start(heading))
     }
 
     fn names_day_or_hall(&self, at: usize) -> bool {

@@ -27,6 +27,7 @@ fn times_across_the_columns_or_in_one_cell_are_separate_showings() {
         "날짜,상영관,영화,회차\n2027-03-14,1관,A,10시 13시 19시 30분",
         "날짜,상영관,영화,상영시간\n2027-03-14,1관,A,\"오전 10:00\n오후 1:00\n오후 7:30\"",
         "Date,Hall,Film,Show 1,2nd show,Time 3\n2027-03-14,1,A,10am,1 PM,7:30p\nTotal,,,1,1,1",
+        "Date,Hall,Film,Time,Time,Time\n2027-03-14,1,A,10:00,13:00,19:30",
         "Date,Hall,Film,Matinee,Evening\n2027-03-14,1,A,10:00 / 13:00,19:30",
         "Date,Hall,Film,Showtimes\n2027-03-14,1,A,\"10:00a, 1:00p, 7:30p\"",
         "Date,Hall,Film,Times\n2027-03-14,1,A,10:00~12:00 13:00~15:00 19:30~21:30",
@@ -42,6 +43,8 @@ fn times_that_could_mean_something_else_are_refused_or_asked_about() {
     for (file, expected) in [
         (row("Times", "11:00 1:45 7:15 PM"), "2 MorningOrEvening"),
         (row("Times", "11:00 12:30 10:15"), "2 MorningOrEvening"),
+        (row("Times", "12:00 2:30 19:00"), "2 MorningOrEvening"),
+        (row("Time,Start", "18:30,19:00"), "1 UnknownScheduleColumn"),
         (row("Times", "09:30 7:30"), "2 MorningOrEvening"),
         (row("Times", "10:00 19:00(GV)"), "2 BadTime"),
         (row("Times,End", "10:00 19:00,21:00"), "2 OneEndForSeveral"),
