@@ -40,7 +40,8 @@ output "rotation" {
 output "postgres" {
   description = "RDS's daily backup window, and its weekly maintenance window."
   value = {
-    backup      = "${local.at[2].time}-${local.at[3].time}"
+    # Half an hour, so that it does not touch the maintenance window, which could count as an overlap.
+    backup      = format("%02d:00-%02[1]d:30", local.at[2].hour)
     maintenance = "${local.at[3].day}:${local.at[3].time}-${local.at[4].day}:${local.at[4].time}"
   }
 }

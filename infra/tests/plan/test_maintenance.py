@@ -17,10 +17,10 @@ WEEK = 7 * 24
 
 
 def hours_of_window(window: str) -> set[int]:
-    """The hours since Monday 00:00 of a weekly (ddd:hh:00-ddd:hh:00) or daily (hh:00-hh:00) window."""
-    (first_day, first), (last_day, last) = re.findall(r"(?:([a-z]{3}):)?(\d\d):00", window)
-    if not first_day:
-        return {(24 * day + int(first) + it) % WEEK for day in range(7) for it in range((int(last) - int(first)) % 24)}
+    """The hours since Monday 00:00 of a weekly (ddd:hh:00-ddd:hh:00) or daily (hh:00-hh:30) window."""
+    if daily := re.fullmatch(r"(\d\d):00-\1:30", window):
+        return {24 * day + int(daily[1]) for day in range(7)}
+    [(first_day, first, last_day, last)] = re.findall(r"^([a-z]{3}):(\d\d):00-([a-z]{3}):(\d\d):00$", window)
     start, end = 24 * DAYS.index(first_day) + int(first), 24 * DAYS.index(last_day) + int(last)
     return {(start + it) % WEEK for it in range((end - start) % WEEK)}
 
