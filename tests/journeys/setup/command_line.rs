@@ -61,6 +61,7 @@ const EXIT_CASES: &[ExitCase] = &[
     ("verify-draw", "--draw absent.json --cohort absent.bin", None, 2, "absent.json"),
     ("plan check", "absent.csv", None, 1, "absent.csv"),
     ("schedule import", "absent.csv --draft absent.json", Some(1), 1, "absent.json"),
+    ("schedule template", "tables --draft absent.json", Some(1), 1, "absent.json"),
     ("log copy", "--from data --to backup.usher", Some(1), 1, NO_LOG),
     ("subjects list", "", Some(1), 1, NO_LOG),
     ("subjects destroy", "--opening a", Some(1), 1, NO_LOG),
