@@ -146,6 +146,7 @@ struct WriterInfo {
     taken_over_at: Timestamp,
     is_legacy_release: bool,
     is_before_0_4: bool,
+    is_before_0_5: bool,
 }
 
 impl WriterInfo {
@@ -159,10 +160,10 @@ impl WriterInfo {
     }
 }
 
-/// Returns whether `version` is a release before 0.4.0. Returns false if it is not three numbers.
-fn is_before_0_4(version: &str) -> bool {
+/// Returns whether `version` is a release before 0.`minor`.0. Returns false if it is not three numbers.
+fn is_before_minor(version: &str, minor: u64) -> bool {
     let numbers: Result<Vec<u64>, _> = version.split('.').map(str::parse).collect();
-    matches!(numbers.as_deref(), Ok([0, ..4, _]))
+    matches!(numbers.as_deref(), Ok([0, own, _]) if *own < minor)
 }
 
 /// Checks the events of any number of openings against the rules, and collects violations.
@@ -190,7 +191,7 @@ impl RuleChecker {
         let is_new_false_claim =
             !std::mem::replace(&mut tracked.is_claim_disproved, is_false_claim) && is_false_claim;
         let writer = if is_false_claim {
-            WriterInfo { is_legacy_release: false, is_before_0_4: false, ..writer }
+            WriterInfo { is_legacy_release: false, is_before_0_4: false, is_before_0_5: false, ..writer }
         } else {
             writer
         };
@@ -223,7 +224,8 @@ impl RuleChecker {
     pub fn set_writer_version(&mut self, partition: Partition, version: &str) {
         let writer = self.writers_by_partition.entry(partition).or_default();
         writer.is_legacy_release = version == LEGACY_VERSION;
-        writer.is_before_0_4 = is_before_0_4(version);
+        writer.is_before_0_4 = is_before_minor(version, 4);
+        writer.is_before_0_5 = is_before_minor(version, 5);
     }
 
     /// Returns the number of events that were checked against the smaller rule set of releases 0.1.0 and 0.2.0.

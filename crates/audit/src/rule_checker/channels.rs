@@ -14,7 +14,12 @@ impl SaleState {
         }
         let is_public = self.policy.join == Join::Anyone && self.policy.groups.is_empty();
         check.require(self.state == OpeningState::Open && is_public, "a sale that is open to everyone");
-        check.require(self.tickets.present_by_number.is_empty(), "that no visitor is waiting");
+        let is_anyone_waiting = if check.is_before_0_5 {
+            !self.tickets.present_by_number.is_empty()
+        } else {
+            self.next_in_turn(self.newest_offer(check.at)).next().is_some()
+        };
+        check.require(!is_anyone_waiting, "that no visitor is waiting");
         let choosing = self.tickets.window_places.len().saturating_sub(self.holds.visitors_with_holds);
         let available = self.seats.showings.iter().map(|shown| shown.available_count(&self.policy, check.at));
         check.require(

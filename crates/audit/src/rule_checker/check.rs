@@ -78,6 +78,9 @@ pub(super) struct EventCheck<'a> {
     /// recent heartbeat but was not yet away. They also ignored reserved wheelchair spaces when they limited admissions
     /// to the number of free seats.
     pub(super) is_before_0_4: bool,
+    /// Whether a release before 0.5.0 wrote the event. Those releases also kept sales channels waiting for visitors who
+    /// were being skipped.
+    pub(super) is_before_0_5: bool,
     /// Whether the event admitted too few visitors, and was accepted only because a release before 0.4.0 may have
     /// paused the next visitor's heartbeats.
     pub(super) is_excused_by_heartbeat_pause: bool,
@@ -90,13 +93,14 @@ pub(super) struct EventCheck<'a> {
 impl<'a> EventCheck<'a> {
     pub(super) fn new(fact: RecordedEvent<'a>, writer: WriterInfo, totals: &'a mut AuditTotals) -> Self {
         let (at, actor_kind) = (fact.event.at(), ActorKind::parse(fact.actor));
-        let WriterInfo { is_legacy_release, is_before_0_4, .. } = writer;
+        let WriterInfo { is_legacy_release, is_before_0_4, is_before_0_5, .. } = writer;
         Self {
             recorded: fact,
             at,
             actor_kind,
             is_legacy_release,
             is_before_0_4,
+            is_before_0_5,
             is_excused_by_heartbeat_pause: false,
             totals,
             named_violations: Vec::new(),

@@ -5,8 +5,9 @@ use usher_events::ids::{Actor, Ticket};
 use usher_opening::{Command, ShowingPatch};
 use usher_testing::simulated_sale::{ScriptedSale, evening_showing, staff};
 
-use crate::report_statements::assert_contains_all;
-use crate::{explain_ticket, valid_history};
+use crate::channels::sell_through_channel;
+use crate::report_statements::{assert_contains_all, join_and_enter};
+use crate::{explain_ticket, valid_history, violated_rules};
 
 /// Builds a sale with two visitors inside, of whom the first holds `taken`. Also returns the second one's ticket.
 fn sale_with_held_seats(taken: &str) -> (ScriptedSale, Ticket) {
@@ -70,4 +71,19 @@ fn a_turn_that_expires_in_a_sold_out_sale_says_that_the_seats_ran_out() {
     let [english, korean] = explain_ticket(&sale.log, &ticket);
     assert_contains_all(&english, &["The seats ran out during this turn."]);
     assert_contains_all(&korean, &["차례 중에 좌석이 모두 나갔습니다."]);
+}
+
+#[test]
+fn a_channel_may_sell_seats_that_the_only_waiting_visitor_declined_from_release_0_5_0_on() {
+    let audit = |version| {
+        let mut sale = ScriptedSale::new(json!({"only_while_seats_last": true}));
+        sale.take_over_as(version);
+        sale.advance_to(1);
+        let ticket = join_and_enter(&mut sale, 1);
+        sale.submit(Actor::Visitor(ticket), Command::Decline { ticket });
+        sell_through_channel(&mut sale, "kiosk-1", "A1");
+        violated_rules(&sale.log).1
+    };
+    assert_eq!(audit("0.5.0"), "");
+    assert!(audit("0.4.0").contains("that no visitor is waiting"));
 }

@@ -35,7 +35,7 @@ impl Opening {
 
     /// The latest [`Round`] in which a seat that is still on offer was freed. Visitors who were requeued in a later
     /// round have seen all free seats.
-    pub(super) fn newest_offer(&self, now: Timestamp) -> Round {
+    pub(crate) fn newest_offer(&self, now: Timestamp) -> Round {
         if self.queue.skips().have_expired(now) {
             return Round::LAST;
         }

@@ -112,6 +112,21 @@ fn a_visitor_who_declines_is_skipped_only_while_no_other_seat_is_free() {
 }
 
 #[test]
+fn a_channel_may_take_seats_that_every_waiting_visitor_has_declined_until_another_seat_is_freed() {
+    let take = || hold(9, Ticket::for_channel("kiosk-1").unwrap(), &["B2"]);
+    let waiting = Refusal::VisitorsFirst { reason: "visitors-waiting" };
+    let mut sale = two_seats_left(seven_seat_schedule());
+    sale.execute(Command::Decline { ticket: BEN });
+    sale.execute(Command::Decline { ticket: CAT });
+    sale.when(take()).then_refused(waiting.clone());
+    assert_eq!(admitted_at(&mut sale, 4), [DAN]);
+    sale.execute(Command::Decline { ticket: DAN });
+    sale.when(take()).then_accepted();
+    sale.execute(cancel_seat(1, "A1"));
+    sale.when(take()).then_refused(waiting);
+}
+
+#[test]
 fn a_requeued_visitor_who_was_waitlisted_returns_to_the_waitlist() {
     let mut sale = ben_took_both();
     let listed = |at| VisitorsRequeued { at, waiting: Vec::new(), waitlisted: vec![CAT], skipped: true };
