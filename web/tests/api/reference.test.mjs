@@ -55,3 +55,21 @@ for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE }))
     await closeContexts(context);
   });
 }
+
+test("the reference lists each operation once, starts with a purchase, and links to shared operations", async () => {
+  const { context, page } = await openReference(DESKTOP);
+  await page.waitForSelector(".opblock");
+  const api = await (await fetch(`${service.base}/openapi.json`)).json();
+  const ids = await page.locator(".opblock").evaluateAll((all) => all.map(({ id }) => id.split("-").at(-1)));
+  const described = Object.values(api.paths).flatMap((methods) => Object.values(methods));
+  assert.deepEqual(ids.toSorted(), described.map(({ operationId }) => operationId).toSorted());
+  assert.equal(
+    ids.slice(0, 12).join(" "),
+    "status join ticket presence enter showings plan seats hold start confirm code",
+  );
+
+  await page.click('#operations-tag-Sales_channels a[href$="-confirm"]');
+  await page.waitForSelector("#operations-Booking_frontends-confirm:target");
+  await screenshot(page.locator("#operations-tag-Sales_channels"), "reference-channels");
+  await closeContexts(context);
+});

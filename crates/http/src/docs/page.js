@@ -4,8 +4,9 @@
 
 /** @typedef {{name: string, description: string}} Reader */
 /** @typedef {{name: string, status: number, cause: string, remedy: string}} ProblemType */
+/** @typedef {{getIn(path: string[]): string}} SwaggerOperation */
 /** @typedef {{bearer?: string[]}} Requirement */
-/** @typedef {{tags: string[], description?: string, security?: Requirement[], "x-readers": string[]}} Operation */
+/** @typedef {{operationId: string, summary: string, tags: string[], description?: string, security?: Requirement[], "x-readers": string[]}} Operation */
 /**
  * @typedef {{$ref?: string, type?: string | string[], format?: string, description?: string, enum?: string[],
  *   properties?: Record<string, Schema>, required?: string[], items?: Schema, additionalProperties?: Schema,
@@ -22,6 +23,22 @@
  */
 
 const { SwaggerUIBundle, trustedTypes } = /** @type {Globals} */ (/** @type {unknown} */ (globalThis));
+
+/** The operations of a purchase, in the order in which a frontend calls them. They come first in their group. */
+const PURCHASE = [
+  "status",
+  "join",
+  "ticket",
+  "presence",
+  "enter",
+  "showings",
+  "plan",
+  "seats",
+  "hold",
+  "start",
+  "confirm",
+  "code",
+];
 
 /** Names an operation's credentials, which Swagger UI shows only as a padlock. @param {Operation} operation */
 function describeCredentials({ security = [{}] }) {
@@ -89,11 +106,30 @@ function schemaSection([name, schema]) {
   return [heading, element("p", (schema.description ?? "") + values), table];
 }
 
+/** Adds links to the operations that a group may call, but that are listed in another. @param {Reader} reader */
+function withSharedOperations({ name, description }) {
+  const links = operations
+    .filter((operation) => operation["x-readers"].indexOf(name) > 0)
+    .map(({ summary, tags, operationId }) => {
+      const id = `operations-${tags[0].replaceAll(" ", "_")}-${operationId}`;
+      return `[${summary.replace(/\.$/, "")}](#${id})`;
+    });
+  return { name, description: links.length > 0 ? `${description}\n\nListed above: ${links.join(" · ")}` : description };
+}
+
+/** Sorts a purchase's steps first, and signing keys last. @param {SwaggerOperation} operation */
+function rank(operation) {
+  const step = PURCHASE.indexOf(operation.getIn(["operation", "operationId"]));
+  return step >= 0 ? step : PURCHASE.length + Number(operation.getIn(["path"]).startsWith("/.well-known/"));
+}
+
 /** @type {Description} */
 const api = await (await fetch("openapi.json")).json();
 const readers = api["x-readers"];
-for (const operation of Object.values(api.paths).flatMap((methods) => Object.values(methods))) {
-  operation.tags = operation["x-readers"];
+const operations = Object.values(api.paths).flatMap((methods) => Object.values(methods));
+// Each operation appears once, in its first group. Its other groups link to it.
+for (const operation of operations) {
+  operation.tags = operation["x-readers"].slice(0, 1);
   operation.description = `${operation.description ?? ""}\n\n${describeCredentials(operation)}`;
 }
 
@@ -102,7 +138,8 @@ for (const operation of Object.values(api.paths).flatMap((methods) => Object.val
 trustedTypes?.createPolicy("default", { createHTML: (html) => html });
 SwaggerUIBundle({
   dom_id: "#viewer",
-  spec: { ...api, tags: readers },
+  spec: { ...api, tags: readers.map(withSharedOperations) },
+  operationsSorter: (/** @type {SwaggerOperation} */ a, /** @type {SwaggerOperation} */ b) => rank(a) - rank(b),
   // Scroll to the URL's fragment now, because its element did not exist yet when the browser looked for it.
   onComplete: () => requestAnimationFrame(() => document.getElementById(location.hash.slice(1))?.scrollIntoView()),
   defaultModelExpandDepth: 2,
@@ -111,6 +148,19 @@ SwaggerUIBundle({
   // Turn off Swagger UI's validator, which would send the description's URL to swagger.io.
   validatorUrl: null,
 });
+
+// Swagger UI would open such a link in a new tab, and collapse the group whose description contains it.
+addEventListener(
+  "click",
+  (event) => {
+    const anchor = event.target instanceof Element ? event.target.closest(".opblock-tag small a") : null;
+    if (!anchor) return;
+    event.preventDefault();
+    event.stopPropagation();
+    location.hash = anchor.getAttribute("href") ?? "";
+  },
+  { capture: true },
+);
 
 const readerLinks = readers.map(({ name }) => link(`operations-tag-${name.replaceAll(" ", "_")}`, name));
 document
