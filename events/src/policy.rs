@@ -50,32 +50,32 @@ pub const TICKET_CEILING: u32 = 16_000_000;
 pub struct Policy {
     /// Maximum number of visitors admitted or inside the seat window at once.
     #[garde(range(min = 1, max = 1_000_000))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 200))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 200, minimum = 1, maximum = 1_000_000))]
     pub capacity: u32,
     /// Maximum admissions per minute, evenly spread. If null, only the capacity applies.
     #[garde(inner(range(min = 1, max = 1_000_000)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600, minimum = 1, maximum = 1_000_000))]
     pub admissions_per_minute: Option<u32>,
     /// Seconds an admitted visitor has to enter.
     #[garde(range(min = 5, max = 3_600))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 120))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 120, minimum = 5, maximum = 3_600))]
     pub enter_within_s: u32,
     /// Length of a visit in seconds, unless an active hold lasts longer. New holds must start within this time.
     #[garde(range(min = 10, max = 86_400))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600, minimum = 10, maximum = 86_400))]
     pub stay_for_s: u32,
     /// Length of a hold, and of each extension, in seconds.
     #[garde(range(min = 5, max = 86_400))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 300))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 300, minimum = 5, maximum = 86_400))]
     pub hold_for_s: u32,
     /// Maximum number of extensions per visitor, across all holds.
     #[garde(range(max = 10))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 1))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 1, maximum = 10))]
     pub max_extensions: u32,
     /// Maximum number of held and booked seats per person in the opening, across all showings and, if claims
     /// identify people, across all of their queue tickets.
     #[garde(range(min = 1, max = 100))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 4))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 4, minimum = 1, maximum = 100))]
     pub max_seats: u32,
     /// Who confirms a hold: `merchant` or `none`.
     #[garde(skip)]
@@ -83,20 +83,23 @@ pub struct Policy {
     pub payment: Payment,
     /// Seconds after a hold expires during which a payment can still book it, if every seat is still free.
     #[garde(range(max = 604_800))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600, maximum = 604_800))]
     pub late_payment_grace_s: u32,
     /// Maximum seconds without a heartbeat before a waiting visitor is marked away.
     #[garde(range(min = 10, max = 86_400))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600, minimum = 10, maximum = 86_400))]
     pub away_after_s: u32,
     /// How many admissions a visitor may let expire. After one more, the ticket is spent.
     #[garde(range(max = 100))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 1))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 1, maximum = 100))]
     pub misses: u32,
     /// Maximum number of visitors queueing or inside at once, including those who are away. Visitors who have left
     /// or had their turn do not count. From 1 to 15,000,000.
     #[garde(range(min = 1, max = MAX_LIVE_TICKETS))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 2_000_000))]
+    #[cfg_attr(
+        feature = "schema",
+        schema(required = true, example = 2_000_000, minimum = 1, maximum = 15_000_000)
+    )]
     pub max_tickets: u32,
     /// Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not.
     #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
@@ -107,7 +110,7 @@ pub struct Policy {
     /// null, they are never reserved.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(max = 31_536_000)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 7200))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 7200, maximum = 31_536_000))]
     pub wheelchair_until_s: Option<u32>,
     /// Whether a companion seat can be held only with its wheelchair space, until that space is on general sale.
     #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
@@ -129,7 +132,7 @@ pub struct Policy {
     /// Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
     #[serde(skip_serializing_if = "is_default_sold_until")]
     #[garde(range(min = -2_592_000, max = 31_536_000))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 0))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 0, minimum = -2_592_000, maximum = 31_536_000))]
     pub sold_until_s: i32,
     /// Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale.
     #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
@@ -146,38 +149,41 @@ pub struct Policy {
     /// merchant and operators can cancel.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(max = 31_536_000)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 86_400, maximum = 31_536_000))]
     pub cancel_until_s: Option<u32>,
     /// Maximum seconds that a shop can give a slow payment, such as a bank transfer. Its seats stay held after the
     /// visit. If null, payments cannot have a deadline of their own.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 5, max = 1_209_600)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]
+    #[cfg_attr(
+        feature = "schema",
+        schema(required = true, example = 86_400, minimum = 5, maximum = 1_209_600)
+    )]
     pub max_payment_s: Option<u32>,
     /// Maximum number of live queue tickets without a claim from one IPv4 address or IPv6 /64. If null, sources are
     /// neither limited nor recorded.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 1, max = 2_000_000)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 10))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 10, minimum = 1, maximum = 2_000_000))]
     pub max_per_source: Option<u32>,
     /// A higher limit per source that applies once the lobby has closed, so that visitors who share an
     /// address can still join after the draw. If null, `max_per_source` still applies.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 1, max = 2_000_000)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 100))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 100, minimum = 1, maximum = 2_000_000))]
     pub max_per_source_after_draw: Option<u32>,
     /// Maximum random delay, in seconds, before returned seats go on sale again. It applies to cancelled
     /// seats and to holds that end in a sold-out showing, and starts once the visits under way have ended.
     /// Requires `only_while_seats_last`. If null, the seats go on sale at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 1, max = 86_400)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600, minimum = 1, maximum = 86_400))]
     pub return_within_s: Option<u32>,
     /// Seconds that a visitor on the waitlist has to enter. Requires `only_while_seats_last`. If null, there is no
     /// waitlist.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(min = 5, max = 86_400)))]
-    #[cfg_attr(feature = "schema", schema(required = true, example = 1800))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 1800, minimum = 5, maximum = 86_400))]
     pub waitlist_enter_within_s: Option<u32>,
     /// Whether a person with a claim can join again at the back after their turn, while under `max_seats`.
     #[serde(deserialize_with = "deserialize_null_as_default", skip_serializing_if = "is_false")]
@@ -220,7 +226,7 @@ pub struct Phase {
     /// unchanged.
     #[serde(default)]
     #[garde(inner(range(min = 1, max = 100)))]
-    #[cfg_attr(feature = "schema", schema(example = 4))]
+    #[cfg_attr(feature = "schema", schema(example = 4, minimum = 1, maximum = 100))]
     pub max_seats: Option<u32>,
 }
 
@@ -306,6 +312,29 @@ impl Default for Policy {
             rejoin: false,
             groups: Vec::new(),
             phases: Vec::new(),
+        }
+    }
+}
+
+#[cfg(all(test, feature = "schema"))]
+mod tests {
+    use serde_json::json;
+    use utoipa::PartialSchema;
+
+    use super::*;
+
+    #[test]
+    fn the_schema_gives_each_numeric_rule_the_bounds_that_are_enforced() {
+        let is_valid = |rule: &str, value: i64| {
+            serde_json::from_value::<Policy>(json!({rule: value}))
+                .is_ok_and(|policy| policy.validate().is_ok())
+        };
+        let schema = serde_json::to_value(Policy::schema()).unwrap();
+        let rules = schema["properties"].as_object().unwrap();
+        for (rule, field) in rules.iter().filter(|(_, field)| field["format"] == "int32") {
+            let [min, max] = ["minimum", "maximum"].map(|bound| field[bound].as_i64().expect(rule));
+            let accepted = [min - 1, min, max, max + 1].map(|value| is_valid(rule, value));
+            assert_eq!(accepted, [false, true, true, false], "{rule}");
         }
     }
 }

@@ -17,6 +17,7 @@ mod opening_lookup;
 mod openings;
 mod passes;
 mod payments;
+mod policy_schema;
 mod problems;
 mod rate_limit;
 mod receipts;

@@ -23,6 +23,7 @@ use utoipa_axum::routes;
 use super::beacon::BeaconSpec;
 use super::callers::Operator;
 use super::openapi::{OpeningResponse, PlanResponse};
+use super::policy_schema::PolicySettings;
 use super::seating::SeatingBody;
 use super::{CommandState, SharedState, problems, response};
 
@@ -63,7 +64,7 @@ struct ScheduleBody {
     beacon: Option<BeaconSpec>,
     /// The policy. Omitted rules use their defaults.
     #[serde(default)]
-    #[schema(value_type = Map<String, Value>, example = json!({"capacity": 200, "payment": "merchant"}))]
+    #[schema(value_type = PolicySettings, example = json!({"capacity": 200, "payment": "merchant"}))]
     policy: Policy,
     /// Halls by name, in pretix's seating-plan format. The schema `Seating` has the fields that usher keeps.
     #[serde(default)]
@@ -341,7 +342,7 @@ async fn reschedule_opening(
     security(("operator" = [])),
     params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body(
-        content = Object, description = "The rules to change; null resets a rule to its default",
+        content = Object, description = "The rules to change, as in `PolicySettings`; null resets a rule to its default",
         example = json!({"capacity": 300, "admissions_per_minute": null})
     ),
     responses(

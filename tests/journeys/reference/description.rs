@@ -34,6 +34,25 @@ fn every_reference_resolves() {
 }
 
 #[test]
+fn all_of_combines_only_objects_because_some_generators_drop_other_combinations() {
+    for (pointer, value) in everything() {
+        for part in items(&value["allOf"]).map(|part| api_description().schema(part)) {
+            assert!(part["type"] == "object" || part["allOf"].is_array(), "{pointer}: {part}");
+        }
+    }
+}
+
+#[test]
+fn the_scheduling_request_lists_every_rule_of_the_policy_as_optional() {
+    let schemas = &api_description().document()["components"]["schemas"];
+    let settings = api_description().schema(&schemas["ScheduleBody"]["properties"]["policy"]);
+    let rules =
+        |schema: &Value| entries(&schema["properties"]).map(|(name, _)| name.clone()).collect::<Vec<_>>();
+    assert_eq!(rules(settings), rules(&schemas["RulesDocument"]));
+    assert_eq!(settings["required"], Value::Null);
+}
+
+#[test]
 fn every_json_request_response_and_webhook_has_an_example_that_fits_its_schema() {
     let is_body = |pointer: &str| {
         pointer.ends_with("/content/application/json") || pointer.ends_with("/application/cloudevents+json")

@@ -2,6 +2,7 @@
 //! here, so a new route or enumeration needs no change here.
 
 mod examples;
+mod flattened_enums;
 mod open_enums;
 mod problems;
 mod readers;
@@ -30,6 +31,7 @@ pub(crate) fn publish(openapi: &OpenApi) -> serde_json::Result<Value> {
         "license": {"name": "Apache-2.0", "identifier": "Apache-2.0"},
     });
     open_enums::open(&mut document);
+    flattened_enums::inline(&mut document);
     examples::add(&mut document);
     problems::add(&mut document);
     readers::add(&mut document);

@@ -81,7 +81,7 @@ public final class Sale {
     var showing = new ShowingBody().showing(SHOWING).title("Evening").titles(TITLES).venue("Lumen Gangnam")
         .startsAt(NOW.plusDays(1)).plan("hall").prices(prices);
     var body = new ScheduleBody().title("Northern Lights").titles(TITLES).opensAt(NOW).closesAt(NOW.plusHours(2))
-        .policy(Map.of("payment", "merchant", "max_seats", 4, "max_payment_s", 7_200))
+        .policy(new PolicySettings().payment("merchant").maxSeats(4).maxPaymentS(7_200))
         .putPlansItem("hall", hall).addShowingsItem(showing);
     openings.schedule(opening, body, null);
   }

@@ -1,0 +1,37 @@
+//! The schema of a new opening's policy. It is derived from the full policy's, so a new rule appears in both.
+
+use usher_events::policy::Policy;
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
+
+pub(super) struct PolicySettings;
+
+impl PartialSchema for PolicySettings {
+    /// Makes every rule optional. Defaults move into the descriptions, because generated clients would send them as if
+    /// the caller had set them.
+    fn schema() -> RefOr<Schema> {
+        let RefOr::T(Schema::Object(mut policy)) = Policy::schema() else {
+            unreachable!("a struct's schema is an object");
+        };
+        policy.required.clear();
+        policy.description = Some("An opening's policy. Omitted rules use their defaults.".to_owned());
+        for rule in policy.properties.values_mut() {
+            let (default, description) = match rule {
+                RefOr::T(Schema::Object(rule)) => (rule.default.take(), &mut rule.description),
+                RefOr::T(Schema::Array(rule)) => (rule.default.take(), &mut rule.description),
+                RefOr::T(Schema::OneOf(rule)) => (rule.default.take(), &mut rule.description),
+                _ => continue,
+            };
+            if let (Some(default), Some(description)) = (default, description) {
+                *description = format!("{description} Default: `{default}`.");
+            }
+        }
+        policy.into()
+    }
+}
+
+impl ToSchema for PolicySettings {
+    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
+        Policy::schemas(schemas);
+    }
+}
