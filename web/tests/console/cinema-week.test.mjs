@@ -10,6 +10,7 @@ import {
   dateAfter,
   goToScreen,
   hallFile,
+  findShowing,
   joinAndEnter,
   newContext,
   openPage,
@@ -128,9 +129,7 @@ async function publishWeek(page) {
 /** Books two adult seats and a youth seat for the morning showing in hall 4. @param {Page} page @param {string} showing */
 async function bookFamily(page, showing) {
   await joinAndEnter(page);
-  await page.click('#picker [name=film][value="Winter Train"]');
-  await page.locator("#picker [name=date]").nth(1).click();
-  await page.click(`#picker [value=${showing}]`);
+  await (await findShowing(page, showing)).click();
   await waitForText(page, "#showing", "Winter Train · Hall 4");
   for (const seat of ["A1", "A2", "A3"]) await page.click(`[data-seat=${seat}][data-state=free]`);
   await page.click("#hold");

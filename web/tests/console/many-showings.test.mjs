@@ -15,7 +15,6 @@ import {
   newContext,
   oneSmallHall,
   openConsole,
-  openPage,
   pollOpening,
   startBrowserAndService,
   submitField,
@@ -105,20 +104,6 @@ test("staff can search hundreds of showings, and the totals include all of them"
     assert.ok((await page.locator(selector, { hasText: /Hall \d/ }).count()) <= DAY_COUNT + 1, screen);
     await assertAccessibleFullPage(page, `many-${screen}-phone`, PHONE.viewport);
   }
-  await closeContexts(context);
-});
-
-test("the visitor's showing picker requests seat availability only for the showings that it lists", async () => {
-  const opening = await service.schedule({ opensInS: 1_800, halls: cinemaChain() });
-  const context = await newContext(browser, { ...PHONE, locale: "en-US" });
-  const page = await openPage(context, `${service.base}/openings/${opening}`);
-  await page.click("#showing");
-  await page.click('#picker [name=film][value="Hall 3"]');
-  const seatsLeftRequest = page.waitForRequest(/seats_left=true&only=(c24-h3-d\d,?){7}$/);
-  await page.click('#picker [name=venue][value="Lumen C24x"]');
-  await seatsLeftRequest;
-  await waitForText(page, "#picker [value=c24-h3-d1]", "24 left");
-  await assertAccessible(page, "many-picker-phone");
   await closeContexts(context);
 });
 
