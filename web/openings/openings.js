@@ -7,7 +7,7 @@ import { beginning as formatStart } from "../seats/showings.js";
 import { hasEnded } from "../seats/ticket-order.js";
 import { current as fetchCurrentOpenings } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
-import { dress as applyBranding, organiser } from "../shared/organiser.js";
+import { applyBranding, organiser } from "../shared/organiser.js";
 import { within as timeoutSignal } from "../shared/session.js";
 import { showingName } from "../shared/showing-name.js";
 import { called as titleInLanguage, localMoment as formatLocalDateTime } from "../shared/words.js";

@@ -2,7 +2,7 @@
 // Plan editors allow seating blocks to overlap, which makes their seats impossible to click. This module moves such
 // blocks apart.
 
-import { Cells as SpatialGrid } from "./cells.js";
+import { SpatialGrid } from "./cells.js";
 
 /** @typedef {import("./cells.js").Point} Point */
 

@@ -4,7 +4,7 @@ import { HoldSchedule } from "./hold-schedule.js";
 import { Holds } from "./holds.js";
 import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
-import { goOn as redirectWithPass } from "../shared/onward.js";
+import { redirectWithPass } from "../shared/onward.js";
 import { clock as formatDuration } from "../shared/words.js";
 
 /** The visitor is warned once, this long before a hold expires. */

@@ -152,6 +152,3 @@ export function seatsForText(hall, text) {
   }
   return null;
 }
-
-/** @deprecated Use `seatsForText`. */
-export const figure = seatsForText;

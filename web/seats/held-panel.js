@@ -4,7 +4,7 @@
 import { total } from "./choice.js";
 import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
 import { Purchase, definitionList, typeMenu, warnings } from "./purchase.js";
-import { onward as organiserUrl } from "../shared/onward.js";
+import { organiserUrl } from "../shared/onward.js";
 import { clock as formatDuration, localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /** With more ticket type menus than this, the booking bar is too tall to stick to the bottom of a phone's screen. */

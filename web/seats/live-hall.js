@@ -3,7 +3,7 @@
 // same style share one SVG path, so that a slow phone can redraw it every second.
 
 import { draw as svgElement } from "./element.js";
-import { figure as seatsForText } from "./figures.js";
+import { seatsForText } from "./figures.js";
 import { shapeOf } from "./hall.js";
 
 /** The distance between seats in SVG units, regardless of the plan's units. */

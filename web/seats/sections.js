@@ -2,7 +2,7 @@
 // Groups seats into sections: adjacent seats of one category, bounded by aisles. A large hall shows its sections first,
 // and the seats once a section is opened.
 
-import { Cells as SpatialGrid } from "./cells.js";
+import { SpatialGrid } from "./cells.js";
 
 /** Seats are adjacent if their distance is at most this multiple of the usual spacing. */
 const MAX_GAP_RATIO = 1.4;

@@ -1,5 +1,4 @@
 // @ts-check
-// @inline
 // Names a showing by its film, venue and hall, in the same way on the visitors' pages and in the console.
 
 import { called as titleInLanguage } from "./words.js";

@@ -73,6 +73,3 @@ export class ReceiptKeeper {
     }
   }
 }
-
-/** @deprecated Use `verifyReceipt`. */
-export const checked = verifyReceipt;

@@ -61,7 +61,7 @@ test("the reference lists each operation once, starts with a purchase, and links
   await page.waitForSelector(".opblock");
   const api = await (await fetch(`${service.base}/openapi.json`)).json();
   const ids = await page.locator(".opblock").evaluateAll((all) => all.map(({ id }) => id.split("-").at(-1)));
-  const described = Object.values(api.paths).flatMap((methods) => Object.values(methods));
+  const described = Object.values({ ...api.paths, ...api.webhooks }).flatMap((methods) => Object.values(methods));
   assert.deepEqual(ids.toSorted(), described.map(({ operationId }) => operationId).toSorted());
   assert.equal(
     ids.slice(0, 12).join(" "),

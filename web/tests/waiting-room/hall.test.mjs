@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { figure } from "../../seats/figures.js";
+import { seatsForText } from "../../seats/figures.js";
 import {
   DESKTOP,
   PHONE,
@@ -35,7 +35,7 @@ function renderInSeats(text, rows = 11) {
       seats: [...Array(21).keys()].filter((x) => x !== 5 && x !== 15).map((x) => ({ x: x * 25, y: row * 25 })),
     })),
   };
-  const litSeats = figure(hall, text);
+  const litSeats = seatsForText(hall, text);
   const cellChar = (row, x) =>
     litSeats.some((seat) => seat.x === x * 25 && seat.y === row * 25) ? "#" : x === 5 || x === 15 ? " " : ".";
   return (
