@@ -107,7 +107,7 @@ test("a browser that cannot run the page's scripts shows a fallback notice", asy
   );
   const page = await context.newPage();
   await page.goto(openingUrl(opening));
-  await page.waitForSelector("#late", { state: "visible" });
+  await page.waitForSelector("#late .old-browser", { state: "visible" });
   await context.unroute(/\/web\/.*\.js$/);
   await page.reload();
   await waitForScene(page, "before");
