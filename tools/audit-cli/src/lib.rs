@@ -50,22 +50,16 @@ const EXIT_LOG_UNREADABLE: u8 = 3;
 #[derive(Debug, Subcommand)]
 pub enum AuditCommand {
     /// Verify the log against every rule.
-    ///
-    /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the command could not run as requested, 3
-    /// if the log could not be read.
     Check(check::Options),
     /// Generate a single-page audit report: the guarantees, what happened, and the evidence.
     ///
-    /// Exit codes are the same as for `check`. The same records, evidence and options produce
-    /// byte-identical output.
+    /// The same records, evidence and options produce byte-identical output.
     Report(report::Options),
     /// Verify the log from its start, then follow new records until stopped.
     ///
-    /// Each violation is counted at /metrics and logged as an error. Exits with 1 if there was a violation.
+    /// Each violation is counted at /metrics and logged as an error.
     Watch(watch::Options),
     /// Verify a visitor's receipt against the log.
-    ///
-    /// Exit codes are the same as for `check`.
     Receipt(receipt::Options),
     /// Explain what happened to a queue ticket, a seat or a payment, and why.
     Why(why::Options),
