@@ -154,6 +154,11 @@ impl TimeFormatter {
         self.to_zoned(at).strftime("%Y-%m-%d").to_string()
     }
 
+    /// Formats the business day, which runs from 05:00 to 05:00, in ISO form.
+    pub(crate) fn business_day(&self, at: Timestamp) -> String {
+        self.to_zoned(at).datetime().saturating_sub(jiff::SignedDuration::from_hours(5)).date().to_string()
+    }
+
     /// Formats the date in words, such as `Tuesday 15 December 2026` or `2026년 12월 15일 화요일`.
     pub fn date(&self, at: Timestamp, language: Language) -> String {
         let at = self.to_zoned(at);

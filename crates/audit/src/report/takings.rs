@@ -53,7 +53,8 @@ impl Takings {
             let Some(total) = total_still_booked(history, booking) else { continue };
             takings.bookings += 1;
             let part = if let Some(at) = collected_at(history, booking) {
-                takings.collected_by_day.entry(report.clock.day(at)).or_default().add_payment(&total);
+                let day = report.clock.business_day(at);
+                takings.collected_by_day.entry(day).or_default().add_payment(&total);
                 &mut takings.collected
             } else if !history.sales.is_unpaid(booking) {
                 &mut takings.paid_online

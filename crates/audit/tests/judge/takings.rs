@@ -62,7 +62,7 @@ fn takings_count_every_booking_by_how_and_when_it_was_paid() {
         json!({
             "at": "2026-12-15T16:00:00Z", "bookings": 5, "revenue": won(5, 55_000),
             "paid_online": won(2, 22_000), "collected": won(2, 22_000), "due": won(1, 11_000),
-            "collected_by_day": {"2026-12-15": won(1, 11_000), "2026-12-16": won(1, 11_000)},
+            "collected_by_day": {"2026-12-15": won(2, 22_000)},
             "free": none, "never_collected": none,
         })
     );
@@ -70,7 +70,7 @@ fn takings_count_every_booking_by_how_and_when_it_was_paid() {
     let cells = r#"</th><td class="n">1</td><td class="n"><div>11,000"#;
     assert_contains_all(
         &english,
-        &["5 bookings stand.", &format!("Still due{cells}"), &format!("2026-12-16</time>{cells}")],
+        &["5 bookings stand.", &format!("Still due{cells}"), r#"2026-12-15</time></th><td class="n">2</td>"#],
     );
     assert_contains_all(&korean, &[&format!("결제 예정{cells}")]);
 }
