@@ -100,6 +100,15 @@ struct BookingConfirmedData {
     late: bool,
     /// The booking's total price. Null if a price is unknown; omitted if the views were unavailable.
     amount: Option<Money>,
+    /// Whether the visitor confirmed the booking, and so pays any price at the venue. Releases before 0.5.0 omit it.
+    #[schema(nullable = false)]
+    pay_at_venue: Option<bool>,
+    /// `amount`, if it is above zero and the shop or a sales channel took it.
+    paid_online: Option<Money>,
+    /// `amount`, if it is above zero and the box office took it.
+    collected: Option<Money>,
+    /// `amount`, if it is above zero and is to be paid at the venue.
+    due: Option<Money>,
 }
 
 #[derive(ToSchema)]

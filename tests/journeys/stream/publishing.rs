@@ -165,7 +165,7 @@ async fn sales_in_api(api: &ApiClient, after: &str) -> Value {
         cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
     }
     let sales = api.query(&format!("/sales?after={after}"), OPERATOR_KEY).await.body;
-    json!({"bookings": bookings, "revenue": {"KRW": sales["total"]["revenue"][0]["amount"]}})
+    json!({"bookings": bookings, "revenue": {"KRW": sales["total"]["takings"]["revenue"]["amount"][0]["amount"]}})
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

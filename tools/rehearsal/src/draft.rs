@@ -9,6 +9,8 @@ use usher_events::plan::Seating;
 use usher_events::policy::{Join, Policy};
 use usher_events::time::Timestamp;
 
+use super::target_opening::TITLE;
+
 /// The request body that would schedule an opening, and the parts of it that simulated visitors need.
 #[derive(Debug, Clone)]
 pub struct DraftOpening {
@@ -66,7 +68,7 @@ impl DraftOpening {
         notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect()
     }
 
-    /// Returns the request body with the rehearsal's times, and with `rules` overriding the draft's policy.
+    /// Returns the request body with the rehearsal's title and times, and with `rules` overriding the draft's policy.
     pub(super) fn rehearsal_body(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
         let mut body = self.body.clone();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
@@ -79,6 +81,10 @@ impl DraftOpening {
         // Drop the randomness beacon's round and the draining time, which depend on the real sale's times.
         body.remove("beacon");
         body.remove("drains_at");
+        // Leave a missing or blank title for the server to refuse, as it would for the real opening.
+        if body.get("title").and_then(Value::as_str).is_some_and(|title| !title.trim().is_empty()) {
+            body.insert("title".to_owned(), TITLE.into());
+        }
         body.insert("policy".to_owned(), policy.into());
         body.insert("opens_at".to_owned(), opens_at.to_rfc3339().into());
         body.insert("closes_at".to_owned(), closes_at.to_rfc3339().into());

@@ -17,6 +17,8 @@ use super::options::{MAX_HALL_SEATS, Options};
 use super::request::{ApiRequest, NoResponse, RequestKind, RequestOutcome, ResponseData};
 use super::request_factory::{RequestFactory, basic_request, bearer};
 
+/// The title by which lists, analytics and public events recognise a rehearsal.
+pub(super) const TITLE: &str = "A rehearsal";
 const SEATS_PER_ROW: u32 = 25;
 /// How long an operator request is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -90,7 +92,7 @@ fn schedule_body(options: &Options, merchant: bool) -> Value {
         plans.insert("last".to_owned(), seating_plan(last));
     }
     json!({
-        "title": "A rehearsal",
+        "title": TITLE,
         "opens_at": opens_at.to_rfc3339(),
         "closes_at": closes_at.to_rfc3339(),
         "policy": policy(options, merchant),
