@@ -219,7 +219,7 @@ pub(crate) fn run() -> ExitCode {
         .try_get_matches()
         .and_then(|arguments| Ok((Cli::from_arg_matches(&arguments)?, ExitCodes::of_invocation(&arguments))));
     match parsed {
-        Ok((cli, codes)) => codes.normalize(cli.run(codes)),
+        Ok((cli, codes)) => codes.finish(cli.run(codes)),
         Err(error) => exit::report_usage(&error),
     }
 }

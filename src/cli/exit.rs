@@ -85,9 +85,10 @@ impl ExitCodes {
         }
     }
 
-    /// Corrects the generic exit code of a failed write to standard output, for subcommands that never exit with 1.
-    pub(super) fn normalize(self, code: ExitCode) -> ExitCode {
-        if self == Self::LogReader && code == ExitCode::FAILURE { self.failure() } else { code }
+    /// Returns the exit code of a subcommand that ended with `code`. One whose output was lost has failed, whatever its
+    /// result was.
+    pub(super) fn finish(self, code: ExitCode) -> ExitCode {
+        if terminal::is_output_lost() { self.failure() } else { code }
     }
 }
 

@@ -3,6 +3,10 @@
 pub use crate::deprecated::terminal::*;
 use std::io::{ErrorKind, Write};
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Global, like standard output itself.
+static IS_OUTPUT_LOST: AtomicBool = AtomicBool::new(false);
 
 /// Prints `text` to standard output. A closed pipe, as with `head`, counts as success.
 pub fn print(text: &str) -> ExitCode {
@@ -10,8 +14,16 @@ pub fn print(text: &str) -> ExitCode {
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) if error.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(error) => fail(&format!("standard output: {error}")),
+        Err(error) => {
+            IS_OUTPUT_LOST.store(true, Ordering::Relaxed);
+            fail(&format!("standard output: {error}"))
+        }
     }
+}
+
+/// Whether any call of [`print()`] has failed, for example on a full disk.
+pub fn is_output_lost() -> bool {
+    IS_OUTPUT_LOST.load(Ordering::Relaxed)
 }
 
 /// Prints a message to standard error. For use before logging is set up.

@@ -188,7 +188,10 @@ async fn serve_options_override_the_settings_and_a_plain_key_signs_in() {
     let repartitioned = run(dir.path(), "USHER_LOG__PARTITIONS=3", "settings check");
     assert!(repartitioned.code == 1 && repartitioned.stderr.contains("16"), "{}", repartitioned.stderr);
     // Exit code 1 is reserved for violations.
-    assert_eq!(run(dir.path(), "", "audit keys >/dev/full").code, 2);
+    for audit in ["keys", "check", "check --json -"] {
+        assert_eq!(run(dir.path(), "", &format!("audit {audit} >/dev/full")).code, 2, "{audit}");
+    }
+    assert_eq!(run(dir.path(), "", "signing-keys list >/dev/full").code, 1);
     usher.stop().await;
 }
 
