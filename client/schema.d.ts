@@ -780,8 +780,7 @@ export interface paths {
         };
         /**
          * Get seats, revenue and guests by showing, category and ticket type, for staff.
-         * @description The data can be up to a second old, unless `after` requires newer data. `sold` and `revenue` match the analytics
-         *     view `sales_v1`.
+         * @description The data can be up to a second old, unless `after` requires newer data. `takings` has the revenue of all sellers.
          */
         get: operations["sales"];
         put?: never;
@@ -1309,6 +1308,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/schedule-templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Write an opening's halls, showings and prices as CSV files, to edit and import. Changes nothing. */
+        post: operations["schedule_templates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/vitals": {
         parameters: {
             query?: never;
@@ -1825,10 +1841,15 @@ export interface components {
         };
         BookingConfirmedData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
             amount?: components["schemas"]["Price"] | null;
+            collected?: components["schemas"]["Price"] | null;
+            due?: components["schemas"]["Price"] | null;
             /** Format: uuid */
             hold: string;
             /** @description Whether the payment arrived after the hold expired. */
             late: boolean;
+            paid_online?: components["schemas"]["Price"] | null;
+            /** @description Whether the visitor confirmed the booking, and so pays any price at the venue. Releases before 0.5.0 omit it. */
+            pay_at_venue?: boolean;
             payment_reference: string;
             /** @description Human-readable booking reference. */
             reference: string | null;
@@ -2147,6 +2168,15 @@ export interface components {
         };
         /** @description The order of the numbers in a date such as 03/04/2027. */
         DateOrder: "ymd" | "dmy" | "mdy" | (string & {});
+        /** @description The booked seats whose price staff took at the venue on one day. Seats that have been cancelled since do not count. */
+        DayCollection: components["schemas"]["Subtotal"] & {
+            /**
+             * Format: date
+             * @description The business day of the payment; null for box office sales that an early release stored without a time.
+             * @example 2026-03-02
+             */
+            day: string | null;
+        };
         /** @description The booked seats of the showings that start on one day. */
         DaySales: components["schemas"]["TicketTotals"] & {
             /**
@@ -2379,16 +2409,17 @@ export interface components {
              */
             kept: number;
             /**
-             * @description Revenue from visitors' bookings, by currency: the amounts that the shop reported as paid, or else the
-             *     seats' prices.
+             * @description The price of the `sold` seats, by currency. This is not the whole revenue, which is `takings.revenue`: it leaves
+             *     out box office sales, and includes amounts that were never collected.
              */
             revenue: components["schemas"]["Price"][];
             /**
              * Format: int64
-             * @description Number of seats booked by visitors.
+             * @description Number of seats booked by visitors and sales channels. Box office sales are in `house_booked`.
              * @example 234
              */
             sold: number;
+            takings: components["schemas"]["Takings"];
         };
         /** @description A validation error and its location. */
         FileFault: {
@@ -2411,7 +2442,7 @@ export interface components {
          * @description The cause of an error, for clients that write their own messages.
          * @enum {string}
          */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "too-many-showings" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "sold-showing";
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "struck-through" | "no-prices" | "transposed" | "which-categories" | "type-or-other" | "band-among-types" | "second-table" | "no-name" | "no-type" | "too-many-types" | "too-many-bands" | "row-price" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "bad-range" | "wrong-count" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "unknown-note" | "unknown-color" | "unused-note" | "unknown-meaning" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "which-section" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "price-or-revenue" | "unused-column" | "prices-in-hall" | "which-default-type" | "which-standard-band" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "hidden-cells" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value" | "not-a-schedule" | "unsupported-layout" | "too-many-showings" | "missing-schedule-column" | "unknown-schedule-column" | "empty-schedule-cell" | "heading-between-rows" | "skipped-note" | "unread-comment" | "date-between-rows" | "which-hall" | "date-in-title" | "one-end-for-several" | "bad-name" | "unknown-language" | "bad-date" | "bad-time" | "bad-running-time" | "contradiction" | "wrong-weekday" | "which-year" | "which-date-order" | "which-night" | "morning-or-evening" | "end-before-start" | "skipped-time" | "repeated-time" | "no-time-zone" | "unknown-hall" | "ambiguous-hall" | "unpriced-band" | "unpriced-hall" | "showing-twice" | "overlap" | "overlap-with-existing" | "overlap-with-kept" | "unknown-showing" | "sold-showing";
         /**
          * @description The kind of error in a plan file or price table.
          * @enum {string}
@@ -2516,6 +2547,17 @@ export interface components {
             as_of: string;
             /** @description Whether the gate lets everybody through. */
             bypass: boolean;
+        };
+        /** @description A site behind the gate. */
+        GateSite: {
+            /** @description Whether an operator lets everybody through, so that the site is unprotected. */
+            bypass: boolean;
+            /** @description The site's name in `gate.sites`. */
+            name: string;
+            /** @description The opening in `gate.sites`, which the bypass routes take. Its successors have the suffix `--` and a number. */
+            opening: string;
+            /** @description The site's origin. */
+            url: string;
         };
         /** @description A booking's check-in details. */
         GuestsAnswer: {
@@ -3241,7 +3283,7 @@ export interface components {
          * @description A request field that selects a sheet, column or unit.
          * @enum {string}
          */
-        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "sold_showings";
+        MappingField: "name_column" | "price_columns" | "type_column" | "default_type" | "band_columns" | "standard_band" | "ignore_columns" | "plan_marks" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns" | "schedule_sheet" | "schedule_columns" | "date_order" | "year" | "night_times" | "repeated_times" | "empty_cells" | "sold_showings" | "keep_showings" | "change_showings" | "remove_omitted" | "skip_notes" | "only_hall" | "only_date";
         /** @description A message shown to all visitors. */
         MessageBody: {
             /**
@@ -3375,6 +3417,8 @@ export interface components {
             box_office: components["schemas"]["Subtotal"];
             /** @description The part of `total` that each sales channel sold, ordered by name. Omitted if there is none. */
             channels?: components["schemas"]["ChannelSales"][];
+            /** @description `total.takings.collected` by the day of the payment, earliest first. */
+            collected_by_day: components["schemas"]["DayCollection"][];
             /** @description The booked seats of all films by day, earliest first. */
             days: components["schemas"]["DaySales"][];
             /** @description The booked seats by film, ordered by title, and within a film by day and ticket type. */
@@ -3389,7 +3433,7 @@ export interface components {
             /** @description The booked seats of all films by ticket type, ordered by name. */
             ticket_types: components["schemas"]["TicketTypeSales"][];
             total: components["schemas"]["SalesTotal"];
-            /** @description The booked seats that are still to be paid for at the venue. They are part of `sold` and `revenue`. */
+            /** @description The booked seats that are unpaid: `due` and `never_collected` in `total.takings`. */
             unpaid: components["schemas"]["Subtotal"];
         };
         /**
@@ -3667,9 +3711,15 @@ export interface components {
             default_type?: string | null;
             /** @description The name to give the hall, if the plan is a CSV or xlsx table. */
             hall_name?: string | null;
-            /** @description Columns of the price table to ignore, by heading or number. `comments` ignores a workbook's comments. */
+            /**
+             * @description Columns of the price table to ignore, by heading or number. `comments` ignores a workbook's comments, and
+             *     `line:7` the note or row in line 7.
+             */
             ignore_columns?: string[] | null;
-            /** @description Column with the categories or seats: its heading, or its number from 1. */
+            /**
+             * @description Column with the categories or seats: its heading, or its number from 1. For a table without one, `none` prices
+             *     all categories, and `only:NAME` one.
+             */
             name_column?: string | null;
             /** @description The plan file (JSON, CSV or xlsx), base64-encoded. */
             plan: string;
@@ -3848,6 +3898,174 @@ export interface components {
             as_of: string;
             policy: components["schemas"]["RulesDocument"];
         };
+        /** @description An opening's policy. Omitted rules use their defaults. */
+        PolicySettings: {
+            /**
+             * Format: int32
+             * @description Maximum admissions per minute, evenly spread. If null, only the capacity applies. Default: `null`.
+             * @example 600
+             */
+            admissions_per_minute?: number | null;
+            /**
+             * Format: int32
+             * @description Maximum seconds without a heartbeat before a waiting visitor is marked away. Default: `600`.
+             * @example 600
+             */
+            away_after_s?: number;
+            /**
+             * @description Whether a booking must list the seats that were paid for, which prevents swapping them for more expensive
+             *     ones during payment. Default: `false`.
+             */
+            booking_names_seats?: boolean;
+            /**
+             * @description Whether a visit continues after a booking, until it expires or the person has `max_seats`. With a limit of
+             *     four, a visitor can book two seats and then two more. Default: `false`.
+             */
+            books_again?: boolean;
+            /**
+             * Format: int32
+             * @description Visitors can cancel their own bookings until this many seconds before a showing starts. If null, only the
+             *     merchant and operators can cancel. Default: `null`.
+             * @example 86400
+             */
+            cancel_until_s?: number | null;
+            /**
+             * Format: int32
+             * @description Maximum number of visitors admitted or inside the seat window at once. Default: `200`.
+             * @example 200
+             */
+            capacity?: number;
+            /** @description Whether a companion seat can be held only with its wheelchair space, until that space is on general sale. Default: `false`. */
+            companion_with_wheelchair?: boolean;
+            /**
+             * Format: int32
+             * @description Seconds an admitted visitor has to enter. Default: `120`.
+             * @example 120
+             */
+            enter_within_s?: number;
+            /**
+             * @description The groups that may join. If not empty, a claim's `groups` must include one of them. Requires `join`
+             *     to be `claim`. Default: `[]`.
+             * @example []
+             */
+            groups?: string[];
+            /**
+             * Format: int32
+             * @description Length of a hold, and of each extension, in seconds. Default: `300`.
+             * @example 300
+             */
+            hold_for_s?: number;
+            /**
+             * @description Who may join: `anyone` or `claim`. Default: `"anyone"`.
+             * @example anyone
+             */
+            join?: string;
+            /**
+             * Format: int32
+             * @description Seconds after a hold expires during which a payment can still book it, if every seat is still free. Default: `600`.
+             * @example 600
+             */
+            late_payment_grace_s?: number;
+            /**
+             * Format: int32
+             * @description Maximum number of extensions per visitor, across all holds. Default: `1`.
+             * @example 1
+             */
+            max_extensions?: number;
+            /**
+             * Format: int32
+             * @description Maximum seconds that a shop can give a slow payment, such as a bank transfer. Its seats stay held after the
+             *     visit. If null, payments cannot have a deadline of their own. Default: `null`.
+             * @example 86400
+             */
+            max_payment_s?: number | null;
+            /**
+             * Format: int32
+             * @description Maximum number of live queue tickets without a claim from one IPv4 address or IPv6 /64. If null, sources are
+             *     neither limited nor recorded. Default: `null`.
+             * @example 10
+             */
+            max_per_source?: number | null;
+            /**
+             * Format: int32
+             * @description A higher limit per source that applies once the lobby has closed, so that visitors who share an
+             *     address can still join after the draw. If null, `max_per_source` still applies. Default: `null`.
+             * @example 100
+             */
+            max_per_source_after_draw?: number | null;
+            /**
+             * Format: int32
+             * @description Maximum number of held and booked seats per person in the opening, across all showings and, if claims
+             *     identify people, across all of their queue tickets. Default: `4`.
+             * @example 4
+             */
+            max_seats?: number;
+            /**
+             * Format: int32
+             * @description Maximum number of visitors queueing or inside at once, including those who are away. Visitors who have left
+             *     or had their turn do not count. From 1 to 15,000,000. Default: `2000000`.
+             * @example 2000000
+             */
+            max_tickets?: number;
+            /**
+             * Format: int32
+             * @description How many admissions a visitor may let expire. After one more, the ticket is spent. Default: `1`.
+             * @example 1
+             */
+            misses?: number;
+            /** @description Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not. Default: `false`. */
+            no_single_seat?: boolean;
+            /** @description Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale. Default: `false`. */
+            only_while_seats_last?: boolean;
+            /**
+             * @description Who confirms a hold: `merchant` or `none`.
+             *
+             *     Known values: `merchant`, `none`.
+             * @example merchant
+             */
+            payment?: "merchant" | "none" | (string & {});
+            /**
+             * @description Upcoming phases, in order. When one starts, it changes this policy and leaves the list. Default: `[]`.
+             * @example []
+             */
+            phases?: components["schemas"]["Phase"][];
+            /** @description Whether a person with a claim can join again at the back after their turn, while under `max_seats`. Default: `false`. */
+            rejoin?: boolean;
+            /**
+             * Format: int32
+             * @description Maximum random delay, in seconds, before returned seats go on sale again. It applies to cancelled
+             *     seats and to holds that end in a sold-out showing, and starts once the visits under way have ended.
+             *     Requires `only_while_seats_last`. If null, the seats go on sale at once. Default: `null`.
+             * @example 600
+             */
+            return_within_s?: number | null;
+            /**
+             * Format: int32
+             * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier. Default: `86400`.
+             * @example 0
+             */
+            sold_until_s?: number;
+            /**
+             * Format: int32
+             * @description Length of a visit in seconds, unless an active hold lasts longer. New holds must start within this time. Default: `600`.
+             * @example 600
+             */
+            stay_for_s?: number;
+            /**
+             * Format: int32
+             * @description Seconds that a visitor on the waitlist has to enter. Requires `only_while_seats_last`. If null, there is no
+             *     waitlist. Default: `null`.
+             * @example 1800
+             */
+            waitlist_enter_within_s?: number | null;
+            /**
+             * Format: int32
+             * @description Wheelchair spaces are reserved for wheelchair users until this many seconds before a showing starts. If
+             *     null, they are never reserved. Default: `null`.
+             * @example 7200
+             */
+            wheelchair_until_s?: number | null;
+        };
         /** @description The response to a heartbeat, which says when to send the next one. */
         PresenceAnswer: {
             /** @example 3.1042 */
@@ -3886,7 +4104,14 @@ export interface components {
             currency: string;
         };
         /** @description A parsed price. A line of the table has one for each ticket type. */
-        PriceLine: components["schemas"]["Priced"] & {
+        PriceLine: ({
+            category?: string;
+            seat?: string;
+        } & ({
+            category: string;
+        } | {
+            seat: string;
+        })) & {
             /** @description The price band, such as `Morning`. Absent in a table without bands. */
             band?: string | null;
             /** @description Line number, from 1. */
@@ -4880,16 +5105,7 @@ export interface components {
             plans?: {
                 [key: string]: unknown;
             };
-            /**
-             * @description The policy. Omitted rules use their defaults.
-             * @example {
-             *       "capacity": 200,
-             *       "payment": "merchant"
-             *     }
-             */
-            policy?: {
-                [key: string]: unknown;
-            };
+            policy?: components["schemas"]["PolicySettings"] | Record<string, unknown>;
             /** @description HTTPS URL of the poster image that visitors see. */
             poster?: string | null;
             /**
@@ -4921,9 +5137,9 @@ export interface components {
         };
         /**
          * @description The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-         *     if its showing is `cancelled`, or if its start is in the `past`.
+         *     if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
          */
-        ScheduleChange: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | (string & {});
+        ScheduleChange: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | "skipped" | (string & {});
         /**
          * @description A schedule file, and the opening to compare it with.
          * @example {
@@ -4953,10 +5169,10 @@ export interface components {
             faults: components["schemas"]["FileFault"][];
             /** @description Headings of the columns that were not read. */
             ignored_columns: string[];
-            /** @description Line numbers of titles, totals and footnotes. */
+            /** @description Line numbers of titles, totals, and the notes in `skip_notes`. */
             ignored_lines: number[];
             new_halls: components["schemas"]["ScheduleNewHall"][];
-            /** @description The opening's showings that the file does not list, within the halls and dates that it covers. They are kept. */
+            /** @description The opening's showings that the file does not list, on the days that it covers in each hall. They are kept. */
             not_in_file: components["schemas"]["ScheduledShowing"][];
             /** @description The showings that `remove_omitted` removes. Without that option, they are in `not_in_file`. */
             removed: components["schemas"]["ScheduledShowing"][];
@@ -4991,11 +5207,11 @@ export interface components {
         ScheduleLine: {
             /**
              * @description The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
-             *     if its showing is `cancelled`, or if its start is in the `past`.
+             *     if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
              *
-             *     Known values: `new`, `changed`, `unchanged`, `sold`, `cancelled`, `past`.
+             *     Known values: `new`, `changed`, `unchanged`, `sold`, `cancelled`, `past`, `skipped`.
              */
-            change: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | (string & {});
+            change: "new" | "changed" | "unchanged" | "sold" | "cancelled" | "past" | "skipped" | (string & {});
             /**
              * @description The fields of `showing` that change.
              * @example [
@@ -5003,8 +5219,11 @@ export interface components {
              *     ]
              */
             fields: string[];
+            /** @description True if the showing keeps its own prices instead of getting the standard ones, because the file has no bands. */
+            keeps_own_prices?: boolean;
             /** @description Line number, from 1. */
             line: number;
+            proposed?: components["schemas"]["ScheduledShowing"] | null;
             showing: components["schemas"]["ScheduledShowing"];
         };
         /** @description A hall that the schedule names and the opening lacks. */
@@ -5016,6 +5235,8 @@ export interface components {
         };
         /** @description The time zone, and the answers to the questions that a file raises. */
         ScheduleOptions: {
+            /** @description Ids of showings to change as the file says, although they have bookings or are cancelled. */
+            change_showings?: string[];
             /**
              * @description Order of the numbers in dates such as 03/04/2027.
              *
@@ -5028,13 +5249,22 @@ export interface components {
              *     Known values: `repeat`, `repeat-with-band`.
              */
             empty_cells?: "repeat" | "repeat-with-band" | (string & {}) | null;
+            /** @description Ids of showings to leave as they are, whatever the file says. They take precedence over `sold_showings`. */
+            keep_showings?: string[];
             /**
              * @description Whether a start before 05:00 is on the date in its row or on the next day.
              *
              *     Known values: `same-day`, `next-day`.
              */
             night_times?: "same-day" | "next-day" | (string & {}) | null;
-            /** @description In a draft, remove showings that the file does not list, within the halls and dates that it covers. */
+            /** @description The date of all showings, for a file without dates. */
+            only_date?: string | null;
+            /** @description The hall of all showings, for a file without a hall column. */
+            only_hall?: string | null;
+            /**
+             * @description Remove the showings that the file does not list, on the days that it covers in each hall, unless they have booked
+             *     or held seats. In a published opening, they are cancelled.
+             */
             remove_omitted?: boolean;
             /**
              * @description Which occurrence to use when a time occurs twice because daylight saving ends.
@@ -5046,8 +5276,11 @@ export interface components {
             schedule_columns?: string[];
             /** @description Sheet with the schedule, in a workbook that has several. */
             schedule_sheet?: string | null;
+            /** @description Numbers of the lines whose notes or comments change nothing. */
+            skip_notes?: string[];
             /**
-             * @description Whether to change the film or the start of a showing with booked or held seats.
+             * @description Whether to change the film or the start of all showings with booked or held seats that have no answer of their
+             *     own.
              *
              *     Known values: `keep`, `change`.
              */
@@ -5062,6 +5295,10 @@ export interface components {
         };
         /** @description The opening that a schedule is compared with. */
         ScheduleProgramme: {
+            /** @description The number of bookings of each showing in `sold`, for the questions about them. */
+            bookings?: {
+                [key: string]: number;
+            };
             /**
              * @description True if halls and prices can still be added. Unknown halls are then accepted, and bands are returned by name
              *     instead of being resolved to prices.
@@ -5075,6 +5312,42 @@ export interface components {
             sold?: {
                 [key: string]: number;
             };
+        };
+        /** @description An opening as CSV files to edit and import. */
+        ScheduleTemplates: {
+            /** @description Price tables by file name. Halls with the same prices share one. */
+            prices: {
+                [key: string]: string;
+            };
+            /** @description The showings that have not started and are not cancelled, and a line for each hall without any. */
+            schedule: string;
+        };
+        /**
+         * @description The opening to write as tables.
+         * @example {
+         *       "programme": {
+         *         "halls": [
+         *           {
+         *             "categories": [
+         *               "Standard"
+         *             ],
+         *             "name": "Hall 1",
+         *             "plan": "hall-1"
+         *           }
+         *         ]
+         *       }
+         *     }
+         */
+        ScheduleTemplatesBody: {
+            /**
+             * @description The language of a template's headings.
+             *
+             *     Known values: `en`, `ko`.
+             */
+            language?: "en" | "ko" | (string & {});
+            programme: components["schemas"]["ScheduleProgramme"];
+            /** @description IANA time zone for showings that have none. Defaults to UTC. */
+            time_zone?: string | null;
         };
         /** @description A showing, before or after an import. */
         ScheduledShowing: {
@@ -5667,7 +5940,7 @@ export interface components {
             showing: string;
             /** @description The booked seats by ticket type, ordered by name. */
             ticket_types: components["schemas"]["TicketTypeSales"][];
-            /** @description The booked seats that are still to be paid for at the venue. They are part of `sold` and `revenue`. */
+            /** @description The booked seats that are unpaid: `due` and `never_collected` in `takings`. */
             unpaid: components["schemas"]["Subtotal"];
         };
         /** @description Some seats of a showing. */
@@ -6060,6 +6333,21 @@ export interface components {
             /** @description Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them. */
             wheelchair?: boolean;
         };
+        /** @description The booked seats of all sellers, by how they were paid for. Seats that cost nothing count only in `revenue`. */
+        Takings: {
+            /** @description Paid to staff at the venue, including box office sales. */
+            collected: components["schemas"]["Subtotal"];
+            /** @description Unpaid, for a showing that has not ended. */
+            due: components["schemas"]["Subtotal"];
+            /** @description Unpaid, for a showing that has ended. */
+            never_collected: components["schemas"]["Subtotal"];
+            /** @description Paid to the shop or a sales channel. */
+            paid_online: components["schemas"]["Subtotal"];
+            /** @description All booked seats except those in `never_collected`. Its amount is `paid_online` + `collected` + `due`. */
+            revenue: components["schemas"]["Subtotal"];
+        };
+        /** @description The language of a template's headings. */
+        TemplateLanguage: "en" | "ko" | (string & {});
         /** @description A queue ticket's current state. */
         TicketAnswer: {
             /** @example 3.1042 */
@@ -6140,11 +6428,15 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description The seats that visitors, staff and sales channels have booked. */
+        /**
+         * @description The seats that visitors, staff and sales channels have booked. `tickets` and `amount` include seats whose price was
+         *     never collected, which `takings.revenue` leaves out.
+         */
         TicketFigures: components["schemas"]["Subtotal"] & {
             /** @description The booked seats that staff and sales channels sold. */
             box_office: components["schemas"]["Subtotal"];
-            /** @description The booked seats that are still to be paid for at the venue, excluding those that cost nothing. */
+            takings: components["schemas"]["Takings"];
+            /** @description The booked seats that are unpaid: `due` and `never_collected` in `takings`. */
             unpaid: components["schemas"]["Subtotal"];
         };
         /**
@@ -6312,6 +6604,11 @@ export interface components {
              * @description Lower bound of the clock skew relative to the database; null if no database responds.
              */
             clock_off_ms: number | null;
+            /**
+             * @description The sites behind the gate whose openings the caller may see. Only `serve` and `command` have the gate; to ask one
+             *     of those, use `POST /v1/vitals`.
+             */
+            gate_sites: components["schemas"]["GateSite"][];
             /**
              * @description Whether an issuer of entry claims is configured on this instance. A restricted opening needs one on the
              *     `command` instances; to ask one of those, use `POST /v1/vitals`.
@@ -11336,7 +11633,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description The rules to change; null resets a rule to its default */
+        /** @description The rules to change, as in `PolicySettings`; null resets a rule to its default */
         requestBody: {
             content: {
                 "application/json": Record<string, unknown>;
@@ -14981,6 +15278,102 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ScheduleCheckDocument"];
+                };
+            };
+            /** @description Problem `malformed` */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized` */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `internal` */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description On any route: `starting`, `timed-out`, `too-many-connections` or `log-endangered`. With an API key: `keys-unavailable` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    schedule_templates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScheduleTemplatesBody"];
+            };
+        };
+        responses: {
+            /** @description The files' contents */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScheduleTemplates"];
                 };
             };
             /** @description Problem `malformed` */
