@@ -10,6 +10,7 @@ from functools import cache
 from typing import Any
 
 import boto3
+from botocore.config import Config
 
 from rollout import ORDER, image_in, log_progress, services
 from tasks import DeployError
@@ -23,6 +24,8 @@ MANIFEST_TYPES = [
     "application/vnd.oci.image.manifest.v1+json",
     "application/vnd.oci.image.index.v1+json",
 ]
+# A failover reads labels in a region that may be down. The defaults would wait five minutes for it.
+ECR_TIMEOUTS = Config(connect_timeout=5, read_timeout=10, retries={"max_attempts": 2})
 CONSEQUENCE = "would stop at the first event that it cannot read, and so would sales (docs/formats.md)"
 
 
@@ -32,26 +35,37 @@ class MissingImageError(DeployError):
 
 def refuse_older_format(ecs: Any, cluster: str, image: str, *, only_warn: bool) -> None:
     """Raises, or only warns, if the cluster may have written events that `image` cannot read."""
-    own = format_of(image)
-    others = [_deployed_format(it) for it in _deployed_images(ecs, services(ecs, cluster, *ORDER)) - {image}]
-    newest = max((it for it in others if it is not None), default=None)
-    if newest is None:
-        if own is None and others:
-            log_progress(f"WARNING: neither image states its event format. An older one {CONSEQUENCE}")
-    elif own is None or own < newest:
-        reason = f"{cluster} may have written events of format {newest}, but {_describe(own)}. It {CONSEQUENCE}"
+    deployed = deployed_images(ecs, services(ecs, cluster, *ORDER))
+    if reason := why_unreadable(cluster, deployed, image):
         if not only_warn:
             raise DeployError(
-                f"{reason}. Nothing was changed. Release a fixed image of format {newest}, or add "
+                f"{reason}. Nothing was changed. Release a fixed image of the newer format, or add "
                 "--allow-older-format if the log has no such event"
             )
         log_progress(f"WARNING: {reason}")
 
 
+def why_unreadable(cluster: str, deployed: set[str], image: str, name: str = "this image") -> str | None:
+    """The reason why `image` may be unable to read what the `deployed` images have written, or None if it can."""
+    own, others = format_of(image), [_deployed_format(it) for it in deployed - {image}]
+    newest = max((it for it in others if it is not None), default=None)
+    if newest is None:
+        if own is None and others:
+            log_progress(f"WARNING: neither image states its event format. An older one {CONSEQUENCE}")
+    elif own is None or own < newest:
+        return f"{cluster} may have written events of format {newest}, but {_describe(own, name)}. It {CONSEQUENCE}"
+    return None
+
+
+def replica_of(image: str, region: str) -> str:
+    """The address that ECR replicates the image to in `region`."""
+    return re.sub(r"\.dkr\.ecr\.[^.]+\.", f".dkr.ecr.{region}.", image)
+
+
 def can_roll_back(ecs: Any, cluster: str, image: str) -> bool:
     """Whether every image that ECS could go back to reads the events that `image` writes. Logs the reason if not."""
     own, found = format_of(image), services(ecs, cluster, *ORDER)
-    for other in map(_deployed_format, _deployed_images(ecs, found) - {image}):
+    for other in map(_deployed_format, deployed_images(ecs, found) - {image}):
         if other is None or (own is not None and other < own):
             log_progress(f"automatic rollback is off: {_describe(other, 'the previous image')}, and {_describe(own)}")
             return False
@@ -68,7 +82,7 @@ def format_of(image: str) -> int | None:
     """The newest event format that the image reads and writes, or None if it has no label or is not in ECR."""
     if not (name := ECR_IMAGE.fullmatch(image)):
         return None
-    ecr = boto3.client("ecr", region_name=name["region"])
+    ecr = boto3.client("ecr", region_name=name["region"], config=ECR_TIMEOUTS)
     repository = {"registryId": name["account"], "repositoryName": name["repository"]}
 
     def manifest_of(digest: str) -> Any:
@@ -90,7 +104,7 @@ def format_of(image: str) -> int | None:
         raise DeployError(f"the label {LABEL} of {image} cannot be read: {error!r}") from error
 
 
-def _deployed_images(ecs: Any, found: list[Any]) -> set[str]:
+def deployed_images(ecs: Any, found: list[Any]) -> set[str]:
     """The images of all deployments. A service has several during a release, and after one that failed."""
     return {image_in(ecs, it["taskDefinition"]) for service in found for it in service["deployments"]}
 

@@ -5,11 +5,13 @@ import re
 import runpy
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
 import boto3
 import pytest
+from botocore.exceptions import EndpointConnectionError
 
 import formats
 import rollout
@@ -18,6 +20,7 @@ from workspace import INFRA
 
 pytestmark = pytest.mark.usefixtures("aws", "no_polling_delay")
 REPOSITORY = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher"
+FOLLOWER = "usher-dr-log"
 OFF, ON = ({role: {it} for role in rollout.ORDER} for it in (False, True))
 
 
@@ -135,3 +138,124 @@ def test_a_missing_or_mislabelled_image_is_refused_but_a_deleted_one_can_be_repl
     for image, cause in {f"{REPOSITORY}@sha256:{'e' * 64}": "is not in its", registry.push("new"): "label"}.items():
         assert release(ecs, registry, image) == 1 and cause in capsys.readouterr().err and not ecs.steps
     assert release(ecs, registry, registry.push(4)) == 0 and ecs.rollbacks == OFF
+
+
+def replica(image: str) -> str:
+    return image.replace("eu-central-1", "eu-west-1")
+
+
+def create_both_regions(image: str) -> None:
+    """Creates prod, and a follower that stands for its standby. Both are in moto's one region."""
+    create_cluster(image)
+    ecs: Any = boto3.client("ecs")
+    arn = ecs.describe_clusters(clusters=[CLUSTER])["clusters"][0]["clusterArn"]
+    ecs.tag_resource(resourceArn=arn, tags=[{"key": "standby", "value": f"eu-west-1/{FOLLOWER}"}])
+    ecs.create_cluster(clusterName=FOLLOWER)
+    containers = [{"name": "usher", "image": replica(image), "memory": 512}]
+    ecs.register_task_definition(family=f"{FOLLOWER}-follow", containerDefinitions=containers)
+    ecs.create_service(cluster=FOLLOWER, serviceName="follow", taskDefinition=f"{FOLLOWER}-follow:1", desiredCount=1)
+
+
+def fail_over(
+    ecs: Ecs, registry: Any, *options: str, done: tuple[str, ...] = (), primary: Any = None
+) -> tuple[int, list[str]]:
+    """Runs infra/failover with only a record of its steps, which tests/slow runs. Returns its exit code and those."""
+    main, steps = runpy.run_path(str(INFRA / "failover"))["main"], mock.Mock()
+    facts = {
+        "primary": {"name": CLUSTER, "region": "eu-central-1"},
+        "region": "eu-west-1",
+        "domain": "tickets.example.com",
+        "can_hand_over": True,
+        "awake": False,
+    }
+    standby = SimpleNamespace(name="usher-dr", ecs=ecs, log_cluster=FOLLOWER, facts=facts, apply=mock.Mock())
+    names = ("prepare", "stop_primary", "restore", "start_services", "update_backup", "move_domain")
+    replaced = {name: getattr(steps, name) for name in names} | {
+        "Standby": lambda _: standby,
+        "Progress": lambda *_: mock.Mock(has=done.__contains__),
+    }
+    formats.format_of.cache_clear()
+    with (
+        mock.patch.dict(main.__globals__, replaced),
+        mock.patch.object(boto3, "client", lambda name, **_: {"ecs": primary or ecs, "ecr": registry}[name]),
+        mock.patch.object(sys, "argv", ["failover", "infra/dr", *options]),
+    ):
+        return main(), [call[0] for call in steps.mock_calls]
+
+
+def unreachable(action: str) -> Any:
+    return mock.Mock(**{f"{action}.side_effect": EndpointConnectionError(endpoint_url="the primary")})
+
+
+@pytest.mark.parametrize("failing", ["migrate", "snapshot", "projector", "query"])
+@pytest.mark.promise("A failed release leaves the standby on the new image")
+def test_a_failed_release_says_what_the_standby_runs_and_going_back_restores_it(
+    registry: Registry, failing: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    old, new, ecs = registry.push(4), registry.push(4), Ecs(failing=failing)
+    create_both_regions(old)
+    assert release(ecs, registry, new) == 1 and rollout.image_of(ecs, FOLLOWER, "follow") == replica(new)
+    assert re.search(f"the standby now runs {replica(new)}.*Release a fixed image", capsys.readouterr().err)
+    assert fail_over(ecs, registry)[0] == 0
+    assert f"WARNING: the standby has {replica(new)}, but {CLUSTER} has {old}" in capsys.readouterr().out
+    ecs.failing = None
+    assert release(ecs, registry, old) == 0 and rollout.image_of(ecs, FOLLOWER, "follow") == replica(old)
+    assert fail_over(ecs, registry)[0] == 0 and "WARNING" not in "".join(capsys.readouterr())
+
+
+def test_a_release_whose_follower_fails_does_not_claim_that_the_standby_was_updated(
+    registry: Registry, capsys: pytest.CaptureFixture[str]
+) -> None:
+    create_both_regions(registry.push(4))
+    ecs = Ecs(failing="follow")
+    assert release(ecs, registry, registry.push(4)) == 1 and ecs.steps == ["follow"]
+    assert "the standby in eu-west-1 was not updated completely" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("older", [4, None])
+@pytest.mark.promise("refuses a planned failover or a drill before it stops anything")
+def test_after_a_newer_format_skipped_the_standby_a_planned_failover_is_refused_until_it_has_that_format(
+    registry: Registry, older: int | None, capsys: pytest.CaptureFixture[str]
+) -> None:
+    create_both_regions(registry.push(older))
+    ecs, new = Ecs(), registry.push(5)
+    for _ in range(2):
+        assert release(ecs, registry, new, "--skip-standby") == 0 and "follow" not in ecs.steps
+        assert re.search(f"the standby keeps its previous image.*--image {replica(new)}", capsys.readouterr().err)
+    assert fail_over(ecs, registry) == (1, [])
+    assert "may have written events of format 5, but the standby's image" in capsys.readouterr().err
+    assert fail_over(ecs, registry, "--drill") == fail_over(ecs, registry, done=("prepared",)) == (1, [])
+    assert fail_over(ecs, registry, "--primary-is-lost")[0] == 0
+    assert re.search("WARNING: .*events of format 5.*Add --image", capsys.readouterr().out)
+    assert fail_over(ecs, registry, "--image", new)[0] == 0 and "WARNING" not in capsys.readouterr().out
+    assert rollout.image_of(ecs, FOLLOWER, "follow") == replica(new)
+
+
+@pytest.mark.promise("If it cannot read prod's image, it warns and continues")
+def test_a_primary_whose_image_cannot_be_read_does_not_block_a_failover(
+    registry: Registry, capsys: pytest.CaptureFixture[str]
+) -> None:
+    old, new, ecs, lost = registry.push(4), registry.push(5), Ecs(), unreachable("describe_services")
+    create_both_regions(old)
+    assert release(ecs, registry, new, "--skip-standby") == 0
+    warning = f"WARNING: the standby will start {replica(old)}, .*--skip-standby, run this again with --image"
+    code, steps = fail_over(ecs, unreachable("batch_get_image"))
+    assert code == 0 and "move_domain" in steps and re.search(warning, capsys.readouterr().out)
+    code, steps = fail_over(ecs, registry, "--primary-is-lost", primary=lost)
+    assert code == 0 and "move_domain" in steps and re.search(warning, capsys.readouterr().out)
+    assert fail_over(ecs, registry, "--primary-is-lost", "--image", new, primary=lost)[0] == 0
+    assert rollout.image_of(ecs, FOLLOWER, "follow") == replica(new)
+    assert rollout.services(ecs, FOLLOWER, "follow")[0]["desiredCount"] == 0, "it could not reach the brokers"
+
+
+def test_a_failover_refuses_a_missing_image_and_a_change_of_image_after_the_start(
+    registry: Registry, capsys: pytest.CaptureFixture[str]
+) -> None:
+    old, ecs = registry.push(4), Ecs()
+    create_both_regions(old)
+    assert fail_over(ecs, registry, "--image", f"{REPOSITORY}@sha256:{'e' * 64}") == (1, [])
+    assert "is not in its repository" in capsys.readouterr().err
+    started = ("prepared", "restored", "started")
+    assert fail_over(ecs, registry, "--image", registry.push(4), done=started) == (1, [])
+    assert "infra/release" in capsys.readouterr().err and not ecs.steps
+    assert fail_over(ecs, registry, "--image", old, done=started)[0] == 0, "the same command must run again"

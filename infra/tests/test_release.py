@@ -142,6 +142,13 @@ def test_a_failover_waits_for_a_late_ecs_and_never_rolls_back_to_the_standbys_fi
     failover["start_services"](standby, CLUSTER)
     assert ecs.steps == ["migrate", *rollout.ORDER] and {deployed(role)[0] for role in rollout.ORDER} == {NEW}
     assert ecs.rollbacks == {role: {False} for role in rollout.ORDER}
+    ecs.late = 0
+    ecs.real.register_task_definition(
+        family="follow", containerDefinitions=[{"name": "usher", "image": OLD, "memory": 1}]
+    )
+    ecs.real.update_service(cluster="log", service="follow", taskDefinition="follow:2")
+    failover["start_services"](standby, CLUSTER)
+    assert {deployed(role)[0] for role in ("migrate", *rollout.ORDER)} == {OLD}, "another image must migrate first"
 
 
 def test_release_sets_the_configured_counts_of_running_services_that_do_not_autoscale() -> None:
@@ -188,13 +195,13 @@ def test_release_updates_the_standby_follower_to_the_replicated_image(monkeypatc
     tag_cluster()
     updates = []
     monkeypatch.setitem(
-        release["update_standby"].__globals__,
+        release["wake"].__globals__,
         "update",
         lambda ecs, *rest: updates.append((ecs.meta.region_name, *rest)),
     )
-    release["update_standby"](CLUSTER, "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher@sha256:new")
-    replica = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/usher@sha256:new"
-    assert updates == [("eu-west-1", "usher-dr-log", "follow", replica)]
+    image, replica = (f"123456789012.dkr.ecr.eu-{it}-1.amazonaws.com/usher@sha256:new" for it in ("central", "west"))
+    with release["standby_updated"](CLUSTER, image, skip=False):
+        assert updates == [("eu-west-1", "usher-dr-log", "follow", replica)]
 
 
 def test_release_starts_a_sleeping_dev_environment_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:

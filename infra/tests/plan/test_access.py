@@ -208,7 +208,7 @@ def test_kafka_permissions_follow_the_names_in_the_settings(actions: str, resour
     assert allowed == {f"usher-dev-{role}" for role in roles.split()}
 
 
-@pytest.mark.promise("Before the approval, no step has access to `prod`")
+@pytest.mark.promise("Before the approval, no step can change `prod`")
 def test_steps_before_the_approval_can_change_nothing_of_prod_or_of_its_release() -> None:
     tf_state, policies = state("account"), principals(state("account"))
     actions = [stage["action"][0] for stage in tf_state.one("aws_codepipeline")["stage"]]

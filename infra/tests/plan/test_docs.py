@@ -45,6 +45,16 @@ def test_example_variables_are_valid_with_and_without_their_optional_lines(root:
         assert result.returncode == 0 and "undeclared" not in result.stdout, result.stderr + result.stdout
 
 
+def test_the_standbys_example_and_setup_name_exactly_the_variables_to_copy_from_prod() -> None:
+    own = {"region", "zones", "image", "second_region", "followed_by", "deletion_protection"}
+    shared = set(variables("dr")) & set(variables("prod")) - own
+    example = (INFRA / "dr/terraform.tfvars.example").read_text()
+    [setup] = re.findall(
+        r"Copy\s+(`zone`.*?) from prod", (INFRA.parent / "docs/disaster-recovery.md").read_text(), re.DOTALL
+    )
+    assert set(re.findall(r"`(\w+)`", example)) == set(re.findall(r"`(\w+)`", setup)) == shared
+
+
 def test_the_readme_names_every_root_script_and_module() -> None:
     readme = (INFRA / "README.md").read_text()
     parts = [it.parent for it in INFRA.glob("*/terraform.tf")] + list(INFRA.glob("modules/*"))

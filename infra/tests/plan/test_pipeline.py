@@ -54,6 +54,19 @@ def test_a_change_is_checked_built_and_released_to_dev_and_after_approval_to_pro
     assert all(stages()[name]["on_failure"][0]["result"] == "ROLLBACK" for name in ("dev", "prod"))
 
 
+@pytest.mark.promise("The `dev` stage can read `prod`'s task definitions")
+def test_before_the_approval_only_the_dev_stage_can_read_prods_task_definitions_and_do_nothing_else_with_them() -> None:
+    definition = "arn:aws:ecs:eu-central-1:123456789012:task-definition/usher-prod-command:1"
+    granted = {
+        (step, action)
+        for step in ("check", "image", "dev-release")
+        for statement in principals(account())[f"usher-pipeline-{step}"]
+        for action in statement["Action"]
+        if action.startswith(("ecs:", "*")) and allows([statement], action, definition)
+    }
+    assert granted == {("dev-release", "ecs:DescribeTaskDefinition")}
+
+
 @pytest.mark.promise("If it fails or takes over two hours")
 def test_each_step_fails_when_its_command_fails_and_has_a_long_enough_timeout() -> None:
     assert script("check").endswith("CI_STRICT=1 .ci/run")

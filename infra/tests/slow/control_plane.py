@@ -82,6 +82,9 @@ class ControlPlane(HTTPServer):
         return family in self.processes and self.processes[family].child.poll() is None
 
     def primary_ecs(self, action: str, request: Document) -> Document:
+        if action == "DescribeTaskDefinition":
+            # The primary runs the standby's image, as after a release that succeeded.
+            return self.ecs(action, {"taskDefinition": self.services[f"{COPY}-follow"]["taskDefinition"]})
         assert request["cluster"] == self.primary.name
         if action == "UpdateService":
             assert request["desiredCount"] == 0
@@ -89,7 +92,8 @@ class ControlPlane(HTTPServer):
             return {}
         assert action == "DescribeServices"
         running = {name: int(self.primary.processes[name].child.poll() is None) for name in request["services"]}
-        return {"services": [{"serviceName": it, "runningCount": running[it], "pendingCount": 0} for it in running]}
+        shared = {"pendingCount": 0, "deployments": [{"taskDefinition": self.primary.name}]}
+        return {"services": [shared | {"serviceName": it, "runningCount": running[it]} for it in running]}
 
     def _tasks(self, action: str, request: Document) -> Document:
         match action:
