@@ -192,7 +192,7 @@ causes! {
         WrongWeekday => "{} is not on the weekday that this row names: correct one",
         WhichYear => "`{}` has no year: in which year is the first date?",
         WhichDateOrder => "which day is `{}`?",
-        WhichNight => "`{}` has a start after midnight: on which day is it?",
+        WhichNight => "`{}` has a start after midnight: on which day is it? Write an afternoon start like 13:00",
         MorningOrEvening => "`{}` can be morning or evening: write it like 07:30, 19:30 or 7:30 PM",
         EndBeforeStart => "the end `{}` is not after the start `{}`",
         SkippedTime => "there is no {}, because the clocks go forward: correct the time",
@@ -205,9 +205,9 @@ causes! {
         ShowingTwice => "line {} has the same hall and start: remove or correct one",
         Overlap => "this showing overlaps the one in line {}, in the same hall",
         OverlapWithExisting => "this showing overlaps `{}` at {}, which is not in the file: remove or move that, or skip \
-            this one",
+            this one. A showing without an end counts as an hour long",
         OverlapWithKept => "this showing overlaps `{}` at {}, which stays as it is: move or cancel that first, or \
-            skip this one",
+            skip this one. A showing without an end counts as an hour long",
         UnknownShowing => "the answer about `{}` matches no showing: check its id",
         SoldShowing => "`{}` at {} (seats booked or held: {}) would become `{}` at {}. Bookings: {}. Change it?",
     }

@@ -6,7 +6,7 @@ use crate::prices::heading::{TOTAL_WORDS, is_in_word_list, mentions, words};
 const NOTE_MARKS: [char; 4] = ['※', '*', '†', '!'];
 /// Words that make a line an instruction or a condition, even if it stands where a title would.
 const INSTRUCTION_WORDS: &str = "note nb please not no only except cancel cancelled canceled postponed private hire \
-    tbc tba provisional extra surcharge supplement add discount hinweis nur zuschlag 주의 참고 취소 대관 휴관 휴무 연기 \
+    closure tbc tba provisional extra surcharge supplement add discount hinweis nur zuschlag 주의 참고 취소 대관 휴관 휴무 연기 \
     미정 마세요 않음 제외 한정 전용 추가 할증 할인 별도";
 
 /// Returns whether `text` tells the reader something about what is sold.

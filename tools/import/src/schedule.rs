@@ -45,6 +45,8 @@ const MAX_SHOWINGS: usize = 5_000;
 /// The maximum size of a schedule file: about a kilobyte for each of `MAX_SHOWINGS`.
 const MAX_FILE_MB: usize = 5;
 const MAX_COLUMNS: usize = 100;
+/// How long a showing without an end is assumed to occupy its hall.
+const ASSUMED_LENGTH_MS: i64 = 60 * 60_000;
 
 /// The order of the numbers in a date such as 03/04/2027.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
@@ -248,6 +250,13 @@ pub struct ScheduledShowing {
     cancelled: bool,
 }
 
+impl ScheduledShowing {
+    /// Returns whether the showing has no end, and starts too shortly before `at` to be over by then.
+    fn is_probably_running_at(&self, at: Timestamp) -> bool {
+        self.ends_at.is_none() && (0..ASSUMED_LENGTH_MS).contains(&at.ms_since(self.starts_at))
+    }
+}
+
 /// The effect of importing a row. The row is skipped if it would change a showing that is kept for its buyers (`sold`),
 /// if its showing is `cancelled`, if its start is in the `past`, or if `keep_showings` names its showing (`skipped`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
@@ -342,7 +351,7 @@ impl ScheduleCheck {
         now: Timestamp,
     ) -> Result<Self, Vec<ImportError>> {
         let table = read_table(file, options).map_err(|error| vec![error])?;
-        let columns = Columns::find(&table, &options.schedule_columns, programme)?;
+        let columns = Columns::find(&table, &options.schedule_columns, answers, programme)?;
         let only_date = implied::date(&columns, answers).map_err(|error| vec![error])?;
         let mut skipped = SkippedLines::new(&columns, programme, answers);
         let mut entries = rows::read(&columns, options.empty_cells, only_date, &mut skipped)?;

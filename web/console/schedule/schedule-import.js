@@ -5,6 +5,7 @@
 import { bookedShowings, withDecision } from "./booked-showings.js";
 import { base64 } from "../widgets/draft-fields.js";
 import { ignoredText } from "../plans/file-errors.js";
+import { importWarnings } from "./import-warnings.js";
 import { shortList } from "../widgets/long-lists.js";
 import { button, field, html } from "../widgets/markup.js";
 import { localizedTitle } from "../localization/localization.js";
@@ -140,6 +141,7 @@ export function scheduleImport(shell, target) {
       removalCheckbox(target, lines, Boolean(answers.remove_omitted), setRemoval),
       target.remedies?.(check, () => preview(latestUpload)),
       errors.length === 0 && [
+        ...importWarnings(lines, target.zone),
         schedulePreview(target, lines, {
           facts: [
             [messages.newHalls, shortList(newHalls.map(({ name, venue }) => showingPlace({ venue, hall: name })))],

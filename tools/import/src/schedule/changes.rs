@@ -81,8 +81,10 @@ impl<'a> Comparison<'a> {
     pub(super) fn run(mut self, entries: &'a [Entry], times: &[LocalTimes], now: Timestamp) -> ScheduleCheck {
         let rows = self.place(entries, times);
         let mut matches: Vec<_> = rows.iter().map(|row| self.match_by_start(row)).collect();
-        for (row, found) in rows.iter().zip(&mut matches).filter(|(row, _)| row.starts_at > now) {
-            *found = found.or_else(|| self.match_moved(row, now));
+        for is_match in [is_same_film, is_same_film_in_any_format] {
+            for (row, found) in rows.iter().zip(&mut matches).filter(|(row, _)| row.starts_at > now) {
+                *found = found.or_else(|| self.match_moved(row, now, is_match));
+            }
         }
         let is_on_sale_with_prices = !self.programme.draft
             && (self.programme.halls.iter().any(|hall| !hall.prices.is_empty())
@@ -192,12 +194,17 @@ impl<'a> Comparison<'a> {
         Some(at)
     }
 
-    fn match_moved(&mut self, row: &Placed<'_>, now: Timestamp) -> Option<usize> {
+    fn match_moved(
+        &mut self,
+        row: &Placed<'_>,
+        now: Timestamp,
+        is_match: fn(&ScheduledShowing, &Entry) -> bool,
+    ) -> Option<usize> {
         let near = self.unmatched_in(&row.location.room).filter(|(_, old)| {
             old.starts_at.ms_since(row.starts_at).abs() <= MAX_MOVE_MS
                 && old.starts_at > now
                 && !old.cancelled
-                && is_same_film(old, row.entry)
+                && is_match(old, row.entry)
         });
         let [(at, _)] = near.collect::<Vec<_>>()[..] else { return None };
         self.matched.insert(at);
@@ -321,6 +328,12 @@ fn is_same_film(showing: &ScheduledShowing, entry: &Entry) -> bool {
             .any(|other| other.to_lowercase() == tidy(title).to_lowercase())
     };
     showing.titles.values().chain([&showing.title]).any(is_in_entry)
+}
+
+fn is_same_film_in_any_format(showing: &ScheduledShowing, entry: &Entry) -> bool {
+    let films =
+        Vec::from_iter(entry.titles.values().chain([&entry.title]).map(|title| entry.without_format(title)));
+    showing.titles.values().chain([&showing.title]).any(|title| films.contains(&entry.without_format(title)))
 }
 
 fn changed_fields(old: &ScheduledShowing, new: &ScheduledShowing, is_draft: bool) -> Vec<&'static str> {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::headings::{self, ROLES, Role, heading_role, known_headings};
 use super::names::name_key;
-use super::{Programme, cells, skipped};
+use super::{Programme, ScheduleAnswers, cells, implied, skipped};
 use crate::cause::Cause;
 use crate::files::ImportError;
 use crate::sheet::{Row, SAMPLE_ROWS};
@@ -32,6 +32,7 @@ impl<'a> Columns<'a> {
     pub(super) fn find(
         rows: &'a [Row],
         chosen: &[String],
+        answers: &ScheduleAnswers,
         programme: &Programme,
     ) -> Result<Self, Vec<ImportError>> {
         let sample = || rows.iter().enumerate().take(SAMPLE_ROWS);
@@ -54,6 +55,13 @@ impl<'a> Columns<'a> {
         let chosen = chosen.map_err(|error| vec![error])?;
         let unknown = columns.assign(&chosen);
         let errors = columns.questions(&unknown, &chosen, programme);
+        // No answer about another column can supply the dates, so their absence is reported first.
+        if errors.iter().all(|error| error.cause == Cause::UnknownScheduleColumn)
+            && let Err(error) = implied::date(&columns, answers)
+            && error.candidates.is_empty()
+        {
+            return Err(vec![error]);
+        }
         if errors.is_empty() {
             Ok(columns)
         } else {
@@ -100,6 +108,18 @@ impl<'a> Columns<'a> {
         self.mostly(at, cells::has_clear_times)
     }
 
+    /// Returns whether the column has times such as `13.00`, which could be numbers, beside a column of clear starts.
+    fn has_times_like_others(&self, at: usize) -> bool {
+        let has_starts = |other: usize| {
+            (self.starts.contains(&other)
+                || self.is_day(other)
+                || headings::may_head_starts(self.headings.cell(other)))
+                && self.has_times(other)
+        };
+        self.mostly(at, |cell| cells::time_list(cell).is_some() && (cell.contains('.') || self.is_day(at)))
+            && (0..self.samples.len()).any(has_starts)
+    }
+
     fn has_date_and_time(&self, at: usize) -> bool {
         self.mostly(at, |cell| cells::time_cell(cell).is_some_and(|cell| cell.date.is_some()))
     }
@@ -128,7 +148,7 @@ impl<'a> Columns<'a> {
         let heading = self.headings.cell(at);
         let has_heading =
             |role| (0..self.samples.len()).any(|other| heading_role(self.headings.cell(other)) == Some(role));
-        let is_start = self.has_times(at)
+        let is_start = (self.has_times(at) || self.has_times_like_others(at))
             && ((heading_role(heading) != Some(Role::Start) && headings::may_head_starts(heading))
                 || self.continues_starts(at)
                 || (self.is_day(at) && !has_heading(Role::Date)));

@@ -1,8 +1,11 @@
 //! The roles of a schedule's columns, and the headings that imply them.
 
+use std::ops::Range;
+
 use super::cells;
 use super::names::name_key;
-use crate::prices::heading::{is_in_word_list, words};
+use super::times::DAY_START_MINUTES;
+use crate::prices::heading::{is_in_word_list, mentions, words};
 use crate::sheet::Row;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,12 +154,34 @@ pub(super) fn may_head_starts(cell: &str) -> bool {
         || matches!(key.parse::<u8>(), Ok(1..=20))
 }
 
+/// Returns the starts, in minutes since midnight, that a heading or band such as `Evening` rules out.
+pub(super) fn excluded_starts(name: &str) -> Range<u32> {
+    let has = |known| mentions(name, known);
+    if has("morning am 조조 오전") {
+        0..0
+    } else if has("matinee matinée") {
+        0..DAY_START_MINUTES
+    } else if has("afternoon pm 오후") {
+        60..12 * 60
+    } else if has("evening 저녁") {
+        60..13 * 60
+    } else if has("night late 심야") {
+        DAY_START_MINUTES..13 * 60
+    } else {
+        0..0
+    }
+}
+
 /// Returns whether a heading stands for several times, so that the unheaded columns after it continue it.
 pub(super) fn is_plural(cell: &str) -> bool {
     is_in_word_list(
         &name_key(cell),
         "times showtimes starttimes showings screenings sessions 시간표 상영시간표 회차",
     )
+}
+
+pub(super) fn mentions_format(text: &str) -> bool {
+    mentions(text, FORMAT_WORDS)
 }
 
 pub(super) fn is_format(cell: &str) -> bool {

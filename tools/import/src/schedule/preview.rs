@@ -138,6 +138,40 @@ impl Preview<'_> {
     }
 }
 
+/// Returns a warning for each showing of the file that starts while the one before it is probably still running.
+fn close_start_warnings(check: &ScheduleCheck) -> Vec<String> {
+    let is_imported =
+        |line: &&ScheduleLine| matches!(line.change, Change::New | Change::Changed | Change::Unchanged);
+    let mut lines = Vec::from_iter(check.showings.iter().filter(is_imported));
+    lines.sort_by_key(|line| (&line.showing.venue, &line.showing.plan, line.showing.starts_at));
+    let warning = |(first, second): (&&ScheduleLine, &&ScheduleLine)| {
+        let (earlier, later) = (&first.showing, &second.showing);
+        let is_close = (&earlier.venue, &earlier.plan) == (&later.venue, &later.plan)
+            && earlier.is_probably_running_at(later.starts_at)
+            && (first.change, second.change) != (Change::Unchanged, Change::Unchanged);
+        let minutes = later.starts_at.ms_since(earlier.starts_at) / 60_000;
+        is_close.then(|| {
+            format!(
+                "line {}: starts only {minutes} min after the showing in line {}, in the same hall\n",
+                second.line, first.line
+            )
+        })
+    };
+    lines.iter().zip(lines.iter().skip(1)).filter_map(warning).collect()
+}
+
+/// Returns the bands of the price table whose prices no showing in the file has.
+fn unused_bands<'a>(check: &ScheduleCheck, preview: &Preview<'a>) -> BTreeSet<&'a String> {
+    let is_used = |band: &str| {
+        check.showings.iter().any(|ScheduleLine { showing, .. }| {
+            preview.halls.get(&showing.plan).is_some_and(|hall| hall.has_band(&showing.prices, band))
+        })
+    };
+    let mut bands = BTreeSet::from_iter(preview.programme.halls.iter().flat_map(|hall| hall.bands.keys()));
+    bands.retain(|band| !band.is_empty() && !is_used(band));
+    bands
+}
+
 pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
     let preview = Preview {
         programme,
@@ -172,6 +206,11 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
     });
     for name in BTreeSet::from_iter(unpriced.map(|hall| &hall.name)) {
         let _ = writeln!(text, "hall `{}`: has seats without a price; add --prices", sanitize(name));
+    }
+    text.extend(close_start_warnings(check));
+    for band in unused_bands(check, &preview) {
+        let band = sanitize(band);
+        let _ = writeln!(text, "band `{band}`: the file gives it to no showing; name it in a `Band` column");
     }
     for line in &check.ignored_lines {
         let _ = writeln!(text, "line {line}: ignored as a title, total or footnote");

@@ -7,7 +7,7 @@ use usher_events::plan::Titles;
 
 use super::cells::{self, ClockStyle, WrittenCell, WrittenDate, WrittenTime};
 use super::columns::Columns;
-use super::headings::Role;
+use super::headings::{Role, excluded_starts, is_format};
 use super::names::{name_key, tidy};
 use super::skipped::SkippedLines;
 use super::times::DAY_START_MINUTES;
@@ -18,6 +18,7 @@ use crate::prices::heading::words;
 use crate::sheet::{Row, is_hangul};
 
 const MAX_NAME_CHARS: usize = 200;
+const EVENING_MINUTES: u32 = 17 * 60;
 const DITTO_MARKS: [&str; 6] = ["\"", "〃", "″", "”", "ditto", "상동"];
 const TITLE_ROLES: [Role; 4] = [Role::Film, Role::KoreanTitle, Role::EnglishTitle, Role::TranslatedTitle];
 
@@ -40,8 +41,8 @@ pub(super) struct Entry {
     pub(super) start_text: String,
     /// Whether the date and the start are in one cell, which makes it the calendar date even after midnight.
     pub(super) is_timestamp: bool,
-    /// Whether the start follows a later one in its row, and may therefore be in the evening, as in `11:00 10:15`.
-    pub(super) is_out_of_order: bool,
+    /// Whether the start's heading, its band or the other starts in its row suggest that it lacks a PM.
+    pub(super) may_lack_pm: bool,
     pub(super) end: Option<WrittenTime>,
     pub(super) end_date: Option<WrittenDate>,
     pub(super) end_text: String,
@@ -106,6 +107,33 @@ pub(super) fn read<'a>(
         titles.values_mut().chain([title]).for_each(|title| add_formats(title, formats));
     }
     Ok(entries)
+}
+
+/// Marks the starts of one row and day that make sense only after noon: one that follows a later start, as in
+/// `11:00 10:15`, and one in the small hours that no evening precedes, as in `1:00 4:00 7:30`.
+fn mark_doubtful_starts(entries: &mut [Entry]) {
+    let (has_several, mut previous_minutes, mut follows_evening) = (entries.len() > 1, 0, false);
+    for Entry { start, may_lack_pm, .. } in entries {
+        if start.style == ClockStyle::Unknown {
+            *may_lack_pm |= if start.minutes < DAY_START_MINUTES {
+                has_several && !follows_evening
+            } else {
+                start.minutes < previous_minutes
+            };
+        }
+        follows_evening |= start.style == ClockStyle::TwentyFourHours && start.minutes >= EVENING_MINUTES;
+        previous_minutes = start.minutes;
+    }
+}
+
+impl Entry {
+    /// Returns `title` without a format at its end, such as `(3D)`, in lower case.
+    pub(super) fn without_format(&self, title: &str) -> String {
+        let title = tidy(title);
+        let parts = title.strip_suffix(')').and_then(|rest| rest.rsplit_once('('));
+        let film = parts.filter(|(_, format)| is_format(format) || *format == self.formats.join(" "));
+        film.map_or(title.as_str(), |(film, _)| film.trim_end()).to_lowercase()
+    }
 }
 
 /// Appends the formats that `title` does not mention yet: `Dune (3D 자막)`.
@@ -261,15 +289,18 @@ impl<'a> RowReader<'a> {
             return Err(ImportError::new(Cause::OneEndForSeveral, &[&self.cell(Role::End)]));
         }
         for start in starts {
+            let heading = start.heading;
             let mut entry = self.entry(row.line, start)?;
-            entry.is_out_of_order = entries.last().is_some_and(|before| {
-                before.date == entry.date
-                    && before.start.minutes > entry.start.minutes
-                    && entry.start.style == ClockStyle::Unknown
-                    && (before.start.style == ClockStyle::Unknown || entry.start.minutes >= DAY_START_MINUTES)
-            });
+            let is_excluded_by = |name| excluded_starts(name).contains(&entry.start.minutes);
+            if entry.start.style == ClockStyle::Unknown {
+                entry.may_lack_pm = is_excluded_by(heading) || is_excluded_by(self.cell(Role::Band));
+            } else if entry.start.minutes >= DAY_START_MINUTES && is_excluded_by(heading) {
+                // A spreadsheet turns a typed 7:30 into 07:30.
+                return Err(ImportError::new(Cause::Contradiction, &[&heading, &entry.start_text]));
+            }
             entries.push(entry);
         }
+        entries.chunk_by_mut(|one, next| one.date == next.date).for_each(mark_doubtful_starts);
         Ok(entries)
     }
 
@@ -313,7 +344,7 @@ impl<'a> RowReader<'a> {
             titles,
             formats: formats.map(|cell| checked_name(cell)).collect::<Result<_, _>>()?,
             is_timestamp: start.date.is_some() || time_in_date.is_some(),
-            is_out_of_order: false,
+            may_lack_pm: false,
             venue: Some(self.name(Role::Venue)?).filter(|venue| !venue.is_empty()),
             hall,
             band: self.columns.has(Role::Band).then(|| self.name(Role::Band)).transpose()?,

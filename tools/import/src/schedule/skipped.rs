@@ -3,13 +3,22 @@
 use std::collections::BTreeSet;
 
 use super::columns::Columns;
-use super::headings::{Role, known_headings};
+use super::headings::{Role, known_headings, mentions_format};
 use super::names::{hall_key, name_key};
 use super::{Programme, ScheduleAnswers, cells, implied, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
+use crate::prices::heading::{TOTAL_WORDS, is_in_word_list, mentions, words};
 use crate::remarks;
 use crate::sheet::Row;
+
+/// The words that a total can have besides its label and numbers.
+const COUNT_WORDS: &str = "grand sub number of for in per on this the day days daily week weekly show shows showing \
+    showings screening screenings session sessions performance performances film films movie movies hall halls screen \
+    screens seats minutes min vorstellungen 총 합 회 회차 상영 횟수 상영횟수 편 영화 관 상영관 개 건 석 좌석 주간 일일";
+/// Words that make a line above the headings a statement about the showings.
+const STATEMENT_WORDS: &str =
+    "all every each is are will must has have after before until 모든 모두 전회 이후 이전 니다";
 
 pub(super) struct SkippedLines<'a> {
     columns: &'a Columns<'a>,
@@ -31,8 +40,35 @@ pub(super) fn is_total(row: &Row) -> bool {
     };
     let is_count =
         |cell: &&str| cell.starts_with(|c: char| c.is_ascii_digit()) && cells::date_cell(cell).is_none();
+    let has_counts = !rest.is_empty() && rest.iter().all(is_count);
     !rest.iter().any(|cell| cells::has_clear_times(cell) || remarks::is_instruction(cell))
-        && (rest.len() <= 1 || (!label.contains(' ') && rest.iter().all(is_count)))
+        && if rest.len() <= 1 {
+            has_counts || only_counts(&row.text())
+        } else {
+            has_counts && !label.contains(' ')
+        }
+}
+
+/// Returns whether `text` says no more than how many there are, unlike `Total closure of Hall 1`.
+fn only_counts(text: &str) -> bool {
+    let is_known = |word: &String| {
+        !word.starts_with(char::is_alphabetic)
+            || is_in_word_list(word, TOTAL_WORDS)
+            || is_in_word_list(word, COUNT_WORDS)
+    };
+    words(text).iter().all(is_known) && !mentions_format(text) && !mentions_time(text)
+}
+
+fn mentions_time(text: &str) -> bool {
+    text.split_whitespace().any(|word| cells::has_clear_times(word.trim_matches(['(', ')', '.'])))
+}
+
+/// Returns whether a line above the headings only names the schedule. A time beside a date is when it was printed.
+fn is_title(text: &str) -> bool {
+    remarks::is_title(text)
+        && !mentions(text, STATEMENT_WORDS)
+        && !mentions_format(text)
+        && (!mentions_time(text) || implied::date_in(text).is_some())
 }
 
 impl<'a> SkippedLines<'a> {
@@ -48,7 +84,7 @@ impl<'a> SkippedLines<'a> {
         };
         for row in columns.above {
             skipped.lines.push(row.line);
-            if !remarks::is_title(&row.text()) {
+            if !is_title(&row.text()) {
                 skipped.ask(Cause::SkippedNote, row, &row.text());
             }
         }

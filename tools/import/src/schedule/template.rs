@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use jiff::civil::{Date, DateTime};
 use serde::{Deserialize, Serialize};
 use usher_events::plan::{Money, Plan};
-use usher_events::prices::Prices;
+use usher_events::prices::{Prices, TicketType};
 use usher_events::time::Timestamp;
 
 use super::cells::MAX_HOUR;
@@ -13,6 +13,9 @@ use super::halls::{CURRENT_PRICES, venue_key};
 use super::names::hall_key;
 use super::times::{programme_day, wall_clock};
 use super::{Hall, Programme, ScheduledShowing};
+
+/// The most price lists of single showings in a table, which is well below the limit on its bands.
+const MAX_OWN_PRICE_LISTS: usize = 20;
 
 /// The language of a template's headings.
 #[derive(Debug, Clone, Copy, Default, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
@@ -53,10 +56,29 @@ impl Templates {
         now: Timestamp,
     ) -> Self {
         let mut groups: Vec<Hall> = Vec::new();
+        let mut group_of_plan = HashMap::new();
         for hall in programme.halls.iter().filter(|hall| !hall.categories.is_empty()) {
-            match groups.iter_mut().find(|group| group.has_prices_of(hall)) {
+            let at = groups.iter().position(|group| group.has_prices_of(hall)).unwrap_or(groups.len());
+            group_of_plan.insert(&hall.plan, at);
+            match groups.get_mut(at) {
                 Some(group) => group.add_prices_of(hall),
                 None => groups.push(hall.clone()),
+            }
+        }
+        let mut showings_of_group = vec![Vec::new(); groups.len()];
+        for showing in programme.showings.iter().filter(|it| !it.cancelled && it.starts_at > now) {
+            if let Some(at) = group_of_plan.get(&showing.plan) {
+                showings_of_group[*at].push(showing);
+            }
+        }
+        // The showings whose prices would change if they got the table's standard prices.
+        let mut protected = HashSet::new();
+        for (group, showings) in
+            groups.iter_mut().zip(&showings_of_group).filter(|(group, _)| group.bands.is_empty())
+        {
+            group.add_own_prices(showings, language);
+            if group.name_default_type() {
+                protected.extend(showings.iter().map(|showing| &showing.showing));
             }
         }
         let name = |hall: &Hall| match groups.len() {
@@ -64,7 +86,7 @@ impl Templates {
             _ => format!("prices-{}.csv", hall.plan.replace(|c: char| !c.is_alphanumeric(), "-")),
         };
         Self {
-            schedule: schedule(programme, language, zone, now),
+            schedule: schedule(programme, &protected, language, zone, now),
             prices: groups.iter().map(|group| (name(group), price_table(group, language))).collect(),
         }
     }
@@ -85,6 +107,32 @@ impl Hall {
             && are_equal(&self.prices, &other.prices)
             && self.bands.keys().eq(other.bands.keys())
             && self.bands.values().zip(other.bands.values()).all(|(own, theirs)| are_equal(own, theirs))
+    }
+
+    /// Adds the showings' own prices as numbered bands, because an opening does not store the bands' names.
+    fn add_own_prices(&mut self, showings: &[&ScheduledShowing], language: TemplateLanguage) {
+        let mut lists = Vec::<Prices>::new();
+        for showing in showings {
+            let own = Prices { seat_prices: BTreeMap::new(), ..showing.prices.clone() };
+            // A table has one default ticket type.
+            let default = [&self.prices].into_iter().chain(&lists).find_map(|it| it.ticket_types.first());
+            let fits =
+                default.zip(own.ticket_types.first()).is_none_or(|(one, other)| one.name == other.name);
+            if fits && !own.is_empty() && !lists.contains(&own) && lists.len() < MAX_OWN_PRICE_LISTS {
+                lists.push(own);
+            }
+        }
+        let name = |number: usize| format!("{} {number}", language.pick(["Set", "요금표"]));
+        self.bands.extend((1..).map(name).zip(lists));
+    }
+
+    /// Gives standard prices without ticket types the bands' default type, because a table names a type in all rows or
+    /// in none. Returns whether it did.
+    fn name_default_type(&mut self) -> bool {
+        let default = self.bands.values().find_map(|prices| prices.ticket_types.first());
+        let Some(default) = default.filter(|_| self.prices.ticket_types.is_empty()) else { return false };
+        self.prices.ticket_types.push(TicketType { category_prices: BTreeMap::new(), ..default.clone() });
+        true
     }
 
     fn add_prices_of(&mut self, other: &Self) {
@@ -150,7 +198,8 @@ fn price_table(hall: &Hall, language: TemplateLanguage) -> String {
     }
     let [band, category, kind, price] =
         language.pick([["Band", "Category", "Ticket type", "Price"], ["요금대", "등급", "권종", "요금"]]);
-    let price = standard.currency().map_or(price.to_owned(), |currency| format!("{price} ({currency})"));
+    let currency = standard.currency().or_else(|| hall.bands.values().find_map(Prices::currency));
+    let price = currency.map_or(price.to_owned(), |currency| format!("{price} ({currency})"));
     to_csv([(band, false), (category, true), (kind, false), (&price, true)], &rows)
 }
 
@@ -176,7 +225,13 @@ fn band<'a>(showing: &'a ScheduledShowing, hall: Option<&'a Hall>, language: Tem
     }
 }
 
-fn schedule(programme: &Programme, language: TemplateLanguage, zone: Option<&str>, now: Timestamp) -> String {
+fn schedule(
+    programme: &Programme,
+    protected: &HashSet<&String>,
+    language: TemplateLanguage,
+    zone: Option<&str>,
+    now: Timestamp,
+) -> String {
     let by_plan: HashMap<_, _> = programme.halls.iter().map(|hall| (&hall.plan, hall)).collect();
     let mut by_name = HashMap::<_, BTreeSet<_>>::new();
     for hall in &programme.halls {
@@ -212,7 +267,12 @@ fn schedule(programme: &Programme, language: TemplateLanguage, zone: Option<&str
             day.to_string(),
             time_on(day, start),
             showing.ends_at.map(|end| time_on(day, at(showing, end))).unwrap_or_default(),
-            band(showing, by_plan.get(&showing.plan).copied(), language).to_owned(),
+            band(
+                showing,
+                by_plan.get(&showing.plan).copied().filter(|_| !protected.contains(&showing.showing)),
+                language,
+            )
+            .to_owned(),
         ]);
     }
     for hall in &programme.halls {

@@ -145,7 +145,7 @@ pub(super) fn local_times(
         let is_next_day = match options.night_times {
             Some(choice) => choice == NightTimes::NextDay && entry.start.minutes < DAY_START_MINUTES,
             None if may_be_next_day
-                && !entry.is_out_of_order
+                && !entry.may_lack_pm
                 && (is_24_hours || entry.start.style != ClockStyle::Unknown) =>
             {
                 let choices = [("next-day", date.saturating_add(1.day())), ("same-day", date)];
@@ -178,7 +178,7 @@ fn entry_times(
         }
         Ok(time.minutes)
     };
-    if entry.is_out_of_order {
+    if entry.may_lack_pm {
         return Err(ImportError::new(Cause::MorningOrEvening, &[&entry.start_text]));
     }
     let at = |date: Date, minutes: u32| date.at(0, 0, 0, 0).saturating_add(i64::from(minutes).minutes());

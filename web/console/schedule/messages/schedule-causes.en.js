@@ -30,7 +30,7 @@ export const en = {
     "wrong-weekday": "{0} is not on the weekday in this row. Correct the date or the weekday.",
     "which-year": "“{0}” has no year. In which year is the first date?",
     "which-date-order": "which day is “{0}”?",
-    "which-night": "“{0}” has a start after midnight. On which day is it?",
+    "which-night": "“{0}” has a start after midnight. On which day is it? Write an afternoon start like 13:00.",
     "morning-or-evening": "“{0}” can be morning or evening. Write it like 07:30, 19:30 or 7:30 PM.",
     "end-before-start": "the end “{0}” is not after the start “{1}”.",
     "skipped-time": "{0} does not exist, because the clocks go forward. Correct the time.",
@@ -42,9 +42,10 @@ export const en = {
     "unpriced-hall": "“{0}” has seats without a price.",
     "showing-twice": "line {0} has the same hall and start. Remove or correct one of them.",
     overlap: "this showing overlaps the one in line {0}, in the same hall.",
-    "overlap-with-existing": "this showing overlaps “{0}” at {1}, which is not in the file.",
+    "overlap-with-existing":
+      "this showing overlaps “{0}” at {1}, which is not in the file. A showing without an end counts as an hour long.",
     "overlap-with-kept":
-      "this showing overlaps “{0}” at {1}, which stays as it is. Move or cancel that one first, or skip this one.",
+      "this showing overlaps “{0}” at {1}, which stays as it is. Move or cancel that one first, or skip this one. A showing without an end counts as an hour long.",
     "sold-showing": "“{0}” at {1} would become “{3}” at {4}. Bookings: {5}.",
   },
   /** @type {Record<string, string | undefined>} */

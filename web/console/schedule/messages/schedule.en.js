@@ -83,6 +83,10 @@ export const en = {
   films: "Films",
   halls: "Halls",
   bands: "Price bands",
+  /** @param {string} bands */
+  unusedBands: (bands) => `The file gives these price bands to no showing: ${bands}. Name them in a Band column.`,
+  /** @param {string} showings */
+  closeStarts: (showings) => `These start less than an hour after another showing in the same hall: ${showings}`,
   timeColumn: "Time",
   showingColumn: "Showing",
   changeColumn: "Result",

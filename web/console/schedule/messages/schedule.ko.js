@@ -75,6 +75,8 @@ export const ko = {
   films: "영화",
   halls: "상영관",
   bands: "요금대",
+  unusedBands: (bands) => `파일의 어느 회차에도 지정되지 않은 요금대: ${bands}. 적용하려면 요금대 칸에 쓰세요.`,
+  closeStarts: (showings) => `같은 상영관의 앞 회차와 시작 간격이 1시간 미만인 회차: ${showings}`,
   timeColumn: "시각",
   showingColumn: "회차",
   changeColumn: "결과",

@@ -23,6 +23,37 @@ fn end(showing: &ScheduledShowing) -> Timestamp {
     showing.ends_at.unwrap_or(Timestamp(showing.starts_at.0 + 1))
 }
 
+/// Returns the line of a showing that the import puts on sale at a new start.
+fn with_new_start((_, line): Slot<'_>) -> Option<&ScheduleLine> {
+    line.filter(|line| {
+        line.change == Change::New
+            || line.fields.iter().any(|field| ["starts_at", "cancelled"].contains(field))
+    })
+}
+
+/// Returns whether the file omits a showing, or its row is not applied.
+fn is_outside_file((_, line): Slot<'_>) -> bool {
+    line.is_none_or(|line| matches!(line.change, Change::Sold | Change::Skipped))
+}
+
+/// Returns each new start that is implausibly close to a showing outside the file, with that showing. Two rows of the
+/// file may be that close, because their author saw both. `slots` are sorted by start.
+fn close_starts<'a>(slots: &[Slot<'a>]) -> Vec<(&'a ScheduleLine, Slot<'a>)> {
+    let (mut pairs, mut last_new, mut last_outside) = (Vec::new(), None, None);
+    for &slot in slots {
+        let is_running = |earlier: &Slot<'_>| earlier.0.is_probably_running_at(slot.0.starts_at);
+        let has_no_end = slot.0.ends_at.is_none();
+        if let Some(line) = with_new_start(slot) {
+            pairs.extend(last_outside.filter(is_running).map(|other| (line, other)));
+            last_new = has_no_end.then_some(slot).or(last_new);
+        } else if is_outside_file(slot) {
+            pairs.extend(last_new.filter(is_running).and_then(with_new_start).map(|line| (line, slot)));
+            last_outside = has_no_end.then_some(slot).or(last_outside);
+        }
+    }
+    pairs
+}
+
 impl Comparison<'_> {
     /// Reports overlaps in which the file adds or reschedules at least one showing. `omitted` has the indexes of the
     /// showings that the file omits and that stay.
@@ -45,17 +76,22 @@ impl Comparison<'_> {
                 self.unmatched_in(room).filter(|(_, old)| !old.cancelled).map(|(_, old)| (old, None)),
             );
             slots.sort_by_key(|(showing, line)| (showing.starts_at, line.map(|it| it.line)));
+            let mut conflicts = Vec::new();
             let Some((&(mut longest), rest)) = slots.split_first() else { continue };
             for &next in rest {
                 let mut pairs = [(next.1, longest), (longest.1, next)].into_iter();
                 let culprit = pairs.find_map(|(line, other)| Some((line.filter(is_rescheduled)?, other)));
-                if let Some((line, other)) = culprit.filter(|_| next.0.starts_at < end(longest.0)) {
-                    errors.push(overlap_error(line, other, &removable).at_line(line.line));
-                }
+                conflicts.extend(culprit.filter(|_| next.0.starts_at < end(longest.0)));
                 if end(next.0) > end(longest.0) {
                     longest = next;
                 }
             }
+            let mut reported =
+                HashSet::<_>::from_iter(conflicts.iter().map(|(line, _)| &line.showing.showing));
+            let close =
+                close_starts(&slots).into_iter().filter(|(line, _)| reported.insert(&line.showing.showing));
+            let all = conflicts.iter().copied().chain(close);
+            errors.extend(all.map(|(line, other)| overlap_error(line, other, &removable).at_line(line.line)));
         }
         self.errors.append(&mut errors);
     }

@@ -50,6 +50,8 @@ kept for its buyers: Tue 2027-03-02 19:00-21:00  B · 2관 [bookings: 2, seats b
   not applied: film: B -> A
 new: Tue 2027-03-02 10:00  C · 1관
   prices: Standard 14000 KRW
+band `Morning`: the file gives it to no showing; name it in a `Band` column
+band `weekend`: the file gives it to no showing; name it in a `Band` column
 1 new, 1 changed, 0 unchanged, 1 kept for its buyers
 ";
     assert_eq!(described(&decided, &opening), expected);
@@ -100,6 +102,56 @@ fn a_row_that_overlaps_a_showing_kept_for_its_buyers_can_be_skipped() {
     assert_eq!(offered(&kept), ["--keep plan-1-0302-2010"]);
     let skipped = answered(file, json!({"keep_showings": ["booked", "plan-1-0302-2010"]}), &opening);
     assert_eq!(changes(&skipped), ["Sold", "Skipped"]);
+}
+
+/// An opening whose only showing is booked, starts on 2 March at 19:00 and has no end.
+fn with_endless_showing() -> Value {
+    let mut booked = showing("booked", "A", 1, "02 19:00");
+    booked["ends_at"] = Value::Null;
+    with_bookings(json!([booked]), &["booked"])
+}
+
+#[test]
+fn a_start_within_an_hour_of_a_showing_that_the_file_omits_is_an_overlap_if_the_earlier_has_no_end() {
+    let mut opening = with_endless_showing();
+    let errors = |times: &str, opening: &Value| {
+        let check = answered(&format!("B,1,2027-03-02,{times}"), json!({}), opening);
+        Vec::from_iter(check.faults.iter().map(|error| error.cause))
+    };
+    for times in ["20:00", "18:00", "18:30,18:55"] {
+        assert_eq!(errors(times, &opening), [], "{times}");
+    }
+    for times in ["19:10", "19:10,21:00", "18:30"] {
+        assert_eq!(errors(times, &opening), [Cause::OverlapWithKept], "{times}");
+    }
+    opening["sold"] = json!({});
+    assert_eq!(errors("19:10", &opening), [Cause::OverlapWithExisting]);
+    assert_eq!(
+        changes(&answered("B,1,2027-03-02,19:10", json!({"remove_omitted": true}), &opening)),
+        ["New"]
+    );
+}
+
+#[test]
+fn close_starts_that_one_file_lists_are_imported_with_a_warning() {
+    let opening = with_endless_showing();
+    let check = answered("A,1,2027-03-02,19:00\nB,1,2027-03-02,19:10", json!({}), &opening);
+    assert_eq!(changes(&check), ["Unchanged", "New"]);
+    assert!(described(&check, &opening).contains("line 3: starts only 10 min after the showing in line 2"));
+}
+
+#[test]
+fn a_delayed_showing_that_gains_a_format_is_the_same_showing() {
+    let check = check("Film,Format,Hall,Date,Start\nA,2D,1,2027-03-02,19:15", &with_endless_showing());
+    assert_eq!(offered(&check), ["--keep booked", "--change booked"]);
+}
+
+#[test]
+fn the_preview_names_only_the_bands_that_no_row_uses() {
+    let opening = published(json!([]));
+    let check = check("Film,Hall,Date,Start,Band\nA,1,2027-03-02,08:00,morning", &opening);
+    let preview = described(&check, &opening);
+    assert!(preview.contains("band `weekend`") && !preview.contains("band `Morning`"), "{preview}");
 }
 
 #[test]
@@ -164,6 +216,30 @@ fn the_schedule_template_imports_unchanged() {
         let empty = published(json!([]));
         assert!(changes(&super::check(&templates(&empty, language).schedule, &empty)).is_empty());
     }
+}
+
+#[test]
+fn the_price_template_has_the_showings_own_prices_and_ticket_types_and_imports_unchanged() {
+    let mut showings = json!([showing("plain", "A", 1, "02 10:00"), showing("typed", "A", 1, "02 19:00")]);
+    showings[1]["prices"] = won(16_000);
+    showings[1]["prices"]["ticket_types"] = json!([
+        {"name": "Adult"}, {"name": "Youth", "category_prices": won(9_000)["category_prices"]},
+    ]);
+    let hall = json!({"plan": "plan-1", "name": "1", "categories": ["Standard"], "prices": won(14_000)});
+    let mut opening = json!({"halls": [hall], "showings": showings});
+    let Templates { schedule, prices } = templates(&opening, TemplateLanguage::En);
+    let table = &prices["prices.csv"];
+    assert!(
+        table.contains(",Standard,Adult,14000\r\nSet 1,Standard,Adult,16000\r\nSet 1,Standard,Youth,9000"),
+        "{table}"
+    );
+
+    let read =
+        crate::files::ImportResult::from_files("A,1,2".into(), Some(table.as_bytes()), &Default::default());
+    assert!(read.faults.is_empty(), "{:?}", read.faults);
+    opening["halls"][0]["bands"] = json!(read.bands);
+    opening["halls"][0]["bands"][""] = json!(read.plan.unwrap().details.prices());
+    assert_eq!(changes(&check(&schedule, &opening)), ["Unchanged"; 2]);
 }
 
 #[test]

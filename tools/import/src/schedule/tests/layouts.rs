@@ -45,6 +45,13 @@ fn times_that_could_mean_something_else_are_refused_or_asked_about() {
         (row("Times", "11:00 12:30 10:15"), "2 MorningOrEvening"),
         (row("Times", "12:00 2:30 19:00"), "2 MorningOrEvening"),
         (row("Time,Start", "18:30,19:00"), "1 UnknownScheduleColumn"),
+        (row("Times", "\"1:00, 4:00, 7:30\"\n2027-03-14,2,B,19:00"), "2 MorningOrEvening"),
+        (row("Matinee,Evening", "13:00,\n2027-03-14,2,B,,7:30"), "3 MorningOrEvening"),
+        (row("Matinee,Evening", "2:00,\n2027-03-14,2,B,,19:30"), "2 MorningOrEvening"),
+        (row("Matinee,Evening", "13:00,\n2027-03-14,2,B,,07:30"), "3 Contradiction"),
+        (row("조조,심야", "08:00,12:30"), "2 MorningOrEvening"),
+        (row("Start,Band", "7:30,evening\n2027-03-14,2,B,19:00,"), "2 MorningOrEvening"),
+        (row("Times", "22:00 1:00 3:00"), "2 WhichNight"),
         (row("Times", "09:30 7:30"), "2 MorningOrEvening"),
         (row("Times", "10:00 19:00(GV)"), "2 BadTime"),
         (row("Times,End", "10:00 19:00,21:00"), "2 OneEndForSeveral"),
@@ -55,6 +62,24 @@ fn times_that_could_mean_something_else_are_refused_or_asked_about() {
     ] {
         assert_eq!(in_draft(&file), expected, "{file}");
     }
+}
+
+#[test]
+fn a_column_of_dotted_times_is_read_like_the_clear_times_beside_it() {
+    let days = "Film,Hall,14 Mar 2027,15 Mar 2027\nA,1,19:00,13.00";
+    assert_eq!(in_draft(days), "A hall-1 14 19:00, A hall-1 15 13:00");
+    let parts = "Film,Hall,Date,Matinee,Evening\nA,1,2027-03-14,13.00,19:00";
+    assert_eq!(in_draft(parts), "A hall-1 14 13:00, A hall-1 14 19:00");
+}
+
+#[test]
+fn a_file_without_dates_is_refused_before_any_question_about_its_columns() {
+    let file = "영화,상영관,기간,상영시간\nA,1관,2027-03-14~2027-03-16,10:00 14:00";
+    let refused = check(file, &json!({"draft": true}));
+    assert_eq!(
+        (outcome(&refused).concat().as_str(), offered(&refused).len()),
+        ("1 MissingScheduleColumn", 0)
+    );
 }
 
 #[test]
@@ -106,6 +131,10 @@ fn only_titles_and_totals_are_skipped_without_an_answer() {
         (rows(&format!("[Gangnam],,,\n{showing}")), 2),
         (rows(&format!("{showing}\n※ 학교 단체 관람")), 3),
         (rows(&format!("{showing}\n19:30 is a private hire")), 3),
+        (rows(&format!("{showing}\nTotal closure of Hall 1 after 18:00")), 3),
+        (rows(&format!("{showing}\nTotal refit of Hall 1")), 3),
+        (format!("All shows in 3D\n{}", rows(showing)), 1),
+        (format!("전 회차 더빙\n{}", rows(showing)), 1),
         (format!("Screen 2 is closed\n{}", rows(showing)), 1),
         ("Film,Hall,Date,1회,2회\nA,1,2027-03-14,19:30,\nB,2,2027-03-14,,".to_owned(), 3),
     ] {
