@@ -313,6 +313,7 @@ case-taken-and-booked = { $who } took { $count } after { $time } and booked: { $
 case-taken = { $who } held { $count } after { $time }, without a booking: { $seats } ({ $showing }).
 case-move = { $who } got { $seats } instead of { $former } ({ $showing }).
 case-temporary-rule = { $who } booked { $count } under a change that lasted { $time } ({ $setting }: { $value }): { $seats } ({ $showing }).
+case-temporary-move = { $who } got { $seats } instead of { $former } under a change that lasted { $time } ({ $setting }: { $value }), in { $showing }.
 case-late-cancellation = { $who } cancelled under a change that lasted { $time } ({ $setting }: { $value }). The booking was for { $seats } ({ $showing }).
 case-many-gained = Bookings of { $count } in all gained from a change that lasted { $time } ({ $setting }: { $value }).
 case-reverted = A change was reverted after { $time } ({ $setting }: { $value }). The log does not show whether anybody gained.

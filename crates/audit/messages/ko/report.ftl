@@ -298,6 +298,7 @@ case-taken-and-booked = { $who }이 { $time } 만에 { $count }을 가져가 예
 case-taken = { $who }이 { $time } 만에 { $count }을 선점했으나 예매되지는 않았습니다: { $seats } ({ $showing }).
 case-move = { $who }의 좌석을 옮겼습니다: { $former } → { $seats } ({ $showing }).
 case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting }: { $value }): { $seats } ({ $showing }).
+case-temporary-move = { $who }의 좌석을 옮겼습니다({ $time } 동안 { $setting }: { $value }): { $former } → { $seats } ({ $showing }).
 case-late-cancellation = { $who }이 취소했습니다({ $time } 동안 { $setting }: { $value }). 예매했던 좌석: { $seats } ({ $showing }).
 case-many-gained = 모두 { $count }의 예매가 변경으로 이득을 보았습니다({ $time } 동안 { $setting }: { $value }).
 case-reverted = 변경을 { $time } 만에 되돌렸습니다({ $setting }: { $value }). 이득을 본 사람이 있는지는 로그로 알 수 없습니다.

@@ -14,12 +14,53 @@ use usher_log::record::Offset;
 use super::sale_index::SaleIndex;
 use super::{BenefitCase, BenefitKind, Case, Circumstance, PROMPT_MS, find_seats};
 use crate::history::{EventTime, History, Hold, HoldEnd, ReleasedFrom, SeatRelease};
-use crate::report::MAX_NAMED_ITEMS;
+use crate::report::{MAX_NAMED_ITEMS, actor_without_reason};
 
 /// How soon seats must be taken if visitors had been refused them, or if staff move a booking into them.
 const SLOW_MS: i64 = 300_000;
 /// Seats that more buyers than this took promptly were freed for the public.
 const MAX_TAKERS: usize = 3;
+/// A visitor who is browsing needs longer than this to notice returned seats and choose them.
+const INSTANT_MS: i64 = 5_000;
+/// A key that returned seats more often than this does so as part of its daily work.
+const MAX_OCCASIONAL_RETURNS: usize = 10;
+
+/// The releases that every sale has: refunds, and holds that a channel gave up.
+struct Returns {
+    /// The offset of each cancellation by a key, and whether that key is the shop that had sold the booking.
+    refunds: HashMap<Offset, bool>,
+    count_by_key: HashMap<String, usize>,
+}
+
+impl Returns {
+    fn of(history: &History) -> Self {
+        let mut returns = Self { refunds: HashMap::new(), count_by_key: HashMap::new() };
+        for booking in &history.sales.bookings {
+            for cancelled in booking.cancelled.iter().filter(|it| !it.actor.starts_with("timer:")) {
+                let by_own_shop = cancelled.actor.starts_with("merchant:")
+                    && actor_without_reason(&cancelled.actor) == actor_without_reason(&booking.actor);
+                returns.refunds.insert(cancelled.when.offset, by_own_shop);
+            }
+        }
+        for release in history.seat_releases() {
+            if returns.contains(release) {
+                *returns.count_by_key.entry(actor_without_reason(&release.actor)).or_default() += 1;
+            }
+        }
+        returns
+    }
+
+    fn contains(&self, release: &SeatRelease) -> bool {
+        release.from == ReleasedFrom::Channel || self.refunds.contains_key(&release.when.offset)
+    }
+
+    /// Returns whether a shop refunded its own sale, or the key often returns seats.
+    fn is_routine(&self, release: &SeatRelease) -> bool {
+        let count = self.count_by_key.get(&actor_without_reason(&release.actor));
+        self.refunds.get(&release.when.offset) == Some(&true)
+            || self.contains(release) && count.is_some_and(|count| *count > MAX_OCCASIONAL_RETURNS)
+    }
+}
 
 /// A moment at which a hold or booking got a seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,14 +85,14 @@ struct Handover<'a> {
 }
 
 pub(super) fn cases(sale: &SaleIndex<'_>) -> Vec<Case> {
-    let handovers = handovers(sale);
+    let (handovers, returns) = (handovers(sale), Returns::of(sale.history));
     let mut takers = HashMap::<Offset, HashSet<u32>>::new();
     for handover in handovers.iter().filter(|handover| handover.delay_ms() <= PROMPT_MS) {
         takers.entry(handover.available.offset).or_default().insert(handover.take.hold);
     }
     let is_rush =
         |it: &Handover<'_>| takers.get(&it.available.offset).is_some_and(|all| all.len() > MAX_TAKERS);
-    handovers.iter().filter(|it| !is_rush(it)).filter_map(|it| it.case(sale)).collect()
+    handovers.iter().filter(|it| !is_rush(it)).filter_map(|it| it.case(sale, &returns)).collect()
 }
 
 /// Returns every take of the seats that were ever released, in order, by showing and seat.
@@ -146,13 +187,16 @@ impl Handover<'_> {
         self.take.when.at.ms_since(self.available.at)
     }
 
-    fn case(&self, sale: &SaleIndex<'_>) -> Option<Case> {
+    fn case(&self, sale: &SaleIndex<'_>, returns: &Returns) -> Option<Case> {
         let (history, release) = (sale.history, self.release);
         let hold = history.sales.hold_by_index(self.take.hold);
         let is_customers = release.from == ReleasedFrom::Customer;
         let refused = if is_customers { 0 } else { self.refusals(history) };
         let is_quick = self.delay_ms() <= PROMPT_MS || refused > 0 || self.take.is_move;
-        if !is_quick || self.is_former_holder(history, hold) || !self.singles_out(sale, hold, refused) {
+        if !is_quick
+            || self.is_former_holder(history, hold)
+            || !self.singles_out(sale, returns, hold, refused)
+        {
             return None;
         }
         let facts = BenefitCase {
@@ -180,32 +224,56 @@ impl Handover<'_> {
     }
 
     /// Returns whether more than the timing connects the release with this buyer.
-    fn singles_out(&self, sale: &SaleIndex<'_>, hold: &Hold, refused: u64) -> bool {
+    fn singles_out(&self, sale: &SaleIndex<'_>, returns: &Returns, hold: &Hold, refused: u64) -> bool {
         let release = self.release;
         let by_operator = release.actor.starts_with("operator:");
         let visitor = match hold.visitor {
             _ if self.take.is_move => return true,
             // Before opening time, everybody has the same chance of freed seats.
             _ if release.when.offset < sale.opening && !hold.is_house() => return false,
-            None => return by_operator,
+            None => return by_operator && !returns.is_routine(release),
             Some(visitor) => visitor,
         };
+        if returns.contains(release) {
+            return sale.was_inside(visitor, self.available)
+                && self.is_unusual_return(sale, returns, refused);
+        }
         if refused > 0 || sale.was_inside(visitor, self.available) {
             return true;
         }
         match release.from {
             ReleasedFrom::OffSale => release.seats.len() <= MAX_NAMED_ITEMS,
-            // Whoever arrives after a refund simply finds free seats.
+            // Whoever arrives after a booking was moved or its showing reinstated simply finds free seats.
             _ if release.was_booked => false,
             ReleasedFrom::Customer => by_operator,
-            // Visitors who see that seats are taken do not request them, so a choice of others counts as a refusal.
             ReleasedFrom::Staff | ReleasedFrom::ExpiredStaffHold | ReleasedFrom::Channel => {
-                let holds = sale.holds_after(self.kept_since).iter();
-                holds
-                    .take_while(|other| other.created_at() < release.when)
-                    .any(|other| other.showing == self.showing && other.visitor.is_some())
+                self.others_chose_around(sale)
             }
         }
+    }
+
+    /// Returns whether the log shows more than a browsing visitor who found returned seats.
+    fn is_unusual_return(&self, sale: &SaleIndex<'_>, returns: &Returns, refused: u64) -> bool {
+        let (release, is_routine) = (self.release, returns.is_routine(self.release));
+        if refused > 0 {
+            return self.delay_ms() <= PROMPT_MS && !(release.was_booked && is_routine);
+        }
+        // The last minute's refusals may not be counted yet, so it is enough that a hold kept seats from somebody.
+        let kept_from_others = || {
+            !release.was_booked
+                && (sale.queue(release.when.offset).active > 1 || self.others_chose_around(sale))
+        };
+        self.delay_ms() <= INSTANT_MS
+            && !is_routine
+            && (release.from != ReleasedFrom::Channel || kept_from_others())
+    }
+
+    /// Visitors who see that seats are taken do not request them, so a choice of others counts as a refusal.
+    fn others_chose_around(&self, sale: &SaleIndex<'_>) -> bool {
+        let holds = sale.holds_after(self.kept_since).iter();
+        holds
+            .take_while(|other| other.created_at() < self.release.when)
+            .any(|other| other.showing == self.showing && other.visitor.is_some())
     }
 
     /// Returns the most requests for one of the seats that were refused while they were kept. Refusals are counted

@@ -1,17 +1,20 @@
 //! Finds who gained from a reverted change of a showing's prices or start, or from a sale that was stopped and
 //! restarted.
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashSet};
 
 use serde_json::{Value, json};
 use usher_events::event::Event;
 use usher_events::plan::Showing;
+use usher_events::prices::Fares;
 use usher_log::record::Offset;
 
 use super::sale_index::{SaleIndex, ShowingVersion};
 use super::{BRIEF_MS, BenefitCase, BenefitKind, Case, PROMPT_MS, TemporaryRule, name_if_few};
-use crate::deadlines::allows_sale;
-use crate::history::{Booking, EventTime, HoldEnd, OpeningEvent};
+use crate::deadlines::{allows_cancellation, allows_sale};
+use crate::history::{BookedSeatPeriod, Booking, EventTime, HoldEnd, OpeningEvent};
+use crate::report::MAX_NAMED_ITEMS;
 use crate::report::staff_actions::staff_events;
 
 /// A change of a showing that made it cheaper for one buyer until it was reverted.
@@ -33,7 +36,10 @@ impl Dip<'_> {
 pub(super) fn cases(sale: &SaleIndex<'_>, handed_over: &HashSet<Offset>) -> Vec<Case> {
     let mut by_change = BTreeMap::<_, Vec<Case>>::new();
     for booking in &sale.history.sales.bookings {
-        if let Some(case) = lower_price(sale, booking).or_else(|| later_start(sale, booking)) {
+        let purchase = lower_price(sale, booking).or_else(|| later_start(sale, booking));
+        for case in
+            [purchase, free_upgrade(sale, booking), late_cancellation(sale, booking)].into_iter().flatten()
+        {
             by_change.entry((case.facts.offset, case.topic)).or_default().push(case);
         }
     }
@@ -63,9 +69,28 @@ fn find_dip<'a>(
     let announced = earlier[..earlier.partition_point(|(act, _)| act.when.offset < sale.opening)].last();
     let is_usual = lasted_ms > BRIEF_MS || cost(announced.unwrap_or(&earlier[0]).1) == Some(current);
     let is_normal = is_usual && rise.is_some_and(|rise| start.0.when.at.ms_since(rise.when.at) <= lasted_ms);
-    let is_reverted = cost_after >= cost_before || lasted_ms <= BRIEF_MS;
+    // A cost that merely rises again is not restored: it must end up close to where it was, possibly in steps.
+    let restores = |old: u64, new: u64| {
+        new.abs_diff(old).saturating_mul(2) < old - current && (new >= old || lasted_ms <= BRIEF_MS)
+    };
+    let old_costs = climb(current, earlier[..=before].iter().rev().filter_map(|it| cost(it.1)));
+    let new_costs = climb(current, later.iter().skip_while(|it| !is_higher(it)).filter_map(|it| cost(it.1)));
+    let is_reverted = old_costs.iter().any(|old| new_costs.iter().any(|new| restores(*old, *new)));
     let dip = Dip { start, lasted_ms, usual_cost: cost_before.min(cost_after) };
     (start.0.when.offset > sale.opening && is_reverted && !is_normal).then_some(dip)
+}
+
+/// Returns the distinct costs above `from`, up to the first fall.
+fn climb(from: u64, costs: impl Iterator<Item = u64>) -> Vec<u64> {
+    let mut steps = Vec::new();
+    for cost in costs {
+        match cost.cmp(steps.last().unwrap_or(&from)) {
+            Ordering::Less => break,
+            Ordering::Equal => {}
+            Ordering::Greater => steps.push(cost),
+        }
+    }
+    steps
 }
 
 fn lower_price(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
@@ -83,6 +108,46 @@ fn lower_price(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
         let facts = dip.facts("prices", json!(dip.start.1.prices)).with_booking(history, booking);
         Case::new(BenefitKind::TemporaryRule, "case-temporary-rule", facts)
     })
+}
+
+/// Returns a case if the booking was moved to seats that cost more than its own, except for a while.
+fn free_upgrade(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
+    let (history, hold) = (sale.history, sale.history.sales.hold_by_index(booking.hold));
+    let ids =
+        |seats: &[u32]| Vec::from_iter(history.halls.seat_ids(hold.showing, seats).into_iter().cloned());
+    let seats = |stays: &[BookedSeatPeriod]| Vec::from_iter(stays.iter().map(|stay| stay.seat));
+    let mut moves = booking.stays.chunk_by(|one, next| one.from == next.from).skip(1);
+    moves.find_map(|stays| {
+        let (when, taken) = (stays[0].from, seats(stays));
+        let left = booking.stays.iter().filter(|stay| stay.until.is_some_and(|(until, _)| until == when));
+        let (old, new) = (ids(&Vec::from_iter(left.map(|stay| stay.seat))), ids(&taken));
+        let is_dearer = |version: &Showing| {
+            let (hall, standard) = (history.halls.hall(&version.plan)?, Fares::default());
+            let cost = |seats| hall.cost(seats, &standard, &version.prices);
+            Some(u64::from(cost(&new)? > cost(&old)?))
+        };
+        let dip = find_dip(sale, hold.showing, when, is_dearer)?;
+        let facts = BenefitCase {
+            former_seats: old.iter().take(MAX_NAMED_ITEMS).cloned().collect(),
+            ..dip.facts("prices", json!(dip.start.1.prices)).with_booking(history, booking)
+        };
+        let facts = facts.with_seats(history, hold.showing, &taken);
+        Some(Case::new(BenefitKind::TemporaryRule, "case-temporary-move", facts))
+    })
+}
+
+/// Returns a case if the visitor could cancel only because the showing's start had been postponed for a while.
+fn late_cancellation(sale: &SaleIndex<'_>, booking: &Booking) -> Option<Case> {
+    let showing = sale.history.sales.hold_by_index(booking.hold).showing;
+    let dip =
+        booking.cancelled.iter().filter(|it| it.actor.starts_with("visitor:")).find_map(|cancelled| {
+            let (when, policy) = (cancelled.when, sale.policy(cancelled.when.offset)?);
+            let is_late =
+                |version: &Showing| Some(u64::from(!allows_cancellation(policy, version.starts_at, when.at)));
+            find_dip(sale, showing, when, is_late)
+        })?;
+    let facts = dip.facts("starts_at", json!(dip.start.1.starts_at)).with_booking(sale.history, booking);
+    Some(Case::new(BenefitKind::TemporaryRule, "case-late-cancellation", facts))
 }
 
 /// Returns a case if the booking's showing was on sale only because its start had been postponed for a while.

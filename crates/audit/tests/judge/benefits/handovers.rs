@@ -49,7 +49,7 @@ fn seat_freed_by(lose: impl FnOnce(&mut ScriptedSale, Ticket, HoldId)) -> Vec<St
 
 #[test]
 fn a_seat_that_staff_or_a_shop_take_from_its_holder_is_a_reassignment() {
-    for actor in [staff(), shop()] {
+    for actor in [staff(), Actor::Merchant("extra".into())] {
         let expected = [actor.to_string()];
         let released = seat_freed_by(|sale, _, hold| {
             start_payment(sale, hold, Some(80_000));
@@ -118,7 +118,7 @@ fn a_seat_that_its_former_holder_takes_again_is_not_a_reassignment() {
 }
 
 #[test]
-fn a_cancelled_seat_names_a_visitor_who_was_inside_only_within_30_seconds() {
+fn a_cancelled_seat_names_a_visitor_who_was_inside_only_within_5_seconds() {
     let taken_after = |seconds| {
         let mut sale = ScriptedSale::open(json!({}));
         let [fan, next] = [1, 2].map(|visitor| sale.arrive(visitor));
@@ -128,8 +128,8 @@ fn a_cancelled_seat_names_a_visitor_who_was_inside_only_within_30_seconds() {
         sale.buy(next, "A1");
         sale.named()
     };
-    assert_eq!(taken_after(30), [(BenefitKind::Reassignment, vec![2])]);
-    assert_eq!(taken_after(31), NOBODY);
+    assert_eq!(taken_after(5), [(BenefitKind::Reassignment, vec![2])]);
+    assert_eq!(taken_after(6), NOBODY);
 }
 
 /// Keeps A1 from visitors in one of the ways open to a key, and returns the command that frees it again.
@@ -153,6 +153,15 @@ fn keep_a1(sale: &mut ScriptedSale, way: &str) -> (Actor, Command) {
     }
 }
 
+/// Records that three requests for a seat were refused in the next minute.
+fn refuse(sale: &mut ScriptedSale, seat: &str) {
+    let since = sale.now;
+    sale.wait(60);
+    let by_seat = vec![SeatRefusals { showing: evening_showing(), seat: seats(seat).remove(0), count: 3 }];
+    let by_reason = [("seats-taken".to_owned(), 3)].into();
+    sale.submit(Actor::Timer("count_refusals"), Command::CountRefusals { since, by_reason, by_seat });
+}
+
 const WAYS: [&str; 4] = ["block", "staff hold", "kiosk hold", "kiosk booking"];
 
 #[test]
@@ -160,7 +169,10 @@ fn seats_that_any_key_frees_for_a_visitor_who_is_inside_name_that_visitor() {
     for way in WAYS {
         let mut sale = ScriptedSale::open(json!({}));
         let (actor, free) = keep_a1(&mut sale, way);
-        let friend = sale.arrive(1);
+        let [friend, _] = [1, 2].map(|visitor| sale.arrive(visitor));
+        if way == "kiosk booking" {
+            refuse(&mut sale, "A1");
+        }
         sale.submit(actor, free);
         sale.buy(friend, "A1");
         assert_eq!(sale.named(), [(BenefitKind::Release, vec![1])], "{way}");
@@ -169,30 +181,26 @@ fn seats_that_any_key_frees_for_a_visitor_who_is_inside_name_that_visitor() {
 }
 
 #[test]
-fn seats_that_any_key_kept_name_a_later_buyer_only_if_visitors_were_refused_them() {
+fn seats_name_a_later_buyer_only_if_staff_kept_them_and_visitors_were_refused_them() {
     for (way, refused_seat) in WAYS.into_iter().flat_map(|way| [(way, "A1"), (way, "A6")]) {
         let mut sale = ScriptedSale::open(json!({}));
         let (actor, free) = keep_a1(&mut sale, way);
-        let since = sale.now;
-        sale.wait(60);
-        let by_seat =
-            vec![SeatRefusals { showing: evening_showing(), seat: seats(refused_seat).remove(0), count: 3 }];
-        let by_reason = [("seats-taken".to_owned(), 3)].into();
-        sale.submit(Actor::Timer("count_refusals"), Command::CountRefusals { since, by_reason, by_seat });
+        refuse(&mut sale, refused_seat);
         sale.submit(actor, free);
         sale.wait(100);
         let next = sale.arrive(1);
         sale.buy(next, "A1");
-        assert_eq!(sale.named().len(), usize::from(refused_seat == "A1"), "{way}");
-        assert_eq!(sale.first_page().contains("3 requests had been refused."), refused_seat == "A1");
+        let is_case = refused_seat == "A1" && !way.starts_with("kiosk");
+        assert_eq!(sale.named().len(), usize::from(is_case), "{way}");
+        assert_eq!(sale.first_page().contains("3 requests had been refused."), is_case);
     }
 }
 
 #[test]
-fn an_expired_kiosk_hold_names_a_newcomer_only_if_others_had_to_choose_around_it() {
+fn an_expired_staff_hold_names_a_newcomer_only_if_others_had_to_choose_around_it() {
     for is_busy in [true, false] {
         let mut sale = ScriptedSale::open(json!({"hold_for_s": 60}));
-        sale.hold_in_kiosk("A1");
+        sale.hold(Ticket::HOUSE, "A1");
         let fan = sale.arrive(1);
         if is_busy {
             sale.buy(fan, "A2");
@@ -202,6 +210,49 @@ fn an_expired_kiosk_hold_names_a_newcomer_only_if_others_had_to_choose_around_it
         sale.buy(next, "A1");
         assert_eq!(sale.named(), Vec::from_iter(is_busy.then(|| (BenefitKind::Release, vec![2]))));
     }
+}
+
+#[test]
+fn a_shops_refund_of_its_own_sale_names_nobody_however_wanted_the_seat_was() {
+    let mut sale = ScriptedSale::open(json!({}));
+    let [fan, browsing, _] = [1, 2, 3].map(|visitor| sale.arrive(visitor));
+    let booking = sale.buy(fan, "A1");
+    refuse(&mut sale, "A1");
+    sale.cancel(shop(), booking);
+    sale.buy(browsing, "A1");
+    assert_eq!(sale.named(), NOBODY);
+}
+
+#[test]
+fn seats_that_a_kiosk_returns_do_not_name_a_browsing_visitor_if_nobody_was_refused_them() {
+    for (way, is_busy, seconds) in
+        [("kiosk booking", true, 0), ("kiosk hold", true, 10), ("kiosk hold", false, 0)]
+    {
+        let mut sale = ScriptedSale::open(json!({}));
+        let (actor, free) = keep_a1(&mut sale, way);
+        let browsing = sale.arrive(1);
+        if is_busy {
+            let other = sale.arrive(2);
+            sale.buy(other, "A2");
+        }
+        sale.submit(actor, free);
+        sale.wait(seconds);
+        sale.buy(browsing, "A1");
+        assert_eq!(sale.named(), NOBODY, "{way} after {seconds} s");
+    }
+}
+
+#[test]
+fn a_key_that_often_refunds_names_nobody() {
+    let mut sale = ScriptedSale::open(json!({}));
+    let first = sale.arrive(1);
+    let mut booking = sale.buy(first, "A1");
+    for visitor in 2..=12 {
+        let next = sale.arrive(visitor);
+        sale.cancel(staff(), booking);
+        booking = sale.buy(next, "A1");
+    }
+    assert_eq!(sale.named(), NOBODY);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use usher_audit::report::BenefitKind;
 use usher_events::ids::Actor;
 use usher_opening::{Command, ShowingPatch};
-use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, staff};
+use usher_testing::simulated_sale::{OPENS_AT, ScriptedSale, seats, staff};
 
 use super::{NOBODY, Steps};
 use crate::report_statements::assert_contains_all;
@@ -80,6 +80,64 @@ fn price_rises_that_were_reverted_name_nobody() {
         sale.buy(ticket, &format!("A{visitor}"));
     }
     assert_eq!(sale.named(), NOBODY);
+}
+
+#[test]
+fn a_lower_price_names_its_buyer_only_if_the_former_one_was_about_restored() {
+    for (before, after, is_case) in [
+        (&[18_000, 16_000][..], &[20_000][..], false),
+        (&[10_000], &[15_000], false),
+        (&[18_000, 16_000], &[18_000], true),
+        (&[1_000], &[11_500], true),
+        (&[2_000, 1_000], &[1_200, 11_000], true),
+    ] {
+        let mut sale = ScriptedSale::open(json!({}));
+        let buyer = sale.arrive(1);
+        before.iter().for_each(|won| sale.set_price(*won));
+        sale.buy(buyer, "A1");
+        after.iter().for_each(|won| sale.set_price(*won));
+        assert_eq!(sale.named().len(), usize::from(is_case), "{before:?}, then {after:?}");
+    }
+}
+
+#[test]
+fn prices_that_were_levelled_for_a_moment_name_who_was_moved_to_a_dearer_seat() {
+    let set_price_of_a5 = |sale: &mut ScriptedSale, won: u64| {
+        let prices = json!({"seat_prices": {"A5": {"amount": won, "currency": "KRW"}}});
+        sale.patch_showing(ShowingPatch {
+            prices: serde_json::from_value(prices).ok(),
+            ..Default::default()
+        });
+    };
+    let mut sale = ScriptedSale::new(json!({}));
+    set_price_of_a5(&mut sale, 20_000);
+    sale.advance_to(1);
+    let [friend, other] = [1, 2].map(|visitor| sale.arrive(visitor));
+    let moves = [(sale.buy(friend, "A1"), "A5"), (sale.buy(other, "A2"), "A3")];
+    set_price_of_a5(&mut sale, 11_000);
+    for (booking, seat) in moves {
+        sale.submit(staff(), Command::Move { booking, seats: seats(seat), block: None });
+    }
+    assert_eq!(sale.named(), NOBODY);
+    set_price_of_a5(&mut sale, 20_000);
+    assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![1])]);
+    assert_contains_all(&sale.first_page(), &["No. 1 got A5 instead of A1 under a change"]);
+}
+
+#[test]
+fn a_showing_that_was_postponed_for_a_moment_names_who_cancelled_after_the_deadline() {
+    let mut sale = ScriptedSale::open(json!({"cancel_until_s": 3_600}));
+    let start = |seconds| ShowingPatch { starts_at: Some(OPENS_AT.plus_s(seconds)), ..Default::default() };
+    sale.patch_showing(start(1_800));
+    let friend = sale.arrive(1);
+    let booking = sale.buy(friend, "A1");
+    sale.wait(60);
+    sale.patch_showing(start(9_000));
+    sale.cancel(Actor::Visitor(friend), booking);
+    assert_eq!(sale.named(), NOBODY);
+    sale.patch_showing(start(1_800));
+    assert_eq!(sale.named(), [(BenefitKind::TemporaryRule, vec![1])]);
+    assert_contains_all(&sale.first_page(), &["No. 1 cancelled under a change"]);
 }
 
 #[test]
