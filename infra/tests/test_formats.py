@@ -168,8 +168,9 @@ def fail_over(
         "can_hand_over": True,
         "awake": False,
     }
-    standby = SimpleNamespace(name="usher-dr", ecs=ecs, log_cluster=FOLLOWER, facts=facts, apply=mock.Mock())
-    names = ("prepare", "stop_primary", "restore", "start_services", "update_backup", "move_domain")
+    # prod's cluster also stands for the one that the failover creates.
+    standby = SimpleNamespace(name=CLUSTER, ecs=ecs, log_cluster=FOLLOWER, facts=facts, apply=mock.Mock())
+    names = ("prepare", "stop_primary", "restore", "migrate", "start_services", "update_backup", "move_domain")
     replaced = {name: getattr(steps, name) for name in names} | {
         "Standby": lambda _: standby,
         "Progress": lambda *_: mock.Mock(has=done.__contains__),
@@ -259,3 +260,9 @@ def test_a_failover_refuses_a_missing_image_and_a_change_of_image_after_the_star
     assert fail_over(ecs, registry, "--image", registry.push(4), done=started) == (1, [])
     assert "infra/release" in capsys.readouterr().err and not ecs.steps
     assert fail_over(ecs, registry, "--image", old, done=started)[0] == 0, "the same command must run again"
+
+
+def test_an_image_that_is_chosen_after_the_restore_migrates_before_it_starts(registry: Registry) -> None:
+    create_both_regions(registry.push(4))
+    code, steps = fail_over(Ecs(), registry, "--image", registry.push(5), done=("prepared", "restored"))
+    assert code == 0 and steps[:3] == ["stop_primary", "migrate", "start_services"]

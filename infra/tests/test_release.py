@@ -142,13 +142,6 @@ def test_a_failover_waits_for_a_late_ecs_and_never_rolls_back_to_the_standbys_fi
     failover["start_services"](standby, CLUSTER)
     assert ecs.steps == ["migrate", *rollout.ORDER] and {deployed(role)[0] for role in rollout.ORDER} == {NEW}
     assert ecs.rollbacks == {role: {False} for role in rollout.ORDER}
-    ecs.late = 0
-    ecs.real.register_task_definition(
-        family="follow", containerDefinitions=[{"name": "usher", "image": OLD, "memory": 1}]
-    )
-    ecs.real.update_service(cluster="log", service="follow", taskDefinition="follow:2")
-    failover["start_services"](standby, CLUSTER)
-    assert {deployed(role)[0] for role in ("migrate", *rollout.ORDER)} == {OLD}, "another image must migrate first"
 
 
 def test_release_sets_the_configured_counts_of_running_services_that_do_not_autoscale() -> None:
