@@ -303,7 +303,9 @@ impl Role {
             Self::Events(options) => usher_audit_cli::exit_code(events::run(&config, options).await),
             Self::Export(options) => usher_audit_cli::exit_code(usher_export::run(&config, *options).await),
             Self::Settings { act: Some(SettingsAction::Check(options)) } => {
-                match (settings_check::check(&config, options.role).await, file) {
+                let checked = settings_check::check(&config, options.role).await;
+                match (checked.and_then(|()| ServicePaths::packaged().check_named_files(file, &config)), file)
+                {
                     (Ok(()), Some(file)) => print(&format!("the settings in {} are valid\n", file.display())),
                     (Ok(()), None) => {
                         print("no settings file was given; the environment's settings are valid\n")

@@ -2,10 +2,17 @@
 
 use std::fs::File;
 use std::io::ErrorKind;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 use usher_config::{Config, ConfigError};
+use usher_runtime::RoleError;
 use usher_text::terminal;
+
+use crate::roles::subjects;
+
+/// The service's unit hides these directories.
+const HIDDEN_FROM_SERVICE: [&str; 2] = ["/home", "/root"];
 
 /// Where the Debian package keeps the service's files.
 pub(super) struct ServicePaths<'a> {
@@ -50,14 +57,65 @@ impl ServicePaths<'_> {
         }
     }
 
+    /// If `file` is the service's settings file, checks that the service can read the files that it names. The service
+    /// has its own user, while the check usually runs as root.
+    pub(super) fn check_named_files(&self, file: Option<&Path>, config: &Config) -> Result<(), RoleError> {
+        if !file.is_some_and(|file| self.is_settings_file(file)) {
+            return Ok(());
+        }
+        let pages = [&config.pages.logo, &config.pages.qr_reader].map(Path::new);
+        let mut named = pages.into_iter().chain(subjects::key_set_files(config));
+        let Some(private) = named.find_map(|path| private_part(&path.canonicalize().ok()?)) else {
+            return Ok(());
+        };
+        Err(RoleError::Setting(format!(
+            "the service cannot read {}: files that the settings name must be readable by every user, and outside \
+             /home and /root",
+            private.display()
+        )))
+    }
+
     fn is_settings_file(&self, file: &Path) -> bool {
         matches!((file.canonicalize(), self.settings.canonicalize()), (Ok(one), Ok(other)) if one == other)
     }
 }
 
+/// Returns `path` or the directory above it that keeps the service from reading it, if there is one.
+fn private_part(path: &Path) -> Option<PathBuf> {
+    let is_private = |part: &&Path| {
+        let is_closed_to_others = |status: std::fs::Metadata| {
+            let needed = if status.is_dir() { 0o001 } else { 0o004 };
+            status.mode() & needed == 0
+        };
+        HIDDEN_FROM_SERVICE.map(Path::new).contains(part) || part.metadata().is_ok_and(is_closed_to_others)
+    };
+    path.ancestors().find(is_private).map(Path::to_owned)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_services_settings_may_name_only_files_that_every_user_can_read() {
+        use std::os::unix::fs::PermissionsExt;
+
+        let host = tempfile::tempdir_in("/tmp").unwrap();
+        let [settings, logo] = ["usher.toml", "logo.svg"].map(|name| host.path().join(name));
+        std::fs::write(&settings, format!("pages.logo = '{}'", logo.display())).unwrap();
+        std::fs::write(&logo, "<svg/>").unwrap();
+        let service = ServicePaths { settings: &settings, data_dir: host.path() };
+        let config = service.load(Some(&settings)).unwrap();
+        let check = |dir_mode, logo_mode| {
+            std::fs::set_permissions(&host, PermissionsExt::from_mode(dir_mode)).unwrap();
+            std::fs::set_permissions(&logo, PermissionsExt::from_mode(logo_mode)).unwrap();
+            service.check_named_files(Some(&settings), &config).map_err(|error| error.to_string())
+        };
+        assert_eq!(check(0o755, 0o644), Ok(()));
+        assert!(check(0o755, 0o600).unwrap_err().contains("logo.svg: "));
+        assert!(check(0o700, 0o644).unwrap_err().contains(&format!("{}: ", host.path().display())));
+        assert!(service.check_named_files(None, &config).is_ok());
+    }
 
     #[test]
     fn only_the_services_settings_file_defaults_to_the_services_data_directory() {

@@ -53,7 +53,7 @@ const STARTUP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 #[derive(Debug, clap::Args)]
 pub(crate) struct ServeOptions {
     /// Address to listen on, e.g. 0.0.0.0:8080. Overrides `http.listen`, whose default is 127.0.0.1:8080.
-    #[arg(long, value_name = "HOST:PORT")]
+    #[arg(long, value_name = "HOST:PORT", value_parser = parse_listen_address)]
     listen: Option<String>,
     /// Directory for the log and the keys. Overrides `data.dir`, whose default is ./data.
     #[arg(long, value_name = "DIR")]
@@ -64,6 +64,13 @@ pub(crate) struct ServeOptions {
     /// Run a demo opening in which simulated visitors queue and buy, and you can join them at any time.
     #[arg(long)]
     demo: bool,
+}
+
+fn parse_listen_address(text: &str) -> Result<String, &'static str> {
+    match text.rsplit_once(':') {
+        Some((host, port)) if !host.is_empty() && port.parse::<u16>().is_ok() => Ok(text.to_owned()),
+        _ => Err("expected a host and a port, such as 0.0.0.0:8080"),
+    }
 }
 
 /// Runs all roles until shutdown.
@@ -77,8 +84,9 @@ pub(crate) async fn run(
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
-    // Validate the API keys first, so that a settings error is reported before any file is touched.
+    // Validate these first, so that a settings error is reported before any file is touched.
     key_rings::api_keys(&config, Vec::new())?;
+    let join_rates = shared::join_rate_limits(&config)?;
     let listener = listener::listen(&config, 8080).await?;
     let metrics = metrics::start()?;
     logging::start_tracing(&config.trace, "serve")?;
@@ -123,7 +131,6 @@ pub(crate) async fn run(
     let dead_letters: Arc<dyn DeadLetters> = Arc::new(LoggingDeadLetters);
     let projections = Projections::start(&log, partitions, stores, &dead_letters, &announcer);
 
-    let join_rates = shared::join_rate_limits(&config)?;
     let state = CommandState {
         writers: writers.writers(),
         keys: keys.clone(),

@@ -128,7 +128,7 @@ pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<Dra
     let spill_file = snapshots.create_spill_file().inspect_err(|fault| {
         warn!(
             target: LOG_TARGET,
-            %fault, dir = %config.data.dir.display(),
+            %fault, dir = %config.data.dir.join("snapshots").display(),
             "the directory is not writable; closed openings stay in memory"
         );
     });

@@ -25,8 +25,18 @@ pub(crate) async fn claim_verifier(
     config: &Config,
     store: &Arc<dyn SubjectKeyStore>,
 ) -> Result<Arc<Claims>, RoleError> {
+    for file in key_set_files(config) {
+        std::fs::read(file)
+            .map_err(|error| RoleError::Setting(format!("claims.issuers: {}: {error}", file.display())))?;
+    }
     let claims = Claims::start(config.claims.issuers.clone(), Arc::clone(store)).await;
     claims.map(Arc::new).map_err(|error| RoleError::Setting(format!("claims.issuers: {error}")))
+}
+
+/// The files from which the issuers' public keys are read.
+pub(crate) fn key_set_files(config: &Config) -> impl Iterator<Item = &Path> {
+    let locations = config.claims.issuers.iter().map(|issuer| issuer.jwks.as_str());
+    locations.filter(|location| !location.contains("://")).map(Path::new)
 }
 
 /// Destroys expired subject keys in the background until `stop` is cancelled.

@@ -127,6 +127,24 @@ fn every_subcommand_fails_with_the_exit_code_that_its_help_gives_for_the_cause()
 }
 
 #[test]
+fn an_unusable_option_or_setting_exits_with_its_own_code_and_is_named() {
+    let dir = tempfile::tempdir().unwrap();
+    let issuers = r#"USHER_CLAIMS__ISSUERS='[{issuer = "a", jwks = "absent.json"}]'"#;
+    for (environment, call, expected, cause) in [
+        ("", "audit check --log kafka", 2, "kafka.brokers"),
+        ("", "events --log kafka:absent", 2, "absent"),
+        ("", "serve --listen nonsense", 2, "--listen"),
+        (issuers, "settings check", 1, "absent.json"),
+    ] {
+        let Outcome { code, stderr, .. } = run(dir.path(), environment, call);
+        assert!(
+            code == expected && stderr.starts_with("usher: ") && stderr.contains(cause),
+            "{call}: {stderr}"
+        );
+    }
+}
+
+#[test]
 fn a_json_log_gets_the_final_error_as_an_error_record() {
     let dir = tempfile::tempdir().unwrap();
     let failed = run(dir.path(), "USHER_TRACE__FORMAT=json", "log copy --from data --to standby --follow");

@@ -48,9 +48,8 @@ pub(super) fn log_location(config: &Config, source: &LogOptions) -> Location {
 
 /// Opens the file given as `--log` if it is an auditor's extract, and otherwise returns `None`.
 pub(super) fn open_if_extract(config: &Config, source: &LogOptions) -> Result<Option<Extract>, AuditError> {
-    LogStorage::from_location(config, &log_location(config, source))
-        .and_then(|origin| origin.extract())
-        .map_err(AuditError::log)
+    let origin = LogStorage::from_location(config, &log_location(config, source));
+    origin.map_err(AuditError::bad_request)?.extract().map_err(AuditError::log)
 }
 
 /// Reads a log in batches and passes them to a validator.
@@ -89,7 +88,7 @@ impl LogReader {
         within: Option<Partition>,
     ) -> Result<Self, AuditError> {
         let place = log_location(config, source);
-        let origin = LogStorage::from_location(config, &place).map_err(AuditError::log)?;
+        let origin = LogStorage::from_location(config, &place).map_err(AuditError::bad_request)?;
         let extract = origin.extract().map_err(AuditError::log)?;
         let extracted = extract.as_ref().map(|extract| (extract.header.clone(), extract.trailer.clone()));
         let mut excluded_records: Vec<_> =
