@@ -71,6 +71,7 @@ test("without Postgres fans join, get their turn and buy the best seats, and sea
     assert.doesNotMatch(await page.innerText("main"), /sold out/i);
     await page.click("#main-action");
     await scene(page, "inside");
+    await page.click("#programme-films button");
     await looksWell(page, `stale-seats-${name}`);
   }
   // No view has ever listed this opening's showings.

@@ -37,6 +37,7 @@ async function enter({ page }) {
   await waitForScene(page, "turn");
   await page.click("#main-action");
   await waitForScene(page, "inside");
+  await page.click("#programme-films button");
 }
 
 /** @param {Cell} cell */
