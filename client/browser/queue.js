@@ -39,6 +39,8 @@ export class QueueController {
   onStatus = (/** @type {any} */ _status) => {};
   /** This queue's store, and its seats store if it has one. @type {Pick<Store<any>, "clearError">[]} */
   stores = [];
+  /** The latest `already-served` refusal, until a join succeeds. @type {Problem | null} */
+  servedRefusal = null;
   #closeController = new AbortController();
   closed = this.#closeController.signal;
   /** @type {QueueState["connectionError"]} */
@@ -82,6 +84,12 @@ export class QueueController {
   /** The latest known fields of the queue ticket, or null. @returns {any} */
   get ticket() {
     return this.visit.place.ticket;
+  }
+
+  /** The state in which the last visit ended, also after a refused join has replaced its queue ticket.
+   * @returns {string | null} */
+  get lastVisitState() {
+    return this.visit.place.isOver ? this.ticket.state : this.session.recall("last-visit");
   }
 
   onTrouble = (/** @type {Problem | null} */ problem) => {
@@ -128,11 +136,17 @@ export class QueueController {
   join(claim) {
     this.#joining ??= this.run(async () => {
       if (this.visit.place.isOver) {
+        this.session.remember("last-visit", this.ticket.state);
         await this.session.beginAnew();
         this.visit.place.forget();
       }
       if (claim) this.session.useClaim(claim);
-      await this.visit.join(this.onTrouble);
+      await this.visit.join(this.onTrouble).catch((/** @type {Problem} */ problem) => {
+        if (problem.kind === "already-served") this.servedRefusal = problem;
+        throw problem;
+      });
+      this.servedRefusal = null;
+      this.session.forget("last-visit");
     }).finally(() => {
       this.#joining = null;
     });

@@ -43,6 +43,8 @@ class SeatsController {
   #wasStreaming = false;
   #wasInside = false;
   #showingsLoaded = new AbortController();
+  /** What the visitor was allowed at each refused join. @type {WeakMap<Problem, string>} */
+  #allowanceAtRefusal = new WeakMap();
 
   /** @param {import("./queue.js").QueueController} queue */
   constructor(queue) {
@@ -83,7 +85,19 @@ class SeatsController {
   get #canJoin() {
     const { status, place } = this.queue.visit;
     if (!status || !takesJoins(status) || place.isLive) return false;
-    return !place.isOver || this.allowance.mayRejoin(status.rules, this.queue.ticket.state);
+    if (!place.isOver && this.#isStillRefused(status.rules)) return false;
+    const { lastVisitState } = this.queue;
+    return !lastVisitState || this.allowance.mayRejoin(status.rules, lastVisitState);
+  }
+
+  /** The server also counts bookings from other devices, so its refusal stands until the rules or the bookings change.
+   * @param {import("../../web/seats/allowance.js").Rules} rules */
+  #isStillRefused(rules) {
+    const { servedRefusal } = this.queue;
+    if (!servedRefusal) return false;
+    const current = [rules.rejoin, this.allowance.seats(rules, true), this.allowance.mayRejoin(rules, "done")].join();
+    if (!this.#allowanceAtRefusal.has(servedRefusal)) this.#allowanceAtRefusal.set(servedRefusal, current);
+    return this.#allowanceAtRefusal.get(servedRefusal) === current;
   }
 
   get #reservesWheelchairSpaces() {
@@ -209,6 +223,7 @@ class SeatsController {
   #read(previous) {
     const { auditorium, purchases } = this;
     const { status, place } = this.queue.visit;
+    purchases.holds.noteCancelledShowings(auditorium);
     const { lost } = purchases.holds;
     const holds = purchases.holds.live.map(purchases.describeHold);
     const { bookings } = purchases;

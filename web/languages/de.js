@@ -254,6 +254,8 @@ const seatWindowMessages = {
   category: (nth) => `Kategorie ${nth}`,
   saleOver: "Diese Vorstellung wird nicht mehr verkauft.",
   showingCancelled: "Diese Vorstellung ist abgesagt.",
+  showingReinstated:
+    "Der Veranstalter hat diese Vorstellung abgesagt und später wieder angesetzt. Ihre Buchung bleibt storniert.",
   chooseOther: "Bitte wählen Sie eine andere Vorstellung.",
   filmChanged: (before) => `Der Film hat sich geändert. Bisher: ${before}.`,
   timeChanged: (before) => `Der Termin hat sich geändert. Bisher: ${before}.`,
@@ -365,6 +367,8 @@ const seatWindowMessages = {
   cancelStay: "Behalten",
   cancelGo: "Stornieren",
   cancelled: "Diese Buchung ist storniert.",
+  bookingCancelled: (showings) => `Ihre Buchung für ${showings} wurde storniert.`,
+  dismiss: "OK",
   alreadyIn:
     "Diese Buchung lässt sich hier nicht stornieren, weil das Ticket schon am Einlass benutzt wurde. Bitte wenden Sie sich an die Kasse.",
   refundDue: "Der Veranstalter erstattet, was Sie bezahlt haben.",

@@ -246,6 +246,7 @@ const seatWindowMessages = {
   category: (nth) => `Category ${nth}`,
   saleOver: "This showing is not sold any more.",
   showingCancelled: "This showing is cancelled.",
+  showingReinstated: "The organiser cancelled this showing and later reinstated it. Your booking was not restored.",
   chooseOther: "Please choose another showing.",
   filmChanged: (before) => `The film has changed. It was ${before}.`,
   timeChanged: (before) => `The time has changed. It was ${before}.`,
@@ -354,6 +355,8 @@ const seatWindowMessages = {
   cancelStay: "Keep it",
   cancelGo: "Cancel it",
   cancelled: "This booking was cancelled.",
+  bookingCancelled: (showings) => `Your booking for ${showings} was cancelled.`,
+  dismiss: "OK",
   alreadyIn:
     "This booking cannot be cancelled here, because its ticket was already used at the door. Please ask the box office.",
   refundDue: "The organiser refunds what you paid.",

@@ -82,12 +82,16 @@ export class Allowance {
     );
   }
 
-  /** Whether the venue has cancelled a showing of the person's since their last booking.
+  /** Whether the venue has cancelled a showing of the person's since their last booking, even if it is reinstated.
    * @param {HoldRecord[]} records */
   #hasLostShowing(records) {
     const bookings = records.filter(({ booking }) => booking);
     const latest = bookings.filter(({ secret }) => secret === bookings.at(-1).secret);
-    return [...latest, this.#holds.lost].some((each) => each && !each.isOwnCancellation && this.#isCalledOff(each));
+    const candidates = [...latest, this.#holds.lost].filter((each) => each && !each.isOwnCancellation);
+    if (candidates.some((each) => each.wasCalledOff || this.#isCalledOff(each))) return true;
+    // A showing that was cancelled and reinstated while this device was away looks like a booking that staff cancelled.
+    // Only the server can tell them apart, so a member who has just signed in may try.
+    return this.#session.hasClaim && candidates.some(({ booking }) => booking?.state === "cancelled");
   }
 
   /** @param {{showing: string}} record */

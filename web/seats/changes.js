@@ -36,9 +36,15 @@ const valuesOf = ({ title, titles, starts_at, ends_at, venue, hall }) => ({
   hall: hall ?? undefined,
 });
 
-/** Converts the snapshot that releases before 0.5.0 stored. @param {any} snapshot @returns {Seen} */
-const fromSnapshot = ({ startsAt, venue, hall, seats, reference }) => ({
+/**
+ * Converts the snapshot that releases before 0.5.0 stored.
+ * @param {any} snapshot
+ * @param {Showing} [savedShowing] The showing on the saved ticket, because a snapshot has no film.
+ * @returns {Seen}
+ */
+const fromSnapshot = ({ startsAt, venue, hall, seats, reference }, savedShowing) => ({
   last: {
+    film: savedShowing && valuesOf(savedShowing).film,
     time: startsAt && { starts_at: startsAt },
     venue,
     hall,
@@ -72,20 +78,31 @@ export class Changes {
     const details = this.#auditorium.showingOf(showing);
     const reference = (!isFound && booking?.reference) || undefined;
     const current = { ...(details && valuesOf(details)), seats: places, reference };
-    return this.#compare(hold ?? booking.booking, current, { asOf, areSeatsOwnChoice: !booking });
+    return this.#compare(hold ?? booking.booking, current, {
+      asOf,
+      bookingId: booking?.booking,
+      areSeatsOwnChoice: !booking,
+    });
+  }
+
+  /** @param {string} [bookingId] @returns {Showing | undefined} */
+  #savedShowing(bookingId) {
+    const tickets = bookingId && this.#session.recall("tickets");
+    return Array.isArray(tickets) ? tickets.find((ticket) => ticket?.id === bookingId)?.showing : undefined;
   }
 
   /**
    * @param {string} id
    * @param {Values} current
-   * @param {{asOf?: string, areSeatsOwnChoice?: boolean}} [purchase] Only the visitor can swap a hold's seats.
+   * @param {{asOf?: string, bookingId?: string, areSeatsOwnChoice?: boolean}} [purchase] Only the visitor can swap a
+   *   hold's seats.
    * @returns {Change[]}
    */
-  #compare(id, current, { asOf, areSeatsOwnChoice } = {}) {
+  #compare(id, current, { asOf, bookingId, areSeatsOwnChoice } = {}) {
     const stored = this.#session.recall(`seen:${id}`) ?? {};
     const storedJson = JSON.stringify(stored);
     /** @type {Seen} */
-    const seen = stored.last ? stored : fromSnapshot(stored);
+    const seen = stored.last ? stored : fromSnapshot(stored, this.#savedShowing(bookingId));
     const { showingsAsOf } = this.#auditorium;
     const known = KINDS.filter((kind) => current[kind] !== undefined);
     // Another tab may have seen a newer state than this one, which must not count as a change back.

@@ -48,7 +48,7 @@ export class Checkout {
     this.page.update();
   }
 
-  async #showRefusal(problem) {
+  #refusalText(problem) {
     const { words, tag } = this.page;
     const texts = {
       "sale-over": () => words.saleOver,
@@ -63,7 +63,11 @@ export class Checkout {
       "payment-under-way": () => words.paymentUnderWay,
     };
     const text = problem.document.field?.startsWith("ticket_types") ? words.typeGone : texts[problem.kind]?.();
-    this.page.notice(text ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim());
+    return text ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim();
+  }
+
+  async #showRefusal(problem) {
+    this.page.notice(() => this.#refusalText(problem));
     if (["gone", "not-inside", "wrong-state"].includes(problem.kind)) await this.page.onTicket(problem.document.as_of);
     // Scroll to the notice, because on a phone the ticket's buttons are far below it.
     document.getElementById("seat-notice").scrollIntoView({ block: "nearest" });
@@ -118,15 +122,14 @@ export class Checkout {
 
   /** Shares a ticket's link: through the phone's share sheet if there is one, otherwise through the clipboard. */
   async send({ code: { code } }) {
-    const { words } = this.page;
     const url = `${location.origin}${location.pathname}#ticket=${code}`;
     try {
       if (navigator.share && matchMedia("(pointer: coarse)").matches) return await navigator.share({ url });
       await navigator.clipboard.writeText(url);
-      this.page.notice(words.sent);
+      this.page.notice((words) => words.sent);
     } catch (error) {
       // `AbortError` means that the visitor dismissed the share sheet, which needs no notice.
-      if (error.name !== "AbortError") this.page.notice(words.notCopied);
+      if (error.name !== "AbortError") this.page.notice((words) => words.notCopied);
     }
   }
 
@@ -136,7 +139,7 @@ export class Checkout {
       await this.holds.find(code);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      this.page.notice(problem.kind === "code-replaced" ? this.page.words.codeReplaced : this.page.words.codeUnknown);
+      this.page.notice((words) => (problem.kind === "code-replaced" ? words.codeReplaced : words.codeUnknown));
     }
     this.page.update();
   }
@@ -156,7 +159,7 @@ export class Checkout {
       const asOf = await this.holds.release(holdRecord);
       this.holds.forgetLost();
       await this.page.auditorium.refresh(asOf);
-      this.page.notice(this.page.words.released);
+      this.page.notice(({ released }) => released);
       document.getElementById("headline").focus();
     });
   }
@@ -190,7 +193,7 @@ export class Checkout {
       sinceExpiryMs < -MAX_CLOCK_SKEW_MS || this.page.auditorium.showingOf(holdRecord.showing)?.cancelled;
     if (holdRecord.state === "released" || isCutShort) this.holds.rememberLost(holdRecord);
     else if (previousState === "live" || holdRecord.wasPaying)
-      this.page.notice(this.page.words.expired(this.#seatNames(holdRecord)));
+      this.page.notice((words) => words.expired(this.#seatNames(holdRecord)));
   }
 
   /** Takes over what another tab has held, booked or released. */

@@ -147,8 +147,15 @@ export class Holds {
   /** The visitor has seen that a booking was cancelled, and moves on. */
   dismiss(kept) { this.#keep(kept, { isDismissed: true }); }
 
-  rememberLost({ hold, showing, places, wasPaying }) {
-    this.lost = { hold, showing, places, wasPaying };
+  /** Stores which bookings and lost hold are for a cancelled showing. Once it is reinstated, no response says so. */
+  noteCancelledShowings(auditorium) {
+    const isNews = ({ showing, wasCalledOff, isOwnCancellation }) => !wasCalledOff && !isOwnCancellation && auditorium.showingOf(showing)?.cancelled;
+    for (const kept of this.all) if (kept.booking && isNews(kept)) this.#keep(kept, { wasCalledOff: true });
+    if (this.lost && isNews(this.lost)) this.rememberLost({ ...this.lost, wasCalledOff: true });
+  }
+
+  rememberLost({ hold, showing, places, wasPaying, wasCalledOff }) {
+    this.lost = { hold, showing, places, wasPaying, wasCalledOff };
     this.session.remember("lost", this.lost);
   }
 
@@ -230,8 +237,9 @@ export class Holds {
   }
 
   async cancel(kept) {
-    this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`));
-    this.#keep(kept, { isOwnCancellation: true });
+    // Other tabs must find the mark, or they would report a cancellation by staff.
+    const mark = () => this.#keep(kept, { isOwnCancellation: true });
+    this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`, undefined, mark));
   }
 
   /** Finds out what has become of a hold, and of its booking: from the view, and as far as

@@ -22,7 +22,19 @@ import { showingNameParts } from "../shared/showing-name.js";
 const DAY_START_HOUR = 5;
 const DAY_MS = 86_400_000;
 
-const normalizeForSearch = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
+/** How people type the letters that Unicode does not split into a base letter and an accent.
+ * @type {Record<string, string>} */
+const PLAIN_LETTERS = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i" };
+
+/** Ignores case, width and accents. In other scripts a mark makes another letter, and Hangul syllables must stay whole.
+ * @param {string} text */
+const normalizeForSearch = (text) =>
+  text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/([\p{Script=Latin}\p{Script=Greek}])\p{M}+/gu, "$1")
+    .replace(/\P{ASCII}/gu, (letter) => PLAIN_LETTERS[letter] ?? letter)
+    .normalize("NFC");
 
 /** Creating a format is slow, so each time zone has one. @type {Map<string | undefined, Intl.DateTimeFormat>} */
 const wallClocks = new Map();

@@ -3,7 +3,6 @@
 
 import { Allowance } from "./allowance.js";
 import { Best } from "./best.js";
-import { changeNotices } from "./change-notices.js";
 import { Checkout } from "./checkout.js";
 import { RESERVED, alternative, orphans } from "./choice.js";
 import { say } from "./element.js";
@@ -11,6 +10,7 @@ import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
 import { Prices } from "./prices.js";
 import { Purchase } from "./purchase.js";
+import { PurchaseNews } from "./purchase-news.js";
 import { SeatMap } from "./seat-map.js";
 import { categoryName, seatList, seatName } from "./seat-names.js";
 import * as panels from "./seat-panels.js";
@@ -39,8 +39,9 @@ export class SeatWindow {
   #drawn = {};
   /** Whether the last payment is known to have failed. */
   #paysAgain = false;
-  /** The changes to holds and tickets that screen readers were told of. */
-  #announced = "";
+  #news = new PurchaseNews(this);
+  /** Makes the notice from a language's words, so that it follows a change of language. */
+  #notice = null;
   /** The showing that the notice is about. */
   #noticeOf = null;
   /** The `SavedTickets`, once they are loaded. */
@@ -111,41 +112,23 @@ export class SeatWindow {
   /** Unlike `render`, this needs nothing from the server. */
   renderSaved(tag, words) { this.#saved?.render({ tag, words }); }
 
-  /** In the seat window, the hall itself reports a cancelled showing. */
-  #lostHold() {
-    const { words, auditorium, checkout: { holds: { lost } } } = this;
-    if (!lost) return null;
-    const isCancelled = this.scene !== "inside" && auditorium.showingOf(lost.showing)?.cancelled;
-    return [isCancelled && words.showingCancelled, words.holdLost(new Purchase(this, lost, auditorium).names), lost.wasPaying && words.payingLate].filter(Boolean).join(" ");
-  }
-
   /** Asks what has become of holds and tickets. */
   review() { if (this.#begun) this.checkout.review(); }
 
   /** Called every second. */
   tick() { if (this.#begun) this.checkout.tick(this.scene === "inside"); }
 
-  /** What staff have done to a hold or a ticket, in sentences. */
-  #changesOf(kept) {
-    const showing = this.auditorium.showingOf(kept.showing);
-    if (!showing) return [];
-    if (showing.cancelled) return [this.words.showingCancelled];
-    return changeNotices(this, this.changes.ofPurchase(kept), showing);
-  }
-
-  #announce(purchases) {
-    const sentences = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.wallet.isCancelled(kept) ? [this.words.cancelled] : [])]);
-    const news = [...new Set(sentences)].join(" ");
-    if (news && news !== this.#announced) this.say(news);
-    this.#announced = news;
-  }
-
   // --- what is shown ---------------------------------------------------------
 
   /** Shows what fits the page's scene; called whenever something changes. */
   render(scene, status, tag, words) {
     const hasLeft = this.scene === "inside" && scene !== "inside";
+    const isOtherLanguage = this.tag !== tag;
     Object.assign(this, { scene, status, tag, words });
+    if (isOtherLanguage) {
+      this.say("");
+      this.notice(this.#notice);
+    }
     this.wallet.rules = status.rules;
     if (hasLeft) this.review();
     if (!this.#begun && this.auditorium.showings.length > 0) this.#begin();
@@ -193,14 +176,14 @@ export class SeatWindow {
   #render() {
     const { words, tag, status, checkout, auditorium } = this;
     const { hall } = auditorium;
-    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: (kept) => this.#changesOf(kept), isPast: this.wallet.isPast };
+    this.#holds.noteCancelledShowings(auditorium);
+    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: this.#news.changesOf, isPast: this.wallet.isPast };
     const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
     const tickets = showTickets(context, this.#holds.booked, this.wallet.isCancelled);
     if (tickets.length > 0) this.#loadSaved();
     this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
-    say($("hold-lost"), this.#lostHold());
     showHeld(context, holds, (kept) => this.#isBeingPaid(kept));
-    this.#announce([...holds, ...this.wallet.current]);
+    this.#news.render(holds);
     const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("seat-window").classList.toggle("no-map", !hall);
@@ -325,7 +308,7 @@ export class SeatWindow {
       const picked = this.#types.get(seat);
       if (!picked || picked === this.#fareOf(seat).type) continue;
       this.#types.delete(seat);
-      this.notice(this.words.typeGone);
+      this.notice((words) => words.typeGone);
     }
   }
 
@@ -340,15 +323,19 @@ export class SeatWindow {
   }
 
   say(text) { $("seat-live").textContent = text; }
-  notice(text) { say($("seat-notice"), text); }
+  notice(textIn) {
+    this.#notice = textIn;
+    say($("seat-notice"), textIn?.(this.words));
+  }
 
   // --- the hall --------------------------------------------------------------
 
   async #begin() {
     this.#begun = true;
-    const failed = this.words.payFailed[takePayment()];
+    const outcome = takePayment();
+    const failed = this.words.payFailed[outcome];
     if (failed) {
-      this.notice(failed);
+      this.notice((words) => words.payFailed[outcome]);
       this.#holds.forgetPayments();
     }
     this.#paysAgain = Boolean(failed);
@@ -358,7 +345,7 @@ export class SeatWindow {
     if (this.#holds.live.length > 0) {
       this.#chooses = false;
       // A screen reader has only been told to choose seats so far.
-      if (!this.#announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
+      if (!this.#news.announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
     }
     for (const kept of [...this.#holds.live, ...this.#holds.booked]) {
       this.auditorium.hallOf(kept.showing).then(() => this.update(), () => {});
@@ -410,11 +397,11 @@ export class SeatWindow {
       this.#chosen = this.#chosen.filter((other) => other !== seat);
       this.say(words.removedNow(this.#name(seat), this.#chosen.length));
     } else if (state === "blocked") {
-      this.notice(words.notFree(this.#name(seat), this.#stateText(seat, state)));
+      this.notice(({ notFree }) => notFree(this.#name(seat), this.#stateText(seat, state)));
     } else if (state !== "free") {
       this.say(words.notFree(this.#name(seat), words.states[state]));
     } else if (this.#chosen.length >= this.room) {
-      this.notice(words.enough(this.status.rules.max_seats));
+      this.notice(({ enough }) => enough(this.status.rules.max_seats));
     } else {
       this.#chosen = [...this.#chosen, seat];
       this.say(words.chosenNow(this.#name(seat), this.#chosen.length));

@@ -45,12 +45,23 @@ export class Wallet {
     );
   }
 
+  /** The cancellations that the visitor has neither made nor dismissed. */
+  get cancelledByOthers() {
+    return this.current.filter((record) => this.isCancelled(record) && !record.isOwnCancellation);
+  }
+
   /** Whether the last visit has booked, and every booking is past by now. */
   get isAllPast() {
     return this.current.length === 0 && this.#holds.booked.some(({ secret }) => secret === this.session.secret);
   }
 
+  /** Folds a cancelled booking away. One that came by a link has no stored record. @param {HoldRecord} record */
+  dismiss(record) {
+    if (record.isFound) record.isDismissed = true;
+    else this.#holds.dismiss(record);
+  }
+
   dismissCancelled() {
-    for (const record of this.current) if (!record.isFound && this.isCancelled(record)) this.#holds.dismiss(record);
+    for (const record of this.current) if (this.isCancelled(record)) this.dismiss(record);
   }
 }

@@ -410,11 +410,11 @@ function renderAction(button, action) {
   button.setAttribute("aria-disabled", String(model.busy));
 }
 
-/** Speaks when the scene or its `news` change, and of the position now and then. */
+/** Speaks when the scene, its `news` or the language change, and of the position now and then. */
 function speak(shown) {
   // A finished visit is known before its booking, which may turn out to be cancelled.
   if (shown.name === "done" && seatWindow.isAsking) return;
-  const name = `${shown.name} ${shown.name === "done" ? shown.headline : ""} ${shown.news ?? ""}`;
+  const name = `${tag} ${shown.name} ${shown.name === "done" ? shown.headline : ""} ${shown.news ?? ""}`;
   const changed = name !== spoken.name;
   const due = Date.now() - spoken.at > SPEAK_EVERY_MS;
   if (shown.name === "loading" || !(changed || (shown.spoken && due))) return;

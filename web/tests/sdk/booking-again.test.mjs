@@ -1,12 +1,12 @@
 // @ts-check
-// Follows a regular through random histories of visits, cancellations and finished showings, and checks against a real
-// usher that the SDK offers exactly what it accepts. The page decides with the same module.
+// Follows a regular through random histories of visits, cancellations, and reinstated and finished showings, and checks
+// against a real usher that the SDK offers exactly what it accepts. The page decides with the same module.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { createSeats } from "../../../client/browser.js";
-import { inHours, pollOpening, seededRandom, seeds, twoHalls, visitorClient } from "../support/index.mjs";
+import { inHours, pollOpening, seededRandom, seeds, twoHalls, visitorClient, waitForState } from "../support/index.mjs";
 import { openQueue, phaseIs, startService, stateWhere } from "./sdk-fixtures.mjs";
 
 const VISIT_COUNT = 6;
@@ -49,6 +49,65 @@ async function reload(t, opening, asOf) {
   await stateWhere(queue, ({ phase }) => phase !== "loading");
   return { queue, seats };
 }
+
+/** Cancels a showing, and reinstates it once the store has seen the cancellation.
+ * @param {import("../../../client/browser.js").Seats} seats @param {string} opening @param {string} showing */
+async function cancelAndReinstate(seats, opening, showing) {
+  const path = `${opening}/showings/${showing}`;
+  await service.operate("PATCH", path, { cancelled: true });
+  await stateWhere(seats, ({ showings }) => showings.some((each) => each.showing === showing && each.cancelled));
+  return service.operate("PATCH", path, { cancelled: false });
+}
+
+/** Books `count` seats of the first showing as Kim.
+ * @param {import("node:test").TestContext} t @param {string} opening @param {number} count */
+async function bookAsMember(t, opening, count) {
+  const { queue, seats } = await reload(t, opening);
+  await queue.join({ claim: service.frontend.claim("kim") });
+  await phaseIs(queue, "admitted");
+  await queue.enter();
+  const booking = await seats.confirm((await seats.hold({ showing: "s0", best: { count } })).id);
+  await phaseIs(queue, "done");
+  return { queue, seats, booking };
+}
+
+test("a member with one turn can join again after their showing is cancelled and reinstated", async (t) => {
+  const opening = await schedule({ join: "claim", rejoin: false });
+  const before = await bookAsMember(t, opening, 1);
+  const { as_of: asOf } = await cancelAndReinstate(before.seats, opening, "s0");
+  before.queue.close();
+  const { queue, seats } = await reload(t, opening, asOf);
+  assert.equal(seats.getSnapshot().canJoin, true);
+  await queue.join({ claim: service.frontend.claim("kim") });
+});
+
+test("a member at the seat limit cannot join after a refusal or a reload, until they cancel", async (t) => {
+  const opening = await schedule({ join: "claim", rejoin: true });
+  const { queue, seats, booking } = await bookAsMember(t, opening, MAX_SEATS);
+  await assert.rejects(queue.join({ claim: service.frontend.claim("kim") }), { kind: "already-served" });
+  assert.equal(seats.getSnapshot().canJoin, false);
+  assert.equal((await reload(t, opening)).seats.getSnapshot().canJoin, false);
+  await seats.cancel(booking.id);
+  assert.equal(seats.getSnapshot().canJoin, true);
+});
+
+test("a member who had their turn on another device cannot join after a refusal, until the rules change", async (t) => {
+  const opening = await schedule({ join: "claim", rejoin: false });
+  const { ticket, send } = visitorClient(service, opening);
+  const hold = randomUUID();
+  await send("PUT", `tickets/${ticket}`, { claim: service.frontend.claim("kim") });
+  await waitForState(service, opening, `/tickets/${ticket}`, "admitted");
+  await send("PUT", `tickets/${ticket}/entry`);
+  await send("PUT", `holds/${hold}`, { showing: "s0", best: { count: 1 } });
+  await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" });
+  await waitForState(service, opening, `/tickets/${ticket}`, "done");
+
+  const { queue, seats } = await reload(t, opening);
+  await assert.rejects(queue.join({ claim: service.frontend.claim("kim") }), { kind: "already-served" });
+  assert.equal(seats.getSnapshot().canJoin, false);
+  await service.operate("PATCH", `${opening}/policy`, { rejoin: true });
+  await stateWhere(seats, ({ canJoin }) => canJoin);
+});
 
 for (const [who, { policy, names }] of Object.entries(SALES)) {
   for (const seed of seeds(2, 12)) {
@@ -96,6 +155,7 @@ for (const [who, { policy, names }] of Object.entries(SALES)) {
           () => operate("PATCH", `showings/${booking.showing}`, { cancelled: true }),
           () => operate("PATCH", `showings/${booking.showing}`, { starts_at: inHours(-3), ends_at: inHours(-1) }),
           () => {},
+          () => cancelAndReinstate(seats, opening, booking.showing),
         ];
         if (booking) await pick(events)();
         queue.close();

@@ -83,3 +83,25 @@ test("a search finds halls by name, and a search for 9 does not find Hall 29", (
   const halls = (/** @type {string} */ query) => search(entries, query).map(({ showing }) => showing.hall);
   assert.deepEqual([halls("imax"), halls("dune 9")], [["IMAX"], ["Hall 9"]]);
 });
+
+test("a search ignores accents, and keeps Korean syllables and Japanese voiced sounds apart", () => {
+  const titles = ["Amélie", "Leon", "Große Freiheit", "Łódź", "기생충", "가을", "강변", "ガメラ", "カメラ"];
+  const entries = programme(showingsOf({ titles, halls: ["1"] }));
+  for (const [query, title] of [
+    ["amelie", "Amélie"],
+    ["AMÉLIE".normalize("NFD"), "Amélie"],
+    ["léon", "Leon"],
+    ["grosse", "Große Freiheit"],
+    ["lodz", "Łódź"],
+    ["기생".normalize("NFD"), "기생충"],
+    ["가", "가을"],
+    ["カ", "カメラ"],
+    ["ｶﾞﾒﾗ", "ガメラ"],
+  ]) {
+    assert.deepEqual(
+      search(entries, query).map(({ film }) => film),
+      [title],
+      query,
+    );
+  }
+});

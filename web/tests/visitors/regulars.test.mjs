@@ -14,6 +14,7 @@ import {
   openPage,
   startBrowserAndService,
   waitForScene,
+  waitForState,
   waitForText,
 } from "../support/index.mjs";
 
@@ -35,7 +36,7 @@ async function openCinema(policy) {
   const opening = await service.schedule({ opensInS: 0, policy, halls: { ...oneSmallHall(), showings } });
   /** @type {(method: string, id: string, body: object) => Promise<unknown>} */
   const setShowing = (method, id, body) => service.operate(method, `${opening}/showings/${id}`, body);
-  return { url: `${service.base}/openings/${opening}`, setShowing };
+  return { url: `${service.base}/openings/${opening}`, opening, setShowing };
 }
 
 /** @param {Page} page @param {string[]} seats */
@@ -133,6 +134,122 @@ test("a member at the seat limit is told why they cannot book again, and another
   await page.goto(`${url}#claim=${service.frontend.claim("lee")}`);
   await joinAndEnter(page);
   await hold(page, "A2");
+  await closeContexts(context);
+});
+
+/** Picks a showing in the programme, and books one seat. @param {Page} page @param {string} id @param {string} seat */
+async function book(page, id, seat) {
+  await (await findShowing(page, id)).click();
+  await hold(page, seat);
+  await onHold(page, seat, "confirm");
+  await waitForScene(page, "done");
+}
+
+/** @param {Page} page @param {string} selector */
+async function assertOnScreen(page, selector) {
+  const box = await page.locator(selector).boundingBox();
+  assert.ok(box && box.y >= 0 && box.y + box.height <= SMALL_PHONE.viewport.height, JSON.stringify(box));
+}
+
+test("a ticket that was booked under 0.4.0 announces a changed film", async () => {
+  const { url, opening, setShowing } = await openCinema({});
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, url);
+  await joinAndEnter(page);
+  await book(page, "ferry", "A1");
+  await page.waitForFunction(
+    (/** @type {string} */ key) => localStorage.getItem(key)?.includes("qr"),
+    `usher:${opening}:tickets`,
+  );
+  await page.goto(`${service.base}/web/shared/icon.svg`);
+  // 0.4.0 kept each list under one key, and a snapshot without the film.
+  await page.evaluate((/** @type {string} */ prefix) => {
+    const read = (/** @type {string} */ name) => JSON.parse(localStorage[`${prefix}:${name}`]);
+    const [[{ hold: holdId, secret, body, bookingId }], [ticket]] = [read("holds"), read("tickets")];
+    const { starts_at: startsAt, hall } = ticket.showing;
+    const stored = {
+      holds: [{ hold: holdId, secret, body, bookingId }],
+      tickets: [{ ...ticket, hasKey: undefined }],
+      [`seen:${holdId}`]: { startsAt, venue: "", hall, seats: ["A1"], reference: ticket.reference },
+    };
+    for (const key of Object.keys(localStorage)) if (key.startsWith(`${prefix}:`)) localStorage.removeItem(key);
+    for (const [name, value] of Object.entries(stored)) localStorage[`${prefix}:${name}`] = JSON.stringify(value);
+  }, `usher:${opening}`);
+  await setShowing("PATCH", "ferry", { title: "Summer Orchard" });
+  for (let load = 0; load < 2; load += 1) {
+    await page.goto(url);
+    await waitForText(page, "#bookings", /It was Night Ferry.*Summer Orchard/);
+  }
+  await closeContexts(context);
+});
+
+for (const isWatching of [true, false]) {
+  test(`a member can rebook a showing that was cancelled and reinstated with the page ${isWatching ? "open" : "closed"}`, async () => {
+    const { url, opening, setShowing } = await openCinema({ join: "claim", rejoin: false });
+    const context = await newContext(browser, SMALL_PHONE);
+    const signedInUrl = () => `${url}#claim=${service.frontend.claim("kim")}`;
+    const page = await openPage(context, signedInUrl());
+    await joinAndEnter(page);
+    await book(page, "ferry", "A1");
+    const bookingId = (await page.getAttribute("#bookings h2", "id"))?.replace("booking-", "");
+    if (!isWatching) await page.goto("about:blank");
+    await setShowing("PATCH", "ferry", { cancelled: true });
+    if (isWatching) await waitForText(page, "#bookings", "This showing is cancelled.");
+    await waitForState(service, opening, `/bookings/${bookingId}`, "cancelled");
+    await setShowing("PATCH", "ferry", { cancelled: false });
+    if (isWatching) {
+      await page.reload();
+      await waitForText(page, "#bookings", "The organiser cancelled this showing and later reinstated it.");
+      await page.waitForSelector("#main-action[data-does=again]");
+    }
+    await page.goto(signedInUrl());
+    await page.click("#main-action[data-does=again]");
+    await waitForScene(page, "inside");
+    await book(page, "ferry", "A2");
+    await closeContexts(context);
+  });
+}
+
+test("a cancellation is on a phone's screen above the seat map and above another ticket, until it is dismissed", async () => {
+  const { url, setShowing } = await openCinema({});
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, url);
+  await joinAndEnter(page);
+  await book(page, "ferry", "A1");
+  await page.click("#second-action");
+  await waitForScene(page, "inside");
+  await (await findShowing(page, "moons")).click();
+  await setShowing("PATCH", "ferry", { cancelled: true });
+  await waitForText(page, "#cancellations", /Your booking for Night Ferry .* was cancelled/);
+  await assertOnScreen(page, "#cancellations");
+  await assertAccessible(page, "regular-cancelled-while-choosing");
+
+  await hold(page, "B1");
+  await onHold(page, "B1", "confirm");
+  await waitForScene(page, "done");
+  await page.reload();
+  await waitForText(page, "#cancellations", "Night Ferry");
+  await assertOnScreen(page, "#cancellations");
+  await assertOnScreen(page, "#bookings .code");
+  await assertAccessible(page, "regular-cancelled-second-ticket");
+  await page.click("#cancellations button");
+  await page.reload();
+  await waitForText(page, "#bookings summary", "Past tickets (1)");
+  assert.ok(await page.isHidden("#cancellations"));
+  await closeContexts(context);
+});
+
+test("no notice or live region stays in English after a switch to Korean", async () => {
+  const context = await newContext(browser, SMALL_PHONE);
+  const page = await openPage(context, (await openCinema({})).url);
+  await joinAndEnter(page);
+  await (await findShowing(page, "ferry")).click();
+  await hold(page, "A1");
+  await onHold(page, "A1", "release");
+  await waitForText(page, "#seat-notice", "You released the seats");
+  await page.selectOption("#language", "ko");
+  for (const id of ["#live", "#seat-notice"]) await waitForText(page, id, /좌석/);
+  assert.doesNotMatch((await page.locator("[aria-live], #seat-notice").allTextContents()).join(), /[a-z]{3}/);
   await closeContexts(context);
 });
 

@@ -1,0 +1,96 @@
+// @ts-check
+// Tells the visitor what staff have done to their holds and bookings: on the ticket, above the page and to screen
+// readers.
+
+import { changeNotices } from "./change-notices.js";
+import { button, element, fill as renderIfChanged, say as setText } from "./element.js";
+import { Purchase } from "./purchase.js";
+import { beginning as formatStart } from "./showings.js";
+import { called as titleInLanguage } from "../shared/words.js";
+
+/** @typedef {any} HoldRecord An element of `Holds.all` or `Holds.found`. */
+
+const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+export class PurchaseNews {
+  #page;
+  /** What screen readers were last told. */
+  announced = "";
+
+  /** @param {any} page The seat window's controller. */
+  constructor(page) {
+    this.#page = page;
+  }
+
+  /** What staff have done to a hold or a booking, in sentences. @type {(record: HoldRecord) => string[]} */
+  changesOf = (record) => {
+    const { words, auditorium, changes } = this.#page;
+    const showing = auditorium.showingOf(record.showing);
+    if (!showing) return [];
+    if (showing.cancelled) return [words.showingCancelled];
+    if (record.wasCalledOff && record.booking?.state === "cancelled") return [words.showingReinstated];
+    return changeNotices(this.#page, changes.ofPurchase(record), showing);
+  };
+
+  /** @param {HoldRecord[]} holds The holds that are displayed. */
+  render(holds) {
+    this.#renderLostHold();
+    this.#renderCancellations();
+    this.#announce([...holds, ...this.#page.wallet.current]);
+  }
+
+  #renderLostHold() {
+    const { words, auditorium, scene, checkout } = this.#page;
+    const { lost } = checkout.holds;
+    if (!lost) return setText($("hold-lost"), null);
+    // In the seat window, the hall itself reports a cancelled showing.
+    const isCancelled = scene !== "inside" && auditorium.showingOf(lost.showing)?.cancelled;
+    const { names } = new Purchase(this.#page, lost, auditorium);
+    const sentences = [
+      isCancelled && words.showingCancelled,
+      words.holdLost(names),
+      lost.wasPaying && words.payingLate,
+    ];
+    setText($("hold-lost"), sentences.filter(Boolean).join(" "));
+  }
+
+  /** A cancelled ticket is listed below the valid ones, and a phone hides all tickets behind the seat map. */
+  #renderCancellations() {
+    const { words, tag, scene, wallet, auditorium, allCancelled } = this.#page;
+    const isInHeadline = scene === "done" && allCancelled;
+    /** @type {HoldRecord[]} */
+    const records = isInHeadline ? [] : wallet.cancelledByOthers;
+    const names = records.map(({ showing: id, booking }) => {
+      const showing = auditorium.showingOf(id);
+      return showing ? `${titleInLanguage(tag, showing)} · ${formatStart(tag, showing)}` : booking.reference;
+    });
+    const dismiss = () => {
+      for (const record of wallet.cancelledByOthers) wallet.dismiss(record);
+      this.#page.update();
+      $("headline").focus();
+    };
+    const area = $("cancellations");
+    area.hidden = records.length === 0;
+    const isNew = renderIfChanged(area, [tag, names], () =>
+      area.hidden
+        ? []
+        : [
+            element("p", { textContent: words.bookingCancelled([...new Set(names)].join("; ")) }),
+            button("dismiss", words.dismiss, dismiss, { class: "link" }),
+          ],
+    );
+    if (isNew && !area.hidden) area.scrollIntoView({ block: "nearest" });
+  }
+
+  /** @param {HoldRecord[]} purchases */
+  #announce(purchases) {
+    const { words, wallet } = this.#page;
+    const sentences = purchases.flatMap((record) => [
+      ...this.changesOf(record),
+      ...(record.booking && wallet.isCancelled(record) ? [words.cancelled] : []),
+    ]);
+    const news = [...new Set(sentences)].join(" ");
+    if (news && news !== this.announced) this.#page.say(news);
+    this.announced = news;
+  }
+}
