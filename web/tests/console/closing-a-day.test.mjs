@@ -1,6 +1,6 @@
 // @ts-check
-// A cinema closes a day. The console, the manual's queries of the tables and of the public events, and the audit report
-// must give the same takings.
+// A cinema corrects its programme from a file, and closes a day. The console, the manual's queries of the tables and of
+// the public events, and the audit report must give the same takings.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -12,9 +12,12 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import {
   DESKTOP,
+  NEXT_YEAR,
+  applySchedule,
   assertAccessibleFullPage,
   closeContexts,
   createApiKey,
+  csvFile,
   goToScreen,
   hallsWithTicketTypes,
   joinAndBook,
@@ -82,13 +85,14 @@ async function takingsInConsole(page) {
   return cells.slice(1, 1 + PARTS.length).map((text) => Number(/₩([\d,]+)/.exec(text)?.[1].replaceAll(",", "")));
 }
 
-test("after a showing has ended, the console, SQL, the public events and the audit report agree on the takings", async () => {
+test("after a correction and a showing's end, the console, SQL, the public events and the audit report agree on the takings", async () => {
   // Adults pay ₩27,000 and youths ₩20,000, in the rows C to I of the evening showing.
   const halls = hallsWithTicketTypes();
-  const [evening] = halls.showings;
+  const evening = { ...halls.showings[0], time_zone: "Asia/Seoul" };
+  const later = { ...evening, showing: "later", title: "Night Ferry", starts_at: `${NEXT_YEAR}-06-14T10:00:00Z` };
   const opening = await service.schedule({
     opensInS: 0,
-    halls: { ...halls, showings: [evening, { ...evening, showing: "later" }] },
+    halls: { ...halls, showings: [evening, later] },
   });
   await waitForState(service, opening, "", "open");
   const [online, atDoor, noShow] = await Promise.all([
@@ -104,6 +108,16 @@ test("after a showing has ended, the console, SQL, the public events and the aud
   await service.operate("DELETE", `${opening}/bookings/${noShow.booking}/seats/E3`);
 
   const [doorContext, context] = [await newContext(browser, DESKTOP), await newContext(browser, DESKTOP)];
+  const page = await openConsole(context, service, { opening, screen: "programme" });
+  const delayed = [
+    ["Date", "Hall", "Film", "Start"],
+    [`${NEXT_YEAR}-06-14`, "large", "Night Ferry", "19:20"],
+  ];
+  await page.setInputFiles("[name=schedule]", csvFile("week.csv", delayed));
+  await page.check("[data-showing=later] [value=change_showings]");
+  await applySchedule(page);
+  await pollOpening(service, opening, "/showings/later", ({ starts_at: at }) => at.includes("T10:20"));
+
   const doorKey = await createApiKey(service, "north", "door");
   const door = await openConsole(doorContext, service, { opening, screen: "door", showing: "evening" }, doorKey);
   assert.equal(await scanAtDoor(door, atDoor.reference), "unpaid");
@@ -116,7 +130,7 @@ test("after a showing has ended, the console, SQL, the public events and the aud
   await pollOpening(service, opening, `/report?after=${closed.as_of}`);
 
   const expected = [121_000, 27_000, 47_000 + 27_000, 20_000, 54_000];
-  const page = await openConsole(context, service, { opening, screen: "report" });
+  await goToScreen(page, "report");
   await waitForText(page, "#report .collected tbody", "₩");
   assert.deepEqual(await takingsInConsole(page), expected, "console");
   assert.deepEqual(await takingsInSql(opening), expected, "SQL");
