@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { goToScreen as goTo, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
+import { goToScreen as goTo, oneFilmInTwoHalls, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
 import { runGateAcceptanceTest as protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
 import { runOutage } from "./outages/outage.mjs";
@@ -57,7 +57,7 @@ test("without Postgres fans join, get their turn and buy the best seats, and sea
     await browser.close();
     await service.stop();
   });
-  const schedule = () => service.schedule({ opensInS: 0, halls: twoHalls() });
+  const schedule = () => service.schedule({ opensInS: 0, halls: oneFilmInTwoHalls() });
   const [seen, unseen] = [await schedule(), await schedule()];
   const context = await visitor(browser, DESKTOP);
   const early = await open(context, `${service.base}/openings/${seen}`);
@@ -71,7 +71,6 @@ test("without Postgres fans join, get their turn and buy the best seats, and sea
     assert.doesNotMatch(await page.innerText("main"), /sold out/i);
     await page.click("#main-action");
     await scene(page, "inside");
-    await page.click("#programme-films button");
     await looksWell(page, `stale-seats-${name}`);
   }
   // No view has ever listed this opening's showings.

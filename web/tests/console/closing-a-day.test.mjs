@@ -90,10 +90,7 @@ test("after a correction and a showing's end, the console, SQL, the public event
   const halls = hallsWithTicketTypes();
   const evening = { ...halls.showings[0], time_zone: "Asia/Seoul" };
   const later = { ...evening, showing: "later", title: "Night Ferry", starts_at: `${NEXT_YEAR}-06-14T10:00:00Z` };
-  const opening = await service.schedule({
-    opensInS: 0,
-    halls: { ...halls, showings: [evening, later] },
-  });
+  const opening = await service.schedule({ opensInS: 0, halls: { ...halls, showings: [evening, later] } });
   await waitForState(service, opening, "", "open");
   const [online, atDoor, noShow] = await Promise.all([
     joinAndBook(service, opening, ["C1", "C2"], { payment: "card-1" }),

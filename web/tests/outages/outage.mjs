@@ -17,7 +17,7 @@ import {
   listen,
   newContext,
   pollOpening,
-  twoHalls,
+  oneFilmInTwoHalls,
   waitForScene,
 } from "../support/index.mjs";
 
@@ -166,7 +166,11 @@ export async function runOutage(t, outageName, { stages = Object.keys(STAGES), i
   const cells = new Map();
   for (const stage of stages) {
     const { policy = {}, opensInS = 0 } = /** @type {any} */ (STAGES[stage].schedule ?? {});
-    const opening = await service.schedule({ opensInS, policy: { capacity: 1, ...policy }, halls: twoHalls() });
+    const opening = await service.schedule({
+      opensInS,
+      policy: { capacity: 1, ...policy },
+      halls: oneFilmInTwoHalls(),
+    });
     const page = await (await newContext(browser, DESKTOP)).newPage();
     const cell = new Cell({ name: `${outageName}-${stage}`, service, opening, page, outage, outageHasLasted });
     await pollOpening(service, opening);

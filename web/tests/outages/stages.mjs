@@ -37,7 +37,6 @@ async function enter({ page }) {
   await waitForScene(page, "turn");
   await page.click("#main-action");
   await waitForScene(page, "inside");
-  await page.click("#programme-films button");
 }
 
 /** @param {Cell} cell */

@@ -20,6 +20,12 @@ export function hallsWithTicketTypes() {
   return halls;
 }
 
+/** Two showings of one film, so that visitors land on a seat map and not on the programme. */
+export function oneFilmInTwoHalls() {
+  const halls = twoHalls();
+  return { ...halls, showings: halls.showings.map((showing) => ({ ...showing, title: "Northern Lights" })) };
+}
+
 /** Creates a directory that is deleted when the test process exits. */
 export function tempDir(prefix = "usher-test-") {
   const dir = mkdtempSync(join(tmpdir(), prefix));
