@@ -107,7 +107,8 @@ pub(super) fn document_exit_codes(command: Command, path: &[&str]) -> Command {
     })
 }
 
-/// Prints the help or the version, or an error in the arguments in the style of all other errors.
+/// Prints an argument error in the same style as usher's other errors. clap also reports `--help` and `--version` as
+/// errors; those are printed unchanged.
 pub(super) fn report_usage(error: &clap::Error) -> ExitCode {
     match error.to_string().strip_prefix("error: ") {
         Some(message) => terminal::note(message.trim_end()),

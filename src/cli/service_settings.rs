@@ -11,7 +11,7 @@ use usher_text::terminal;
 
 use crate::roles::subjects;
 
-/// The service's unit hides these directories.
+/// The packaged service cannot read these directories, because its systemd unit protects home directories.
 const HIDDEN_FROM_SERVICE: [&str; 2] = ["/home", "/root"];
 
 /// Where the Debian package keeps the service's files.

@@ -18,7 +18,7 @@ import { showingNameParts } from "../shared/showing-name.js";
  * @typedef {{film: string, places: Entry[][]}} Film Each place is one hall's showings, in order of time.
  */
 
-/** A showing before this hour belongs to the evening before. Must match query/src/staff/report/totals.rs. */
+/** A showing before this hour belongs to the evening before. Must match query/src/staff/sales/business_day.rs. */
 const DAY_START_HOUR = 5;
 const DAY_MS = 86_400_000;
 

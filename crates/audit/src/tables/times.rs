@@ -1,4 +1,4 @@
-//! Builds the tables of openings, of their changes, and of waiting times.
+//! Builds three export tables: the openings, the changes made to them, and visitors' waiting times.
 
 use std::collections::BTreeMap;
 

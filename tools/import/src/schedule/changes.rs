@@ -110,7 +110,7 @@ impl<'a> Comparison<'a> {
         self.check_overlaps(&rows, &lines, &kept);
         self.check_answered_ids();
         let added = lines.iter().filter(|it| it.change == Change::New).count();
-        // A published opening cancels the removed showings, and they still count.
+        // In a published opening, a removed showing is only cancelled, so it still counts towards the limit.
         let total = self.programme.showings.len() + added
             - if self.programme.is_published() { 0 } else { removed.len() };
         if total > MAX_SHOWINGS {

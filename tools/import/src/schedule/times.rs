@@ -16,7 +16,7 @@ use crate::files::{ImportError, MappingField};
 
 /// A programme's day ends at 05:00, so a showing at 01:10 belongs to the evening before.
 pub(super) const DAY_START_MINUTES: u32 = 5 * 60;
-/// The latest end time that is read as the next morning when a row's end is earlier than its start.
+/// An end time before the start, as in 23:00 to 01:10, means the next morning only if it is no later than this.
 const LATEST_MORNING_END_MINUTES: u32 = 8 * 60;
 const MAX_OVERNIGHT_MINUTES: u32 = 12 * 60;
 const DAY_MINUTES: u32 = 24 * 60;

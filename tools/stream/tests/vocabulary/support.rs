@@ -1,4 +1,4 @@
-//! Translates logs of one partition into JSON.
+//! Test support: translates one partition's records into public events, as JSON.
 
 use serde_json::{Value, json};
 use usher_log::record::{Offset, StoredRecord};

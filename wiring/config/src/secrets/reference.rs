@@ -118,7 +118,7 @@ fn child_path(setting: &str, key: impl std::fmt::Display) -> String {
     if setting.is_empty() { key.to_string() } else { format!("{setting}.{key}") }
 }
 
-/// Adds the sources of all references in `value`, whose setting path is `setting`, to `sources`.
+/// Collects the files and AWS secrets that `value` refers to, at any depth. `setting` is its name, for error messages.
 pub(super) fn collect_sources(
     value: &Value,
     setting: &str,
