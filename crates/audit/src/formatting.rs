@@ -9,6 +9,9 @@ use usher_events::time::Timestamp;
 pub use crate::deprecated::formatting::*;
 use crate::messages::say;
 
+/// The local hour at which a business day starts, so that a late showing belongs to the evening before.
+pub(crate) const DAY_START_HOUR: i8 = 5;
+
 /// The languages of reports and explanations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Language {
@@ -156,7 +159,11 @@ impl TimeFormatter {
 
     /// Formats the business day, which runs from 05:00 to 05:00, in ISO form.
     pub(crate) fn business_day(&self, at: Timestamp) -> String {
-        self.to_zoned(at).datetime().saturating_sub(jiff::SignedDuration::from_hours(5)).date().to_string()
+        self.to_zoned(at)
+            .datetime()
+            .saturating_sub(jiff::SignedDuration::from_hours(DAY_START_HOUR.into()))
+            .date()
+            .to_string()
     }
 
     /// Formats the date in words, such as `Tuesday 15 December 2026` or `2026년 12월 15일 화요일`.

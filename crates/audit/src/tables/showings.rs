@@ -9,13 +9,11 @@ use usher_events::time::Timestamp;
 use super::ColumnType::{Text, Time, Whole, Yes};
 use super::bookings::GuestCounts;
 use super::{Cell, Row, Table, TableSource, time_cell};
+use crate::formatting::DAY_START_HOUR;
 use crate::halls::ShowingState;
 use crate::history::History;
 
 pub(super) const ADDED_IN_V2: &[&str] = &["ends_at", "business_day", "hall", "capacity"];
-
-/// The hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
-const DAY_START_HOUR: i8 = 5;
 
 /// The values of a showing that tables derive rather than copy.
 pub(super) struct ShowingFacts<'a> {
