@@ -199,7 +199,7 @@ impl RedisQueues {
         bytes: &[u8],
     ) -> Result<(), LargeChangeError> {
         for (start, chunk) in (0..).step_by(CHUNK_BYTES).zip(bytes.chunks(CHUNK_BYTES)) {
-            self.write_chunk(context, key, start, chunk).await?;
+            self.write_chunk(context, key, bytes.len(), start, chunk).await?;
         }
         Ok(())
     }
@@ -211,13 +211,13 @@ impl RedisQueues {
         key: &str,
         mut tickets: impl ExactSizeIterator<Item = &'a Ticket>,
     ) -> Result<(), LargeChangeError> {
-        let mut chunk = Vec::new();
-        for start in (0..tickets.len() * 32).step_by(CHUNK_BYTES) {
+        let (mut chunk, list_bytes) = (Vec::new(), tickets.len() * 32);
+        for start in (0..list_bytes).step_by(CHUNK_BYTES) {
             chunk.clear();
             for ticket in tickets.by_ref().take(TICKETS_PER_CHUNK) {
                 chunk.extend(ticket.0);
             }
-            self.write_chunk(context, key, start, &chunk).await?;
+            self.write_chunk(context, key, list_bytes, start, &chunk).await?;
         }
         Ok(())
     }
@@ -226,11 +226,12 @@ impl RedisQueues {
         &self,
         context: &LargeChangeContext<'_>,
         key: &str,
+        list_bytes: usize,
         start: usize,
         chunk: &[u8],
     ) -> Result<(), LargeChangeError> {
         let mut invocation = self.scripts.write_list_chunk.key(&context.keys.status);
-        invocation.key(key).arg(context.expected_position).arg(start).arg(chunk);
+        invocation.key(key).arg(context.expected_position).arg(start).arg(chunk).arg(list_bytes);
         let response: String =
             invocation.invoke_async(&mut self.connection.clone()).await.map_err(store_error)?;
         check_chunk_response(&response, context)
