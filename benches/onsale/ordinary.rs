@@ -15,13 +15,17 @@ use crate::shared::servers::{ResourceUsage, cpu_time_s};
 use crate::shared::{median, percentile, round_count};
 
 const JOINS_PER_SECOND: u32 = 1_800;
+/// A new broker's JIT compiler uses more CPU time than its request threads for about this many rounds.
+const WARM_UP_ROUNDS: u32 = 5;
 const CPU_LABEL: &str = "CPU time of roles, Kafka and Redis per join at 1,800 a second";
 
 pub(crate) fn run() {
     let subjects = MeasuredBinary::for_scenario("ordinary");
     let deployments: Vec<Deployment> = subjects.iter().map(|subject| Deployment::start(subject, 2)).collect();
     println!("  warming up");
-    deployments.iter().for_each(|deployment| run_round(deployment, &mut Measurements::default()));
+    for _ in 0..WARM_UP_ROUNDS {
+        deployments.iter().for_each(|deployment| run_round(deployment, &mut Measurements::default()));
+    }
     let mut figures = Measurements::default();
     for _ in 0..round_count() {
         deployments.iter().for_each(|deployment| run_round(deployment, &mut figures));
