@@ -28,6 +28,7 @@ pub mod policy;
 pub mod prices;
 pub mod ranks;
 pub mod reference;
+pub mod rehearsal;
 pub mod states;
 pub mod text;
 pub mod time;

@@ -6,6 +6,9 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use serde::{Deserialize, Serialize};
 
+/// The local hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
+pub const DAY_START_HOUR: i8 = 5;
+
 /// A moment, in milliseconds since the Unix epoch. An integer in the log,
 /// RFC 3339 in HTTP (see [`Timestamp::to_rfc3339`]).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default, Serialize, Deserialize)]

@@ -15,6 +15,7 @@ use std::sync::{Arc, OnceLock};
 
 use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
+use usher_events::rehearsal::is_rehearsal;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
@@ -23,8 +24,8 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::queue::OpeningStatus;
 
+pub(crate) use self::document::StatusDocument;
 use self::document::{SeatCountsDocument, is_admitting, status_document};
-pub(crate) use self::document::{StatusDocument, is_rehearsal};
 use self::inventory::Inventory;
 use crate::queue::admission_rate::AdmissionRate;
 use crate::queue::chance;
@@ -162,7 +163,7 @@ impl CachedStatus {
     }
 
     pub(crate) fn is_rehearsal(&self) -> bool {
-        is_rehearsal(&self.opening, &self.queue_status.title)
+        is_rehearsal(self.opening.as_str(), &self.queue_status.title)
     }
 
     /// Returns the seat counts and showings, unless they are stale.

@@ -4,13 +4,10 @@ use jiff::Zoned;
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use usher_events::plan::Money;
-use usher_events::time::Timestamp;
+use usher_events::time::{DAY_START_HOUR, Timestamp};
 
 pub use crate::deprecated::formatting::*;
 use crate::messages::say;
-
-/// The local hour at which a business day starts, so that a late showing belongs to the evening before.
-pub(crate) const DAY_START_HOUR: i8 = 5;
 
 /// The languages of reports and explanations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -22,6 +22,7 @@ use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, Refu
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
+pub use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
 use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
@@ -132,14 +133,6 @@ impl OpeningEvent {
 /// Returns whether an actor header names an operator or a merchant.
 fn is_staff(actor: &str) -> bool {
     ["operator:", "merchant:"].iter().any(|kind| actor.starts_with(kind))
-}
-
-/// Returns whether the opening with this id and initial title was created by `usher rehearse`. Up to release 0.4.0, the
-/// rehearsal of a draft kept the draft's title, so its generated id, which ends in the Unix time, also counts.
-pub fn is_rehearsal(opening: &str, title: &str) -> bool {
-    let is_rest_of_time =
-        |digits: &str| digits.len() == 9 && digits.bytes().all(|byte| byte.is_ascii_digit());
-    title == "A rehearsal" || opening.strip_prefix("rehearsal-1").is_some_and(is_rest_of_time)
 }
 
 /// The history of one opening, built by applying its valid records in log order.

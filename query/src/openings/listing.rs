@@ -9,6 +9,7 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use usher_events::ids::OpeningId;
+use usher_events::rehearsal::is_rehearsal;
 use usher_http::as_of::AsOf;
 use usher_http::problem::Problem;
 use usher_log::Partition;
@@ -17,7 +18,7 @@ use utoipa::ToSchema;
 
 use crate::response::PreparedResponse;
 use crate::state::{QueryState, view_unavailable};
-use crate::status::{CachedStatus, StatusDocument, is_rehearsal};
+use crate::status::{CachedStatus, StatusDocument};
 use crate::views::after::AfterParam;
 use crate::views::cache::{CACHE_TTL, CacheSlot, Cached, Freshness};
 
@@ -168,7 +169,7 @@ impl QueryState {
     ) -> Result<PreparedList, Problem> {
         let (mut ids, mut positions) = self.opening_ids(query.closed, freshness).await?;
         // Drop rehearsals that are recognisable by id before paginating, so that they take no room on a page.
-        ids.retain(|name| query.rehearsals || !is_rehearsal(name, ""));
+        ids.retain(|name| query.rehearsals || !is_rehearsal(name.as_str(), ""));
         if let Some(cursor) = &query.cursor {
             ids.drain(..ids.partition_point(|name| name <= cursor));
         }

@@ -6,6 +6,7 @@ use usher_events::event::TicketState;
 use usher_events::ids::OpeningId;
 use usher_events::plan::Titles;
 use usher_events::policy::{Join, Payment, Policy};
+use usher_events::rehearsal::is_rehearsal;
 use usher_events::states::{OpeningState, SeatState};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -270,15 +271,6 @@ impl<'a> StatusDocument<'a> {
     }
 }
 
-/// Whether an opening is a rehearsal: it has the title that `usher rehearse` sets. Up to release 0.4.0, the rehearsal of
-/// a draft kept the draft's title, so its generated id, which ends in the Unix time, also counts. The analytics views use
-/// the same test.
-pub(crate) fn is_rehearsal(opening: &OpeningId, title: &str) -> bool {
-    let is_rest_of_time =
-        |digits: &str| digits.len() == 9 && digits.bytes().all(|byte| byte.is_ascii_digit());
-    title == "A rehearsal" || opening.as_str().strip_prefix("rehearsal-1").is_some_and(is_rest_of_time)
-}
-
 /// Whether visitors are still admitted, given whether the opening is sold out.
 pub(super) fn is_admitting(status: &OpeningStatus, sold_out: bool) -> bool {
     !sold_out || !status.policy.only_while_seats_last
@@ -308,7 +300,7 @@ pub(super) fn status_document<'a>(
         title: &status.title,
         titles: &status.titles,
         poster: status.poster.as_deref(),
-        rehearsal: is_rehearsal(opening, &status.title),
+        rehearsal: is_rehearsal(opening.as_str(), &status.title),
         opens_at: status.opens_at,
         drains_at: status.drains_at,
         closes_at: status.closes_at,

@@ -4,12 +4,11 @@ use jiff::ToSpan;
 use jiff::tz::TimeZone;
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
-use usher_events::time::Timestamp;
+use usher_events::time::{DAY_START_HOUR, Timestamp};
 
 use super::ColumnType::{Text, Time, Whole, Yes};
 use super::bookings::GuestCounts;
 use super::{Cell, Row, Table, TableSource, time_cell};
-use crate::formatting::DAY_START_HOUR;
 use crate::halls::ShowingState;
 use crate::history::History;
 

@@ -3,10 +3,7 @@
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use usher_events::plan::Showing;
-use usher_events::time::Timestamp;
-
-/// The hour at which a business day starts. Cinemas count a show at 01:10 on Saturday towards Friday.
-const DAY_START_HOUR: i8 = 5;
+use usher_events::time::{DAY_START_HOUR, Timestamp};
 
 /// Returns `at` on the clock of a showing's venue, or in UTC if it has no known time zone.
 pub(crate) fn local_time(showing: &Showing, at: Timestamp) -> DateTime {

@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::{AmbiguousOffset, TimeZone};
+use usher_events::time::DAY_START_HOUR;
 use usher_events::time::Timestamp;
 
 use super::cells::{ClockStyle, WrittenDate, WrittenTime, parse_year};
@@ -14,8 +15,7 @@ use super::{DateOrder, NightTimes, RepeatedTimes, ScheduleOptions, question};
 use crate::cause::Cause;
 use crate::files::{ImportError, MappingField};
 
-/// A programme's day ends at 05:00, so a showing at 01:10 belongs to the evening before.
-pub(super) const DAY_START_MINUTES: u32 = 5 * 60;
+pub(super) const DAY_START_MINUTES: u32 = DAY_START_HOUR.unsigned_abs() as u32 * 60;
 /// An end time before the start, as in 23:00 to 01:10, means the next morning only if it is no later than this.
 const LATEST_MORNING_END_MINUTES: u32 = 8 * 60;
 const MAX_OVERNIGHT_MINUTES: u32 = 12 * 60;
