@@ -77,7 +77,7 @@ pub struct Policy {
     #[garde(range(min = 1, max = 100))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 4, minimum = 1, maximum = 100))]
     pub max_seats: u32,
-    /// Who confirms a hold: `merchant` or `none`.
+    /// Who confirms a hold. With `merchant`, the shop does. With `none`, the visitor does, and pays at the venue.
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub payment: Payment,
@@ -89,7 +89,7 @@ pub struct Policy {
     #[garde(range(min = 10, max = 86_400))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600, minimum = 10, maximum = 86_400))]
     pub away_after_s: u32,
-    /// How many admissions a visitor may let expire. After one more, the ticket is spent.
+    /// How many admissions a visitor may let expire. After one more, the queue ticket is spent.
     #[garde(range(max = 100))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 1, maximum = 100))]
     pub misses: u32,

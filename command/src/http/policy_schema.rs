@@ -15,14 +15,18 @@ impl PartialSchema for PolicySettings {
         };
         policy.required.clear();
         policy.description = Some("An opening's policy. Omitted rules use their defaults.".to_owned());
-        for rule in policy.properties.values_mut() {
+        let defaults = serde_json::json!(Policy::default());
+        for (name, rule) in &mut policy.properties {
             let (default, description) = match rule {
-                RefOr::T(Schema::Object(rule)) => (rule.default.take(), &mut rule.description),
-                RefOr::T(Schema::Array(rule)) => (rule.default.take(), &mut rule.description),
-                RefOr::T(Schema::OneOf(rule)) => (rule.default.take(), &mut rule.description),
-                _ => continue,
+                RefOr::T(Schema::Object(rule)) => (&mut rule.default, rule.description.as_mut()),
+                RefOr::T(Schema::Array(rule)) => (&mut rule.default, rule.description.as_mut()),
+                RefOr::T(Schema::OneOf(rule)) => (&mut rule.default, rule.description.as_mut()),
+                RefOr::Ref(rule) => (&mut rule.default, Some(&mut rule.description)),
+                RefOr::T(_) => continue,
             };
-            if let (Some(default), Some(description)) = (default, description) {
+            // A reference to an enum has no default of its own.
+            let default = default.take().unwrap_or_else(|| defaults[name].clone());
+            if let Some(description) = description {
                 *description = format!("{description} Default: `{default}`.");
             }
         }

@@ -1,4 +1,4 @@
-//! The Prometheus metrics and their descriptions.
+//! The Prometheus metrics and their descriptions, from which `docs/site/reference` also generates the manual's list.
 
 use std::time::Duration;
 
@@ -13,9 +13,10 @@ const LATENCY_BUCKETS_S: [f64; 12] =
     [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
 
 /// The name and description of every counter.
-const COUNTER_DESCRIPTIONS: [(&str, &str); 14] = [
+const COUNTER_DESCRIPTIONS: [(&str, &str); 15] = [
     ("usher_booking_view_reads_total", "Reads of halls and seats from the booking view, by kind"),
     ("usher_connections_refused_total", "Connections refused at the open file limit"),
+    ("usher_events_published_total", "Public events that were committed to their topic"),
     ("usher_heartbeats_total", "Visitor heartbeats received"),
     (
         "usher_log_foreign_records_total",
@@ -34,13 +35,14 @@ const COUNTER_DESCRIPTIONS: [(&str, &str); 14] = [
 ];
 
 /// The name and description of every gauge.
-const GAUGE_DESCRIPTIONS: [(&str, &str); 17] = [
+const GAUGE_DESCRIPTIONS: [(&str, &str); 18] = [
     ("usher_audit_lag", "Records that `usher audit watch` has not checked yet"),
     ("usher_beacons_overdue", "Openings whose draw is waiting for an overdue beacon round"),
     ("usher_connections", "Open connections"),
     ("usher_events_blocked", "1 while a problem keeps public events from being published"),
-    ("usher_events_lag_records", "Records in the log whose public events are not published yet"),
+    ("usher_events_lag_records", "Records whose public events are not published yet, by partition"),
     ("usher_gate_available", "0 while a protected site's `on_failure` applies"),
+    ("usher_gate_bypass", "1 while the gate lets everybody through to a protected site"),
     (
         "usher_partition_stalled_seconds",
         "Time for which the partition has had no owner, or only failing commands",
@@ -59,6 +61,12 @@ const GAUGE_DESCRIPTIONS: [(&str, &str); 17] = [
     ("usher_webhooks_recently_dead", "Dead letters of the last 15 minutes that were not redriven"),
     ("usher_updates_connections", "Subscribers to server-sent events"),
 ];
+
+/// The name and description of every histogram. All are in seconds.
+const HISTOGRAM_DESCRIPTIONS: [(&str, &str); 1] = [(
+    "usher_http_request_seconds",
+    "Request latency until the response headers, by method, route and status",
+)];
 
 /// Starts collecting metrics.
 pub fn start() -> Result<PrometheusHandle, RoleError> {
@@ -92,6 +100,7 @@ pub fn set_audit_lag(records: u64) {
 fn describe_metrics() {
     COUNTER_DESCRIPTIONS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
     GAUGE_DESCRIPTIONS.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
-    let request_help = "Request latency until the response headers, by method, route and status";
-    describe_histogram!("usher_http_request_seconds", Unit::Seconds, request_help);
+    HISTOGRAM_DESCRIPTIONS
+        .into_iter()
+        .for_each(|(name, help)| describe_histogram!(name, Unit::Seconds, help));
 }
