@@ -53,7 +53,7 @@ impl IndexedList {
         let (firsts, roots) = blocks.into_iter().map(|DrawBlock { first, root }| (first, root)).unzip();
         let tree = tokio::task::spawn_blocking(|| MerkleTree::new(roots)).await.map_err(Problem::internal)?;
         if tree.root() != root {
-            tracing::warn!(%opening, ?list, "the draw's list in the view does not match its published root");
+            tracing::warn!(%opening, ?list, "the draw's list is missing from the view, as during a rebuild, or differs from its root");
             return Err(unreadable());
         }
         Ok(Self { firsts, tree })
