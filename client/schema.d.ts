@@ -2615,7 +2615,7 @@ export interface components {
             /** @description The door at which the guests checked in. */
             door?: string | null;
             /**
-             * @description Event type, as listed in `docs/log.md`.
+             * @description Event type, as listed in `docs/reference/log-events.md`.
              * @example VisitorsAdmitted
              */
             event: string;
@@ -4009,7 +4009,7 @@ export interface components {
             max_tickets?: number;
             /**
              * Format: int32
-             * @description How many admissions a visitor may let expire. After one more, the ticket is spent. Default: `1`.
+             * @description How many admissions a visitor may let expire. After one more, the queue ticket is spent. Default: `1`.
              * @example 1
              */
             misses?: number;
@@ -4018,7 +4018,7 @@ export interface components {
             /** @description Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale. Default: `false`. */
             only_while_seats_last?: boolean;
             /**
-             * @description Who confirms a hold: `merchant` or `none`.
+             * @description Who confirms a hold. With `merchant`, the shop does. With `none`, the visitor does, and pays at the venue. Default: `"merchant"`.
              *
              *     Known values: `merchant`, `none`.
              * @example merchant
@@ -4911,7 +4911,7 @@ export interface components {
             max_tickets: number;
             /**
              * Format: int32
-             * @description How many admissions a visitor may let expire. After one more, the ticket is spent.
+             * @description How many admissions a visitor may let expire. After one more, the queue ticket is spent.
              * @default 1
              * @example 1
              */
@@ -4927,7 +4927,7 @@ export interface components {
              */
             only_while_seats_last: boolean;
             /**
-             * @description Who confirms a hold: `merchant` or `none`.
+             * @description Who confirms a hold. With `merchant`, the shop does. With `none`, the visitor does, and pays at the venue.
              *
              *     Known values: `merchant`, `none`.
              * @example merchant
@@ -5527,7 +5527,7 @@ export interface components {
              */
             channel?: string | null;
             /**
-             * @description Event type, as listed in `docs/log.md`.
+             * @description Event type, as listed in `docs/reference/log-events.md`.
              * @example SeatsBlocked
              */
             event: string;
