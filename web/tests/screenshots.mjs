@@ -1,15 +1,17 @@
 // @ts-check
-// Regenerates the README's screenshots in docs/screenshots/ from a run of `usher serve --demo`.
+// Regenerates docs/screenshots/, from the operator's tutorial and from a run of `usher serve --demo`.
 // Usage: web/tests/run --install && node web/tests/screenshots.mjs. PAGES_BINARY replaces target/debug/usher.
 
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { followFirstSale } from "./console/first-sale.mjs";
 import {
   BINARY,
   DESKTOP,
   OPERATOR_KEY,
+  Service,
   closeContexts,
   launchBrowser,
   newContext,
@@ -24,8 +26,7 @@ import {
   waitForText,
 } from "./support/index.mjs";
 
-/** @import { BrowserContext, Page } from "playwright-core" */
-/** @typedef {import("./support/index.mjs").Service} Service */
+/** @import { Browser, BrowserContext, Page } from "playwright-core" */
 
 const OPENING = "demo";
 const TIME_ZONE = "Asia/Seoul";
@@ -43,7 +44,6 @@ async function saveScreenshot(page, name) {
   const session = await page.context().newCDPSession(page);
   const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 80 });
   writeFileSync(path, data, "base64");
-  await page.close();
   console.log(path);
 }
 
@@ -55,6 +55,7 @@ async function captureConsole(context, service) {
     await pollOpening(service, OPENING, "/bookings?limit=1", ({ total }) => total >= count);
   }
   await saveScreenshot(page, "console");
+  await page.close();
 }
 
 /** @param {BrowserContext} context @param {string} dir The directory that contains the demo's `data`. */
@@ -79,29 +80,47 @@ async function captureWaitingRoom(context, service) {
   await saveScreenshot(page, "waiting-room");
 }
 
-const dir = tempDir();
+/** @param {Browser} browser */
+async function captureFirstSale(browser) {
+  // The Debian package and the container image come with this reader.
+  const qrReader = fileURLToPath(new URL("node_modules/qr", import.meta.url));
+  const service = await Service.start({ USHER_PAGES__QR_READER: qrReader });
+  const capture = (/** @type {Page} */ page, /** @type {string} */ step) => saveScreenshot(page, `first-sale-${step}`);
+  await followFirstSale(browser, service, capture).finally(() => service.stop());
+}
+
+/** @param {Browser} browser */
+async function captureDemo(browser) {
+  const dir = tempDir();
+  const env = {
+    USHER_HTTP__LISTEN: "127.0.0.1:0",
+    USHER_DATA__DIR: join(dir, "data"),
+    USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY,
+  };
+  const demo = await startServer(BINARY, ["serve", "--demo"], env, /http:\/\/(127\.0\.0\.1:\d+)\/openings\//);
+  try {
+    const service = serviceAt(demo.base);
+    const context = await newContext(browser, {
+      ...DESKTOP,
+      viewport: VIEWPORT,
+      timezoneId: TIME_ZONE,
+      reducedMotion: "reduce",
+    });
+    await pollOpening(service, OPENING, "", ({ state }) => state === "open");
+    await captureConsole(context, service);
+    // Capture the audit report first, so that it does not list the policy change that `captureWaitingRoom` makes.
+    await captureAuditReport(context, dir);
+    await captureWaitingRoom(context, service);
+    await closeContexts(context);
+  } finally {
+    await demo.stop();
+  }
+}
+
 const browser = await launchBrowser();
-const env = {
-  USHER_HTTP__LISTEN: "127.0.0.1:0",
-  USHER_DATA__DIR: join(dir, "data"),
-  USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY,
-};
-const demo = await startServer(BINARY, ["serve", "--demo"], env, /http:\/\/(127\.0\.0\.1:\d+)\/openings\//);
 try {
-  const service = serviceAt(demo.base);
-  const context = await newContext(browser, {
-    ...DESKTOP,
-    viewport: VIEWPORT,
-    timezoneId: TIME_ZONE,
-    reducedMotion: "reduce",
-  });
-  await pollOpening(service, OPENING, "", ({ state }) => state === "open");
-  await captureConsole(context, service);
-  // Capture the audit report first, so that it does not list the policy change that `captureWaitingRoom` makes.
-  await captureAuditReport(context, dir);
-  await captureWaitingRoom(context, service);
-  await closeContexts(context);
+  await captureFirstSale(browser);
+  await captureDemo(browser);
 } finally {
   await browser.close();
-  await demo.stop();
 }
