@@ -6,7 +6,7 @@ import { Webhook } from "standardwebhooks";
 import { VerificationError } from "./errors.js";
 
 /** How long public keys are cached, and so how long a removed key stays trusted. The key rotation procedure in
- * docs/keys.md assumes at most five minutes. */
+ * docs/operate/keys.md assumes at most five minutes. */
 const KEY_CACHE_MS = 300_000;
 const CLOCK_TOLERANCE_S = 5;
 

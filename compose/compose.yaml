@@ -29,7 +29,7 @@ x-usher: &usher
   security_opt: ["no-new-privileges:true"]
   environment: &settings
     USHER_KAFKA__BROKERS: kafka:19092
-    # The public events (docs/events.md).
+    # The public events (docs/integrate/events-kafka.md).
     USHER_KAFKA__EVENTS_TOPIC: usher-events
     USHER_REDIS__URL: redis://redis:6379/0
     USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher
@@ -39,9 +39,9 @@ x-usher: &usher
     USHER_PASS__KEYS: '[{id = "compose", secret = "YS1rZXktb2YtcGFzc2VzLWZvci10cnlpbmctaXQtb3U"}]'
     # Signs QR codes and receipts.
     USHER_RECEIPT__KEYS: '[{id = "compose-receipts", secret = "cmVjZWlwdC1rZXktZm9yLXRyeWluZy11c2hlci1vdXQ"}]'
-    # To protect a site, add USHER_GATE__SITES (docs/gate.md).
+    # To protect a site, add USHER_GATE__SITES (docs/integrate/gate.md).
     USHER_GATE__ROOM_URL: http://127.0.0.1:8080
-    # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/webhooks.md).
+    # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/integrate/webhooks.md).
 
 services:
   migrate:

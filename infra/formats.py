@@ -1,6 +1,7 @@
 """Compares the event formats of images, so that no instance is started on a log that it cannot read.
 
-An instance stops at the first event of a newer format, and with it the sales of that partition (docs/formats.md).
+An instance stops at the first event of a newer format, and with it the sales of that partition
+(docs/reference/formats.md).
 """
 
 import json
@@ -26,7 +27,7 @@ MANIFEST_TYPES = [
 ]
 # A failover reads labels in a region that may be down. The defaults would wait five minutes for it.
 ECR_TIMEOUTS = Config(connect_timeout=5, read_timeout=10, retries={"max_attempts": 2})
-CONSEQUENCE = "would stop at the first event that it cannot read, and so would sales (docs/formats.md)"
+CONSEQUENCE = "would stop at the first event that it cannot read, and so would sales (docs/reference/formats.md)"
 
 
 class MissingImageError(DeployError):

@@ -81,11 +81,11 @@ enum Role {
         #[command(subcommand)]
         act: Box<AuditCommand>,
     },
-    /// Print the public events as JSON lines, in the CloudEvents format (see docs/events.md).
+    /// Print the public events as JSON lines, in the CloudEvents format (see docs/integrate/events.md).
     ///
     /// Read-only, and safe to run while usher is running.
     Events(events::Options),
-    /// Export openings as tables for spreadsheets and analysis (see docs/analytics.md).
+    /// Export openings as tables for spreadsheets and analysis (see docs/audit/exports.md).
     Export(Box<usher_export::Options>),
     /// Generate a key, and print it with the settings to configure.
     Key {

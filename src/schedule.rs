@@ -31,7 +31,7 @@ const MAX_CONCURRENT_REQUESTS: usize = 8;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum ScheduleCommand {
-    /// Preview the showings that a schedule adds or changes, and import them with --apply (see docs/schedules.md).
+    /// Preview the showings that a schedule adds or changes, and import them with --apply (see docs/run/import.md).
     ///
     /// Importing the same file again changes nothing. A showing is cancelled only with --remove-omitted, and only if
     /// nothing is sold. The operator key comes from the settings, e.g. USHER_AUTH__OPERATOR_KEY.

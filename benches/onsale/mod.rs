@@ -1,5 +1,5 @@
 //! Benchmarks an onsale over Kafka, Redis and Postgres, with simulated visitors from the rehearsal crate.
-//! `docs/performance.md` describes the method.
+//! `benches/README.md` describes the method.
 //!
 //! `benches/run onsale` runs all scenarios, and `benches/run onsale-stampede` one. A scenario fails if an
 //! acknowledged command is missing from the log or the views, or if the audit fails.

@@ -56,7 +56,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.receiver }} has webhooks in the dead-letter list"
-          do: "Fix the receiver, and resend them (docs/webhooks.md)."
+          do: "Fix the receiver, and resend them (docs/integrate/webhooks.md)."
       - alert: WebhookReceiverGone
         expr: max by (receiver) (usher_webhooks_gone) > 0
         labels: { severity: ticket }
@@ -76,7 +76,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "A draw is waiting for an overdue beacon round"
-          do: "Submit the round with PUT .../beacon (docs/draw.md)."
+          do: "Submit the round with PUT .../beacon (docs/audit/draw.md)."
       - alert: CommandsRefused
         expr: sum(increase(usher_mailbox_full_total[5m])) > 1000
         labels: { severity: page }

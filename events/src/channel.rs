@@ -1,7 +1,7 @@
 //! The reserved tickets under which sales channels hold and book seats.
 //!
 //! A channel's ticket encodes its name. Every event, row and webhook that has a ticket therefore names the channel, and
-//! no reader needs a lookup table. `docs/log.md` and `analytics.channels_v1` repeat the encoding.
+//! no reader needs a lookup table. `docs/reference/log-events.md` and `analytics.channels_v1` repeat the encoding.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

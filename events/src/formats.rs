@@ -2,7 +2,7 @@
 //!
 //! Old and new builds run side by side during an upgrade, and an operator may roll back afterwards. An event
 //! is therefore written in the oldest version that can represent it, and events that need a newer format are
-//! written only once every instance supports that format. `docs/formats.md` lists the first commit of each
+//! written only once every instance supports that format. `docs/reference/formats.md` lists the first commit of each
 //! format.
 
 use crate::event::{Event, RefundReason};

@@ -1,4 +1,4 @@
-"""Says who had a seat at a time, from usher's log alone. Written from docs/log.md."""
+"""Says who had a seat at a time, from usher's log alone. Written from the manual's log format."""
 
 from __future__ import annotations
 

@@ -1,5 +1,6 @@
 // @ts-check
-// A shop that sells seats through usher: its settings, routes and timers. usher's docs/shop.md explains the procedure.
+// A shop that sells seats through usher: its settings, routes and timers. usher's docs/integrate/shop.md explains the
+// procedure.
 
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";

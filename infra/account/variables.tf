@@ -42,7 +42,7 @@ variable "budget_mail" {
 }
 
 variable "gitlab_network" {
-  description = "Creates a network that is peered with GitLab's VPC, optionally with a Client VPN (docs/aws.md)."
+  description = "Creates a network that is peered with GitLab's VPC, optionally with a Client VPN (docs/operate/aws/pipeline.md)."
   type = object({
     cidr  = optional(string, "10.39.0.0/24")
     zones = list(string)

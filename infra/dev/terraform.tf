@@ -3,7 +3,7 @@ terraform {
   required_providers {
     aws = { source = "hashicorp/aws", version = "~> 6.0" }
   }
-  # Pass the state bucket and its region to `terraform init` (docs/aws.md).
+  # Pass the state bucket and its region to `terraform init` (docs/operate/aws/README.md).
   backend "s3" {
     key          = "usher/dev.tfstate"
     encrypt      = true

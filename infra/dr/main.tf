@@ -1,5 +1,5 @@
 # The standby region. It follows the primary's log and keeps its database backups. `infra/failover` turns it into a
-# full deployment (docs/disaster-recovery.md).
+# full deployment (docs/operate/aws/standby.md).
 
 locals {
   name = "usher-${var.environment}"
@@ -126,6 +126,6 @@ check "primary_is_not_us_east_1" {
 check "primary_can_hand_over" {
   assert {
     condition     = var.prod_log.database != null
-    error_message = "prod_log has no database, so a planned failover and a drill will refuse to run. See Upgrading from 0.3.0 in docs/aws.md."
+    error_message = "prod_log has no database, so a planned failover and a drill will refuse to run. See Upgrading from 0.3.0 in CHANGELOG.md."
   }
 }

@@ -116,7 +116,7 @@ variable "price_class" {
 }
 
 variable "deletion_protection" {
-  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/operate/aws/README.md."
   type        = bool
   default     = true
 }

@@ -9,7 +9,7 @@ import boto3
 
 # AWS fulfils most reservations within minutes, but may take hours.
 LEAD_TIME = timedelta(hours=3)
-# An LCU is a gigabyte an hour, which is about what this many waiting visitors receive (docs/costs.md).
+# An LCU is a gigabyte an hour, which is about what this many waiting visitors receive (docs/operate/aws/costs.md).
 VISITORS_PER_LCU = 1000
 # AWS accepts no smaller reservation.
 MIN_LCUS = 100

@@ -57,6 +57,6 @@ module "usher" {
 check "releases_reach_the_standby" {
   assert {
     condition     = try(var.followed_by.follower != null, true)
-    error_message = "followed_by has no follower, so releases do not update the standby. See Upgrading from 0.2.0 in docs/aws.md."
+    error_message = "followed_by has no follower, so releases do not update the standby. See Upgrading from 0.2.0 in CHANGELOG.md."
   }
 }

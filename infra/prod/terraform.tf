@@ -4,7 +4,7 @@ terraform {
     aws     = { source = "hashicorp/aws", version = "~> 6.0" }
     datadog = { source = "datadog/datadog", version = "~> 3.0" }
   }
-  # Pass the state bucket and its region to `terraform init` (docs/aws.md).
+  # Pass the state bucket and its region to `terraform init` (docs/operate/aws/README.md).
   backend "s3" {
     key          = "usher/prod.tfstate"
     encrypt      = true

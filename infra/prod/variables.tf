@@ -79,7 +79,7 @@ variable "followed_by" {
 }
 
 variable "deletion_protection" {
-  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/operate/aws/README.md."
   type        = bool
   default     = true
 }
@@ -97,7 +97,7 @@ variable "max_reserved_lcus" {
 }
 
 variable "analyst_replica" {
-  description = "Whether Postgres has a read replica for analysts. Creating it takes extra steps: see Analyst access in docs/aws.md."
+  description = "Whether Postgres has a read replica for analysts. Creating it takes extra steps: see docs/operate/aws/integrations.md."
   type        = bool
   default     = false
 }

@@ -86,7 +86,7 @@ def openings(prod: Deployment) -> Iterator[Openings]:
 @pytest.fixture(autouse=True)
 def _promises_are_documented(request: pytest.FixtureRequest) -> None:
     for marker in request.node.iter_markers("promise"):
-        pages = [(INFRA.parent / f"docs/{page}.md").read_text() for page in ("aws", "disaster-recovery")]
+        pages = [page.read_text() for page in (INFRA.parent / "docs/operate/aws").glob("*.md")]
         text = " ".join(" ".join(pages).split())
         assert not [quote for quote in marker.args if quote not in text], (
             "a `promise` marker quotes text that the docs lack"

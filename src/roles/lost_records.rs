@@ -31,7 +31,7 @@ const WRITER_READINESS_COMPONENT: &str = "log";
 pub(super) fn report_writer_loss(partitions: &[Partition], readiness: &Readiness) {
     let why = format!(
         "the log lacks records of partitions {partitions:?} that this instance has applied, so sold seats could be \
-         sold again: run `usher projector lost-records` before you restart it (docs/operations.md, \"Kafka has lost \
+         sold again: run `usher projector lost-records` before you restart it (docs/operate/recovery.md, \"Kafka has lost \
          records\")"
     );
     error!(why, "the log has lost records; commands are refused");
@@ -153,7 +153,7 @@ impl LossMonitor {
         }
         let why = format!(
             "Kafka has lost acknowledged records of partitions {damaged:?}, so sold seats could be sold again: \
-             list the lost bookings with `usher projector lost-records` (docs/operations.md, \"Kafka has lost \
+             list the lost bookings with `usher projector lost-records` (docs/operate/recovery.md, \"Kafka has lost \
              records\")"
         );
         error!(why, "the log has lost records; commands are refused");

@@ -1,4 +1,4 @@
-"""Checks that the DuckDB query in docs/events.md finds the API's bookings and revenue in the logs of all releases."""
+"""Checks that the manual's DuckDB query finds the API's bookings and revenue in the logs of all releases."""
 
 import json
 import os
@@ -17,7 +17,7 @@ from service import send, serving  # noqa: E402
 
 BINARY = sys.argv[1]
 PARTS = ["paid_online", "collected", "due", "never_collected", "revenue"]
-QUERY = re.search(r"```sql\n(.*?)```", (ROOT / "docs" / "events.md").read_text(), re.DOTALL)[1]
+QUERY = re.search(r"```sql\n(.*?)```", (ROOT / "docs/integrate/events.md").read_text(), re.DOTALL)[1]
 
 
 def figures_in_api(opening):

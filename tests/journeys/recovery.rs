@@ -25,8 +25,10 @@ use crate::releases::released::{
 use crate::support::machine;
 use crate::support::servers::Deployment;
 
-const BACKUP_DOC: &str = "docs/backup.md";
-const OPERATIONS_DOC: &str = "docs/operations.md";
+const BACKUP_DOC: &str = "docs/operate/backup.md";
+const MOVING_DOC: &str = "docs/operate/moving.md";
+const RECOVERY_DOC: &str = "docs/operate/recovery.md";
+const TROUBLESHOOTING_DOC: &str = "docs/operate/troubleshooting.md";
 
 /// Tables that need no backup, because `migrate`, the projector or `command_process` rebuilds them.
 const CACHE_TABLES: &str = "
@@ -74,8 +76,9 @@ async fn every_data_file_is_backed_up_or_listed_as_rebuildable() {
 }
 
 #[test]
-fn backup_doc_has_only_the_shell_blocks_that_these_tests_execute() {
-    assert_eq!(include_str!("../../docs/backup.md").matches("```sh").count(), 14);
+fn backup_docs_have_only_the_shell_blocks_that_these_tests_execute() {
+    assert_eq!(include_str!("../../docs/operate/backup.md").matches("```sh").count(), 10);
+    assert_eq!(include_str!("../../docs/operate/moving.md").matches("```sh").count(), 4);
 }
 
 #[tokio::test]
@@ -170,7 +173,7 @@ async fn backups_from_release_3b93b69_restore_with_all_keys() {
 async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
     let _permit = machine::light_permit().await;
     let ([follow], [salvage]) =
-        (shell_blocks(BACKUP_DOC, "Continuous copies"), shell_blocks(BACKUP_DOC, "Damaged files"));
+        (shell_blocks(MOVING_DOC, "Continuous copies"), shell_blocks(BACKUP_DOC, "Damaged files"));
     let mut site = OperatorShell::new();
     let usher = site.start_serve().await;
     let mut following = site.spawn(&follow);
@@ -197,7 +200,7 @@ async fn server_starts_from_a_standby_copy_and_from_a_salvaged_torn_log() {
 #[tokio::test]
 async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
     let _permit = machine::heavy_permit().await;
-    let [bulk, rest, back] = shell_blocks(BACKUP_DOC, "Moving from `serve` to Kafka");
+    let [bulk, rest, back] = shell_blocks(MOVING_DOC, "Moving from `serve` to Kafka");
     let (mut site, deployment) = (OperatorShell::new(), Deployment::new().await);
     let usher = site.start_serve().await;
     site.use_servers(&deployment);
@@ -259,13 +262,13 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     site.verify_earlier_sales_and_sell(&roles).await;
     let [back_up, _] = shell_blocks(BACKUP_DOC, "Backing up Kafka");
     site.run(&back_up);
-    let [dump, restore_dump, rebuild] = shell_blocks(OPERATIONS_DOC, "The database is lost");
+    let [dump, restore_dump, rebuild] = shell_blocks(RECOVERY_DOC, "The database is lost");
     site.run(&dump);
     let generations = r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT * FROM rebuilds ORDER BY 1, 2'"#;
     let generations_at_dump = site.run(generations);
     TopicAdmin::new(&deployment).change_settings(&[("retention.ms", "604800000")]).await;
     crate::failures::outages::wait_for_component_error(roles.command_process(), "topic").await;
-    let [repair] = shell_blocks(OPERATIONS_DOC, "503 `log-endangered`");
+    let [repair] = shell_blocks(TROUBLESHOOTING_DOC, "503 `log-endangered`");
     site.run(&repair);
     // The API key changes made during this sale are in the log, but not in the backup.
     site.verify_earlier_sales_and_sell(&roles).await;
@@ -278,8 +281,8 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     assert_eq!(site.run(generations), generations_at_dump, "the views must catch up without a rebuild");
     roles.stop().await;
 
-    let [redis] = shell_blocks(OPERATIONS_DOC, "Redis has lost keys");
-    let [history] = shell_blocks("docs/formats.md", "Upgrading from 0.1.0");
+    let [redis] = shell_blocks(RECOVERY_DOC, "Redis has lost keys");
+    let [history] = shell_blocks("CHANGELOG.md", "Upgrading from 0.1.0");
     site.run(&redis);
     site.run(&history);
     let roles = site.start_roles().await;

@@ -135,7 +135,7 @@ export class Service {
   }
 
   /** The roles over the servers of `compose/stack run`, behind a proxy that
-   * tells commands from queries as the one in docs/operations.md does. */
+   * tells commands from queries as the one in docs/operate/proxy.md does. */
   static async startRoles(more = {}, { hasTwoCommands = false } = {}) {
     const service = new Service();
     const servers = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map((name) => [name, process.env[name]]);

@@ -1,4 +1,4 @@
-//! The policy's deadlines that count from a showing's start, as `docs/http.md` defines them.
+//! The policy's deadlines that count from a showing's start, as `docs/reference/policy.md` defines them.
 //!
 //! The writer uses `Policy`'s own methods for these. The audit must not, or it would repeat their bugs.
 

@@ -1,4 +1,4 @@
-//! Verifies a draw using only its published data. See `docs/draw.md`.
+//! Verifies a draw using only its published data. See `docs/reference/draw-algorithm.md`.
 
 mod checks;
 mod log;

@@ -1,6 +1,6 @@
 //! Independent verification of usher's log, for people who do not trust usher. This crate reimplements the
 //! rules and the draw, so that a bug in the writer is not repeated here. It shares event types, validators
-//! and pricing with the writer; `docs/audit-rules.md` has the full list.
+//! and pricing with the writer; `docs/audit/limits.md` has the full list.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 

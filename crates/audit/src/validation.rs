@@ -1,5 +1,5 @@
 //! Validates a log record by record: which records survive fencing, and whether each opening's hash chain is
-//! intact. This is a second, independent implementation of `docs/log.md`.
+//! intact. This is a second, independent implementation of `docs/reference/log.md`.
 
 mod prefetch;
 

@@ -1,4 +1,4 @@
-//! Counts each showing's booked, cancelled and abandoned seats. `docs/projections.md` explains it.
+//! Counts each showing's booked, cancelled and abandoned seats. `docs/audit/rust.md` explains it.
 
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "a command-line example")]
 

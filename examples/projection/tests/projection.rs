@@ -1,10 +1,10 @@
-//! Runs the example as docs/projections.md does, on an extract that release 0.3.0 wrote.
+//! Runs the example as docs/audit/rust.md does, on an extract that release 0.3.0 wrote.
 
 #![allow(clippy::unwrap_used)]
 
 use std::process::{Command, Output};
 
-const EXTRACT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/3b93b69/extract.usher");
+const EXTRACT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/samples/extract.usher");
 
 fn run_example(opening: &str) -> Output {
     Command::new(env!("CARGO_BIN_EXE_projection")).args([EXTRACT, opening]).output().unwrap()
@@ -16,7 +16,7 @@ fn prints_the_counts_that_the_guide_shows() {
     assert!(output.status.success(), "{output:?}");
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(
-        include_str!("../../../docs/projections.md").contains(&format!("```json\n{printed}```")),
+        include_str!("../../../docs/audit/rust.md").contains(&format!("```json\n{printed}```")),
         "{printed}"
     );
 }

@@ -1,5 +1,5 @@
 # Divides the database's connections among the roles, and warns if the sizes or CloudFront's quota do not fit the
-# expected visitors. docs/aws.md explains the numbers.
+# expected visitors. docs/operate/aws/scaling.md explains the numbers.
 
 locals {
   # A class such as db.m7g.2xlarge has its family's memory for `large`, times its size.
@@ -28,7 +28,8 @@ locals {
   ])
 
   visitors = max(values(var.expected_visitors)...)
-  # MiB per million visitors (docs/performance.md, docs/audit.md). Another 512 are for the process and Datadog's sidecars.
+  # MiB per million visitors (docs/operate/sizing.md, docs/audit/check.md). Another 512 are for the process and
+  # Datadog's sidecars.
   memory_needed = { for role, mib in { command = 210, projector = 70, watch = 240 } : role => ceil(512 + mib * local.visitors / 1e6) }
   short_of_memory = [
     for role, mib in local.memory_needed : "tasks.${role}.memory to at least ${mib}" if var.sizes[role].memory < mib

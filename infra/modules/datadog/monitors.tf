@@ -63,7 +63,7 @@ locals {
       page  = false
       query = "max(last_5m):max:usher.webhooks_recently_dead{${local.env}} by {receiver}"
       above = 0
-      text  = "A webhook became a dead letter in the last 15 minutes. Fix the receiver and resend it (docs/webhooks.md)."
+      text  = "A webhook became a dead letter in the last 15 minutes. Fix the receiver and resend it (docs/integrate/webhooks.md)."
     }
     events-blocked = {
       page  = false
@@ -75,7 +75,7 @@ locals {
       page  = true
       query = "min(last_2m):max:usher.beacons_overdue{${local.env}}"
       above = 0
-      text  = "A draw is waiting for an overdue beacon round. Submit the round with PUT .../beacon (docs/draw.md)."
+      text  = "A draw is waiting for an overdue beacon round. Submit the round with PUT .../beacon (docs/audit/draw.md)."
     }
     commands-refused = {
       page  = true

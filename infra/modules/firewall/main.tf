@@ -1,5 +1,5 @@
-# Security groups. flows.json lists every allowed connection; both these rules and the diagram in docs/aws.md are
-# generated from it.
+# Security groups. flows.json lists every allowed connection; both these rules and the diagram in
+# docs/operate/aws/security.md are generated from it.
 
 locals {
   flows     = { for flow in jsondecode(file("${path.module}/flows.json")) : "${flow.from} to ${flow.to}" => flow }

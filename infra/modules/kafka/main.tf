@@ -1,9 +1,9 @@
 # The MSK cluster that stores the log. It cannot be stopped, and deleting it deletes the log.
 
 locals {
-  # T3 brokers run only with ZooKeeper. 4.1 has eligible leader replicas (docs/writer.md).
+  # T3 brokers run only with ZooKeeper. 4.1 has eligible leader replicas (docs/operate/kafka.md).
   kafka_version = startswith(var.instance_type, "kafka.t3.") ? "3.9.x" : "4.1.x.kraft"
-  # Fits a 16 MiB record plus its batch overhead, key and headers (docs/writer.md).
+  # Fits a 16 MiB record plus its batch overhead, key and headers (docs/operate/kafka.md).
   message_max_bytes = 17 * 1024 * 1024
   properties = {
     "auto.create.topics.enable"      = false

@@ -34,7 +34,7 @@ locals {
     webhooks-dead = {
       metric = "DeadWebhooks"
       above  = 0
-      text   = "A webhook became a dead letter in the last 15 minutes. Fix the receiver and resend it (docs/webhooks.md)."
+      text   = "A webhook became a dead letter in the last 15 minutes. Fix the receiver and resend it (docs/integrate/webhooks.md)."
     }
   }
 }

@@ -110,7 +110,7 @@ resource "aws_route_table_association" "data" {
 }
 
 # Image layers come from S3, and a gateway endpoint is free. Endpoints for other services pay off only above about 600
-# GB a month each (docs/costs.md).
+# GB a month each (docs/operate/aws/costs.md).
 resource "aws_vpc_endpoint" "s3" {
   vpc_id            = aws_vpc.this.id
   service_name      = "com.amazonaws.${var.region}.s3"

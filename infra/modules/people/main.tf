@@ -1,5 +1,5 @@
 # Least-privilege IAM groups for people, all of which require MFA. usher's own API keys (operators, merchants) are
-# separate: see docs/operations.md.
+# separate: see docs/operate/keys.md.
 
 data "aws_caller_identity" "this" {}
 

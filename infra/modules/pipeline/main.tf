@@ -35,7 +35,7 @@ resource "aws_codeconnections_host" "gitlab" {
   }
 }
 
-# The connection stays pending until someone authorises it once in the AWS console (docs/aws.md).
+# The connection stays pending until someone authorises it once in the AWS console (docs/operate/aws/pipeline.md).
 resource "aws_codeconnections_connection" "source" {
   name          = "usher-source"
   provider_type = var.gitlab == null ? "GitHub" : null

@@ -23,7 +23,7 @@ data "aws_ssm_parameters_by_path" "superseded" {
   lifecycle {
     postcondition {
       condition     = length(self.names) == 0
-      error_message = "${local.name} was stopped by a failover. An apply would restart it on an outdated log and sell seats twice. See Failback in docs/disaster-recovery.md."
+      error_message = "${local.name} was stopped by a failover. An apply would restart it on an outdated log and sell seats twice. See Failback in docs/operate/aws/failover.md."
     }
   }
 }
@@ -217,7 +217,8 @@ module "scaling" {
   alarm_topics      = [module.alarms.topic]
   key_arn           = module.key.arn
   limits = {
-    # An opening has one writer. More instances batch its joins and heartbeats, and sign its receipts (docs/aws.md).
+    # An opening has one writer. More instances batch its joins and heartbeats, and sign its receipts
+    # (docs/operate/aws/scaling.md).
     command = { least = var.sizes.command.count, most = var.most_instances.command, visitors_each = 250000 }
     # Each instance holds 10,000 event streams. Other visitors poll, and CloudFront's cache serves most polls.
     query = { least = var.sizes.query.count, most = var.most_instances.query, visitors_each = 50000 }

@@ -143,7 +143,7 @@ variable "second_region" {
 }
 
 variable "deletion_protection" {
-  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/operate/aws/README.md."
   type        = bool
   default     = true
 }

@@ -3,7 +3,7 @@
 
 locals {
   # Each role's secrets: `postgres` and `redis` are passwords; `draw`, `pass` and `receipt` are key rings. Operators
-  # edit the webhook receivers and their signing secrets by hand (docs/aws.md).
+  # edit the webhook receivers and their signing secrets by hand (docs/operate/aws/integrations.md).
   kinds = merge({
     command   = ["postgres", "draw", "pass", "receipt"]
     query     = ["postgres", "redis"]

@@ -38,7 +38,8 @@ locals {
           USHER_KAFKA__SECURITY  = role == "query" ? null : "tls"
           USHER_KAFKA__MECHANISM = role == "query" ? null : "AWS_MSK_IAM"
           USHER_KAFKA__REGION    = role == "query" ? null : var.region
-          # MSK fails a partition leader over after Kafka's default of 9 seconds, so wait longer (docs/writer.md).
+          # MSK fails a partition leader over after Kafka's default of 9 seconds, so wait longer
+          # (docs/operate/kafka.md).
           USHER_KAFKA__MESSAGE_TIMEOUT_MS = role == "query" ? null : "12000"
           USHER_WRITER__PATIENCE_MS       = role == "command" ? "14000" : null
           # Sales resume this soon after a crash. modules/kafka lowers the brokers' minimum to allow it.

@@ -10,7 +10,8 @@ import pytest
 
 from workspace import INFRA
 
-PAGE = (INFRA.parent / "docs/aws.md").read_text()
+DOCS = INFRA.parent / "docs/operate/aws"
+PAGE = (DOCS / "README.md").read_text()
 VARIABLE = re.compile(r'^variable "(\w+)" \{(.*?)^\}', re.DOTALL | re.MULTILINE)
 
 
@@ -49,9 +50,7 @@ def test_the_standbys_example_and_setup_name_exactly_the_variables_to_copy_from_
     own = {"region", "zones", "image", "second_region", "followed_by", "deletion_protection"}
     shared = set(variables("dr")) & set(variables("prod")) - own
     example = (INFRA / "dr/terraform.tfvars.example").read_text()
-    [setup] = re.findall(
-        r"Copy\s+(`zone`.*?) from prod", (INFRA.parent / "docs/disaster-recovery.md").read_text(), re.DOTALL
-    )
+    [setup] = re.findall(r"Copy\s+(`zone`.*?) from prod", (DOCS / "standby.md").read_text(), re.DOTALL)
     assert set(re.findall(r"`(\w+)`", example)) == set(re.findall(r"`(\w+)`", setup)) == shared
 
 
@@ -68,8 +67,8 @@ def test_prod_and_dev_require_the_same_variables_except_alarm_mail_and_time_zone
 
 
 def test_documented_shell_commands_have_valid_syntax() -> None:
-    for page in ("aws", "disaster-recovery"):
-        for lines in re.findall(r"```sh\n(.*?)```", (INFRA.parent / f"docs/{page}.md").read_text(), re.DOTALL):
+    for page in DOCS.glob("*.md"):
+        for lines in re.findall(r"```sh\n(.*?)```", page.read_text(), re.DOTALL):
             result = subprocess.run(["bash", "-n"], input=lines, text=True, capture_output=True, check=False)
             assert result.returncode == 0, result.stderr
 
@@ -80,7 +79,5 @@ def test_the_cost_tables_are_current() -> None:
 
 
 def test_the_aws_page_quotes_the_monthly_totals_of_the_costs_page() -> None:
-    totals = re.findall(
-        r"\*\*total\*\* \| \*\*(\S+)\*\* \| \*\*(\S+)\*\*", (INFRA.parent / "docs/costs.md").read_text()
-    )
+    totals = re.findall(r"\*\*total\*\* \| \*\*(\S+)\*\* \| \*\*(\S+)\*\*", (DOCS / "costs.md").read_text())
     assert re.findall(r"`dev` costs about (\S+) USD a month and `prod` about (\S+):", PAGE) == totals

@@ -76,7 +76,7 @@ def test_the_domain_is_served_worldwide_behind_the_firewall(name: str) -> None:
         assert targets == dict.fromkeys(("A", "AAAA"), distribution["domain_name"]) and distribution["is_ipv6_enabled"]
 
 
-@pytest.mark.promise("The firewall blocks floods from one address", "It only counts matches of their size limits")
+@pytest.mark.promise("The firewall blocks floods from one address", "Their size limits only count requests")
 def test_the_firewall_blocks_floods_and_attacks_but_not_ushers_own_requests() -> None:
     firewall = root("prod").one("aws_wafv2_web_acl")
     rules = {it["name"].removeprefix("AWSManagedRules"): it for it in firewall["rule"]}

@@ -43,7 +43,8 @@ def subnets(tf_state: Root, tier: str) -> set[str]:
 @each_environment
 @pytest.mark.promise("Each arrow is one internal firewall rule", "The only others are for the log's")
 def test_the_security_groups_allow_exactly_the_documented_connections(name: str) -> None:
-    arrows = re.findall(r"^  (.+) -- (\d+) --> (.+)$", (INFRA.parent / "docs/aws.md").read_text(), re.MULTILINE)
+    page = (INFRA.parent / "docs/operate/aws/security.md").read_text()
+    arrows = re.findall(r"^  (.+) -- (\d+) --> (.+)$", page, re.MULTILINE)
     expected = {(client, to, int(port)) for clients, port, to in arrows for client in clients.split(" & ")}
     copies = {"dev": [], "prod": ["backup"], "dr": ["backup", "log"]}[name]
     for copy in copies:

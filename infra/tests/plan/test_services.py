@@ -58,7 +58,7 @@ def test_a_release_starts_new_instances_first_and_rolls_back(role: str) -> None:
 def test_a_stopping_instance_finishes_its_requests(role: str) -> None:
     container, settings = dict(root("prod").containers())[role], dict(root("prod").settings())[role]
     delay_s = int(settings["USHER_HTTP__SHUTDOWN_DELAY_S"])
-    # The numbers are from "Graceful shutdown" in docs/operations.md.
+    # The numbers are from "Graceful shutdown" in docs/operate/cluster.md.
     assert 5 <= delay_s <= 20 and container["stopTimeout"] >= delay_s + 40
     drain_s = int(root("prod").by("name", "aws_lb_target_group")[f"usher-prod-{role}"]["deregistration_delay"])
     assert (30 if role == "command" else 10) <= drain_s <= 60

@@ -15,7 +15,7 @@ import pytest
 from applied import root
 from workspace import INFRA
 
-PAGE = (INFRA.parent / "docs/aws.md").read_text()
+PAGE = (INFRA.parent / "docs/operate/aws/scaling.md").read_text()
 ROOT = """
 variable "sizes" { default = {} }
 variable "settings" { default = {} }
@@ -115,7 +115,7 @@ def test_a_size_that_cannot_be_used_is_refused_by_name(plan: Planner, sizes: str
 
 @pytest.mark.promise("The default sizes suffice for two million visitors")
 def test_the_defaults_and_the_documented_sizes_for_ten_million_give_no_warning(plan: Planner) -> None:
-    [documented] = re.findall(r"### Ten million visitors.*?```hcl\n(.*?)```", PAGE, re.DOTALL)
+    [documented] = re.findall(r"## Ten million visitors.*?```hcl\n(.*?)```", PAGE, re.DOTALL)
     assert "10000000" in documented
     for variables in ("", documented):
         result = plan(variables)

@@ -1,4 +1,4 @@
-"""Runs the procedures in docs/disaster-recovery.md: a failover, a failover drill, and a restore to new brokers."""
+"""Runs the procedures in docs/operate/aws/: a failover, a failover drill, and a restore to new brokers."""
 
 import base64
 import itertools
@@ -88,7 +88,7 @@ class Runbook:
     """Runs the documented failover command in a copy of infra/, with a fake `terraform`."""
 
     def __init__(self, plane: ControlPlane, folder: Path) -> None:
-        page = (INFRA.parent / "docs/disaster-recovery.md").read_text()
+        page = (INFRA.parent / "docs/operate/aws/failover.md").read_text()
         self.command = shlex.split(re.findall(r"## Failover\n.*?```sh\n(.*?)```", page, re.DOTALL)[0])
         self.plane, self.folder = plane, folder
         url = f"http://127.0.0.1:{plane.server_port}"

@@ -202,7 +202,7 @@ def test_a_full_mailbox_alerts_but_a_full_queue_does_not(
 
 
 def forge_hold(log: Path, seat: str, taken_seat: str) -> None:
-    """Rewrites the hold of `seat` in a log file, and corrects the frames' checksums (see docs/log.md)."""
+    """Rewrites the hold of `seat` in a log file, and corrects the frames' checksums (see docs/reference/log.md)."""
     held = rb'("type":"SeatsHeld"[^}]*"seats":\[")' + seat.encode() + b'"'
     data = bytearray(re.sub(held, rb"\g<1>" + taken_seat.encode() + b'"', log.read_bytes()))
     start = data.index(b"ushr")

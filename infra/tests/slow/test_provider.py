@@ -37,7 +37,7 @@ def remove_lookups(module: Path, values: dict[str, str]) -> None:
 
 @pytest.fixture
 def workspace(aws: str) -> Workspace:
-    """The prerequisites from docs/aws.md, and roots with local state and the variables of their mocked tests."""
+    """The manual's prerequisites, and roots with local state and the variables of their mocked tests."""
     for region in ("eu-central-1", "eu-west-1"):
         boto3.client("ecr", region_name=region).create_repository(repositoryName="usher")
     boto3.client("route53").create_hosted_zone(Name="example.com", CallerReference="test")
@@ -98,6 +98,6 @@ def test_the_first_apply_of_prod_succeeds_and_destroy_is_refused(workspace: Work
     # Create the parameter that infra/failover writes when it stops the primary.
     boto3.client("ssm").put_parameter(Name="/usher-prod/superseded/by", Value="usher-dr", Type="String")
     assert "was stopped by a failover" in workspace.terraform("prod", "apply", "-auto-approve").stderr
-    # These commands follow "Teardown" in docs/aws.md and "Failback" in docs/disaster-recovery.md.
+    # These commands follow "Teardown" in docs/operate/aws/README.md and "Failback" in docs/operate/aws/failover.md.
     workspace.run("prod", "state", "rm", "module.usher.module.guard", "module.usher.module.backup_guard")
     workspace.run("prod", "plan", "-destroy", "-var=deletion_protection=false")

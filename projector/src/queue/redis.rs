@@ -209,8 +209,7 @@ fn versioned_prefix(prefix: &str) -> String {
 
 fn store_error(error: RedisError) -> StoreError {
     if error.code() == Some("OOM") {
-        let remedy =
-            "raise `maxmemory`, unless closed openings are about to free enough (docs/operations.md)";
+        let remedy = "raise `maxmemory`, unless closed openings are about to free enough (docs/operate/troubleshooting.md)";
         return StoreError::Unavailable(format!("Redis is full (OOM): {remedy}"));
     }
     StoreError::Unavailable(format!("Redis: {error}"))

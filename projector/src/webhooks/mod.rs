@@ -1,4 +1,4 @@
-//! Webhooks that notify merchants of changes to holds and bookings, driven by the log. docs/webhooks.md
+//! Webhooks that notify merchants of changes to holds and bookings, driven by the log. docs/integrate/webhooks.md
 //! states the guarantees to receivers.
 //!
 //! A projection writes messages to an [`Outbox`], atomically with its checkpoint. One [`Dispatcher`] per

@@ -53,7 +53,7 @@ struct HistoryEntryDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
-    /// Event type, as listed in `docs/log.md`.
+    /// Event type, as listed in `docs/reference/log-events.md`.
     #[schema(example = "VisitorsAdmitted")]
     event: String,
     /// Position of the record in the log.

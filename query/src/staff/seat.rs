@@ -35,7 +35,7 @@ struct SeatEventDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
-    /// Event type, as listed in `docs/log.md`.
+    /// Event type, as listed in `docs/reference/log-events.md`.
     #[schema(example = "SeatsBlocked")]
     event: String,
     /// The seat's state after the event.

@@ -1,6 +1,6 @@
 //! Tests the runbook for a topic to which an administrator has added partitions.
 
-use super::OPERATIONS_DOC;
+use super::RECOVERY_DOC;
 use super::site::{OperatorShell, shell_blocks};
 use crate::failures::outages::wait_for_component_error;
 use crate::failures::topic::TopicAdmin;
@@ -10,7 +10,7 @@ use crate::support::servers::Deployment;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_partitions_are_added_copying_the_log_to_a_new_topic_loses_no_sale() {
     let _permit = machine::heavy_permit().await;
-    let [move_log] = shell_blocks(OPERATIONS_DOC, "Partitions were added");
+    let [move_log] = shell_blocks(RECOVERY_DOC, "Partitions were added");
     let deployment = Deployment::new().await;
     let mut site = OperatorShell::for_deployment(&deployment);
     site.run("usher migrate");

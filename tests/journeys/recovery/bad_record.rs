@@ -8,7 +8,7 @@ use usher_log::{Log, ReportSink};
 use usher_testing::{ApiClient, Visitor, until};
 use uuid::Uuid;
 
-use super::OPERATIONS_DOC;
+use super::TROUBLESHOOTING_DOC;
 use super::site::{OperatorShell, shell_blocks};
 use crate::support::machine;
 use crate::support::servers::Deployment;
@@ -51,8 +51,8 @@ async fn sale_continues_after_the_writer_and_projection_skip_a_bad_record() {
     let offset = append_bad_hold(&deployment, &visitor).await;
 
     let variables = format!("PROJECTION=booking PARTITION=0 OFFSET={offset} USER=ann");
-    let [pass_over] = shell_blocks(OPERATIONS_DOC, "A record is inconsistent with earlier records");
-    let [inspect, resume, skip] = shell_blocks(OPERATIONS_DOC, "A projection has stopped");
+    let [pass_over] = shell_blocks(TROUBLESHOOTING_DOC, "A record is inconsistent with earlier records");
+    let [inspect, resume, skip] = shell_blocks(TROUBLESHOOTING_DOC, "A projection has stopped");
     site.run(&format!("{variables}\n{pass_over}"));
     let [command, _projector, query] =
         ["command", "projector", "query"].map(|role| site.spawn(&format!("usher {role}")));

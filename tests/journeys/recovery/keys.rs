@@ -167,7 +167,7 @@ async fn replaced_receipt_key_still_verifies_until_it_is_explicitly_removed() {
     std::fs::write(site.path("receipt"), sales[1]["used"]["receipt"].as_str().unwrap()).unwrap();
     site.run("usher audit receipt receipt");
 
-    let [remove] = shell_blocks("docs/keys.md", "Signing keys");
+    let [remove] = shell_blocks("docs/operate/keys.md", "Signing keys");
     site.run(&format!("LEAKED_ID=first\n{remove}"));
     let is_recognised = async |sale: &Value| {
         let client = usher.api_client(sale["used"]["opening"].as_str().unwrap());

@@ -8,7 +8,7 @@ use usher_log::partition::partition_of;
 use usher_testing::{ApiClient, OPERATOR_KEY, Stack, Visitor};
 use uuid::Uuid;
 
-use super::OPERATIONS_DOC;
+use super::RECOVERY_DOC;
 use super::restored_views::{assert_sold, sell_seat};
 use super::site::{OperatorShell, shell_blocks};
 use crate::failures::outages::wait_for_component_error;
@@ -50,7 +50,7 @@ async fn assert_code_is_unknown(client: &ApiClient, code: &Value) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn sales_stop_after_a_broker_loses_records_until_an_operator_has_the_list_of_lost_bookings() {
     let _permit = machine::heavy_permit().await;
-    let [list, accept] = shell_blocks(OPERATIONS_DOC, "Kafka has lost records");
+    let [list, accept] = shell_blocks(RECOVERY_DOC, "Kafka has lost records");
     let stack = Stack::empty();
     stack.call(&["up", "--only", "kafka"]);
     let deployment = Deployment::on_servers(&stack.addresses()).await;

@@ -11,7 +11,7 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
-/// The longest period of events that a failover may lose; see `docs/disaster-recovery.md`.
+/// The longest period of events that a failover may lose; see `docs/operate/aws/standby.md`.
 const MAX_DATA_LOSS: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -53,7 +53,7 @@ async fn command_instances_upgrade_from_a9d1706_and_roll_back_during_a_sale() {
     let _permit = machine::exclusive_permit().await;
     let old = released_binary(&["a9d1706"]);
     let deployment = Deployment::new().await;
-    // Following docs/formats.md, upgrade the tables and projector first, while everything else is old.
+    // Following CHANGELOG.md, upgrade the tables and projector first, while everything else is old.
     let mut roles = RoleProcesses::start(&deployment, 0).await;
     let start = |role: &str| Process::start_other(&old, &[role], &deployment.environment);
     roles.commands = vec![start("command"), start("command")];
@@ -125,7 +125,7 @@ async fn new_event_types_are_refused_while_an_instance_of_release_a9d1706_runs()
     assert_eq!(try_start_payment(&doors).await.0, 201);
 }
 
-/// Follows the steps of "Upgrades" in docs/operations.md, starting with every role on the old release.
+/// Follows the steps of "A rolling upgrade" in docs/operate/upgrade.md, starting with every role on the old release.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "trial: needs the binary of release 128acf0"]
 async fn rolling_upgrade_from_release_128acf0_during_a_sale_loses_no_command() {

@@ -19,7 +19,7 @@ use crate::support::roles::{PARTITIONS, RoleProcesses};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
-/// A Kafka access rule: one row of the ACL table in docs/servers.md.
+/// A Kafka access rule: one row of the ACL table in docs/operate/kafka.md.
 struct Acl {
     resource_type: &'static str,
     resource_name: &'static str,
@@ -29,7 +29,7 @@ struct Acl {
 
 impl Acl {
     fn from_documentation() -> Vec<Self> {
-        let (_, section) = include_str!("../../../docs/servers.md").split_once("### ACLs").unwrap();
+        let (_, section) = include_str!("../../../docs/operate/kafka.md").split_once("## ACLs").unwrap();
         let table = section.lines().skip_while(|line| !line.starts_with('|'));
         let parse = |row: &'static str| {
             let cells: Vec<_> = row.split('|').map(|cell| cell.trim_matches([' ', '`'])).collect();

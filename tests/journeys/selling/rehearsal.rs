@@ -52,7 +52,7 @@ fn assert_all_rules_held(report: &Value, visitors: u64) {
 async fn the_documented_rehearsal_starts_its_own_usher_and_passes() {
     let _permit = machine::heavy_permit().await;
     let dir = tempfile::tempdir().unwrap();
-    let lines = shell_blocks("docs/rehearsal.md", "A rehearsal on this machine").remove(0);
+    let lines = shell_blocks("docs/run/rehearsal.md", "A rehearsal on this machine").remove(0);
     let (written, smaller) =
         ("--visitors 20000", "--visitors 400 --over 4 --rate 6000 --visit 1 --capacity 120");
     assert!(lines.contains(written) && lines.contains("--html rehearsal.html"), "{lines}");

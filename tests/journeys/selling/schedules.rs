@@ -60,7 +60,7 @@ impl Cinema {
 }
 
 fn documented(section: &str) -> String {
-    shell_blocks("docs/schedules.md", section).concat()
+    shell_blocks("docs/run/import.md", section).concat()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

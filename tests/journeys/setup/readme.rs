@@ -33,7 +33,7 @@ pub(crate) fn run_shell(lines: &str, environment: &[(&str, &str)]) -> String {
 
 /// Runs the documented walkthrough from lobby to booking against the given addresses.
 pub(crate) fn run_documented_walkthrough(commands: &str, queries: &str) -> String {
-    let lines = shell_blocks("docs/http.md", "From the lobby to two seats").join("\n");
+    let lines = shell_blocks("docs/integrate/http.md", "From the lobby to two seats").join("\n");
     let written = "COMMANDS=http://127.0.0.1:8080 QUERIES=http://127.0.0.1:8080";
     assert!(lines.contains(written), "{lines}");
     run_shell(&lines.replace(written, &format!("COMMANDS={commands} QUERIES={queries}")), &[])

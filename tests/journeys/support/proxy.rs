@@ -1,4 +1,4 @@
-//! Runs Caddy as a reverse proxy in front of usher, as described in docs/operations.md.
+//! Runs Caddy as a reverse proxy in front of usher, as described in docs/operate/proxy.md.
 
 use std::process::Command;
 

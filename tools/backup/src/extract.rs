@@ -2,7 +2,7 @@
 //!
 //! Of the partition's other records, an extract keeps only what fencing needs: takeovers, and the tenure and
 //! counter `n` of the rest, run-length encoded. The reader substitutes placeholders for them, so an audit
-//! sees the same positions and void records as in the log. `docs/log.md` specifies the format.
+//! sees the same positions and void records as in the log. `docs/reference/log.md` specifies the format.
 
 mod reader;
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Replays usher's log into a `cqrs-es` `Query` or `View`. `docs/projections.md` is the guide.
+//! Replays usher's log into a `cqrs-es` `Query` or `View`. `docs/audit/rust.md` is the guide.
 //!
 //! [`LogRepository`] is a read-only `PersistedEventRepository` over any log location.
 

@@ -1,5 +1,5 @@
 //! The public event stream: the log's valid events as CloudEvents that other systems can use without knowing
-//! the log. docs/events.md states the guarantees.
+//! the log. docs/integrate/events.md states the guarantees.
 //!
 //! Start with [`vocabulary`], which defines the events, and [`translator`], which derives them from records.
 //! `usher events` prints them, and `publisher` writes them to Kafka. [`description`] generates their schemas.

@@ -6,7 +6,8 @@ import { readFileSync, readdirSync } from "node:fs";
 /** @typedef {{page: string, method: string, url: string, body?: object}} ManualRequest */
 
 const ROOT = new URL("../../../", import.meta.url);
-const PAGES = ["README.md", ...readdirSync(new URL("docs", ROOT)).map((name) => `docs/${name}`)]
+const DOCS = readdirSync(new URL("docs", ROOT), { recursive: true }).map((name) => `docs/${name}`);
+const PAGES = ["README.md", "CHANGELOG.md", ...DOCS]
   .filter((page) => page.endsWith(".md"))
   .map((page) => ({ page, text: readFileSync(new URL(page, ROOT), "utf8") }));
 

@@ -60,7 +60,7 @@ async function sumInDuckDb(query) {
 async function takingsInSql(opening) {
   const folder = join(service.dir, "tables");
   await readLog(opening, "export", "--format", "csv", "--out", folder);
-  const query = await documentedQuery("analytics.md", "and how was it paid?\n");
+  const query = await documentedQuery("audit/analytics.md", "and how was it paid?\n");
   return sumInDuckDb(
     query.replace("analytics.booked_seats_v2", `'${folder}/booked_seats_v2.csv'`).replace("premiere", opening),
   );
@@ -70,7 +70,7 @@ async function takingsInSql(opening) {
 async function takingsInEvents(opening) {
   const file = join(service.dir, "events.jsonl");
   await writeFile(file, await readLog(opening, "events"));
-  return sumInDuckDb((await documentedQuery("events.md", "```sql\n")).replace("events.jsonl", file));
+  return sumInDuckDb((await documentedQuery("integrate/events.md", "```sql\n")).replace("events.jsonl", file));
 }
 
 /** @param {string} opening */

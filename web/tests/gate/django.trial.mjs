@@ -1,5 +1,6 @@
 // @ts-check
-// A stock Django admin behind each proxy block of docs/gate.md. `django-trial` installs what it needs and runs it.
+// A stock Django admin behind each proxy block of docs/integrate/gate-proxies.md. `django-trial` installs what it needs
+// and runs it.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

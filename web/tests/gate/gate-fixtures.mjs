@@ -1,5 +1,5 @@
 // @ts-check
-// Fixtures for the gate test: a site with no usher integration, behind a proxy as configured in docs/gate.md.
+// Fixtures for the gate test: a site with no usher integration, behind a proxy as the manual configures it.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -9,7 +9,9 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Subprocess, forward, listen, tempDir } from "../support/index.mjs";
 
-const GATE_DOCS = readFileSync(new URL("../../../docs/gate.md", import.meta.url), "utf8");
+const GATE_DOCS = ["gate", "gate-proxies"]
+  .map((page) => readFileSync(new URL(`../../../docs/integrate/${page}.md`, import.meta.url), "utf8"))
+  .join("\n");
 
 /**
  * Resolves every hostname to loopback, as browsers do for subdomains of `localhost`.
@@ -52,7 +54,7 @@ export function startBalancer(instances) {
   });
 }
 
-/** Returns the policy of the example opening in docs/gate.md. */
+/** Returns the policy of the example opening in docs/integrate/gate.md. */
 export const documentedPolicy = () => JSON.parse(GATE_DOCS.split("--json '")[1].split("'")[0]).policy;
 
 /** Formats the value of `USHER_GATE__SITES`. @param {object[]} sites */
@@ -74,7 +76,7 @@ function replaceEach(config, replacements) {
 }
 
 /**
- * For each proxy: the language of its block in docs/gate.md, how to adapt that block to plain HTTP on loopback, and
+ * For each proxy: the language of its block in the manual, how to adapt that block to plain HTTP on loopback, and
  * the arguments that run it.
  * @type {Record<string, {
  *   language: string,
@@ -123,7 +125,7 @@ const PROXIES = {
 };
 
 /**
- * Runs a proxy for one site, with the block from docs/gate.md and longer timeouts. Returns a function that stops it.
+ * Runs a proxy for one site, with the block from the manual and longer timeouts. Returns a function that stops it.
  * @param {{proxy: string, name: string, url: string, on_failure: string, edits?: Replacement[]}} site
  *   `edits` adds the site's own configuration to the block.
  * @param {{usher: number, site: number}} upstreams

@@ -51,7 +51,7 @@ test("the example integrates usher in under 30 lines, counting usher.ts and ever
 
 test("every TypeScript block of the guide is an excerpt of the example", () => {
   const unindented = (/** @type {string} */ code) => code.replace(/^ +/gm, "");
-  const blocks = [...readFileSync(join(ROOT, "docs/frontend.md"), "utf8").matchAll(/^```tsx?\n(.*?)^```/gms)];
+  const blocks = [...readFileSync(join(ROOT, "docs/start/frontend.md"), "utf8").matchAll(/^```tsx?\n(.*?)^```/gms)];
   assert.notEqual(blocks.length, 0);
   const example = unindented([...sources.values()].join());
   for (const [, code] of blocks) assert.ok(example.includes(unindented(code)), code);

@@ -14,7 +14,7 @@ import { createSeats } from "../../../client/browser.js";
 import { interceptFetch, openQueue, phaseIs, startService } from "./sdk-fixtures.mjs";
 
 const service = await startService();
-const manual = readFileSync(new URL("../../../docs/sdk.md", import.meta.url), "utf8");
+const manual = readFileSync(new URL("../../../docs/integrate/sdk.md", import.meta.url), "utf8");
 
 /** The binding in the manual's table. @param {string} framework */
 const bindingOf = (framework) => String(manual.match(new RegExp(`^\\| ${framework} \\| \`(.+)\` \\|$`, "m"))?.[1]);

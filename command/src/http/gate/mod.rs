@@ -1,4 +1,4 @@
-//! The gate: protects an unmodified site through its reverse proxy (`docs/gate.md`).
+//! The gate: protects an unmodified site through its reverse proxy (`docs/integrate/gate.md`).
 //!
 //! Checking a session costs one HMAC and one lookup in memory. It never waits for
 //! a writer or another instance. The routes are outside `/v1/`, so sessions stay

@@ -1,7 +1,7 @@
 //! One partition's writer and follower, without I/O, threads or clocks.
 //!
 //! Inputs are method calls that carry the time. Outputs are queued until the driver takes them. The rules are in
-//! `docs/writer.md`.
+//! `docs/contributing/writer.md`.
 //!
 //! [`Partition`] coordinates parts with private fields, and only it changes several at once. Each folder is a feature:
 //! `mod.rs` has its `impl Partition`, and every other file has one part.

@@ -5,7 +5,7 @@ datasources:
     type: prometheus
     url: http://prometheus:9090
     isDefault: true
-  # Reads the analytics views (docs/analytics.md). compose/observe.yaml sets this password.
+  # Reads the analytics views (docs/audit/postgres.md). compose/observe.yaml sets this password.
   - name: Postgres
     uid: postgres
     type: grafana-postgresql-datasource

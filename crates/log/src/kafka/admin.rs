@@ -95,7 +95,7 @@ fn describe_fatal_problems(faults: &[TopicProblem]) -> String {
     let partitions = refused.iter().any(is_partition_count).then_some(
         "`log.partitions` must be the number that the log was created with. If it is, and partitions were added \
          to the topic, copy the log into a new topic with `usher log copy`: see \"Partitions were added\" in \
-         docs/operations.md",
+         docs/operate/recovery.md",
     );
     let settings =
         (!refused.iter().all(is_partition_count)).then_some("`usher migrate --repair` fixes the settings");
@@ -331,7 +331,7 @@ impl TopicClient {
             let denied = RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
             if found.is_some_and(|found| found.error() == Some(denied)) {
                 return Err(format!(
-                    "not authorised for the topic `{topic}`: grant the ACLs in docs/servers.md"
+                    "not authorised for the topic `{topic}`: grant the ACLs in docs/operate/kafka.md"
                 ));
             }
             let partitions = found.map_or(&[][..], |found| found.partitions());

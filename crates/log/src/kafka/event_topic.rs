@@ -52,7 +52,7 @@ pub enum EventTopicError {
     Config(#[from] KafkaConfigError),
     /// A request failed. If it was a commit, its outcome is unknown.
     #[error(
-        "cannot {action} the topic of public events: {cause}; check the brokers, and the ACLs in docs/servers.md"
+        "cannot {action} the topic of public events: {cause}; check the brokers, and the ACLs in docs/operate/kafka.md"
     )]
     Request {
         /// The operation that failed, as a verb for the error message, such as `take over`.

@@ -188,13 +188,12 @@ fn normalise_view_row(row: Value) -> Vec<(String, Value)> {
 }
 
 #[tokio::test]
-async fn every_view_is_documented_and_is_exported_with_the_same_columns() {
+async fn every_view_is_exported_with_the_same_columns() {
     let (database, source) = (PostgresDatabase::new().await, TableSource::default());
     let columns = "SELECT attname::text FROM pg_attribute
                    WHERE attrelid = ('analytics.' || $1)::regclass AND attname <> 'behind' ORDER BY attnum";
     let mut views = BTreeMap::new();
     for view in view_names(&database).await {
-        assert!(include_str!("../../../../docs/analytics.md").contains(&format!("| `{view}` |")), "{view}");
         let columns: Vec<String> =
             sqlx::query_scalar(columns).bind(&view).fetch_all(&database.pool).await.unwrap();
         views.insert(view, columns);

@@ -32,13 +32,13 @@ use crate::support::servers::PostgresDatabase;
 const OUTCOME_TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
 const LAST_MIGRATION_BEFORE_OUTCOMES: i64 = 22;
 
-/// Runs the query that follows `comment` in `docs/analytics.md`, and returns the named columns of each row.
+/// Runs the query that follows `comment` in `docs/audit/analytics.md`, and returns the named columns of each row.
 pub(crate) async fn run_documented_query(
     database: &PostgresDatabase,
     comment: &str,
     columns: &[&str],
 ) -> Value {
-    let (_, query) = include_str!("../../../../docs/analytics.md").split_once(comment).unwrap();
+    let (_, query) = include_str!("../../../../docs/audit/analytics.md").split_once(comment).unwrap();
     let query = query.split_once(';').unwrap().0.replace("'premiere'", "'lights'");
     let row = |row: &Value| columns.iter().map(|column| row[column].clone()).collect::<Value>();
     query_json_rows(database, &query).await.iter().map(row).collect()

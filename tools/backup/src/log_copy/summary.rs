@@ -90,7 +90,8 @@ pub(super) fn warn_of_missing_data(CopyPlan { from, to, expected, tally_before_c
     if matches!(to.location, Location::Kafka(_)) {
         if state.keys.contains_key(DRAW_KEY_FILE) {
             warn!(
-                "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the id `local` (docs/backup.md)"
+                "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the \
+                 id `local` (docs/operate/moving.md)"
             );
         }
         if let Some(sha256) = state.keys.get(OPERATOR_HASH_FILE) {
@@ -116,7 +117,7 @@ pub(super) fn warn_of_lost_draw_key(config: &Config, CopyPlan { expected, state,
             warn!(
                 %opening,
                 "the copy lacks the draw key of this opening, which is not drawn yet: its partition accepts no \
-                 commands until the original `draw.key` is restored (docs/backup.md)"
+                 commands until the original `draw.key` is restored (docs/operate/backup.md)"
             );
         }
     }

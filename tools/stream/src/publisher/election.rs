@@ -56,8 +56,9 @@ async fn follow_assignments(
                 if partitions.contains(&0) { Election::Won } else { Election::Lost }
             }
             Assignment::Denied => {
-                let problem =
-                    format!("not authorised to join the group `{group}`: grant the ACLs in docs/servers.md");
+                let problem = format!(
+                    "not authorised to join the group `{group}`: grant the ACLs in docs/operate/kafka.md"
+                );
                 problems.report(Scope::Election, &problem);
                 Election::Undecided
             }

@@ -1,5 +1,5 @@
 //! The Kafka header that links each published message to its log record, or to the message that it withdraws. It is a
-//! stored format (docs/formats.md).
+//! stored format (docs/reference/formats.md).
 
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};

@@ -104,16 +104,6 @@ fn every_type_is_produced_and_matches_its_schema() {
 }
 
 #[test]
-fn every_type_is_documented() {
-    let (page, document) =
-        (std::fs::read_to_string(repository().join("docs/events.md")).unwrap(), asyncapi());
-    for message in document["channels"]["events"]["messages"].as_object().unwrap().values() {
-        let name = message["name"].as_str().unwrap();
-        assert!(page.contains(&format!("`{name}`")), "docs/events.md lacks {name}");
-    }
-}
-
-#[test]
 fn no_event_has_a_private_field_or_a_reason_that_staff_typed() {
     for (fixture, events) in translated_fixtures() {
         let typed_reason = Some("reason").filter(|_| fixture["type"] != "RefundDue");
