@@ -111,6 +111,8 @@ export async function followFirstSale(browser, service, capture) {
   await doorPage.click(".result [name=pay]");
   await doorPage.waitForSelector(".result[data-result=admitted]");
 
+  // The report is read once, when its screen opens.
+  await pollOpening(service, OPENING, "/report", (report) => report.collected_by_day.length > 0);
   await goToScreen(consolePage, "report");
   await waitForText(consolePage, "#report .collected tbody", "₩29,000");
   await capture(consolePage, "report");
