@@ -74,6 +74,7 @@ async function captureWaitingRoom(context, service) {
   await waitForScene(page, "open");
   await page.click("#main-action");
   await waitForScene(page, "waiting");
+  await page.locator("#programme [name=showing]:visible").first().click();
   await waitForText(page, "#figure-label", /about/);
   await waitForText(page, "#hall-aside", /left/);
   await waitForText(page, "#draw-check", /after the draw/);
