@@ -19,7 +19,7 @@ const FORMAT_3_MAX_TICKETS: u32 = 2_000_000;
 
 /// The log formats that an event requires.
 struct FormatRequirements {
-    /// The log format that introduced the event's type.
+    /// The first event format that has this type of event. Releases that read only older formats cannot read it.
     introduced_in: u32,
     /// For log formats 2 to 4, whether the event uses a field or value that the format added. `None` if the
     /// format added no version of this event type.

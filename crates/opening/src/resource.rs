@@ -194,7 +194,7 @@ pub enum CommandResult {
         cause: &'static str,
         amount: Option<Money>,
     },
-    /// A ticket's state, and the seconds until its next heartbeat is due.
+    /// The response to a heartbeat: the queue ticket's state, and the seconds until the next heartbeat is due.
     There {
         state: TicketState,
         next_in_s: u32,

@@ -122,7 +122,7 @@ impl<V> CacheSlot<V> {
         .await
     }
 
-    /// Whether the value was refreshed recently, or its first read is still pending.
+    /// Whether requests still need this cache entry: it is younger than `CACHE_TTL`, or is being loaded for the first time.
     fn is_in_use(&self) -> bool {
         self.entry().is_none_or(|cached| cached.read_at.elapsed() < CACHE_TTL)
     }

@@ -130,7 +130,8 @@ impl BackupState {
         Ok(())
     }
 
-    /// Restores every state item. `openings` lists all openings in the log, with their partitions.
+    /// Restores what the log cannot rebuild, such as keys and undelivered webhooks, into `home`.
+    /// `openings` lists all openings in the log, with their partitions.
     pub(super) async fn write(
         &self,
         home: StateStore<'_>,

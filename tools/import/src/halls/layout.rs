@@ -91,7 +91,8 @@ fn normalize_spacing(zones: &mut [Zone]) {
     }
 }
 
-/// Returns a row's seat numbers, or `None` if the table's order should be kept, as in `5 3 1 2 4 6`.
+/// Returns the numbers by which to sort a row's seats. Returns `None` if a seat has no plain number, or if the table
+/// already lists the seats from left to right, as in `5 3 1 2 4 6`.
 fn sortable_numbers(row: &Row) -> Option<Vec<u32>> {
     let numbers: Vec<u32> =
         row.seats.iter().map(|seat| parse_whole_number(&seat.seat_number)).collect::<Option<_>>()?;
