@@ -361,10 +361,17 @@ async fn generated_signing_key(
 /// and stored only as a hash.
 fn api_keys(config: &Config, dir: &Path) -> Result<(Keys, KeySource), RoleError> {
     let configured = key_rings::api_keys(config, Vec::new())?;
+    let file = dir.join(OPERATOR_HASH_FILE);
     if configured.has_operator() {
+        if file.exists() {
+            info!(
+                file = %file.display(),
+                "the generated operator key is unused while the settings have one: delete this file to retire it"
+            );
+        }
         return Ok((configured, KeySource::Settings));
     }
-    let file = dir.join(OPERATOR_HASH_FILE);
+
     let (sha256, source): (Hash, _) = if file.exists() {
         let text = text_file::read(&file).map_err(RoleError::Other)?;
         let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));

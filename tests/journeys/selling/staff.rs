@@ -238,6 +238,25 @@ async fn key_webhook_and_vitals_endpoints_work_when_roles_run_as_separate_proces
 }
 
 #[tokio::test]
+async fn a_configured_key_with_the_name_of_a_created_one_works_and_is_reported_once() {
+    let _permit = machine::light_permit().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = start_serve(&dir).await;
+    let key = |name| json!({"name": name, "role": "reader"});
+    send_expecting(201, &usher, OPERATOR_KEY, "POST keys", &key("merchant")).await;
+    usher.stop().await;
+
+    let (mut settings, shop) = (environment(&dir), "a-merchant-key-of-at-least-32-characters");
+    settings.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), shop.to_owned()));
+    let usher = Process::start(&["serve"], &settings);
+    usher.ready().await;
+    send_expecting(201, &usher, OPERATOR_KEY, "POST keys", &key("analyst")).await;
+    send_expecting(403, &usher, shop, "GET keys", NO_BODY).await;
+    let output = usher.output();
+    assert_eq!(output.matches("has the name of one created in the console").count(), 1, "{output}");
+}
+
+#[tokio::test]
 async fn utf16_settings_plan_and_price_files_are_accepted() {
     let _permit = machine::light_permit().await;
     let to_utf16 =

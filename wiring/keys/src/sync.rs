@@ -1,6 +1,7 @@
 //! Synchronises the key register between the log, the store and memory. Requests are authenticated from
 //! memory, so none waits for the database.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -66,6 +67,8 @@ pub struct Registrar {
     pub store: KeyStore,
     log_writer: Option<LogWriterContext>,
     state: Mutex<RegisterState>,
+    /// The names that were reported as belonging to two keys.
+    reported_names: Mutex<BTreeSet<String>>,
 }
 
 #[derive(Default, Clone)]
@@ -79,7 +82,7 @@ impl Registrar {
     /// Creates a registrar, and suspends `keys` until the revocations are loaded.
     pub fn new(keys: Keys, store: KeyStore, log_writer: Option<LogWriterContext>) -> Arc<Self> {
         keys.suspend();
-        Arc::new(Self { keys, store, log_writer, state: Mutex::default() })
+        Arc::new(Self { keys, store, log_writer, state: Mutex::default(), reported_names: Mutex::default() })
     }
 
     fn state(&self) -> RegisterState {
@@ -101,6 +104,24 @@ impl Registrar {
         if known.has_all_revocations {
             let created = register.created().into_iter().map(|(key, _)| key);
             self.keys.set_runtime_keys(created, register.revoked().into_keys().collect());
+            self.warn_of_shared_names(register);
+        }
+    }
+
+    /// Warns once about each configured key that has the name of a created one. Both keep working, because refusing
+    /// to start would stop the sale.
+    fn warn_of_shared_names(&self, register: &KeyRegister) {
+        let (configured, created) = (self.keys.configured(), register.created());
+        for key in configured.iter().map(|key| key.config()) {
+            let is_shared =
+                created.iter().any(|(other, _)| other.name == key.name && other.sha256 != key.sha256);
+            if is_shared && self.reported_names.lock().insert(key.name.clone()) {
+                warn!(
+                    name = key.name,
+                    "a key in the settings has the name of one created in the console, so the log cannot tell them \
+                     apart and revoking one revokes both: give it another name in `auth.keys`"
+                );
+            }
         }
     }
 
