@@ -284,10 +284,11 @@ fn findings_text(found: &CheckFindings, is_truncated: bool) -> String {
     text += &evidence_text(found);
     let AuditTotals { joined, admitted, entered, held, bookings, refunds, .. } = found.totals;
     text += &format!(
-        "  {} ({} void) of {} in {}\n",
+        "  {} of {}, among {} ({} void) in {}\n",
+        count_with_noun(found.events, "event", "events"),
+        count_with_noun(found.openings, "opening", "openings"),
         count_with_noun(found.records, "record", "records"),
         format_count(found.void),
-        count_with_noun(found.openings, "opening", "openings"),
         found.log
     );
     text += &format!(

@@ -45,7 +45,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, A
     let mut text = format!(
         "Wrote {}: {} of `{opening}` as of {partition}.{}, and {}\n",
         to.display(),
-        count_with_noun(trailer.seq, "record", "records"),
+        count_with_noun(trailer.seq, "event", "events"),
         trailer.end,
         count_with_noun(keys, "public receipt key", "public receipt keys"),
     );

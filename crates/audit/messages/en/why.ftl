@@ -123,7 +123,7 @@ why-hold-released = { $actor } released the hold.
 ## Bookings and refunds
 
 why-booking-title = `{ $name }` in `{ $opening }` belongs to { $who }.
-why-booking-more = For this visitor's full history, run:
+why-booking-more = For this visitor's full history, run the same command with this option in place of --booking:
 why-booked = { $actor } confirmed the booking of { $seats }.
 why-reference = Booking reference: { $reference }.
 why-payment-reference = Payment reference: { $payment }.

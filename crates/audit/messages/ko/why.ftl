@@ -108,7 +108,7 @@ why-hold-released = { $actor }가 선점을 해제했습니다.
 ## Bookings and refunds
 
 why-booking-title = `{ $opening }`의 `{ $name }` 건은 { $who }의 것입니다.
-why-booking-more = 이 방문자의 전체 기록을 보려면 다음을 실행하세요.
+why-booking-more = 이 방문자의 전체 기록을 보려면 같은 명령에서 --booking 대신 다음 옵션을 쓰세요.
 why-booked = { $actor }가 { $seats } 좌석의 예매를 확정했습니다.
 why-reference = 예매 번호: { $reference }.
 why-payment-reference = 결제 번호: { $payment }.

@@ -49,8 +49,7 @@ impl LocalizedExplainer<'_> {
         told.sort_by_key(|told| told.when);
         let visitor = sales.hold_by_index(hold).visitor;
         let ends = visitor.and_then(|at| self.history.visitors.get(at as usize)).map(|visitor| {
-            let (intro, opening) = (say!(self.language, "why-booking-more"), self.opening_id());
-            format!("{intro}\n  usher audit why --opening {opening} --ticket {}", visitor.ticket)
+            format!("{}\n  --ticket {}", say!(self.language, "why-booking-more"), visitor.ticket)
         });
         let title = say!(
             self.language,
