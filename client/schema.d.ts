@@ -5174,7 +5174,7 @@ export interface components {
             new_halls: components["schemas"]["ScheduleNewHall"][];
             /** @description The opening's showings that the file does not list, on the days that it covers in each hall. They are kept. */
             not_in_file: components["schemas"]["ScheduledShowing"][];
-            /** @description The showings that `remove_omitted` removes. Without that option, they are in `not_in_file`. */
+            /** @description The omitted showings that this import removes. Empty unless `remove_omitted` is set. */
             removed: components["schemas"]["ScheduledShowing"][];
             /** @description The file's showings. Incomplete if there are `faults`. */
             showings: components["schemas"]["ScheduleLine"][];

@@ -312,7 +312,7 @@ pub struct ScheduleCheck {
     new_halls: Vec<NewHall>,
     /// The opening's showings that the file does not list, on the days that it covers in each hall. They are kept.
     not_in_file: Vec<ScheduledShowing>,
-    /// The showings that `remove_omitted` removes. Without that option, they are in `not_in_file`.
+    /// The omitted showings that this import removes. Empty unless `remove_omitted` is set.
     removed: Vec<ScheduledShowing>,
     /// Line numbers of titles, totals, and the notes in `skip_notes`.
     ignored_lines: Vec<usize>,
