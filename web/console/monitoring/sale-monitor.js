@@ -13,7 +13,7 @@ import { SourceReport } from "../sources/source-report.js";
  * @typedef {import("../localization/localization.js").Price} Price
  * @typedef {{free: number, kept: number, held: number, booked: number, sold: number, revenue: Price[],
  *   house_booked: number, house_value: Price[]}} SalesFigures
- * @typedef {SalesFigures & {showing: string, bookings: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
+ * @typedef {SalesFigures & {showing: string, bookings: number, guests_in: number, categories: (SalesFigures & {category: string})[]}} ShowingSales
  * @typedef {{id: string, type: string, since: string, attempts: number, fault: string | null}} Webhook
  * @typedef {{receiver: string, waiting: number, next: Webhook | null, dead_count: number, dead: Webhook[]}} Receiver
  * @typedef {{requests_per_s: number, errors_per_s: number, p99_ms: number | null, clock_off_ms: number | null,

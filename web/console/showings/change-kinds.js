@@ -8,14 +8,15 @@ import { hallOf, drawOverview } from "../hall/hall-drawing.js";
 import { field, html } from "../widgets/markup.js";
 import { planFileFields } from "../plans/plan-files.js";
 import { confirmDialog } from "../widgets/dialogs.js";
-import { formatDateTime, showingName } from "../localization/localization.js";
+import { formatDateTime } from "../localization/localization.js";
+import { showingLabel } from "./showing-label.js";
 import { uuid } from "../../shared/digest.js";
 import { messages } from "./messages/showings.messages.js";
 import { units } from "../localization/messages/units.messages.js";
 
 /**
  * @typedef {import("../shell/shell.js").Shell} Shell
- * @typedef {{showing: import("../shell/shell.js").Showing, form: HTMLFormElement, bookings: number, held: number, paid: string}} ChangeImpact
+ * @typedef {{showing: import("../shell/shell.js").Showing, form: HTMLFormElement, bookings: number, guestsIn: number, held: number, paid: string}} ChangeImpact
  *
  * @typedef {object} ChangeKind
  * @property {string[]} name The title and a short explanation
@@ -43,7 +44,7 @@ const bookingsKeptText = ({ bookings }) => bookings > 0 && messages.bookingsKept
 /** @param {ChangeKind} kind @param {ChangeImpact} impact @param {string} yes */
 const confirmChange = (kind, impact, yes) =>
   confirmDialog({
-    title: `${showingName(impact.showing)}: ${yes}?`,
+    title: `${showingLabel(impact.showing)}: ${yes}?`,
     lines: kind.follows(impact),
     danger: true,
     no: messages.goBack,
@@ -99,7 +100,8 @@ const cancellationChange = (shell) => ({
   name: [messages.cancelKind, messages.cancelKindHint],
   fields: [],
   deed: messages.cancelShowingButton,
-  follows: ({ bookings, held, paid }) => [
+  follows: ({ bookings, guestsIn, held, paid }) => [
+    guestsIn > 0 && messages.guestsCheckedIn(units.people(guestsIn)),
     messages.salesStop,
     held > 0 && messages.holdsReleased(units.seats(held)),
     messages.bookingsCancelled(units.bookings(bookings)),

@@ -6,7 +6,8 @@ import { ApiError, errorMessage } from "../shell/api-client.js";
 import { syncForm, titleValues } from "../widgets/edits.js";
 import { form, html, redraw } from "../widgets/markup.js";
 import { reasonField } from "../widgets/dialogs.js";
-import { formatDateTime, showingName, formatTotals } from "../localization/localization.js";
+import { formatTotals } from "../localization/localization.js";
+import { showingLabel } from "./showing-label.js";
 import { listedShowingsParam } from "./showing-search.js";
 import { messages } from "./messages/showings.messages.js";
 
@@ -48,6 +49,7 @@ export async function mount(section, shell) {
   const impactFrom = (sales) => {
     const {
       bookings = 0,
+      guests_in: guestsIn = 0,
       held = 0,
       revenue = [],
       house_value: byStaff = [],
@@ -56,6 +58,7 @@ export async function mount(section, shell) {
       showing: shell.showings.find(({ showing }) => showing === id) ?? initial,
       form: changeForm,
       bookings,
+      guestsIn,
       held,
       paid: formatTotals([...revenue, ...byStaff]),
     };
@@ -79,11 +82,7 @@ export async function mount(section, shell) {
       ...titleValues(showing),
       hall: hall.name,
     });
-    redraw(
-      title,
-      `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`,
-      cancelled && messages.cancelledSuffix,
-    );
+    redraw(title, showingLabel(showing), cancelled && messages.cancelledSuffix);
     redraw(
       consequenceList,
       kind.follows(stake).map((line) => line && html("li", {}, line)),

@@ -279,6 +279,7 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   Object.assign(halls.showings[1], { time_zone: "Europe/Berlin", titles: { ko: "홍대", de: "Saal 2" } });
   const opening = await service.schedule({ opensInS: 1, halls });
   await Promise.all(["A1", "A2"].map((id) => joinAndBook(service, opening, [id], { showing: "late" })));
+  const { bookings } = await pollOpening(service, opening, "/bookings", (list) => list.bookings.length === 2);
   const findLateShowing = ({ showings }) => showings.find(({ showing }) => showing === "late");
   const waitForShowing = async (predicate) =>
     findLateShowing(await pollOpening(service, opening, "/showings", (body) => predicate(findLateShowing(body))));
@@ -330,8 +331,11 @@ test("staff can edit a showing, add seats, postpone it in venue time, cancel it 
   await waitForShowing(({ starts_at: startsAt }) => Date.parse(startsAt) === Date.parse("2031-01-08T18:00Z"));
   await waitForText(page, "#changed h2", "8 Jan 2031");
 
+  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { reference: bookings[0].reference });
+  await pollOpening(service, opening, "/sales", ({ total }) => total.guests_in === 1);
   await page.check("[value=cancel]");
   await page.click("[name=change]");
+  await waitForText(page, "dialog", /8 Jan 2031.*Cancel showing\?.*Already checked in: 1 person/);
   await waitForText(page, "dialog", /2 bookings will be cancelled.*Refunds of up to ₩36,000.*bookings affected: 2/);
   await confirmDialog(page);
   await waitForShowing(({ cancelled }) => cancelled);

@@ -23,6 +23,8 @@ export const en = {
   noAutomaticRefunds: "Nothing is refunded automatically. Cancel the bookings of customers who cannot attend.",
   reschedule: "Reschedule showing",
   cancelShowingButton: "Cancel showing…",
+  /** @param {string} people */
+  guestsCheckedIn: (people) => `Already checked in: ${people}. Their bookings are cancelled too.`,
   salesStop: "Sales for this showing stop.",
   /** @param {string} seats */
   holdsReleased: (seats) => `Holds on ${seats} are released.`,

@@ -21,6 +21,7 @@ export const ko = {
   noAutomaticRefunds: "자동 환불은 없습니다. 못 오는 분의 예매는 따로 취소하세요.",
   reschedule: "시간 변경",
   cancelShowingButton: "회차 취소…",
+  guestsCheckedIn: (people) => `이미 ${people}이 입장했습니다. 이분들의 예매도 취소됩니다.`,
   salesStop: "판매가 끝납니다.",
   holdsReleased: (seats) => `선택 중인 ${seats}이 풀립니다.`,
   bookingsCancelled: (bookings) => `예매 ${bookings}이 취소됩니다. 되돌릴 수 없습니다.`,
