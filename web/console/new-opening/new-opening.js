@@ -204,9 +204,10 @@ function showingEvents({ showings, plans }) {
 /** @param {StepContext} context */
 function publishStep({ draft, shell, hasIssuer }) {
   const body = requestBody(draft);
+  const opensAtOnce = Date.parse(body.opens_at) <= shell.now();
   const upcomingEvents = [
     ...(body.beacon ? [[body.opens_at, messages.timelineLobbyCloses]] : []),
-    [body.beacon?.round_at ?? body.opens_at, messages.timelineDraw],
+    ...(opensAtOnce ? [] : [[body.beacon?.round_at ?? body.opens_at, messages.timelineDraw]]),
     [body.closes_at, messages.timelineSaleEnds],
     ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
     ...showingEvents(body),
@@ -249,7 +250,7 @@ function publishStep({ draft, shell, hasIssuer }) {
     html("h2", {}, draftDoubts.length > 0 ? messages.doubtfulPrefix : messages.readyPrefix, inventorySummary(draft)),
     warningsArea,
     timelineList([
-      [messages.timelineNow, messages.timelineListed],
+      [messages.timelineNow, opensAtOnce ? messages.timelineOpensAtOnce : messages.timelineListed],
       ...upcomingEvents.map(([at, text]) => [formatDateTime(at, draft.zone), text]),
     ]),
     html("p", {}, messages.editableLater(draftId(draft)), draft.hasBeacon && messages.beaconFixesTime),

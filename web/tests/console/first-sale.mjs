@@ -61,6 +61,8 @@ async function publish(page, capture) {
   await page.fill("[name=max_seats]", "8");
   await page.click('.steps [href$="step=publish"]');
   await waitForText(page, "[data-step=publish] h2", "Ready: 300 seats");
+  await waitForText(page, "[data-step=publish]", "the sale begins: first come, first served");
+  assert.doesNotMatch((await page.textContent("[data-step=publish]")) ?? "", /lobby|drawn/);
   await capture(page, "publish");
   await page.click("[name=publish]");
   const link = await page.inputValue("dialog [name=link]");

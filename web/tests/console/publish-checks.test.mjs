@@ -96,7 +96,7 @@ test("overlapping showings in a hall block publishing, and two films trigger a s
   await assertBlocked(page, "Two showings overlap");
   await fillShowing(1, { starts: at("21:00") });
   assert.match(await publishHeading(page), /^Ready/);
-  await waitForText(page, ".warnings", "The limit of 4 seats per person counts all 2 films together");
+  await waitForText(page, ".warnings", "The limit of 4 seats per person counts the 2 films together");
   await closeContexts(context);
 });
 

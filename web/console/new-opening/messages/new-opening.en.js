@@ -113,7 +113,7 @@ export const en = {
     `Two showings start less than an hour apart and may overlap: ${first} and ${second}. Enter an end time to be sure.`,
   /** @param {string} seats @param {string} films */
   warnLimitSpansFilms: (seats, films) =>
-    `The limit of ${seats} per person counts all ${films} films together, so a family that books ${seats} for one film cannot book a second one. You can raise it under Rules.`,
+    `The limit of ${seats} per person counts the ${films} films together, so a family that books ${seats} for one film cannot book a second one. You can raise it under Rules.`,
   warnNoAddressLimit: "There is no limit per address, so one bot can take any number of queue tickets.",
   warnNoDestination:
     "No seats are sold here, and your administrator has not set a site to send admitted visitors to. Publish only if your site is behind usher's gate or admits visitors itself.",
@@ -163,6 +163,7 @@ export const en = {
   readyPrefix: "Ready: ",
   timelineNow: "on publishing",
   timelineListed: "The opening is listed publicly, and the lobby opens.",
+  timelineOpensAtOnce: "The opening is listed publicly, and the sale begins: first come, first served.",
   /** @param {string} name */
   editableLater: (name) => `Times, rules and showings can still be changed afterwards; the short name ${name} can’t.`,
   beaconFixesTime: " The beacon fixes the time of the draw, so tickets cannot open later.",

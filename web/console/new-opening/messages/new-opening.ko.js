@@ -139,6 +139,7 @@ export const ko = {
   readyPrefix: "준비되었습니다: ",
   timelineNow: "공개 즉시",
   timelineListed: "예매 목록에 나타나고 대기실이 열립니다.",
+  timelineOpensAtOnce: "예매 목록에 나타나고 선착순으로 판매를 시작합니다.",
   editableLater: (name) => `공개한 뒤에도 시간, 규칙, 회차는 바꿀 수 있습니다. 짧은 이름(${name})은 바꿀 수 없습니다.`,
   beaconFixesTime: " 추첨 시각은 비콘으로 고정되므로 오픈을 미룰 수는 없습니다.",
   publishOpening: "티켓 오픈 공개",
