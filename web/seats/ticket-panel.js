@@ -46,7 +46,10 @@ const doorQrCode = (words, { qr, size }) =>
  */
 function mayCancel({ status: { rules }, now, auditorium }, holdRecord) {
   const startsAt = Date.parse(auditorium.showingOf(holdRecord.showing)?.starts_at ?? "");
-  return !holdRecord.isFound && rules.cancel_until_s !== null && now < startsAt - rules.cancel_until_s * 1_000;
+  const isUsed = holdRecord.booking.check_ins?.length > 0;
+  return (
+    !holdRecord.isFound && !isUsed && rules.cancel_until_s !== null && now < startsAt - rules.cancel_until_s * 1_000
+  );
 }
 
 /**

@@ -114,14 +114,15 @@ test("per-seat ticket types keep their held price, and a fan can rejoin after a 
     `usher:${opening}:holds`,
   );
   const booking = `${opening}/bookings/${storedHold.bookingId}`;
-  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: storedHold.code.code, seats: ["G7"] });
   await page.click("#bookings [name^=cancel]");
+  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: storedHold.code.code, seats: ["G7"] });
   await page.click("#confirm-go");
   await waitForVisibleText(page, "#seat-notice", "이미 입장한 티켓");
 
   await service.operate("DELETE", `${booking}/code`);
   await returnToTab(page);
   await waitForVisibleText(page, "#seat-live", "재발급되었습니다");
+  assert.equal(await page.locator("#bookings [name^=cancel]").count(), 0, "a used ticket offers no cancellation");
   await page.click("#why");
   await waitForVisibleText(page, "#story li", "G열 7, 8번 좌석이 예매되었습니다");
   await waitForVisibleText(page, "#story li", "재발급");
