@@ -137,10 +137,11 @@ export function renderBanner(shell) {
   const severity = alarm ? "act" : ["calm", "asking"].includes(name) ? "calm" : "note";
   const banner = byId("call");
   // Update the live region only when the banner's kind or the sale's state changes, so that screen readers do not
-  // announce every new number.
-  const state = shell.status?.state ?? "";
+  // announce every new number. Clear it once its numbers are outdated, because it can still be read by browsing.
+  const [state, text, liveRegion] = [shell.status?.state ?? "", `${headline} ${detail}`, byId("called")];
   if (banner.dataset.call !== name || banner.dataset.mood !== severity || banner.dataset.sale !== state)
-    byId("called").textContent = `${headline} ${detail}`;
+    liveRegion.textContent = text;
+  else if (liveRegion.textContent !== text) liveRegion.textContent = "";
   Object.assign(banner.dataset, { call: name, mood: severity, sale: state });
   banner.setAttribute("aria-label", messages.bannerLabel);
   redraw(
