@@ -68,6 +68,7 @@ causes! {
         OtherDefault => "the table's default ticket type is `{}`, but the plan's is `{}`: give that one a price too, \
             and keep it the default",
         MixedUnits => "the columns have different units, `{}` and `{}`: use one for all",
+        UnclosedQuote => "a cell starts with a quotation mark that is not closed: close it, or remove it",
         UnquotedComma => "`{},{}` can be one amount or two cells: quote it, or separate cells by semicolons",
         NotAHall => "no seats were found: expected a row for each seat under the headings `Row` and `Seat`, or a \
             grid of seats like `A1`",
@@ -118,7 +119,7 @@ causes! {
         NotACurrency => "`{}` is not a currency: expected a code like EUR",
         DifferentCurrencies => "`{}` and `{}` are not the same currency",
         NoCurrency => "the currency is not known: name it by its code, in the table or as `currency`",
-        TwoCurrencies => "the hall would have prices in {} and in {}",
+        TwoCurrencies => "the hall would have prices in {} and in {}: use one currency for all of them",
     }
     Ambiguous {
         AmbiguousAmount => "`{}` can be {}: remove the thousands separator, or specify `decimal`",

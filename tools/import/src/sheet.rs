@@ -161,6 +161,34 @@ fn table_too_large_error(max_columns: usize) -> ImportError {
     ImportError::new(Cause::TableTooLarge, &[&MAX_ROWS, &max_columns])
 }
 
+/// Returns the line of a cell whose opening quote is never closed, or only by a quote inside a later line's cell.
+/// The CSV reader accepts both, and would read the following rows as part of that cell.
+fn unclosed_quote_line(text: &str, separator: u8) -> Option<usize> {
+    let ends_cell = |byte: &u8| *byte == separator || *byte == b'\n';
+    let (mut bytes, mut line, mut is_cell_start) = (text.bytes().peekable(), 1, true);
+    while let Some(byte) = bytes.next() {
+        if is_cell_start && byte == b'"' {
+            let first_line = line;
+            loop {
+                match bytes.next() {
+                    None => return Some(first_line),
+                    Some(b'\n') => line += 1,
+                    // Two quotes stand for one in the text.
+                    Some(b'"') if bytes.next_if_eq(&b'"').is_none() => break,
+                    Some(_) => {}
+                }
+            }
+            while bytes.next_if_eq(&b' ').is_some() {}
+            if line > first_line && !bytes.peek().is_none_or(ends_cell) {
+                return Some(first_line);
+            }
+        }
+        line += usize::from(byte == b'\n');
+        is_cell_start = ends_cell(&byte);
+    }
+    None
+}
+
 /// A table as delimited text.
 pub(crate) struct Sheet {
     text: String,
@@ -236,6 +264,9 @@ impl Sheet {
             (split().filter(&fit).count(), split().count())
         };
         let separator = self.separators.iter().copied().max_by_key(score).unwrap_or(b',');
+        if let Some(line) = unclosed_quote_line(&self.text, separator) {
+            return Err(ImportError::new(Cause::UnclosedQuote, &[]).at_line(line));
+        }
         let rows: Vec<Row> = self.split_into_rows(separator).take(MAX_ROWS + 1).collect();
         if rows.len() > MAX_ROWS || rows.iter().any(|row| row.width() > max_columns) {
             return Err(table_too_large_error(max_columns));

@@ -187,3 +187,13 @@ fn ambiguous_or_invalid_hall_files_are_rejected_with_their_cause() {
         assert!(message.starts_with(start), "{table:.80}: {message}");
     }
 }
+
+#[test]
+fn an_unclosed_quote_is_refused_instead_of_swallowing_the_rows_below_it() {
+    for below in ["A,3,Prime\n", "A,3,\"Prime\"\nA,4,Prime", ""] {
+        let error = drawn_rows(format!("Row,Seat,Category\nA,1,\"Two\nlines\"\nA,2,\"Prime\n{below}"), "");
+        assert!(error.starts_with("line 4: a cell starts with a quotation mark"), "{below}: {error}");
+    }
+    let closed = "Row,Seat,Category\nA,1,\"Two\n\"\"lines\"\"\" \nA,2,24\" wide\nA,3,\"Prime\" plus";
+    assert_eq!(seat_ids(closed), "A1 A2 A3");
+}

@@ -127,7 +127,10 @@ fn an_invalid_table_sets_no_prices_and_reports_the_line_and_cause() {
         assert!(outcome.starts_with(start), "{table}: {outcome}");
     }
     assert!(import_summary("Prime;5", "", None).starts_with("line 1: the currency is not known"));
-    assert_eq!(import_summary("Prime;5 €\nA1;5원", "", None), "the hall would have prices in EUR and in KRW");
+    assert_eq!(
+        import_summary("Prime;5 €\nA1;5원", "", None),
+        "the hall would have prices in EUR and in KRW: use one currency for all of them"
+    );
 }
 
 #[test]

@@ -225,7 +225,7 @@ pub(super) fn describe(check: &ScheduleCheck, programme: &Programme) -> String {
 fn remedy(error: &ImportError) -> Option<&'static str> {
     match error.cause {
         Cause::UnknownHall => Some("add a hall with --hall NAME=FILE, or VENUE/NAME=FILE"),
-        Cause::UnpricedBand => Some("give a price table that has this band with --prices"),
+        Cause::UnpricedBand => Some("check its spelling, and give a price table that has it with --prices"),
         Cause::UnpricedHall => Some("give a price table with --prices"),
         Cause::NoTimeZone => Some("give it with --time-zone"),
         _ => None,
