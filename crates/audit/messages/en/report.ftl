@@ -278,7 +278,7 @@ limit-tail-why = Later records could have been cut off. Records that no checkpoi
 ## Who benefited from staff actions
 
 benefits-question = Who benefited from staff actions?
-benefits-none = No case was found. The log was searched for seats or admission out of turn, seats that a key kept or freed for the next buyer, payments below the price, cancellations after check-in, and gains from a change that was reverted. It cannot show every favour.
+benefits-none = No case was found. The log was searched for seats or admission out of turn, seats that a key kept or freed for the next buyer, payments below the price, cancellations after check-in for a showing that was not cancelled, and gains from a change that was reverted. It cannot show every favour.
 benefits-answer = Staff actions could have favoured somebody in { $cases }.
 benefits-text = Staff, shops and sales channels are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent, and a visitor may only have been lucky. Visitors are identified by their queue number.
 benefit-underpayment = Payments below the price
