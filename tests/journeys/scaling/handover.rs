@@ -98,13 +98,15 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     deployment.configure(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
     let mut roles = RoleProcesses::start(&deployment, 2).await;
     wait_until_partitions_balanced(&roles, &deployment).await;
-    fill_lobbies(&roles, &deployment, 200).await;
+    // The replay is slow because the log is long. Its readers must stay well faster than the sale, which adds about
+    // 15 records a second to each partition, or they never catch up.
+    fill_lobbies(&roles, &deployment, 800).await;
     let sale = Sale::start(&roles, &deployment).await;
     sale.wait_for_bookings(2).await;
 
     // The load balancer uses each new instance as soon as it reports that it is ready.
     let begun = Instant::now();
-    let mut starting: Vec<Process> = (0..4).map(|_| start_slow_reader(&deployment, 150)).collect();
+    let mut starting: Vec<Process> = (0..4).map(|_| start_slow_reader(&deployment, 50)).collect();
     until("the new instances to be ready", async || {
         for instance in std::mem::take(&mut starting) {
             if instance.readiness().await.is_some_and(|readiness| readiness["ready"] == true) {
