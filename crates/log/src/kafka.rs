@@ -23,7 +23,7 @@ mod topic;
 mod watermarks;
 mod work_group;
 
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -192,6 +192,7 @@ pub struct KafkaLog {
     /// The producers. Partition `p` always uses number `p % producers.len()`, so that its older records are
     /// sent before the record that starts a new tenure.
     producers: Vec<Mutex<Option<PartitionProducer>>>,
+    producers_started: Once,
     readers: Arc<Readers>,
     metadata_client: Arc<CachedClient<BaseConsumer<BrokerHealth>>>,
     watermarks: Arc<Watermarks>,
@@ -213,7 +214,15 @@ impl KafkaLog {
         let (config, metadata) = (Arc::new(config), Arc::default());
         let watermarks = Watermarks::new(Arc::clone(&config), broker_health.clone(), Arc::clone(&metadata));
         let readers = Readers::new(Arc::clone(&config), broker_health.clone(), Arc::clone(&watermarks));
-        Ok(Self { config, broker_health, producers, readers, metadata_client: metadata, watermarks })
+        Ok(Self {
+            config,
+            broker_health,
+            producers,
+            producers_started: Once::new(),
+            readers,
+            metadata_client: metadata,
+            watermarks,
+        })
     }
 
     /// A client for checking the topic that shares this log's metadata connections.
@@ -223,6 +232,15 @@ impl KafkaLog {
             self.broker_health.clone(),
             Arc::clone(&self.metadata_client),
         )
+    }
+
+    /// Starts every producer, also those of other instances' partitions. Partitions move when a broker is lost, and a
+    /// producer that starts only then can wait 30 seconds for its producer id.
+    fn start_producers(&self) {
+        for slot in &self.producers {
+            // An append to this slot tries again, and reports the error.
+            let _ = self.producer(&mut slot.lock());
+        }
     }
 
     /// Returns the producer stored in `slot`, first starting a new one if it is missing, failed or outdated.
@@ -249,6 +267,7 @@ impl Log for KafkaLog {
             let error = AppendError::Terminal(format!("there is no partition {partition}"));
             return reports(failure_reports(partition, &records, &error));
         }
+        self.producers_started.call_once(|| self.start_producers());
         let slot = &self.producers[partition as usize % self.producers.len()];
         // Hold the lock until the records are queued, so that the producer is not replaced as idle meanwhile.
         let mut slot = slot.lock();
@@ -307,4 +326,23 @@ fn failure_reports(partition: Partition, records: &[Record], error: &AppendError
 /// Converts a partition number to Kafka's signed type.
 fn kafka_partition(partition: Partition) -> i32 {
     i32::try_from(partition).unwrap_or(i32::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use super::*;
+
+    #[test]
+    fn the_first_append_starts_the_producers_of_all_partitions() {
+        let silent_broker = TcpListener::bind("127.0.0.1:0").unwrap();
+        let config = KafkaConfig::new(&silent_broker.local_addr().unwrap().to_string());
+        let log = KafkaLog::new(KafkaConfig { producers: 2, ..config }).unwrap();
+        let started = || log.producers.iter().filter(|slot| slot.lock().is_some()).count();
+        assert_eq!(started(), 0);
+
+        log.append(0, Vec::new(), &(Arc::new(|_| {}) as ReportSink));
+        assert_eq!(started(), 2);
+    }
 }

@@ -1,6 +1,6 @@
 //! A machine is lost during a sale: its process is paused, or its packets are dropped, so it closes no connection.
 //!
-//! `docs/operate/outages.md` publishes the pauses that the trial prints.
+//! `benches/README.md` publishes the pauses that the trial prints.
 
 mod brokers;
 mod deployment;
