@@ -104,6 +104,11 @@ pub(crate) mod history {
     pub fn sums(amount: Option<&usher_events::plan::Money>) -> crate::history::CurrencyTotals {
         crate::history::currency_totals(amount)
     }
+
+    #[deprecated(note = "moved to `usher_events::rehearsal::is_rehearsal`")]
+    pub fn is_rehearsal(opening: &str, title: &str) -> bool {
+        usher_events::rehearsal::is_rehearsal(opening, title)
+    }
 }
 
 pub(crate) mod published_heads {

@@ -22,7 +22,6 @@ use usher_events::event::{DrawHeld, Event, OpeningScheduled, PolicyChanged, Refu
 use usher_events::ids::{ActorHeader, Hash, OpeningId, Ticket};
 use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
-pub use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
 use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;

@@ -16,10 +16,11 @@ mod visitors;
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::Timestamp;
 
 pub use crate::deprecated::tables::*;
-use crate::history::{History, is_rehearsal};
+use crate::history::History;
 use crate::validation::ValidRecord;
 
 /// The data type of a column. Every column is nullable.

@@ -9,11 +9,11 @@ use serde::Serialize;
 use usher_events::event::{Event, HallChanged, ShowingChanged};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::Showing;
+use usher_events::rehearsal::is_rehearsal;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use super::sale::SaleState;
-use crate::history::is_rehearsal;
 
 /// The end time used for a booking that was not cancelled.
 const OPEN_ENDED_BOOKING_TIME: Timestamp = Timestamp(i64::MAX);

@@ -6,9 +6,9 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use tracing::warn;
-use usher_audit::history::is_rehearsal;
 use usher_events::event::Event;
 use usher_events::ids::OpeningId;
+use usher_events::rehearsal::is_rehearsal;
 use usher_shelf::{SpillError, SpillFile, SpillHandle};
 
 use super::sales::Sales;
