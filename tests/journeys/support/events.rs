@@ -85,10 +85,21 @@ impl Subscriber {
         .await;
     }
 
-    /// Waits until the topic has as many events as the log, and asserts that they are equal. The log must be idle.
+    /// Waits until the topic has all of the log's events, and asserts that it has no others. Timers may append
+    /// meanwhile, so the topic is compared with a later reading of the log.
     pub(crate) async fn assert_matches_log(&mut self, deployment: &Deployment) {
-        let logged = printed_events(&[], &deployment.environment).await;
-        self.wait_for(logged.len()).await;
-        assert_eq!(by_opening(&self.received), by_opening(&logged));
+        let earlier = printed_events(&[], &deployment.environment).await;
+        self.wait_for(earlier.len()).await;
+        for (opening, events) in by_opening(&earlier) {
+            while by_opening(&self.received).get(opening).map_or(0, Vec::len) < events.len() {
+                self.wait_for(self.received.len() + 1).await;
+            }
+        }
+        let later = printed_events(&[], &deployment.environment).await;
+        let logged = by_opening(&later);
+        for (opening, received) in by_opening(&self.received) {
+            let expected = logged.get(opening).and_then(|events| events.get(..received.len()));
+            assert_eq!(Some(&received[..]), expected, "{opening}");
+        }
     }
 }
