@@ -235,7 +235,7 @@ impl KafkaLog {
     }
 
     /// Starts every producer, also those of other instances' partitions. Partitions move when a broker is lost, and a
-    /// producer that starts only then can wait 30 seconds for its producer id.
+    /// producer that starts during that outage may be unable to send for about 30 seconds.
     fn start_producers(&self) {
         for slot in &self.producers {
             // An append to this slot tries again, and reports the error.

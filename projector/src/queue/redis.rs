@@ -336,7 +336,7 @@ impl RedisQueues {
         cached.entry(partition).or_default().extend(positions);
     }
 
-    /// Discards the cached positions of a partition's openings, which may be stale.
+    /// Discards the cached log positions of a partition's openings, because they may be stale.
     fn clear_cached_positions(&self, partition: Partition) {
         self.cached_positions.lock().remove(&partition);
     }

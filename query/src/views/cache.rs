@@ -32,7 +32,7 @@ pub(crate) struct Cached<V> {
     /// The view's position when the value was read.
     pub(crate) position: Offset,
     read_at: Instant,
-    /// How often the cache entry had been invalidated before this value was read.
+    /// The number of times that the cache entry had been invalidated when this value was read.
     change_count: u64,
 }
 

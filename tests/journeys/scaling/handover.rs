@@ -98,7 +98,7 @@ async fn scaling_from_two_to_six_to_two_instances_delays_no_command_and_costs_no
     deployment.configure(&[("USHER_LOG__PARTITIONS", "12".to_owned())]);
     let mut roles = RoleProcesses::start(&deployment, 2).await;
     wait_until_partitions_balanced(&roles, &deployment).await;
-    // The replay is slow because the log is long. Its readers must stay well faster than the sale, which adds about
+    // The replay is slow because the log is long. Its readers must stay much faster than the sale, which adds about
     // 15 records a second to each partition, or they never catch up.
     fill_lobbies(&roles, &deployment, 800).await;
     let sale = Sale::start(&roles, &deployment).await;

@@ -147,7 +147,8 @@ impl ForwardingState {
         Err(problems::owner_changed())
     }
 
-    /// Reads the body, so that the request can be tried here and then forwarded.
+    /// Reads the body into memory, so that the request can still be forwarded to the owner after this instance has
+    /// tried to handle it.
     async fn buffer_body(&self, request: Request) -> Result<Request<Bytes>, Problem> {
         // Only operators may send large bodies.
         let is_operator = matches!(self.keys.caller(request.headers()), Ok(Caller::Operator { .. }));

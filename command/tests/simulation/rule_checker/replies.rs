@@ -191,7 +191,7 @@ impl LogReplay<'_> {
                 | Command::AddShowing { .. }
         );
         rule!(!known || effect.is_some(), "the command was reported as done, but has no event in the log");
-        // A payment may be retried under any booking id, so its digest can differ.
+        // A retried confirmation may name another booking id, so its hash need not match the logged command's.
         let same = matches!(command, Command::Confirm { .. }) || effect.is_none_or(|effect| effect == digest);
         rule!(same, "the command was treated as a retry of a different command with the same id");
         Ok(())

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::record::Offset;
 
-/// The id of the tenure that starts with a takeover carrying `nonce` at `offset`.
+/// Computes a tenure's id from its takeover record: the random number in that record (`nonce`), plus its offset.
 pub fn tenure_id(nonce: u64, offset: Offset) -> u64 {
     nonce.wrapping_add(offset)
 }

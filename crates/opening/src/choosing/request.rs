@@ -37,7 +37,7 @@ impl SeatRequest<'_> {
     }
 
     fn best_at_level(&self, level: Relaxation, far: Distances<'_>) -> Option<SeatChoice> {
-        // Start with the most promising row, so that its score prunes most others.
+        // Search the row with the nearest seat first. Most other rows cannot beat its score, and are then skipped.
         let first = self.candidate_rows(level).min_by_key(|row| nearest_seat_distance(*row, level, far))?;
         let mut best = self.best_in_row(first, level, far);
         for row in self.candidate_rows(level).filter(|row| *row != first) {

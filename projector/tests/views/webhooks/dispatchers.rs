@@ -284,7 +284,7 @@ async fn webhook_pending_too_long_is_dead_lettered_even_on_server_errors() {
 
 #[tokio::test]
 async fn retry_waits_for_the_receivers_retry_after_header() {
-    // HTTP dates have whole seconds, so a date two seconds ahead leaves at least one.
+    // An HTTP date is rounded down to a whole second, so one that is two seconds ahead means a wait of at least one.
     for retry_after in [MockResponse::RetryAfterSeconds(1), MockResponse::RetryAfterDate(2)] {
         let later = move |nth, _: &str| if nth == 0 { retry_after } else { MockResponse::Status(200) };
         for shop in deliver_via_each_outbox(|| MockReceiver::new(later), fast_retry_policy()).await {

@@ -29,7 +29,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.wait_for_offsets(1).await;
     let mut reader = log.read(0, log.end(0).await.unwrap());
-    // The first read connects. Each read is then cancelled, as `select!` would do.
+    // Cancel three reads while they wait for a record, as `select!` would. The first one also opens the connection.
     for _ in 0..3 {
         let waited = tokio::time::timeout(Duration::from_millis(300), reader.next()).await;
         assert!(waited.is_err(), "{waited:?}");
