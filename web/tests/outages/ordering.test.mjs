@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Checkout } from "../../seats/checkout.js";
 import { Holds } from "../../seats/holds.js";
 import { Problem } from "../../shared/session.js";
 import { Place } from "../../waiting-room/place.js";
@@ -71,6 +72,20 @@ test("a late response from the view does not revive a hold that has expired", as
   responses[0]({ state: "live", as_of: "3.9" });
   await first;
   assert.equal(hold.state, "expired");
+});
+
+test("a payment that is confirmed while the views are down reloads the queue ticket, once", async () => {
+  const request = async (method) => {
+    if (method === "GET") throw new Problem(503);
+    return { state: "booked", as_of: "3.10" };
+  };
+  const reloads = [];
+  const page = { onTicket: (asOf) => reloads.push(asOf), showAll: () => {}, update: () => {} };
+  const checkout = new Checkout({ ...newSession(), request }, page);
+  const hold = { hold: "h", state: "live", paying: true, asOf: "3.5" };
+  await checkout.look(hold);
+  await checkout.look(hold);
+  assert.deepEqual(reloads, ["3.10"]);
 });
 
 for (const failure of ["down", "stalled"]) {
