@@ -25,6 +25,10 @@ use_prebuilt() {
   command -v micromamba >/dev/null && micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "$1=$2"
 }
 
-use_terraform() {
+# with_terraform COMMAND...: runs a command with Terraform on PATH. Datadog's provider comes from the Terraform registry,
+# or from an offline wrapper if there is one.
+with_terraform() {
+  local offline=../shared/terraform/offline
   use_prebuilt terraform 1.15.5 || echo "terraform could not be installed" >&2
+  if [[ -x $offline ]]; then "$offline" "$@"; else "$@"; fi
 }
