@@ -22,8 +22,11 @@
  */
 export function troubleNotice(symptoms) {
   const { hindrance, lastProblem, heartbeat, areViewsDown, areSeatsStale, scene } = symptoms;
+  if (hindrance?.status === 0) return "offline";
+  // After the visit there are no heartbeats to tell an outage from a lost connection, and this is true of both.
+  if (symptoms.isTicketDelayed && !heartbeat) return "ticketDelayed";
   // An answered heartbeat proves that the device is connected, whatever happens to other requests.
-  if (hindrance?.status === 0 || (lastProblem?.status === 0 && heartbeat !== "answered")) return "offline";
+  if (lastProblem?.status === 0 && heartbeat !== "answered") return "offline";
   if (heartbeat === "failed") return "interrupted";
   if (hindrance?.passing) return hindrance.kind === "too-many-joins" ? "manyJoins" : "busy";
   if (symptoms.isTicketDelayed) return "ticketDelayed";

@@ -135,7 +135,10 @@ export class Cell {
     try {
       await step?.(this);
     } catch (cause) {
-      throw new Error(`${this.name} failed, and its page shows:\n${await this.page.innerText("body")}`, { cause });
+      // The test reporter does not print an error's cause.
+      throw new Error(`${this.name} failed: ${cause}\nIts page shows:\n${await this.page.innerText("body")}`, {
+        cause,
+      });
     }
   }
 }
