@@ -180,7 +180,7 @@ export class Checkout {
     if (previousState === "expired" && holdRecord.booking) this.page.notice(null);
     if (previousState !== "unknown" && !hadBooking && holdRecord.booking) await this.#handleBookedHold(holdRecord);
     else if (holdRecord.booking) this.#loadDoorCode(holdRecord);
-    // Only the writer knows of the booking, because the views are down. It may have ended the visit.
+    // The hold is booked, but the views cannot return the booking. Reload the queue ticket: the visit may be over.
     else if (previousState !== "booked" && holdRecord.state === "booked") await this.page.onTicket(holdRecord.asOf);
     this.page.showAll();
     this.page.update();

@@ -23,7 +23,7 @@
 export function troubleNotice(symptoms) {
   const { hindrance, lastProblem, heartbeat, areViewsDown, areSeatsStale, scene } = symptoms;
   if (hindrance?.status === 0) return "offline";
-  // After the visit there are no heartbeats to tell an outage from a lost connection, and this is true of both.
+  // Heartbeats end with the visit, so the page cannot tell an outage from a lost connection. This notice fits both.
   if (symptoms.isTicketDelayed && !heartbeat) return "ticketDelayed";
   // An answered heartbeat proves that the device is connected, whatever happens to other requests.
   if (lastProblem?.status === 0 && heartbeat !== "answered") return "offline";

@@ -13,7 +13,7 @@ pub(crate) struct ServiceObserver {
     serving_since: Option<Timestamp>,
     /// When each takeover since the last tenure was sent.
     takeovers_sent_at: Vec<Timestamp>,
-    /// Since when the owner has waited for a delivery report.
+    /// When the owner started to wait for the log to acknowledge its writes, or `None` if it is not waiting.
     unreported_since: Option<Timestamp>,
     /// When each outage ended.
     pub(crate) outage_ends: Vec<Timestamp>,

@@ -1,4 +1,4 @@
-//! Logins to a Postgres that is slow to accept them.
+//! Tests the connection pool when Postgres is slow to accept a login.
 
 use std::time::Duration;
 

@@ -47,7 +47,7 @@ async fn migrations_keep_their_lock_timeout_but_have_no_statement_timeout() {
     database.remove().await;
 }
 
-/// Builds every view and the outbox from a history with every event, reads them, and clears them again.
+/// Exercises all tables: fills the views and the outbox from a log with every event type, reads them, and clears them.
 async fn use_every_table(pool: &Database) -> Vec<String> {
     let history = every_event().0;
     let (bookings, visitors) = (PostgresBookings::new(pool.clone()), PostgresHistory::new(pool.clone()));

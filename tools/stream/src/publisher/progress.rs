@@ -34,7 +34,7 @@ struct PartitionBatches {
     batches: VecDeque<Vec<OutgoingMessage>>,
 }
 
-/// The topic lacks events that it had before, and that are no longer kept.
+/// The public topic has lost committed events. The publisher has no copies of them, so it must replay the log.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct TopicIsBehind;
 
