@@ -279,11 +279,15 @@ export class CheckInRegister {
     const { id: booking, reference, due: amount } = guest;
     if (!booking || !amount) return { outcome: "already-paid", guest };
     const payment = { id: uuid(), booking, reference, amount, at: new Date(this.#shell.now()).toISOString() };
-    // Another tab of this browser may have taken the payment since the ticket was scanned.
+    // The list may have changed since the ticket was scanned, through a download or in another tab of this browser.
     await this.list.followOtherTabs();
-    const isPaid = this.list.find(reference)?.id === booking && !this.list.find(reference)?.due;
-    const pending = this.#withPendingChanges(isPaid ? { ...guest, due: undefined } : guest);
-    if (!pending.due) return { outcome: "already-paid", guest: pending, unrecorded: amount };
+    const listed = this.list.find(reference);
+    const current = this.#withPendingChanges(listed?.id === booking ? listed : guest);
+    if (current.cancelled) return { outcome: "cancelled", guest: current, unrecorded: amount };
+    if (!current.due) return { outcome: "already-paid", guest: current, unrecorded: amount };
+    // While the door is online, the server checks the amount, because the list may be older than the scan's result.
+    if (this.aloneSince && current.due.amount !== amount.amount)
+      return { outcome: "unpaid", guest: current, unrecorded: amount };
     /** @type {Verdict} */
     const paid = { outcome: "paid", guest: { ...guest, due: undefined }, paid: amount };
     if (!this.aloneSince) {

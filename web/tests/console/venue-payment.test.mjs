@@ -132,6 +132,29 @@ test("the door records no payment if the booking was meanwhile paid, changed in 
   await closeContexts(context);
 });
 
+test("the door records no payment if its list learned of a cancellation or a new price after the scan", async () => {
+  const opening = await openSale();
+  const [cancelled, reduced] = await Promise.all([
+    joinAndBook(service, opening, ["C1"]),
+    joinAndBook(service, opening, ["D1", "D2"]),
+  ]);
+  const { context, door } = await openDoor(opening, 3);
+
+  assert.equal(await scanAtDoor(door, cancelled.reference), "unpaid");
+  await service.operate("DELETE", `${opening}/bookings/${cancelled.booking}`);
+  await waitForText(door, ".in", "0 of 2");
+  assert.equal(await tap(door, "pay"), "cancelled");
+
+  assert.equal(await scanAtDoor(door, reduced.reference), "unpaid");
+  await service.operate("DELETE", `${opening}/bookings/${reduced.booking}/seats/D1`);
+  await waitForText(door, ".in", "0 of 1");
+  await door.route("**/v1/**", (route) => route.abort());
+  await door.waitForSelector(".net[data-alone=true]");
+  assert.equal(await tap(door, "pay"), "unpaid");
+  await waitForText(door, ".result", /^Payment due₩27,000.*₩54,000/);
+  await closeContexts(context);
+});
+
 test("a party that is admitted unpaid, even a few guests at a time, still owes the whole amount", async () => {
   const opening = await openSale();
   const party = await joinAndBook(service, opening, ["C1", "C2", "C3"]);
