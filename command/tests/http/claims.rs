@@ -290,6 +290,5 @@ async fn joining_with_another_visitors_ticket_does_not_count_as_their_heartbeat(
         shop.instance.send(&join_as('a', "lee")).await;
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    let early = shop.instance.send(&enter(&visitor('a'))).await.expect_problem(403, "not-your-turn");
-    assert_eq!(early["state"], "away");
+    assert_eq!(shop.instance.send(&join_as('a', "kim")).await.expect_status(200)["state"], "away");
 }

@@ -55,8 +55,9 @@ async fn an_away_visitor_is_skipped_and_regains_their_place_after_a_heartbeat() 
     instance.send(&join(&b)).await.expect_status(201);
     instance.send(&admit(1, 1)).await.expect_status(201);
     instance.send(&enter(&b)).await.expect_status(201);
-    let early = instance.send(&enter(&a)).await.expect_problem(403, "not-your-turn");
-    assert_eq!((&early["state"], &early["number"]), (&json!("away"), &json!(1)));
+    // A repeated join reads the state without counting as a heartbeat, which an attempt to enter does.
+    assert_eq!(instance.send(&join(&a)).await.expect_status(200)["state"], "away");
+    assert_eq!(instance.send(&enter(&a)).await.expect_problem(403, "not-your-turn")["number"], 1);
     instance.heartbeat_until(&a, "waiting").await;
     instance.send(&admit(2, 1)).await.expect_status(201);
     instance.send(&enter(&a)).await.expect_status(201);
