@@ -128,14 +128,22 @@ test("a door keeps its offline scans through the upgrade, and then reloads offli
   proxy.choose = (path) => !path.startsWith("/v1/") && current;
   const cachedPaths = () =>
     page.evaluate(async () => (await (await caches.open("usher-console")).keys()).map(({ url }) => url));
-  // The older worker skips the network for a few seconds after a failure.
   await waitUntil("the new worker has replaced the cached files", async () => {
-    await page.reload();
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     return !(await cachedPaths()).some((url) => url.endsWith("/desk.js"));
   });
+  // Chromium loses a navigation that arrives just as it stops the older worker, and the door's polling can keep that
+  // worker running for minutes. So the tab waits for the handover on a page outside the worker's scope.
+  const doorUrl = page.url();
+  await page.goto(`${proxy.base}/`);
+  await waitUntil("the new worker has taken over", () =>
+    page.evaluate(async () => {
+      const { installing, waiting, active } = await navigator.serviceWorker.getRegistration("/console");
+      return !installing && !waiting && active.state === "activated";
+    }),
+  );
   proxy.choose = () => null;
-  await page.reload();
+  await page.goto(doorUrl);
   await isBundled(page);
   await waitForText(page, ".net", "waiting to sync: 2");
   assert.equal(await scanAtDoor(page, before.reference), "already");
