@@ -16,7 +16,7 @@ use usher_opening::{Command, CommandResult, Refusal};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::forward::{MAX_BATCH_ITEMS, MAX_HANDOVERS};
+use super::forward::{MAX_BATCH_ITEMS, MAX_HANDOVERS, has_owner_left};
 use super::openapi::HeartbeatBatchResponse;
 use super::{SharedState, problems};
 use crate::presence::PresentVisitor;
@@ -93,7 +93,13 @@ pub(super) async fn deliver_heartbeat(
         let owner = state.writers.owner(opening);
         let outcome = match (&owner, &state.heartbeat_relay) {
             (Owner::Other(address), Some(relay)) => {
-                relay.forward_heartbeat(address.clone(), opening.clone(), headers).await?
+                match relay.forward_heartbeat(address.clone(), opening.clone(), headers).await {
+                    Ok(outcome) => outcome,
+                    Err(problem) if has_owner_left(&state.writers, opening, &owner, &problem).await => {
+                        continue;
+                    }
+                    Err(problem) => return Err(problem),
+                }
             }
             _ => record_heartbeat(&state.writers, opening, ticket).await,
         };

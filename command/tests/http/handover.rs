@@ -1,9 +1,11 @@
 //! Clients do not notice when the consumer group moves a partition.
 
+use std::pin::pin;
+
 use futures::future::join_all;
 
 use crate::http::fixtures::{heartbeat_request, join, join_requests};
-use crate::http::forwarding::start_listening_instance;
+use crate::http::forwarding::{FORWARD_TIMEOUT, instance_at, refusing_address, start_listening_instance};
 use crate::http::instance::{PARTITION_COUNT, POLLING_WAIT};
 use crate::http::requests::visitor;
 
@@ -41,6 +43,27 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
         .until("the handover", async || new.writers().owned_count() == PARTITION_COUNT as usize)
         .await;
     assert_eq!(old.send(&join(&visitor('c'))).await.expect_status(201)["number"], 603);
+}
+
+#[tokio::test]
+async fn a_request_on_its_way_to_an_owner_that_has_stopped_goes_to_the_new_owner() {
+    let log = usher_log::simulated::SimulatedLog::new(PARTITION_COUNT);
+    let (_reserved, gone) = refusing_address();
+    let old = instance_at(&log, 0, &gone, FORWARD_TIMEOUT);
+    let new = instance_at(&log, 1, "http://127.0.0.1:1", FORWARD_TIMEOUT);
+    old.own_all_partitions().await;
+    old.open().await;
+    old.send(&join(&visitor('a'))).await.expect_status(201);
+    new.wait_for_other_owner().await;
+
+    let requests = [heartbeat_request(&visitor('a')), join(&visitor('b'))];
+    let mut responses = pin!(join_all(requests.iter().map(|request| new.send(request))));
+    assert!(futures::poll!(&mut responses).is_pending());
+    old.release_partitions();
+    new.own_all_partitions().await;
+
+    let statuses: Vec<_> = responses.await.iter().map(|response| response.status).collect();
+    assert_eq!(statuses, [200, 201]);
 }
 
 #[tokio::test]

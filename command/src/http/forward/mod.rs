@@ -43,6 +43,9 @@ use client::{ChannelKey, MAX_RESPONSE_BYTES};
 const HOP_HEADER: HeaderName = HeaderName::from_static("usher-hop");
 /// How long to keep waiting for a response from a replaced owner. A live one responds within this time.
 const REPLACED_OWNER_TIMEOUT: Duration = Duration::from_secs(1);
+/// How much later than a stopping owner this instance may read the takeover. It is short, because requests to an owner
+/// that has crashed wait this long for their 503.
+const TAKEOVER_LAG: Duration = Duration::from_millis(250);
 /// The maximum number of partition handovers that a request follows before the client is told to retry.
 pub(super) const MAX_HANDOVERS: usize = 2;
 /// Headers that describe the client's connection rather than the request.
@@ -137,7 +140,11 @@ impl ForwardingState {
             let owner = Owner::Other(Arc::clone(&elsewhere.address));
             // Box the forwarding future, so that it does not enlarge the future of locally processed
             // commands.
-            let response = Box::pin(self.forward(&opening, elsewhere, &request)).await?;
+            let response = match Box::pin(self.forward(&opening, elsewhere, &request)).await {
+                Ok(response) => response,
+                Err(problem) if has_owner_left(&self.writers, &opening, &owner, &problem).await => continue,
+                Err(problem) => return Err(problem),
+            };
             // A former owner that responds with `owner-changed` has finished with the command, so a retry
             // cannot put two copies in flight.
             if !is_owner_changed(&response) || !self.writers.wait_for_handover(&opening, &owner).await {
@@ -222,6 +229,18 @@ fn traceparent(request: &Request<Bytes>) -> Option<String> {
         .get(TRACEPARENT_HEADER)
         .filter(|value| usher_trace::is_enabled() && value.len() == TRACEPARENT_BYTES)?;
     value.to_str().ok().map(str::to_owned)
+}
+
+/// Whether a request failed with `problem` because `owner` had handed the partition over and stopped listening. The
+/// request can then be sent to the new owner.
+pub(super) async fn has_owner_left(
+    writers: &Writers,
+    opening: &OpeningId,
+    owner: &Owner,
+    problem: &Problem,
+) -> bool {
+    problem.kind() == problems::owner_unreachable().kind()
+        && Box::pin(tokio::time::timeout(TAKEOVER_LAG, writers.owner_changed(opening, owner))).await.is_ok()
 }
 
 fn is_owner_changed(response: &Response<Bytes>) -> bool {
