@@ -61,7 +61,7 @@ pub(super) struct LogReader {
     pub(super) partition_count: u32,
     pub(super) excluded_records: Vec<(Partition, Offset)>,
     only_opening: Option<OpeningId>,
-    /// The extract's trailer, which says where it ends, if the log is an extract.
+    /// The trailer that says where an extract ends. `None` if the log is not an extract.
     extract_trailer: Option<Trailer>,
     record_reader: RecordReader,
     /// The end of the log (`Ok`) or a read error that followed the last batch, to be returned by the next

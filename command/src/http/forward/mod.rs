@@ -43,8 +43,8 @@ use client::{ChannelKey, MAX_RESPONSE_BYTES};
 const HOP_HEADER: HeaderName = HeaderName::from_static("usher-hop");
 /// How long to keep waiting for a response from a replaced owner. A live one responds within this time.
 const REPLACED_OWNER_TIMEOUT: Duration = Duration::from_secs(1);
-/// How much later than a stopping owner this instance may read the takeover. It is short, because requests to an owner
-/// that has crashed wait this long for their 503.
+/// How long to wait for news of a new owner when the current one is unreachable. A stopping owner can close its port
+/// before this instance reads the takeover. Keep it short: if the owner has crashed, the 503 is delayed by this time.
 const TAKEOVER_LAG: Duration = Duration::from_millis(250);
 /// The maximum number of partition handovers that a request follows before the client is told to retry.
 pub(super) const MAX_HANDOVERS: usize = 2;

@@ -19,7 +19,7 @@ const INDEX_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Where one of a draw's lists is stored.
 enum ListLocation {
-    /// In Redis, with its length, which is 0 until the list is published.
+    /// In Redis. The number is the list's length, which is 0 until the list is published.
     Redis(usize),
     /// In Postgres, because the opening has closed. The string is the checkpoint that identifies its archive.
     Archive(String),

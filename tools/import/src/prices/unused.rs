@@ -17,7 +17,7 @@ use crate::remarks;
 const COMMENTS: &str = "comments";
 /// The start of a value of `--ignore-column` that ignores a line, such as `line:7`.
 const LINE_PREFIX: &str = "line:";
-/// A line with more words than this says more than the currency or the unit.
+/// The maximum number of words in a line that only declares the currency or the unit of the prices.
 const MAX_DECLARATION_WORDS: usize = 5;
 
 /// Headings of columns that only describe a category, and can be ignored.
