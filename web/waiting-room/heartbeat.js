@@ -9,12 +9,21 @@ const RETRY_DELAY_MS = 5_000;
 const NEAR_DEADLINE_MS = 30_000;
 const NEAR_DEADLINE_GAP_MS = 10_000;
 
+/** @typedef {"answered" | "failed" | "offline" | null} HeartbeatOutcome */
+
+/** @param {Problem} problem @returns {HeartbeatOutcome} */
+function outcomeOf(problem) {
+  // A silent server also sends no response, so blame the connection only if the browser knows that it has none.
+  if (problem.status === 0 && globalThis.navigator?.onLine === false) return "offline";
+  return problem.passing ? "failed" : "answered";
+}
+
 export class Heartbeat {
   #wakeController = new AbortController();
   #nextHeartbeatAt = Infinity;
   #isFirstHeartbeat = true;
   #isStopped = false;
-  /** The last heartbeat's outcome; null without a live queue ticket. @type {"answered" | "failed" | null} */
+  /** The last heartbeat's outcome; null without a live queue ticket. @type {HeartbeatOutcome} */
   outcome = null;
 
   /**
@@ -69,7 +78,7 @@ export class Heartbeat {
     return Math.max(Date.parse(deadline) - NEAR_DEADLINE_MS - this.session.now(), NEAR_DEADLINE_GAP_MS);
   }
 
-  /** @param {Heartbeat["outcome"]} outcome */
+  /** @param {HeartbeatOutcome} outcome */
   #report(outcome) {
     if (outcome === this.outcome) return;
     this.outcome = outcome;
@@ -95,7 +104,7 @@ export class Heartbeat {
       return nextInS * 1_000 * share;
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      this.#report(problem.passing ? "failed" : "answered");
+      this.#report(outcomeOf(problem));
       if (problem.status === 410) await place.noteState(problem.document.state, problem.document.as_of);
       if (problem.status === 404) await place.noteUnknown();
       return Math.max((problem.retryAfterS ?? 0) * 1_000, RETRY_DELAY_MS);

@@ -8,7 +8,7 @@
  * @typedef {object} Symptoms
  * @property {Failure} hindrance Why the visitor's current action is being retried.
  * @property {Failure} lastProblem The last failure of any other request, until one succeeds.
- * @property {"answered" | "failed" | null} heartbeat The last heartbeat's outcome; null without a live queue ticket.
+ * @property {import("./heartbeat.js").HeartbeatOutcome} heartbeat Null without a live queue ticket.
  * @property {boolean} areViewsDown
  * @property {boolean} areSeatsStale
  * @property {boolean} isTicketDelayed Whether a booking is confirmed, but its admission ticket cannot be loaded.
@@ -22,7 +22,7 @@
  */
 export function troubleNotice(symptoms) {
   const { hindrance, lastProblem, heartbeat, areViewsDown, areSeatsStale, scene } = symptoms;
-  if (hindrance?.status === 0) return "offline";
+  if (hindrance?.status === 0 || heartbeat === "offline") return "offline";
   // Heartbeats end with the visit, so the page cannot tell an outage from a lost connection. This notice fits both.
   if (symptoms.isTicketDelayed && !heartbeat) return "ticketDelayed";
   // An answered heartbeat proves that the device is connected, whatever happens to other requests.

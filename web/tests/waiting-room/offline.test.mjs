@@ -1,0 +1,42 @@
+// Tests whom the page blames when a heartbeat is the first request to get no response.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { DESKTOP, Service, done, launch, open, scene, visitor } from "../service.mjs";
+
+let service;
+let browser;
+before(async () => {
+  [service, browser] = [await Service.start(), await launch()];
+});
+after(async () => {
+  await browser.close();
+  await service.stop();
+});
+
+/** Joins a lobby, stalls every read, lets `fail` break the heartbeats, and returns the first notice. */
+async function firstNotice(fail) {
+  const opening = await service.schedule({ opensInS: 600 });
+  const context = await visitor(browser, DESKTOP);
+  const page = await open(context, `${service.base}/openings/${opening}`);
+  await scene(page, "before");
+  await Promise.all([page.waitForResponse(/\/presence$/), page.click("#main-action")]);
+  await scene(page, "lobby");
+  await page.route("**/v1/**", (route) => route.request().method() === "GET" || route.fallback());
+  await fail(page, context);
+  const notice = await page.locator("#trouble:not([hidden])").textContent();
+  await done(context);
+  return notice;
+}
+
+test("a visitor whose device goes offline is told of the lost connection, not of an outage", async () => {
+  assert.match(await firstNotice((_, context) => context.setOffline(true)), /^No connection/);
+});
+
+test("a visitor who is online and whose heartbeat gets no response is told of an outage", async () => {
+  const notice = await firstNotice(async (page) => {
+    await page.route("**/presence", (route) => route.abort());
+    await page.evaluate(() => dispatchEvent(new Event("online")));
+  });
+  assert.match(notice, /^The service is interrupted/);
+});
