@@ -62,7 +62,7 @@ pub(crate) fn free_address() -> SocketAddr {
     ([127, 0, 0, 1], free_port()).into()
 }
 
-/// Starts this benchmark program as an HTTP server in the role `name`, and waits until it is ready.
+/// Starts a copy of this benchmark program that runs the HTTP server called `name`, and waits until it is ready.
 pub(crate) fn start_child_server(name: &str) -> (ChildGuard, SocketAddr) {
     let address = free_address();
     let process = ChildGuard::spawn(&mut child_command(name, address));

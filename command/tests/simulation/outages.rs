@@ -1,4 +1,5 @@
-//! Observes from outside when a process could not serve for more than ten seconds.
+//! Detects outages in the simulation: times when a process could not serve commands for more than ten seconds. It
+//! watches the process's behaviour instead of relying on the writer's own outage detection.
 
 use usher_events::time::Timestamp;
 use usher_log::record::Record;

@@ -1,4 +1,5 @@
-//! Embeds and applies the files of `migrations/`. It avoids `sqlx::migrate!`, which would compile sqlx twice.
+//! Embeds the SQL files of `migrations/` in the binary, and applies them. It does not use `sqlx::migrate!`, because
+//! Cargo would then build sqlx a second time, as a dependency of that macro.
 
 use std::sync::LazyLock;
 use std::time::Duration;

@@ -44,7 +44,8 @@ impl Skips {
         self.rounds.get(&at).is_some_and(|round| *round > newest_offer)
     }
 
-    /// Whether admissions skip every present visitor. `present_count` is the number of present visitors.
+    /// Whether nobody can be admitted, because each of the `present_count` visitors who are present was requeued after
+    /// the round `newest_offer`, and has therefore seen every seat on offer.
     pub(super) fn pass_over_all(&self, present_count: u32, newest_offer: Round) -> bool {
         self.present.len() == present_count as usize
             && self.present.first().is_none_or(|(oldest, _)| *oldest > newest_offer)
