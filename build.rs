@@ -1,12 +1,124 @@
-//! Rebuilds when anything under `web/` changes. Cargo tracks the files that are already embedded, but would
-//! not notice a new one.
+//! Prepares the files in `web/` for `src/pages/embedded.rs`: rewrites their URLs, then bundles, strips and compresses
+//! them. Brotli's best quality takes seconds in an unoptimised build, which no start or request should wait for.
 
-fn main() -> std::io::Result<()> {
-    for entry in std::fs::read_dir("web")? {
-        let path = entry?.path();
-        if !path.ends_with("tests") {
-            println!("cargo::rerun-if-changed={}", path.display());
+#[path = "src/pages/bundle.rs"]
+mod bundle;
+#[path = "src/pages/strip.rs"]
+mod strip;
+#[path = "src/pages/urls.rs"]
+mod urls;
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+use brotli::enc::BrotliEncoderParams;
+
+/// The folders of `web/`, except its tests.
+const FOLDERS: [&str; 7] = ["console", "languages", "openings", "qr", "seats", "shared", "waiting-room"];
+/// The scripts that the pages start with or import on demand.
+const ENTRY_SCRIPTS: [&str; 4] =
+    ["console/console.js", "openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
+const BROTLI_QUALITY: i32 = 11;
+
+/// The text of each file by its name. The order is fixed, so that equal sources get the same version hash.
+type Files = BTreeMap<String, String>;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let mut sources = Files::new();
+    for folder in FOLDERS {
+        println!("cargo::rerun-if-changed=web/{folder}");
+        read_folder(folder, &mut sources)?;
+    }
+    let url_map = urls::UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), text.as_str())));
+    let mut files = Files::new();
+    for (path, text) in &sources {
+        if files.insert(urls::served_name(path, text), url_map.rewrite(path, text)).is_some() {
+            println!("cargo::error=web/{path} has the same URL as another file; rename one of them");
+        }
+    }
+    let mut bundles = Files::new();
+    for entry in ENTRY_SCRIPTS {
+        match bundle::bundle(entry, &|name| files.get(name).map(String::as_str)) {
+            Ok(text) => _ = bundles.insert(entry.to_owned(), text),
+            Err(error) => println!("cargo::error={error}"),
+        }
+    }
+
+    // Only the files that a crowd downloads are worth the build time. The server compresses the others.
+    let is_for_visitors = |name: &str| !name.starts_with("console/");
+    let out_dir = PathBuf::from(env::var("OUT_DIR")?);
+    write_table(&out_dir.join("bundles"), &bundles, is_for_visitors)?;
+    write_table(&out_dir.join("files"), &files, |name| {
+        is_for_visitors(name) && (name.ends_with(".css") || name.starts_with("languages/"))
+    })?;
+    Ok(())
+}
+
+/// Adds the files in `folder` and its subfolders to `sources`, each under its path relative to `web/`.
+fn read_folder(folder: &str, sources: &mut Files) -> io::Result<()> {
+    for entry in fs::read_dir(Path::new("web").join(folder))? {
+        let entry = entry?;
+        let path = format!("{folder}/{}", entry.file_name().display());
+        // Editors keep their locks and backups in hidden files.
+        if path.contains("/.") {
+            continue;
+        }
+        if entry.path().is_dir() {
+            read_folder(&path, sources)?;
+        } else if content_type(&path).is_some() {
+            sources.insert(path, fs::read_to_string(entry.path())?);
         }
     }
     Ok(())
+}
+
+/// The name of the constant in `src/pages/embedded.rs` that holds a file's content type.
+fn content_type(name: &str) -> Option<&'static str> {
+    match name.rsplit('.').next()? {
+        "html" => Some("HTML_CONTENT_TYPE"),
+        "css" => Some("CSS_CONTENT_TYPE"),
+        "js" => Some("JS_CONTENT_TYPE"),
+        "svg" => Some("SVG_CONTENT_TYPE"),
+        _ => None,
+    }
+}
+
+/// Writes the served form of `files` into `folder`, and `table.rs`, a slice of `EmbeddedFile` that includes them.
+fn write_table(folder: &Path, files: &Files, precompress: impl Fn(&str) -> bool) -> io::Result<()> {
+    let mut rows = String::new();
+    for (name, source) in files {
+        let is_code = name.ends_with(".js") || name.ends_with(".css");
+        let text = if is_code { &strip::strip(source) } else { source };
+        let path = folder.join(name);
+        fs::create_dir_all(path.parent().unwrap_or(folder))?;
+        fs::write(path, text)?;
+        let brotli = if precompress(name) {
+            let compressed_name = format!("{name}.{BROTLI_QUALITY}.br");
+            write_brotli(&folder.join(&compressed_name), text.as_bytes())?;
+            format!("Some(include_bytes!({compressed_name:?}))")
+        } else {
+            "None".to_owned()
+        };
+        let content_type = content_type(name).unwrap_or_default();
+        rows += &format!(
+            "EmbeddedFile {{ name: {name:?}, content_type: {content_type}, text: include_str!({name:?}), \
+             brotli: {brotli} }},\n"
+        );
+    }
+    fs::write(folder.join("table.rs"), format!("&[\n{rows}]\n"))
+}
+
+/// Compresses `plain` into `path`, unless an earlier build already has, so that editing one file stays quick.
+fn write_brotli(path: &Path, mut plain: &[u8]) -> io::Result<()> {
+    let mut previous = Vec::new();
+    let decoded =
+        fs::File::open(path).and_then(|mut file| brotli::BrotliDecompress(&mut file, &mut previous));
+    if decoded.is_ok() && previous == plain {
+        return Ok(());
+    }
+    let parameters =
+        BrotliEncoderParams { quality: BROTLI_QUALITY, size_hint: plain.len(), ..Default::default() };
+    brotli::BrotliCompress(&mut plain, &mut fs::File::create(path)?, &parameters).map(drop)
 }

@@ -1,27 +1,31 @@
-//! Serves the pages in `web/`, which are compiled into the binary. They need no build step and load no
-//! external code.
+//! Serves the pages in `web/`, which are compiled into the binary and load no external code.
 
+mod embedded;
+
+// These belong to `build.rs`. They are declared here too, because Cargo runs no tests of a build script.
+#[cfg(test)]
 mod bundle;
+#[cfg(test)]
+mod strip;
+#[cfg(test)]
 mod urls;
 
-use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
 
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Path;
-use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use axum::routing::get;
+use axum::routing::{MethodRouter, get};
 use bytes::Bytes;
-use include_dir::{Dir, include_dir};
 use maud::html;
 use usher_config::Pages;
-use usher_http::compressed::GzipCache;
 use usher_http::etag;
+use usher_http::internal::StaticBody;
 use usher_http::problem::Problem;
 
-use self::urls::UrlMap;
+use self::embedded::{EmbeddedFile, HTML_CONTENT_TYPE, JS_CONTENT_TYPE};
 
 /// The pages' Content Security Policy: scripts and styles only from this origin, posters over HTTPS, nothing
 /// inline, and no framing. The only script URLs that a page creates are its workers, for notifications and
@@ -33,13 +37,10 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; st
 const CACHE_REVALIDATE: &str = "public, max-age=0, must-revalidate";
 const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
-/// A served file with its content type and ETag.
 struct StaticFile {
-    name: String,
+    name: &'static str,
     content_type: &'static str,
-    text: Cow<'static, str>,
-    etag: HeaderValue,
-    gzip_cache: GzipCache,
+    body: StaticBody,
 }
 
 /// The URL path of the organiser's logo.
@@ -51,90 +52,33 @@ const CONSOLE_RELOAD_SCRIPT: &str = "console/reload.js";
 const DOOR_WORKER_SCRIPT: &str = "console/door-worker.js";
 const TICKET_WORKER_SCRIPT: &str = "seats/ticket-worker.js";
 const PERMISSIONS_POLICY: HeaderName = HeaderName::from_static("permissions-policy");
-const HTML_CONTENT_TYPE: &str = "text/html; charset=utf-8";
-const CSS_CONTENT_TYPE: &str = "text/css; charset=utf-8";
-const JS_CONTENT_TYPE: &str = "text/javascript; charset=utf-8";
 
-/// The folders of `web/`, except its tests.
-static WEB_FOLDERS: [(&str, Dir<'_>); 7] = [
-    ("console", include_dir!("$CARGO_MANIFEST_DIR/web/console")),
-    ("languages", include_dir!("$CARGO_MANIFEST_DIR/web/languages")),
-    ("openings", include_dir!("$CARGO_MANIFEST_DIR/web/openings")),
-    ("qr", include_dir!("$CARGO_MANIFEST_DIR/web/qr")),
-    ("seats", include_dir!("$CARGO_MANIFEST_DIR/web/seats")),
-    ("shared", include_dir!("$CARGO_MANIFEST_DIR/web/shared")),
-    ("waiting-room", include_dir!("$CARGO_MANIFEST_DIR/web/waiting-room")),
-];
+static STATIC_FILES: LazyLock<Vec<StaticFile>> =
+    LazyLock::new(|| embedded::FILES.iter().map(StaticFile::embedded).collect());
 
-/// The embedded files of `web/`, each named by its URL below `/web/` rather than by its source path.
-static STATIC_FILES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
-    let sources: Vec<_> = WEB_FOLDERS.iter().flat_map(|(folder, dir)| source_files(folder, dir)).collect();
-    let urls = UrlMap::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
-    let served = |path: &str, text: &'static str| {
-        let kind = match path.rsplit('.').next()? {
-            "html" => HTML_CONTENT_TYPE,
-            "css" => CSS_CONTENT_TYPE,
-            "js" => JS_CONTENT_TYPE,
-            "svg" => "image/svg+xml",
-            _ => return None,
-        };
-        let rewritten = urls.rewrite(path, text);
-        let body = if rewritten == text { Cow::Borrowed(text) } else { Cow::Owned(rewritten) };
-        Some(StaticFile::new(&urls::served_name(path, text), kind, body))
-    };
-    sources.iter().filter_map(|(path, text)| served(path, text)).collect()
-});
-
-fn source_text(name: &str) -> Option<&'static str> {
-    StaticFile::find(name).map(|file| &*file.text)
-}
-
-/// The text files in `dir` and its subfolders, each with its path relative to `web/`.
-fn source_files(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
-    let files = dir
-        .files()
-        .filter_map(|file| Some((format!("{folder}/{}", file.path().to_str()?), file.contents_utf8()?)));
-    files.chain(dir.dirs().flat_map(|subfolder| source_files(folder, subfolder))).collect()
-}
-
-/// The scripts that the pages start with or import on demand.
-const ENTRY_SCRIPTS: [&str; 4] =
-    [CONSOLE_SCRIPT, "openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
-
-/// Each entry script bundled with its imports. Under `/web/v-{hash}/` the bundle is served at the entry
-/// script's URL, so that a release without bundles can still answer that URL with a working script.
-static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> = LazyLock::new(|| {
-    let bundled = |entry| match bundle::bundle(entry, &source_text) {
-        Ok(text) => Some(StaticFile::new(entry, JS_CONTENT_TYPE, text)),
-        Err(error) => {
-            tracing::warn!(entry, %error, "failed to bundle a script");
-            None
-        }
-    };
-    ENTRY_SCRIPTS.into_iter().filter_map(bundled).collect()
-});
+/// Under `/web/v-{hash}/` a bundle is served at its entry script's URL, so that a release without bundles can
+/// still answer that URL with a working script.
+static SCRIPT_BUNDLES: LazyLock<Vec<StaticFile>> =
+    LazyLock::new(|| embedded::BUNDLES.iter().map(StaticFile::embedded).collect());
 
 /// The URL segment `v-{hash}`, with a hash of all static files. Pages load their files from
 /// `/web/v-{hash}/`, which relative imports inherit.
 static ASSET_VERSION: LazyLock<String> = LazyLock::new(|| {
     let files = STATIC_FILES.iter().chain(SCRIPT_BUNDLES.iter());
-    let all: Vec<u8> = files.flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
+    let all: Vec<u8> =
+        files.flat_map(|file| [file.name.as_bytes(), file.body.etag().as_bytes()].concat()).collect();
     let hash = etag::strong(&all);
     let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
     format!("v-{}", hash.take(16).collect::<String>())
 });
 
 impl StaticFile {
-    fn new(name: &str, content_type: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
-        let text = text.into();
-        // The ETag is weak, because the file is also served compressed.
-        Self {
-            name: name.to_owned(),
-            content_type,
-            etag: etag::weak(text.as_bytes()),
-            text,
-            gzip_cache: GzipCache::default(),
+    fn embedded(file: &EmbeddedFile) -> Self {
+        let mut body = StaticBody::new(Bytes::from_static(file.text.as_bytes()));
+        if let Some(compressed) = file.brotli {
+            body = body.with_brotli(Bytes::from_static(compressed));
         }
+        Self { name: file.name, content_type: file.content_type, body }
     }
 
     fn find(name: &str) -> Option<&'static Self> {
@@ -144,8 +88,8 @@ impl StaticFile {
 
 /// Renders an HTML page: adds the version to its URLs, and fills in the organiser's branding and
 /// site URLs from the settings.
-fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
-    let source = source_text(name).unwrap_or_default();
+fn render_page(name: &str, settings: &Pages) -> String {
+    let source = embedded::text(name).unwrap_or_default();
     let mut text = source.replace("=\"/web/", &format!("=\"/web/{}/", *ASSET_VERSION));
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
@@ -160,50 +104,49 @@ fn render_page(name: &'static str, settings: &Pages) -> StaticFile {
         let meta = |value: &str| html! { meta name={ "usher-" (name) } content=(value); }.into_string();
         text = text.replace(&meta(""), &meta(value));
     }
-    StaticFile::new(name, HTML_CONTENT_TYPE, text)
+    text
+}
+
+/// Serves a file whose text depends on the settings.
+fn configured_file(name: &'static str, content_type: &'static str, text: String) -> MethodRouter {
+    let file = Arc::new(StaticFile { name, content_type, body: StaticBody::new(text.into()) });
+    get(move |headers: HeaderMap| async move { send_file(&file, &headers).await })
 }
 
 /// Builds the routes that serve the pages.
 pub(crate) fn router(settings: &Pages) -> Router {
-    let list = Arc::new(render_page("openings/openings.html", settings));
-    let room = Arc::new(render_page("waiting-room/waiting-room.html", settings));
-    let room = get(move |headers: HeaderMap| async move { send_file(&room, &headers) });
-    let console = Arc::new(render_page(CONSOLE_PAGE, settings));
-    let console = get(move |headers: HeaderMap| async move { send_file(&console, &headers) });
+    let page = |name| configured_file(name, HTML_CONTENT_TYPE, render_page(name, settings));
+    let room = page("waiting-room/waiting-room.html");
+    let console = page(CONSOLE_PAGE);
     // Ignore errors, because settings validation has already checked that the logo is readable.
     let logo = settings.logo().ok().flatten().map_or_else(Router::new, |(content_type, picture)| {
-        let (etag, picture) = (etag::weak(&picture), Bytes::from(picture));
+        let etag = etag::weak(&picture);
+        let picture = Bytes::from(picture);
         let handler = get(move || async move {
-            with_page_headers(Body::from(picture).into_response(), content_type, &etag)
+            with_page_headers(([(header::ETAG, etag)], Body::from(picture)).into_response(), content_type)
         });
         Router::new().route(LOGO_PATH, handler)
     });
+    // The QR reader is not stripped, because its comments include its licence.
     let configured_routes = settings.qr_scripts().into_iter().fold(logo, |router, (name, text)| {
-        let file = Arc::new(StaticFile::new(name, JS_CONTENT_TYPE, text));
-        router.route(
-            &format!("/web/qr/{name}"),
-            get(move |headers: HeaderMap| async move { send_file(&file, &headers) }),
-        )
+        router.route(&format!("/web/qr/{name}"), configured_file(name, JS_CONTENT_TYPE, text))
     });
     configured_routes
-        .route("/", get(move |headers: HeaderMap| async move { send_file(&list, &headers) }))
+        .route("/", page("openings/openings.html"))
         .route("/console", console.clone())
         .route("/console/", console)
         .route("/openings/{opening}", room.clone())
         // Also accept a trailing slash, which copied links often have.
         .route("/openings/{opening}/", room)
-        .route(
-            "/web/{*file}",
-            get(|Path(name): Path<String>, headers: HeaderMap| async move { send_asset(&name, &headers) }),
-        )
+        .route("/web/{*file}", get(send_asset))
 }
 
 /// Serves a file under `/web/`. During a rolling release, a page from another release requests its own
 /// version. It gets this release's file, but not as immutable, so that no cache stores it under the wrong
 /// hash.
-fn send_asset(path: &str, headers: &HeaderMap) -> Response {
+async fn send_asset(Path(path): Path<String>, headers: HeaderMap) -> Result<Response, Problem> {
     let (version, name) =
-        path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
+        path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", &path));
     let is_console_script =
         name != DOOR_WORKER_SCRIPT && name.strip_prefix("console/").is_some_and(|file| file.ends_with(".js"));
     let bundle = SCRIPT_BUNDLES.iter().find(|bundle| bundle.name == name);
@@ -212,31 +155,17 @@ fn send_asset(path: &str, headers: &HeaderMap) -> Response {
     } else {
         bundle.filter(|_| !version.is_empty()).or_else(|| StaticFile::find(name))
     };
-    let Some(file) = file else {
-        return Problem::not_found("there is no such page").into_response();
-    };
-    let mut response = send_file(file, headers);
+    let file = file.ok_or_else(|| Problem::not_found("there is no such page"))?;
+    let mut response = send_file(file, &headers).await?;
     if version == *ASSET_VERSION {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_IMMUTABLE));
     }
-    response
+    Ok(response)
 }
 
-fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
-    let known = etag::matches(headers, &file.etag);
-    let mut response = Response::new(Body::empty());
-    if known {
-        *response.status_mut() = StatusCode::NOT_MODIFIED;
-    } else {
-        let text = match &file.text {
-            Cow::Borrowed(text) => Bytes::from_static(text.as_bytes()),
-            Cow::Owned(text) => Bytes::copy_from_slice(text.as_bytes()),
-        };
-        let body = file.gzip_cache.negotiate(headers, &text, response.headers_mut());
-        *response.body_mut() = Body::from(body);
-    }
-    let response = with_page_headers(response, file.content_type, &file.etag);
-    match &*file.name {
+async fn send_file(file: &StaticFile, headers: &HeaderMap) -> Result<Response, Problem> {
+    let response = with_page_headers(file.body.respond(headers).await?, file.content_type);
+    Ok(match file.name {
         // The console's door page scans tickets with the camera.
         CONSOLE_PAGE => {
             ([(PERMISSIONS_POLICY, "camera=(self), geolocation=(), microphone=()")], response).into_response()
@@ -246,12 +175,11 @@ fn send_file(file: &StaticFile, headers: &HeaderMap) -> Response {
         DOOR_WORKER_SCRIPT => ([("service-worker-allowed", "/console")], response).into_response(),
         TICKET_WORKER_SCRIPT => ([("service-worker-allowed", "/openings/")], response).into_response(),
         _ => response,
-    }
+    })
 }
 
-fn with_page_headers(mut response: Response, content_type: &'static str, etag: &HeaderValue) -> Response {
+fn with_page_headers(mut response: Response, content_type: &'static str) -> Response {
     let response_headers = response.headers_mut();
-    response_headers.insert(header::ETAG, etag.clone());
     for (name, value) in [
         (header::CONTENT_TYPE, content_type),
         (header::CACHE_CONTROL, CACHE_REVALIDATE),
@@ -268,7 +196,7 @@ fn with_page_headers(mut response: Response, content_type: &'static str, etag: &
 
 #[cfg(test)]
 mod tests {
-    use axum::http::Request;
+    use axum::http::{Request, StatusCode};
     use tower::ServiceExt;
 
     use super::*;
@@ -309,7 +237,7 @@ mod tests {
         let request = Request::get("/web/logo").body(Body::empty()).unwrap();
         let answer = router(&settings).oneshot(request).await.unwrap();
         assert_eq!(answer.headers()[header::CONTENT_TYPE], "image/png");
-        let page = render_page("waiting-room/waiting-room.html", &settings).text;
+        let page = render_page("waiting-room/waiting-room.html", &settings);
         assert!(page.contains("<meta name=\"usher-logo\" content=\"/web/logo\">"));
         assert_eq!(get_path("/web/logo", None).await.status(), StatusCode::NOT_FOUND);
     }
@@ -323,7 +251,7 @@ mod tests {
     #[tokio::test]
     async fn pages_reference_only_files_that_are_cached_as_immutable() {
         for name in ["openings/openings.html", "waiting-room/waiting-room.html", CONSOLE_PAGE] {
-            let page = render_page(name, &Pages::default()).text;
+            let page = render_page(name, &Pages::default());
             let paths: Vec<_> =
                 quoted_strings_after(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
             assert!(paths.len() > 3, "{page}");
@@ -367,13 +295,13 @@ mod tests {
     #[test]
     fn every_referenced_file_is_embedded_and_none_is_external() {
         let known = |name: &str| STATIC_FILES.iter().any(|file| file.name == name);
-        for file in STATIC_FILES.iter() {
-            for part in quoted_strings_after(&file.text, "\"/web/").filter(|part| !part.is_empty()) {
+        for file in embedded::FILES {
+            for part in quoted_strings_after(file.text, "\"/web/").filter(|part| !part.is_empty()) {
                 assert!(known(part), "{} refers to {part}, which is not served", file.name);
             }
             let folder = file.name.split_once('/').map_or("", |(folder, _)| folder);
             for before in ["from \"./", "import(\"./"] {
-                for part in quoted_strings_after(&file.text, before) {
+                for part in quoted_strings_after(file.text, before) {
                     assert!(
                         known(&format!("{folder}/{part}")),
                         "{} imports {part}, which is not served",
@@ -381,10 +309,10 @@ mod tests {
                     );
                 }
             }
-            for part in quoted_strings_after(&file.text, "from \"../") {
+            for part in quoted_strings_after(file.text, "from \"../") {
                 assert!(known(part), "{} imports {part}, which is not served", file.name);
             }
-            let elsewhere = quoted_strings_after(&file.text, "=\"http").next().is_some()
+            let elsewhere = quoted_strings_after(file.text, "=\"http").next().is_some()
                 && file.content_type == HTML_CONTENT_TYPE;
             assert!(!elsewhere, "{} must not refer to an external URL", file.name);
         }
@@ -394,20 +322,12 @@ mod tests {
     fn configured_urls_are_html_escaped_in_the_waiting_room_page() {
         let url = "https://shop.example/pay?a=\"><script>&hold={hold}".to_owned();
         let page =
-            render_page("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() })
-                .text;
+            render_page("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() });
         let written = "content=\"https://shop.example/pay?a=&quot;&gt;&lt;script&gt;&amp;hold={hold}\"";
         assert!(
             page.contains(written) && page.contains("name=\"usher-continue-url\" content=\"\""),
             "{page}"
         );
-    }
-
-    #[test]
-    fn every_entry_script_can_be_bundled() {
-        for entry in ENTRY_SCRIPTS {
-            bundle::bundle(entry, &source_text).unwrap();
-        }
     }
 
     #[tokio::test]
@@ -421,13 +341,13 @@ mod tests {
             assert!(text.contains("class Shell") && !text.contains("\nimport "), "{path}");
         }
         for path in ["/web/console/hall.js", "/web/v-another/console/desk.js"] {
-            assert_eq!(text_at(path).await, source_text(CONSOLE_RELOAD_SCRIPT).unwrap(), "{path}");
+            assert_eq!(text_at(path).await, embedded::text(CONSOLE_RELOAD_SCRIPT).unwrap(), "{path}");
         }
     }
 
     #[test]
     fn no_page_has_inline_scripts_or_styles() {
-        for file in STATIC_FILES.iter().filter(|file| file.content_type == HTML_CONTENT_TYPE) {
+        for file in embedded::FILES.iter().filter(|file| file.content_type == HTML_CONTENT_TYPE) {
             for tag in file.text.split("<script").skip(1) {
                 assert!(tag.contains("></script>"), "{}", file.name);
             }

@@ -1,6 +1,9 @@
 //! Compresses shared responses once, for all clients that accept gzip. On a slow connection, a seating plan
 //! then arrives in a tenth of the time.
 
+mod encoding;
+pub(crate) mod static_body;
+
 use std::io::Write;
 use std::sync::OnceLock;
 
@@ -9,6 +12,8 @@ use axum::http::{HeaderMap, HeaderValue, header};
 use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+
+use self::encoding::Encoding;
 
 /// The minimum body size for compression. Smaller bodies already fit into a packet or two.
 const MIN_COMPRESSED_BYTES: usize = 2_048;
@@ -29,8 +34,9 @@ impl GzipCache {
             return body.clone();
         }
         response_headers.append(header::VARY, HeaderValue::from_static("accept-encoding"));
-        let zipped = || self.0.get_or_init(|| gzip(body).ok());
-        match accepts_gzip(request_headers).then(zipped) {
+        let zipped = || self.0.get_or_init(|| gzip(body, Compression::fast()).ok());
+        let encoding = Encoding::preferred(request_headers, &[Encoding::Gzip, Encoding::Identity]);
+        match (encoding == Encoding::Gzip).then(zipped) {
             Some(Some(zipped)) => {
                 response_headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
                 zipped.clone()
@@ -40,20 +46,10 @@ impl GzipCache {
     }
 }
 
-fn gzip(body: &[u8]) -> std::io::Result<Bytes> {
-    let mut zipped = GzEncoder::new(Vec::with_capacity(body.len() / 4), Compression::fast());
+fn gzip(body: &[u8], level: Compression) -> std::io::Result<Bytes> {
+    let mut zipped = GzEncoder::new(Vec::with_capacity(body.len() / 4), level);
     zipped.write_all(body)?;
     zipped.finish().map(Bytes::from)
-}
-
-/// Whether `Accept-Encoding` allows gzip, with a weight other than `q=0`.
-fn accepts_gzip(headers: &HeaderMap) -> bool {
-    let listed = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
-    listed.flat_map(|list| list.split(',')).any(|coding| {
-        let (name, weight) = coding.split_once(';').unwrap_or((coding, ""));
-        let refused = weight.trim().strip_prefix("q=").is_some_and(|q| q.trim().parse() == Ok(0.0_f32));
-        matches!(name.trim(), "gzip" | "*") && !refused
-    })
 }
 
 #[cfg(test)]

@@ -1,19 +1,18 @@
 //! The API reference at `/docs`: Swagger UI, served from the binary so that it works offline.
 
-use std::io::{Cursor, Read};
-use std::sync::{Arc, OnceLock};
+use std::io::{self, Cursor, Read};
+use std::sync::Arc;
 
 use axum::Router;
-use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
-use axum::response::{IntoResponse, Response};
+use axum::http::{HeaderMap, header};
 use axum::routing::{MethodRouter, get};
 use bytes::Bytes;
+use futures::FutureExt;
 use utoipa_swagger_ui_vendored::SWAGGER_UI_VENDORED;
 use zip::ZipArchive;
 use zip::result::{ZipError, ZipResult};
 
-use crate::compressed::GzipCache;
-use crate::etag;
+use crate::compressed::static_body::StaticBody;
 use crate::problem::Problem;
 
 /// The Content Security Policy of usher's pages, extended with what Swagger UI needs: icons as `data:` URLs, and
@@ -47,59 +46,34 @@ fn extract_swagger_ui(name: &str) -> ZipResult<Bytes> {
     Ok(body.into())
 }
 
-/// A file that is ready to be sent.
-struct LoadedFile {
-    body: Bytes,
-    etag: HeaderValue,
-    gzip_cache: GzipCache,
-}
-
 /// Serves the file that `load` returns. It is loaded on the first request, because most processes never get
-/// one, and off the async threads, because unpacking and compressing it would delay a sale's requests.
+/// one, and off the async threads, because unpacking it would delay a sale's requests.
 fn file(
     content_type: &'static str,
-    load: impl Fn() -> ZipResult<Bytes> + Copy + Send + Sync + 'static,
+    load: impl FnOnce() -> ZipResult<Bytes> + Send + 'static,
 ) -> MethodRouter {
-    let cell = Arc::new(OnceLock::new());
-    get(move |headers: HeaderMap| async move {
-        let respond = move || {
-            let loaded = cell.get_or_init(|| {
-                load().map(|body| LoadedFile {
-                    etag: etag::weak(&body),
-                    body,
-                    gzip_cache: GzipCache::default(),
-                })
-            });
-            loaded.as_ref().map(|file| file.respond(content_type, &headers)).map_err(Problem::internal)
-        };
-        tokio::task::spawn_blocking(respond).await.map_err(Problem::internal)?
-    })
-}
-
-impl LoadedFile {
-    fn respond(&self, content_type: &'static str, request_headers: &HeaderMap) -> Response {
-        let mut headers = HeaderMap::new();
-        headers.insert(header::ETAG, self.etag.clone());
-        for (name, value) in [
+    let loading = async move {
+        let body = tokio::task::spawn_blocking(move || load().map(StaticBody::new)).await??;
+        io::Result::Ok(body)
+    };
+    let loading = loading.map(Arc::new).boxed().shared();
+    get(move |request_headers: HeaderMap| async move {
+        let loaded = loading.await;
+        let body = Result::as_ref(&loaded).map_err(Problem::internal)?;
+        let headers = [
             (header::CONTENT_TYPE, content_type),
             (header::CACHE_CONTROL, "public, max-age=0, must-revalidate"),
             (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
             (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
-        ] {
-            headers.insert(name, HeaderValue::from_static(value));
-        }
-        if etag::matches(request_headers, &self.etag) {
-            return (StatusCode::NOT_MODIFIED, headers).into_response();
-        }
-        let body = self.gzip_cache.negotiate(request_headers, &self.body, &mut headers);
-        (headers, body).into_response()
-    }
+        ];
+        body.respond(&request_headers).await.map(|response| (headers, response))
+    })
 }
 
 #[cfg(test)]
 mod tests {
     use axum::body::Body;
-    use axum::http::Request;
+    use axum::http::{Request, StatusCode};
     use tower::ServiceExt;
 
     use super::*;

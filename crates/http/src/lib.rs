@@ -27,6 +27,12 @@ pub mod receipt;
 mod request_metrics;
 pub mod server;
 
+/// Items for the other crates of this workspace. They are unsupported, and may change in any release.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::compressed::static_body::StaticBody;
+}
+
 #[allow(deprecated)]
 pub use crate::deprecated::description;
 #[allow(deprecated)]
