@@ -2,7 +2,6 @@
 //! counts towards their latency.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -12,15 +11,12 @@ use hyper::client::conn::http1::{SendRequest, handshake};
 use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
 use tokio::io::{AsyncRead, AsyncWrite};
-use tokio::net::TcpStream;
 use tokio::sync::mpsc;
-use tokio_rustls::TlsConnector;
-use tokio_rustls::rustls::{self, CertificateError};
 use usher_events::ids::Ticket;
 use usher_http::peer::Peer;
-use usher_reach::trust;
 
 use super::address::Address;
+use super::dial::{connect_tcp, start_tls, tls_config};
 use super::rank::lowest_rank;
 use super::request::{ApiRequest, NoResponse, RequestOutcome, ResponseData, choose_seats};
 
@@ -31,7 +27,7 @@ const LOG_TARGET: &str = "usher_rehearsal::lines";
 pub(super) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long after sending a request its connection is dropped, when simulating a network failure.
-const DROP_CONNECTION_AFTER: Duration = Duration::from_millis(2);
+pub(super) const DROP_CONNECTION_AFTER: Duration = Duration::from_millis(2);
 pub(super) const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
 
 /// A request waiting to be sent. `visitor` is `None` for the rehearsal's own status poll.
@@ -53,7 +49,8 @@ pub(super) struct CompletedRequest {
     pub(super) latency: Duration,
     /// The part of the latency that was spent waiting for a connection.
     pub(super) connection_wait: Duration,
-    connection_index: usize,
+    /// The pool's connection that carried the request; `None` for a visitor's own.
+    pub(super) connection_index: Option<usize>,
 }
 
 /// The idle connections and waiting requests for one server address.
@@ -72,6 +69,7 @@ pub(super) struct ConnectionPool {
     command_pool_indexes: Vec<usize>,
     query_pool_indexes: Vec<usize>,
     connection_tasks: Vec<(usize, mpsc::Sender<PendingRequest>)>,
+    response_sender: mpsc::Sender<CompletedRequest>,
 }
 
 impl ConnectionPool {
@@ -107,9 +105,20 @@ impl ConnectionPool {
             connection_tasks.push((at, jobs));
         }
         (
-            Self { pools, command_pool_indexes: commands, query_pool_indexes: queries, connection_tasks },
+            Self {
+                pools,
+                command_pool_indexes: commands,
+                query_pool_indexes: queries,
+                connection_tasks,
+                response_sender: done,
+            },
             completed,
         )
+    }
+
+    /// Returns a sender to the receiver of completed requests, for requests that bypass the pool.
+    pub(super) fn response_sender(&self) -> mpsc::Sender<CompletedRequest> {
+        self.response_sender.clone()
     }
 
     /// Sends a request as soon as a connection is free. `turn` selects one of several instances.
@@ -123,8 +132,9 @@ impl ConnectionPool {
 
     /// Marks a completed request's connection as free, and sends the next waiting request.
     pub(super) fn release(&mut self, done: &CompletedRequest) {
-        let (at, _) = self.connection_tasks[done.connection_index];
-        self.pools[at].idle_connections.push(done.connection_index);
+        let Some(index) = done.connection_index else { return };
+        let (at, _) = self.connection_tasks[index];
+        self.pools[at].idle_connections.push(index);
         self.dispatch_waiting(at);
     }
 
@@ -149,7 +159,7 @@ impl ConnectionPool {
     }
 }
 
-type Connection = SendRequest<Full<Bytes>>;
+pub(super) type Connection = SendRequest<Full<Bytes>>;
 
 async fn run_connection(
     connection_index: usize,
@@ -174,7 +184,7 @@ async fn run_connection(
                 outcome,
                 latency: due_at.elapsed(),
                 connection_wait,
-                connection_index,
+                connection_index: Some(connection_index),
             })
             .await
             .is_err()
@@ -185,40 +195,17 @@ async fn run_connection(
 }
 
 pub(super) async fn connect(address: &Address) -> Result<Connection, NoResponse> {
-    static TLS: LazyLock<Option<TlsConnector>> =
-        LazyLock::new(|| trust::tls_client_config().ok().map(|config| Arc::new(config).into()));
     let connecting = async {
-        let stream = TcpStream::connect((address.host.as_str(), address.port)).await;
-        let stream = stream.map_err(|_| NoResponse::NoConnection)?;
-        stream.set_nodelay(true).map_err(|_| NoResponse::NoConnection)?;
-        let Some(name) = &address.tls_name else { return start_http(stream).await };
-        let connector =
-            TLS.as_ref().ok_or(NoResponse::TlsFailed("no authority is trusted: set SSL_CERT_FILE"))?;
-        match connector.connect(name.clone(), stream).await {
-            Ok(stream) => start_http(stream).await,
-            Err(error) => {
-                let tls_error = error.get_ref().and_then(|cause| cause.downcast_ref());
-                Err(tls_error.map(describe_tls_error).map_or(NoResponse::NoConnection, NoResponse::TlsFailed))
-            }
+        let stream = connect_tcp(address, None).await?;
+        match &address.tls_name {
+            Some(name) => start_http(start_tls(tls_config()?, name, stream).await?).await,
+            None => start_http(stream).await,
         }
     };
     tokio::time::timeout(CONNECT_TIMEOUT, connecting).await.unwrap_or(Err(NoResponse::NoConnection))
 }
 
-fn describe_tls_error(error: &rustls::Error) -> &'static str {
-    match error {
-        rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer) => {
-            "its certificate is from an unknown authority. To trust a private one, set SSL_CERT_FILE"
-        }
-        rustls::Error::InvalidCertificate(
-            CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
-        ) => "its certificate is for another name",
-        rustls::Error::InvalidCertificate(_) => "its certificate is invalid or has expired",
-        _ => "it does not serve HTTPS for that name on this port",
-    }
-}
-
-async fn start_http(
+pub(super) async fn start_http(
     stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
 ) -> Result<Connection, NoResponse> {
     let (sender, connection) = handshake(TokioIo::new(stream)).await.map_err(|_| NoResponse::NoConnection)?;
@@ -288,7 +275,7 @@ pub(super) fn build_http_request(api_request: ApiRequest) -> Result<Request<Full
     Ok(request)
 }
 
-async fn read_response(
+pub(super) async fn read_response(
     response: Response<Incoming>,
 ) -> Result<(hyper::http::response::Parts, Bytes), NoResponse> {
     let (head, body) = response.into_parts();
@@ -314,6 +301,8 @@ pub(super) fn parse_response(
         None => serde_json::from_slice::<ResponseData>(&body),
     }
     .unwrap_or_default();
+    // A gateway may send problem documents of its own, which must not pass for usher's.
+    data.problem.take_if(|problem| !problem.starts_with(usher_http::problem::TYPE_PREFIX));
     if status == 429 || status >= 500 {
         let seconds =
             head.headers.get(header::RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());

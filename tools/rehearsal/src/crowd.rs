@@ -2,18 +2,20 @@
 //! It uses one task and a timer heap, instead of a task for each of a hundred thousand visitors.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BinaryHeap, HashMap};
+use std::collections::{BTreeMap, BinaryHeap, HashMap, HashSet};
 use std::time::{Duration, Instant};
 
 use tokio::sync::mpsc;
 use tokio::task::AbortHandle;
 use tokio_util::sync::CancellationToken;
 
+use super::browser::{Browsers, PageUrls};
 use super::connections::{CompletedRequest, ConnectionPool, PendingRequest};
 use super::error::RehearsalError;
 use super::ledger::ResponseLedger;
-use super::listen::{StreamEvent, listen};
+use super::listen::listen;
 use super::options::Options;
+use super::page_event::PageEvent;
 use super::plan::VisitorPlan;
 use super::progress::Progress;
 use super::request::{RequestOutcome, ResponseData};
@@ -25,7 +27,7 @@ use super::visitor::{NextAction, Visitor, VisitorOutcome, VisitorSettings};
 
 /// Approximate number of visitors whose wait estimates are recorded.
 const ESTIMATE_SAMPLE_SIZE: u32 = 2_000;
-/// Maximum number of stream events waiting to be processed.
+/// Maximum number of page events waiting to be processed.
 const EVENT_CHANNEL_CAPACITY: usize = 4_096;
 /// Maximum number of responses processed in one batch.
 const MAX_RESPONSE_BATCH: usize = 256;
@@ -39,8 +41,6 @@ pub(super) struct CrowdResult {
     /// Number of visitors who had not finished when the time limit was reached.
     pub(super) unfinished_count: u64,
     pub(super) duration: Duration,
-    /// The highest number of concurrent event stream listeners.
-    pub(super) peak_listeners: usize,
 }
 
 /// A run's time limit, stop signal, progress display and memory probe.
@@ -61,10 +61,13 @@ pub(super) struct Crowd<'a> {
     wake_times: Vec<u64>,
     timers: BinaryHeap<Reverse<(u64, u32)>>,
     connections: ConnectionPool,
+    /// The fans' own connections, if they are whole visitors. Otherwise they share `connections`.
+    browsers: Option<Browsers>,
     listeners: HashMap<u32, AbortHandle>,
-    peak_listeners: usize,
+    /// The visitors whose event stream is connected.
+    streaming_visitors: HashSet<u32>,
     max_listeners: usize,
-    event_sender: mpsc::Sender<(u32, StreamEvent)>,
+    event_sender: mpsc::Sender<(u32, PageEvent)>,
     stats: RunStats,
     ledger: ResponseLedger,
     outcome_counts: BTreeMap<VisitorOutcome, u64>,
@@ -102,8 +105,8 @@ impl<'a> Crowd<'a> {
         visitors: Vec<Visitor>,
         connections: ConnectionPool,
         started_at: Instant,
-    ) -> Result<(Self, mpsc::Receiver<(u32, StreamEvent)>), RehearsalError> {
-        let (event_sender, stream_event) = mpsc::channel(EVENT_CHANNEL_CAPACITY);
+    ) -> Result<(Self, mpsc::Receiver<(u32, PageEvent)>), RehearsalError> {
+        let (event_sender, page_events) = mpsc::channel(EVENT_CHANNEL_CAPACITY);
         let crowd = Self {
             request_factory,
             started_at,
@@ -111,8 +114,9 @@ impl<'a> Crowd<'a> {
             timers: BinaryHeap::with_capacity(visitors.len() + visitors.len() / 4),
             visitors,
             connections,
+            browsers: None,
             listeners: HashMap::new(),
-            peak_listeners: 0,
+            streaming_visitors: HashSet::new(),
             max_listeners: 0,
             event_sender,
             stats: RunStats::new()?,
@@ -122,17 +126,24 @@ impl<'a> Crowd<'a> {
             sellout_detector: SelloutDetector::default(),
             timings: None,
         };
-        Ok((crowd, stream_event))
+        Ok((crowd, page_events))
     }
 
     /// Applies `options`: the limit on event streams, and the detection of a sell-out, after which visitors
     /// stop waiting.
     pub(super) fn with_options(self, options: &Options) -> Self {
         Self {
-            max_listeners: options.listeners as usize,
+            max_listeners: if options.whole_visitors { 0 } else { options.listeners as usize },
             sellout_detector: SelloutDetector::new(options),
             ..self
         }
+    }
+
+    /// Makes the fans whole visitors of the page at `urls`.
+    pub(super) fn with_browsers(self, urls: PageUrls, max_loading_pages: usize) -> Self {
+        let responses = self.connections.response_sender();
+        let browsers = Browsers::new(urls, max_loading_pages, self.event_sender.clone(), responses);
+        Self { browsers: Some(browsers), ..self }
     }
 
     /// Records every request in `timings`.
@@ -148,7 +159,7 @@ impl<'a> Crowd<'a> {
     pub(super) async fn run(
         mut self,
         mut responses: mpsc::Receiver<CompletedRequest>,
-        mut stream_event: mpsc::Receiver<(u32, StreamEvent)>,
+        mut page_events: mpsc::Receiver<(u32, PageEvent)>,
         environment: RunEnvironment<'_>,
     ) -> CrowdResult {
         for index in 0..self.visitors.len() {
@@ -180,11 +191,10 @@ impl<'a> Crowd<'a> {
             let next = self.timers.peek().map_or(next_second, |Reverse((at, _))| (*at).min(next_second));
             let wake = self.started_at + Duration::from_millis(next);
             tokio::select! {
-                count = responses.recv_many(&mut batch, MAX_RESPONSE_BATCH) => {
-                    if count == 0 { break; }
+                _ = responses.recv_many(&mut batch, MAX_RESPONSE_BATCH) => {
                     for done in batch.drain(..) { self.handle_response(done); }
                 }
-                Some((index, stream_event)) = stream_event.recv() => self.handle_stream_event(index, stream_event),
+                Some((index, event)) = page_events.recv() => self.handle_page_event(index, event),
                 () = tokio::time::sleep_until(wake.into()) => {}
                 () = stop.cancelled() => {}
             }
@@ -197,7 +207,6 @@ impl<'a> Crowd<'a> {
             ledger: self.ledger,
             outcome_counts: self.outcome_counts,
             duration: self.started_at.elapsed(),
-            peak_listeners: self.peak_listeners,
         }
     }
 
@@ -236,13 +245,21 @@ impl<'a> Crowd<'a> {
         match visitor.step(now) {
             NextAction::Send(kind) => {
                 self.wake_times[index] = NO_WAKE_TIME;
+                let mut browsers = self.browsers.as_mut().filter(|_| !visitor.is_script());
+                if let Some(browsers) = browsers.take_if(|browsers| !browsers.is_open(visitor.index)) {
+                    // The visitor is woken again when the page has loaded.
+                    return browsers.open(visitor.index, due);
+                }
                 let request = self.request_factory.visitor_request(visitor, kind);
                 let turn = index + visitor.failed_attempts as usize;
                 if let Some(timings) = &mut self.timings {
                     timings.record_sent(visitor.index, kind, due);
                 }
-                self.connections
-                    .send(PendingRequest { visitor: Some(visitor.index), request, due_at: due }, turn);
+                let pending = PendingRequest { visitor: Some(visitor.index), request, due_at: due };
+                match browsers {
+                    Some(browsers) => browsers.send(pending),
+                    None => self.connections.send(pending, turn),
+                }
             }
             NextAction::SleepUntil(at) => {
                 let at = at.max(now + 1);
@@ -253,6 +270,10 @@ impl<'a> Crowd<'a> {
             NextAction::Finished => {
                 self.wake_times[index] = NO_WAKE_TIME;
                 self.finished_count += 1;
+                if let Some(browsers) = &mut self.browsers {
+                    browsers.close(visitor.index);
+                    self.streaming_visitors.remove(&visitor.index);
+                }
                 if let Some(end) = visitor.outcome().filter(|_| !visitor.is_script()) {
                     *self.outcome_counts.entry(end).or_default() += 1;
                 }
@@ -285,6 +306,9 @@ impl<'a> Crowd<'a> {
         let Some(status) = status else { return };
         let now = self.elapsed_ms();
         self.stats.gauges = status.gauges;
+        if let Some((browsers, poll_after_ms)) = self.browsers.as_ref().zip(response.poll_after_ms) {
+            browsers.set_poll_after_ms(poll_after_ms);
+        }
         self.sellout_detector.observe_status(now, status);
         let fans = self.visitors.partition_point(|visitor| !visitor.is_script());
         let first = if self.sellout_detector.is_final() { 0 } else { fans };
@@ -309,26 +333,41 @@ impl<'a> Crowd<'a> {
                 self.event_sender.clone(),
             );
             self.listeners.insert(visitor.index, tokio::spawn(listening).abort_handle());
-            self.peak_listeners = self.peak_listeners.max(self.listeners.len());
         } else if listening && !visitor.wants_event_stream() {
             visitor.receives_events = false;
+            self.streaming_visitors.remove(&visitor.index);
             if let Some(listener) = self.listeners.remove(&visitor.index) {
                 listener.abort();
             }
         }
     }
 
-    fn handle_stream_event(&mut self, index: u32, stream_event: StreamEvent) {
-        // Ignore events that were in flight when the listener was stopped.
-        if !self.listeners.contains_key(&index) {
+    fn handle_page_event(&mut self, index: u32, event: PageEvent) {
+        // Ignore events that were in flight when the listener was stopped or the page was closed.
+        let has_page = self.browsers.as_ref().is_some_and(|browsers| browsers.is_open(index));
+        if !has_page && !self.listeners.contains_key(&index) {
             return;
         }
-        let (at, now) = (index as usize, self.elapsed_ms());
+        let at = index as usize;
+        let now = self.elapsed_ms();
         let visitor = &mut self.visitors[at];
-        match stream_event {
-            StreamEvent::Connected => visitor.receives_events = true,
-            StreamEvent::Disconnected => visitor.receives_events = false,
-            StreamEvent::Status(response) => {
+        match event {
+            PageEvent::Loaded(load) => {
+                self.stats.record_page_load(load);
+                return self.wake(at);
+            }
+            PageEvent::Fetched(outcome) => return self.stats.record_outcome(&outcome),
+            PageEvent::StreamRefused => self.stats.refused_stream_count += 1,
+            PageEvent::StreamConnected => {
+                visitor.receives_events = true;
+                self.streaming_visitors.insert(index);
+                self.stats.peak_listeners = self.stats.peak_listeners.max(self.streaming_visitors.len());
+            }
+            PageEvent::StreamDisconnected => {
+                visitor.receives_events = false;
+                self.streaming_visitors.remove(&index);
+            }
+            PageEvent::Status(response) => {
                 self.stats.stream_event_count += 1;
                 visitor.handle_status(now, &response);
             }

@@ -34,6 +34,13 @@ pub(crate) enum RehearsalError {
          needs https://, and that usher is running"
     )]
     UnknownOutcome { host: String, port: u16, cause: String },
+    #[error("whole visitors cannot load {path} ({cause}): pass the address at which fans open usher's pages")]
+    PageUnavailable { path: String, cause: String },
+    #[error(
+        "these whole visitors need {needed} open files, but the limit is {limit}: raise it (`ulimit -Hn`), or \
+         rehearse with fewer visitors"
+    )]
+    OpenFileLimit { needed: u64, limit: u64 },
     #[error("the rehearsal was stopped before its first visitor arrived")]
     Stopped,
     #[error("the source report cannot be read: {0}")]

@@ -7,18 +7,23 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod address;
+mod browser;
 mod connections;
 mod crowd;
 pub mod demo;
 mod deprecated;
+mod dial;
 pub mod draft;
 mod error;
 mod identity;
+#[doc(hidden)]
+pub mod internal;
 mod ledger;
 mod listen;
 pub mod load;
 mod local_server;
 mod options;
+mod page_event;
 mod plan;
 mod progress;
 mod rank;
@@ -38,6 +43,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use address::Address;
+use browser::PageUrls;
 use connections::ConnectionPool;
 use crowd::{Crowd, CrowdResult, RunEnvironment};
 use error::{LogError, RehearsalError};
@@ -45,7 +51,9 @@ use identity::{ClaimIssuer, GroupAssignment};
 use local_server::{LocalServer, cpu_seconds, memory_mib};
 pub use options::Options;
 use progress::Progress;
-use report::{EstimateAccuracy, GroupResults, Report, RequestStats, ResourceUsage, RunParameters, Verdict};
+use report::{
+    EstimateAccuracy, GroupResults, PageStats, Report, RequestStats, ResourceUsage, RunParameters, Verdict,
+};
 use request_factory::RequestFactory;
 use secrecy::{ExposeSecret, SecretString};
 use target_opening::TargetOpening;
@@ -176,6 +184,9 @@ async fn rehearse(
         None => format!("rehearsal-{}", Timestamp::now().0 / 1_000),
     };
     let opening = OpeningId::new(&name)?;
+    if options.whole_visitors {
+        browser::check_open_file_limit(options.visitors)?;
+    }
     let mut progress = Progress::new(options.total_tickets() as usize, options.json_lines);
     let issuer = (options.signed_in > 0).then(ClaimIssuer::new);
     let mut deployment = TargetDeployment::open(config, file, options, issuer.as_ref()).await?;
@@ -193,6 +204,10 @@ async fn rehearse(
     )
     .with_identities(options.needs_forwarded_addresses().then(|| GroupAssignment::new(options)), issuer);
     unless_stopped(&stop, target.schedule(options, deployment.merchant_key.is_some())).await?;
+    let page_urls = match options.whole_visitors {
+        true => Some(unless_stopped(&stop, find_page(&deployment, &target)).await?),
+        false => None,
+    };
     let at = deployment.command_addresses.first().filter(|_| deployment.local_server.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
     let mut rehearsed = RunParameters::from_options(options, name, at, deployment.merchant_key.is_some());
@@ -223,7 +238,10 @@ async fn rehearse(
         &deployment.query_addresses,
         options.connections as usize,
     );
-    let (crowd, stream_events) = Crowd::new(&script, crowd::visitors(options), connections, began)?;
+    let (mut crowd, page_events) = Crowd::new(&script, crowd::visitors(options), connections, began)?;
+    if let Some(urls) = page_urls {
+        crowd = crowd.with_browsers(urls, options.connections as usize);
+    }
     let usher = deployment.local_server.as_ref().and_then(LocalServer::process_id);
     let memory = || usher.and_then(memory_mib).map(|(now, _)| now);
     let environment = RunEnvironment {
@@ -232,7 +250,7 @@ async fn rehearse(
         progress: Some(&mut progress),
         memory_mib: &memory,
     };
-    let mut result = crowd.with_options(options).run(responses, stream_events, environment).await;
+    let mut result = crowd.with_options(options).run(responses, page_events, environment).await;
     let load = resource_usage(&result, usher);
     rehearsed.took_s = result.duration.as_secs_f64();
     progress.finish();
@@ -259,12 +277,27 @@ async fn rehearse(
         unfinished: result.unfinished_count,
         shares: GroupResults::from_ledger(options, &result.ledger),
         requests: RequestStats::from_result(&result),
+        pages: options.whole_visitors.then(|| PageStats::from_result(&result)),
+        warnings: report::failure_warnings(&result.stats),
         admitted_to_known: turns.map(|(known, _)| known),
         admitted_to_entered: turns.map(|(_, entered)| entered),
         estimates: EstimateAccuracy::from_log(&verifier, &result.ledger, began_ms),
         load,
         seconds: std::mem::take(&mut result.stats.stats_per_second),
     })
+}
+
+/// Finds the opening's page. Without one, it closes the opening, because the rehearsal ends here.
+async fn find_page(
+    deployment: &TargetDeployment,
+    target: &TargetOpening,
+) -> Result<PageUrls, RehearsalError> {
+    let address = deployment.query_addresses.first().ok_or(RehearsalError::NoAddress)?;
+    let urls = PageUrls::discover(address, &target.opening).await;
+    if urls.is_err() {
+        target.close().await?;
+    }
+    urls
 }
 
 /// Runs a set-up request, and aborts it if `stop` is cancelled. Otherwise its retries could delay stopping by a minute.

@@ -11,40 +11,31 @@ use tokio::sync::mpsc;
 
 use super::address::Address;
 use super::connections::connect;
+use super::page_event::PageEvent;
 use super::request::ResponseData;
 
 /// Maximum size of a partly received event.
 const MAX_EVENT_BYTES: usize = 4 * 1024 * 1024;
-const RECONNECT_DELAY: Duration = Duration::from_secs(2);
-
-/// A message from a visitor's event stream listener.
-#[derive(Debug)]
-pub(super) enum StreamEvent {
-    /// The stream is connected.
-    Connected,
-    Status(Box<ResponseData>),
-    /// The connection ended, or was refused.
-    Disconnected,
-}
+pub(super) const RECONNECT_DELAY: Duration = Duration::from_secs(2);
 
 /// Listens until the task is aborted, reconnecting with `Last-Event-ID` after each disconnection.
 pub(super) async fn listen(
     visitor: u32,
     address: Address,
     path: String,
-    sender: mpsc::Sender<(u32, StreamEvent)>,
+    sender: mpsc::Sender<(u32, PageEvent)>,
 ) {
     let mut last_event_id = None;
     loop {
         if let Some(response) = open_stream(&address, &path, last_event_id.as_ref()).await {
-            if sender.send((visitor, StreamEvent::Connected)).await.is_err() {
+            if sender.send((visitor, PageEvent::StreamConnected)).await.is_err() {
                 return;
             }
             if forward_statuses(visitor, response, &mut last_event_id, &sender).await.is_none() {
                 return;
             }
         }
-        if sender.send((visitor, StreamEvent::Disconnected)).await.is_err() {
+        if sender.send((visitor, PageEvent::StreamDisconnected)).await.is_err() {
             return;
         }
         tokio::time::sleep(RECONNECT_DELAY).await;
@@ -57,24 +48,32 @@ async fn open_stream(
     last_event_id: Option<&HeaderValue>,
 ) -> Option<Response<Incoming>> {
     let mut connection = connect(address).await.ok()?;
-    let mut request = Request::new(Full::new(Bytes::new()));
-    *request.uri_mut() = path.parse().ok()?;
-    let headers = request.headers_mut();
-    headers.insert(header::HOST, address.host_header.clone());
-    headers.insert(header::ACCEPT, HeaderValue::from_static("text/event-stream"));
-    if let Some(last_event_id) = last_event_id {
-        headers.insert("last-event-id", last_event_id.clone());
-    }
+    let mut request = stream_request(path, last_event_id)?;
+    request.headers_mut().insert(header::HOST, address.host_header.clone());
     let response = connection.send_request(request).await.ok()?;
     response.status().is_success().then_some(response)
 }
 
+pub(super) fn stream_request(
+    path: &str,
+    last_event_id: Option<&HeaderValue>,
+) -> Option<Request<Full<Bytes>>> {
+    let mut request = Request::new(Full::new(Bytes::new()));
+    *request.uri_mut() = path.parse().ok()?;
+    let headers = request.headers_mut();
+    headers.insert(header::ACCEPT, HeaderValue::from_static("text/event-stream"));
+    if let Some(last_event_id) = last_event_id {
+        headers.insert("last-event-id", last_event_id.clone());
+    }
+    Some(request)
+}
+
 /// Forwards each status event until the stream ends. Returns `None` if the receiver was dropped.
-async fn forward_statuses(
+pub(super) async fn forward_statuses(
     visitor: u32,
     response: Response<Incoming>,
     last_event_id: &mut Option<HeaderValue>,
-    sender: &mpsc::Sender<(u32, StreamEvent)>,
+    sender: &mpsc::Sender<(u32, PageEvent)>,
 ) -> Option<()> {
     let mut body = response.into_body();
     let mut text = Vec::new();
@@ -89,7 +88,7 @@ async fn forward_statuses(
             let ServerSentEvent { id, status } = ServerSentEvent::parse(&event);
             *last_event_id = id.or(last_event_id.take());
             if let Some(status) = status {
-                sender.send((visitor, StreamEvent::Status(Box::new(status)))).await.ok()?;
+                sender.send((visitor, PageEvent::Status(Box::new(status)))).await.ok()?;
             }
         }
     }

@@ -8,13 +8,15 @@ use usher_log::{Log, Partition};
 use uuid::Uuid;
 
 use crate::address::Address;
+use crate::browser::PageUrls;
 use crate::connections::ConnectionPool;
-use crate::crowd::{Crowd, RunEnvironment};
+use crate::crowd::{Crowd, CrowdResult, RunEnvironment};
 use crate::error::RehearsalError;
 use crate::ledger::{Acknowledgement, ResponseLedger};
 use crate::plan::{SeededRng, VisitorPlan};
 pub use crate::request::RequestKind;
 use crate::request_factory::RequestFactory;
+use crate::tally::RunStats;
 pub use crate::timings::Timing;
 use crate::timings::Timings;
 use crate::verdict::LogVerifier;
@@ -58,17 +60,32 @@ pub struct LoadResult {
     ledger: ResponseLedger,
 }
 
+/// How a load's visitors reach usher.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Transport {
+    SharedConnections,
+    Browsers,
+}
+
 impl Load {
     /// Sends the load. Fails if a URL is invalid.
     pub async fn run(&self) -> Result<LoadResult, String> {
-        self.send_load().await.map_err(|error| error.to_string())
+        let sent = self.send_load(Transport::SharedConnections).await;
+        sent.map(|(result, _)| result).map_err(|error| error.to_string())
     }
 
-    async fn send_load(&self) -> Result<LoadResult, RehearsalError> {
+    pub(crate) async fn send_load(
+        &self,
+        transport: Transport,
+    ) -> Result<(LoadResult, RunStats), RehearsalError> {
+        let query = Address::parse(&self.query)?;
+        let page_urls = match transport {
+            Transport::SharedConnections => None,
+            Transport::Browsers => Some(PageUrls::discover(&query, &self.opening).await?),
+        };
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
         let connections = self.connections * (commands.len() + 1);
-        let (lines, responses) =
-            ConnectionPool::open(&commands, &[Address::parse(&self.query)?], connections);
+        let (lines, responses) = ConnectionPool::open(&commands, &[query], connections);
         let request_factory = RequestFactory::new(self.opening.clone(), self.showings.clone(), None, 0.0);
         let visitors = (0..self.visitors).map(|index| self.visitor(index)).collect();
         let (mut timings, stop) = (Timings::new(self.visitors), CancellationToken::new());
@@ -80,11 +97,15 @@ impl Load {
         });
         let max_duration = self.arrive_over + self.linger + JOIN_TIMEOUT;
         let environment = RunEnvironment { max_duration, stop, progress: None, memory_mib: &|| None };
-        let (crowd, events) = Crowd::new(&request_factory, visitors, lines, Instant::now())?;
-        let ledger = crowd.with_timings(&mut timings).run(responses, events, environment).await.ledger;
+        let (mut crowd, events) = Crowd::new(&request_factory, visitors, lines, Instant::now())?;
+        if let Some(urls) = page_urls {
+            crowd = crowd.with_browsers(urls, self.connections);
+        }
+        let CrowdResult { ledger, stats, .. } =
+            crowd.with_timings(&mut timings).run(responses, events, environment).await;
         timer.abort();
         let (opening, timings) = (self.opening.clone(), timings.finish(Instant::now()));
-        Ok(LoadResult { timings, opening, visitor_count: self.visitors, request_factory, ledger })
+        Ok((LoadResult { timings, opening, visitor_count: self.visitors, request_factory, ledger }, stats))
     }
 
     fn visitor(&self, index: u32) -> Visitor {

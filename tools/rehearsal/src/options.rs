@@ -31,6 +31,10 @@ pub struct Options {
     /// Number of visitors.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub visitors: u32,
+    /// Give each visitor their own connection, on which they load the page's files and ask for an event stream, as
+    /// a browser does. Use it with `--url` to find the limits of your proxy.
+    #[arg(long, conflicts_with_all = ["commands", "queries", "listen", "listeners"])]
+    pub(super) whole_visitors: bool,
     /// Add a script that tries to get this many queue tickets from one address, and books as many seats as it can
     /// at once. The report says what it got.
     #[arg(long, value_name = "JOINS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
@@ -62,7 +66,8 @@ pub struct Options {
     pub visit: u32,
     #[command(flatten)]
     pub mix: BehaviourMix,
-    /// Maximum number of keep-alive connections for requests.
+    /// Maximum number of keep-alive connections for requests. With `--whole-visitors`, the maximum number of pages
+    /// that load at once.
     #[arg(long, default_value_t = 256, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     pub connections: u32,
     /// Maximum number of connections for server-sent events.

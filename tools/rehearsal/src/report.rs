@@ -4,6 +4,7 @@ mod chart;
 mod html;
 mod shares;
 mod text;
+mod warnings;
 
 use std::collections::BTreeMap;
 
@@ -12,6 +13,7 @@ use serde::Serialize;
 pub(super) use shares::GroupResults;
 pub(super) use text::render_text;
 use usher_audit::rule_checker::AuditTotals;
+pub(super) use warnings::failure_warnings;
 
 use super::crowd::CrowdResult;
 use super::draft::DraftOpening;
@@ -39,6 +41,10 @@ pub(super) struct Report {
     /// signed-in visitors.
     pub(super) shares: Option<GroupResults>,
     pub(super) requests: RequestStats,
+    /// Present only with `--whole-visitors`.
+    pub(super) pages: Option<PageStats>,
+    /// The failures that usher did not cause by refusing a request, and what to check for each.
+    pub(super) warnings: Vec<String>,
     /// Times from admission until the visitor's page learned of it.
     pub(super) admitted_to_known: Option<Quantiles>,
     /// Times from admission until the visitor entered.
@@ -112,6 +118,35 @@ pub(super) struct RequestStats {
     pub(super) refusals: Vec<RefusalCount>,
     /// Number of requests without a response, by cause.
     pub(super) lost: BTreeMap<&'static str, u64>,
+}
+
+/// The page loads and event streams of whole visitors.
+#[derive(Debug, Serialize)]
+pub(super) struct PageStats {
+    /// Times from arrival until the page had its files and its hall.
+    pub(super) loads: Quantiles,
+    /// The mean size of a page load, with TLS and headers.
+    pub(super) bytes_per_load: u64,
+    /// Number of pages that got no event stream, and polled.
+    pub(super) streams_refused: u64,
+}
+
+impl PageStats {
+    pub(super) fn from_result(CrowdResult { stats, .. }: &CrowdResult) -> Self {
+        Self {
+            loads: stats.page_loads.summary(),
+            bytes_per_load: stats.mean_page_bytes(),
+            streams_refused: stats.refused_stream_count,
+        }
+    }
+
+    fn summary(&self) -> String {
+        format!(
+            "A page load took {} kB. Pages that polled because they got no event stream, which is not a failure: {}.",
+            self.bytes_per_load.div_ceil(1_000),
+            self.streams_refused
+        )
+    }
 }
 
 /// The rate and latency of one kind of request.
@@ -239,7 +274,7 @@ impl RequestStats {
             most_per_s: tally.stats_per_second.iter().map(|second| second.answers).max().unwrap_or(0),
             events: tally.stream_event_count,
             unanswered: tally.failure_count,
-            most_listeners: result.peak_listeners,
+            most_listeners: tally.peak_listeners,
             by_kind: RequestKind::ALL.into_iter().filter_map(by_kind).collect(),
             refusals,
             lost: tally.unanswered_by_cause.clone(),

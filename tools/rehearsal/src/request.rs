@@ -5,6 +5,9 @@ use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
+/// The reason of an error response that did not come from usher, whose errors are all problem documents.
+pub(super) const NO_PROBLEM_DOCUMENT: &str = "no problem document";
+
 /// The kinds of request, each of which is measured separately.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -129,6 +132,8 @@ pub(super) enum NoResponse {
     DroppedOnPurpose,
     /// The connection could not be established.
     NoConnection,
+    /// The rehearsal ran out of open files or ports.
+    NoLocalSocket,
     /// The TLS handshake failed, for the reason given.
     TlsFailed(&'static str),
     /// The connection failed during the request.
@@ -141,6 +146,7 @@ impl NoResponse {
         match self {
             Self::DroppedOnPurpose => "connection cut on purpose",
             Self::NoConnection => "no connection",
+            Self::NoLocalSocket => "no socket on this machine",
             Self::TlsFailed(_) => "TLS handshake failed",
             Self::ConnectionBroken => "connection broken",
             Self::TimedOut => "no answer in time",
@@ -214,7 +220,7 @@ impl ResponseData {
     /// Returns the problem's type without its URN prefix, or a placeholder if the response has no problem
     /// document.
     pub(super) fn reason(&self) -> &str {
-        let kind = self.problem.as_deref().unwrap_or("no problem document");
+        let kind = self.problem.as_deref().unwrap_or(NO_PROBLEM_DOCUMENT);
         kind.strip_prefix(usher_http::problem::TYPE_PREFIX).unwrap_or(kind)
     }
 }

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::connections::CompletedRequest;
 use super::error::RehearsalError;
-use super::request::{RequestKind, RequestOutcome};
+use super::page_event::PageLoad;
+use super::request::{NO_PROBLEM_DOCUMENT, RequestKind, RequestOutcome};
 
 /// The histograms' upper bound, in microseconds. It exceeds every timeout.
 const MAX_LATENCY_US: u64 = 120_000_000;
@@ -124,6 +125,13 @@ pub(super) struct RunStats {
     pub(super) command_count: u64,
     pub(super) failure_count: u64,
     pub(super) stream_event_count: u64,
+    /// The highest number of concurrent event streams.
+    pub(super) peak_listeners: usize,
+    pub(super) refused_stream_count: u64,
+    /// Number of error responses that did not come from usher.
+    pub(super) proxy_refusal_count: u64,
+    pub(super) page_loads: LatencyHistogram,
+    total_page_bytes: u64,
     current_second: SecondStats,
     current_latencies: LatencyHistogram,
 }
@@ -143,14 +151,29 @@ impl RunStats {
             command_count: 0,
             failure_count: 0,
             stream_event_count: 0,
+            peak_listeners: 0,
+            refused_stream_count: 0,
+            proxy_refusal_count: 0,
+            page_loads: LatencyHistogram::new(3)?,
+            total_page_bytes: 0,
             current_second: SecondStats::default(),
             current_latencies: LatencyHistogram::new(2)?,
         })
     }
 
-    /// Records the outcome and latency of a visitor's request.
-    pub(super) fn record(&mut self, completed: &CompletedRequest) {
-        let refused = match &completed.outcome {
+    pub(super) fn record_page_load(&mut self, load: PageLoad) {
+        self.page_loads.record(load.latency);
+        self.connection_waits.record(load.queue_wait);
+        self.total_page_bytes += load.received_bytes;
+    }
+
+    pub(super) fn mean_page_bytes(&self) -> u64 {
+        self.total_page_bytes / self.page_loads.count().max(1)
+    }
+
+    /// Counts a request's response, refusal or failure.
+    pub(super) fn record_outcome(&mut self, outcome: &RequestOutcome) {
+        let refused = match outcome {
             RequestOutcome::NoResponse(lost) => {
                 *self.unanswered_by_cause.entry(lost.name()).or_default() += 1;
                 let planned = *lost == super::request::NoResponse::DroppedOnPurpose;
@@ -168,11 +191,20 @@ impl RunStats {
             }
         };
         if let Some((reason, status)) = refused {
+            self.proxy_refusal_count += u64::from(reason == NO_PROBLEM_DOCUMENT);
             let reason = if self.refusals.len() < MAX_REFUSAL_REASONS { reason } else { "others" };
             *self.refusals.entry((reason.to_owned(), status)).or_default() += 1;
         }
         self.response_count += 1;
         self.current_second.answers += 1;
+    }
+
+    /// Records the outcome and latency of a visitor's request.
+    pub(super) fn record(&mut self, completed: &CompletedRequest) {
+        self.record_outcome(&completed.outcome);
+        if matches!(completed.outcome, RequestOutcome::NoResponse(_)) {
+            return;
+        }
         if completed.kind.is_command() {
             self.command_count += 1;
             self.current_second.commands += 1;

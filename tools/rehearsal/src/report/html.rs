@@ -28,11 +28,13 @@ pub(crate) fn render_html(report: &Report) -> String {
                     h1 { (title) }
                     (parameters_section(report))
                     (verdict_section(&report.verdict))
+                    @for warning in &report.warnings { section.verdict.none { p { "Requests failed" } p { (warning) } } }
                     (key_figures(report))
                     @if let Some(got) = &report.shares { (group_results_section(got)) }
                     h2 { "Timeline" }
                     div.charts { @for chart in charts(report) { (chart.draw()) } }
                     (latency_section(report))
+                    @if let Some(pages) = &report.pages { p.soft { (pages.summary()) } }
                     @if let Some(accuracy) = &report.estimates { (estimates_section(accuracy)) }
                     div.columns { (outcomes_section(report)) (refusals_section(&report.requests)) (resource_section(&report.load)) }
                 }
@@ -247,6 +249,7 @@ fn quantiles_row(what: &str, times: &Quantiles, per_s: Option<f64>) -> Markup {
 
 fn latency_section(report: &Report) -> Markup {
     let delays = [
+        ("page load", report.pages.as_ref().map(|pages| pages.loads)),
         ("admission to notice", report.admitted_to_known),
         ("admission to entry", report.admitted_to_entered),
     ];

@@ -38,6 +38,9 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
         writeln!(out, "Note: {note}\n")?;
     }
     write_verdict(out, &report.verdict)?;
+    for warning in &report.warnings {
+        writeln!(out, "\nWarning: {warning}")?;
+    }
     if let Some(got) = &report.shares {
         write_group_results(out, got)?;
     }
@@ -47,6 +50,14 @@ fn write_report(out: &mut String, report: &Report) -> fmt::Result {
     }
     if report.unfinished > 0 {
         writeln!(out, "  {:<22}{:>9}", "not finished", report.unfinished)?;
+    }
+    if let Some(pages) = &report.pages {
+        writeln!(
+            out,
+            "\nWhole visitors               count      p50 ms      p95 ms      p99 ms      max ms"
+        )?;
+        write_row(out, "page load", "", &pages.loads)?;
+        writeln!(out, "  {}", pages.summary())?;
     }
     write_requests(out, &report.requests)?;
     writeln!(out, "\nThe turn                     count      p50 ms      p95 ms      p99 ms      max ms")?;

@@ -1,7 +1,6 @@
 //! The requests of a waiting visitor, on the same schedule as `web/waiting-room/`.
 //!
-//! It omits the page's static files, the hall preview and the receipt keys, which are cacheable and the same
-//! for all visitors.
+//! The page's files, the hall preview and the receipt keys are in `browser/`: only whole visitors load them.
 
 use usher_events::event::TicketState;
 

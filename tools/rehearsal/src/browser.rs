@@ -1,0 +1,99 @@
+//! The browsers of whole visitors: each has its own connection, loads the waiting room page and asks for an event
+//! stream. The visitor's state machine decides all other requests, as it does with shared connections.
+
+mod client;
+mod page;
+mod urls;
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant};
+
+use rustix::process::{Resource, getrlimit};
+use tokio::sync::{Semaphore, mpsc};
+use tokio_util::task::AbortOnDropHandle;
+
+use self::page::{Page, Site};
+pub(super) use self::urls::PageUrls;
+use super::connections::{CompletedRequest, PendingRequest};
+use super::error::RehearsalError;
+use super::page_event::PageEvent;
+use super::request::{RequestKind, RequestOutcome};
+
+/// The open files that a rehearsal needs besides its visitors' connections.
+const RESERVED_FILES: u64 = 100;
+
+/// Fails unless this process may open a connection for every visitor.
+pub(super) fn check_open_file_limit(visitors: u32) -> Result<(), RehearsalError> {
+    let needed = u64::from(visitors) + RESERVED_FILES;
+    match getrlimit(Resource::Nofile).current {
+        Some(limit) if limit < needed => Err(RehearsalError::OpenFileLimit { needed, limit }),
+        _ => Ok(()),
+    }
+}
+
+/// The open pages, by visitor.
+pub(super) struct Browsers {
+    site: Arc<Site>,
+    pages: HashMap<u32, (Arc<Page>, AbortOnDropHandle<()>)>,
+    responses: mpsc::Sender<CompletedRequest>,
+}
+
+impl Browsers {
+    pub(super) fn new(
+        urls: PageUrls,
+        max_loading_pages: usize,
+        events: mpsc::Sender<(u32, PageEvent)>,
+        responses: mpsc::Sender<CompletedRequest>,
+    ) -> Self {
+        let loading_permits = Semaphore::new(max_loading_pages);
+        let site = Site { urls, loading_permits, poll_after_ms: AtomicU64::new(0), events };
+        Self { site: Arc::new(site), pages: HashMap::new(), responses }
+    }
+
+    pub(super) fn is_open(&self, visitor: u32) -> bool {
+        self.pages.contains_key(&visitor)
+    }
+
+    /// Opens a visitor's page. [`PageEvent::Loaded`] follows once they can join.
+    pub(super) fn open(&mut self, visitor: u32, due_at: Instant) {
+        let page = Arc::new(Page::new(visitor, Arc::clone(&self.site)));
+        let task = AbortOnDropHandle::new(tokio::spawn(Arc::clone(&page).run(due_at)));
+        self.pages.insert(visitor, (page, task));
+    }
+
+    /// Closes a visitor's page, with its connection and event stream.
+    pub(super) fn close(&mut self, visitor: u32) {
+        self.pages.remove(&visitor);
+    }
+
+    /// Passes on the status's polling interval, from which pages derive their own.
+    pub(super) fn set_poll_after_ms(&self, poll_after_ms: u64) {
+        self.site.poll_after_ms.store(poll_after_ms, Ordering::Relaxed);
+    }
+
+    /// Sends a request from its visitor's page, if that is open.
+    pub(super) fn send(&self, PendingRequest { visitor, request, due_at }: PendingRequest) {
+        let Some((page, _)) = visitor.and_then(|visitor| self.pages.get(&visitor)) else { return };
+        let page = Arc::clone(page);
+        let responses = self.responses.clone();
+        tokio::spawn(async move {
+            let kind = request.kind;
+            let outcome = page.call_api(request).await;
+            let has_receipt = kind == RequestKind::Receipt
+                && matches!(outcome, RequestOutcome::Response { status: 200, .. });
+            let completed = CompletedRequest {
+                visitor,
+                kind,
+                outcome,
+                latency: due_at.elapsed(),
+                connection_wait: Duration::ZERO,
+                connection_index: None,
+            };
+            if responses.send(completed).await.is_ok() && has_receipt {
+                page.fetch(urls::RECEIPT_KEYS).await;
+            }
+        });
+    }
+}
