@@ -1,4 +1,4 @@
-//! The middleware around every request: timeout, request id, metrics, and conversion of panics to problems.
+//! The middleware around every request: pacing, timeout, request id, metrics, and conversion of panics to problems.
 //! It is a single layer, because each axum layer costs an allocation or two per request.
 
 use std::any::Any;
@@ -8,20 +8,21 @@ use std::future::ready;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::task::{Context, Poll};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::{MatchedPath, Request};
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method};
 use axum::response::{IntoResponse, Response};
 use futures::FutureExt;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, Either};
+use tokio::time::Instant;
 use tower::{Layer, Service};
 use tracing::{debug, error};
 
 use crate::problem::{InternalErrorDetail, Problem, ProblemType};
 use crate::request_metrics::RequestMetrics;
-use crate::server::ApiGate;
+use crate::server::{ApiGate, Pacer};
 
 /// The target of log messages. It differs from the module path because operators' log filters match on it.
 const LOG_TARGET: &str = "usher_http::bounded";
@@ -64,7 +65,7 @@ pub(crate) struct Middleware<S> {
 
 impl<S> Service<Request<Body>> for Middleware<S>
 where
-    S: Service<Request<Body>, Response = Response, Error = Infallible>,
+    S: Service<Request<Body>, Response = Response, Error = Infallible> + Clone + Send + 'static,
     S::Future: Send + 'static,
 {
     type Response = Response;
@@ -83,25 +84,36 @@ where
             method: method_label(request.method()),
             middleware_state: Arc::clone(&self.state),
         };
+        let Some(pacer) = request.extensions_mut().remove::<Arc<Pacer>>() else {
+            // Use a combinator, because an `async` block would double the size of this future.
+            return Box::pin(self.respond(request).map(|response| Ok(request_context.finish(response))));
+        };
+        let mut service = self.clone();
+        Box::pin(async move {
+            pacer.take_turn().await;
+            let response = service.respond(request).await;
+            // The response takes a turn too, because responses become ready in bursts.
+            pacer.take_turn().await;
+            Ok(request_context.finish(response))
+        })
+    }
+}
+
+impl<S: Service<Request<Body>, Response = Response, Error = Infallible>> Middleware<S> {
+    /// Calls the route if the API is open, and turns a panic or a timeout into a problem.
+    fn respond(&mut self, request: Request<Body>) -> impl Future<Output = Response> + use<S> {
         if let Some(problem) = self.state.gate.refusal(request.uri().path()) {
-            return Box::pin(ready(Ok(request_context.finish(problem.into_response()))));
+            return Either::Left(ready(problem.into_response()));
         }
         let response_future = match catch_unwind(AssertUnwindSafe(|| self.inner.call(request))) {
             Ok(response_future) => AssertUnwindSafe(response_future).catch_unwind(),
-            Err(panic) => {
-                return Box::pin(ready(Ok(request_context.finish(panic_problem(&*panic).into_response()))));
-            }
+            Err(panic) => return Either::Left(ready(panic_problem(&*panic).into_response())),
         };
-        // Use a combinator, because an `async` block would double the size of this future and many wait at
-        // once.
         let timeout = self.state.timeout;
-        Box::pin(tokio::time::timeout(timeout, response_future).map(move |outcome| {
-            let response = match outcome {
-                Ok(Ok(Ok(response))) => response,
-                Ok(Err(panic)) => panic_problem(&*panic).into_response(),
-                Err(_) => timeout_problem(timeout).into_response(),
-            };
-            Ok(request_context.finish(response))
+        Either::Right(tokio::time::timeout(timeout, response_future).map(move |outcome| match outcome {
+            Ok(Ok(Ok(response))) => response,
+            Ok(Err(panic)) => panic_problem(&*panic).into_response(),
+            Err(_) => timeout_problem(timeout).into_response(),
         }))
     }
 }

@@ -89,25 +89,13 @@ impl Service<Request> for Connection {
             return Either::Right(Box::pin(respond_and_close(self.router.clone(), request, is_allowed)));
         }
         if is_from_crowd(request.method(), request.uri().path()) {
-            return Either::Right(Box::pin(respond_in_turn(
-                Arc::clone(&self.pacer),
-                self.router.call(request),
-            )));
+            // The middleware takes the turns, so that the request's latency includes them.
+            request.extensions_mut().insert(Arc::clone(&self.pacer));
+        } else {
+            self.pacer.count_other_request();
         }
-        self.pacer.count_other_request();
         Either::Left(self.router.call(request))
     }
-}
-
-/// Serves one of the crowd's requests. Its response takes a turn too, because responses become ready in bursts.
-async fn respond_in_turn(
-    pacer: Arc<Pacer>,
-    handler: RouteFuture<Infallible>,
-) -> Result<Response, Infallible> {
-    pacer.take_turn().await;
-    let response = handler.await;
-    pacer.take_turn().await;
-    response
 }
 
 /// Serves the request if it is allowed and rejects it otherwise, and then closes an HTTP/1 connection.

@@ -30,7 +30,7 @@ pub(super) fn is_from_crowd(method: &Method, path: &str) -> bool {
 
 /// Hands out turns to the crowd's requests, in their order of arrival.
 #[derive(Debug)]
-pub(super) struct Pacer {
+pub(crate) struct Pacer {
     turns: Semaphore,
     waiting_count: AtomicUsize,
     /// The requests since the last round that are not the crowd's.
@@ -62,7 +62,7 @@ impl Pacer {
         self.other_count.fetch_add(1, Ordering::Relaxed);
     }
 
-    pub(super) async fn take_turn(self: &Arc<Self>) {
+    pub(crate) async fn take_turn(self: &Arc<Self>) {
         if let Ok(turn) = self.turns.try_acquire() {
             return turn.forget();
         }
@@ -118,12 +118,45 @@ async fn wait_behind_readable_connections(marker: Option<&mut (UnixStream, UnixS
 #[cfg(test)]
 mod tests {
     use std::io::Write;
+    use std::time::Duration;
 
     use axum::Router;
+    use axum::body::Body;
     use axum::extract::Request;
+    use axum::routing::{MethodRouter, any};
+    use metrics_exporter_prometheus::PrometheusBuilder;
     use tokio::sync::mpsc;
+    use tower::ServiceExt;
 
     use super::*;
+    use crate::cors::Cors;
+    use crate::server::{ApiGate, serve, with_middleware};
+
+    fn router_with(handler: MethodRouter) -> Router {
+        let router = Router::new().route("/{*path}", handler);
+        with_middleware(router, Duration::from_secs(30), ApiGate::new(true), &Cors::default())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_latency_metric_includes_the_waits_for_both_turns() {
+        let recorder = PrometheusBuilder::new().build_recorder();
+        let _recording = metrics::set_default_local_recorder(&recorder);
+        // The test hands out the turns, in place of the rounds.
+        let pacer = Pacer::new();
+        pacer.turns.forget_permits(usize::MAX);
+        pacer.is_running_rounds.store(true, Ordering::SeqCst);
+        let join = Request::put("/join").extension(Arc::clone(&pacer)).body(Body::empty()).unwrap();
+        let mut response = std::pin::pin!(router_with(any(async || {})).oneshot(join));
+        for wait_s in [3, 4] {
+            assert!(futures::poll!(&mut response).is_pending());
+            tokio::time::advance(Duration::from_secs(wait_s)).await;
+            pacer.turns.add_permits(1);
+        }
+        response.await.unwrap();
+        let metrics = recorder.handle().render();
+        let sum = metrics.lines().find(|line| line.starts_with("usher_http_request_seconds_sum")).unwrap();
+        assert!(sum.ends_with(" 7"), "{sum}");
+    }
 
     #[test]
     fn only_joins_heartbeats_and_receipts_are_the_crowds() {
@@ -151,12 +184,12 @@ mod tests {
         let record = move |request: Request| async move { started.send(request.uri().to_string()).unwrap() };
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        tokio::spawn(crate::server::serve(listener, Router::new().fallback(record), std::future::pending()));
+        tokio::spawn(serve(listener, router_with(any(record)), std::future::pending()));
         let mut connections = Vec::new();
         for _ in 0..=JOIN_COUNT {
             let mut connection = std::net::TcpStream::connect(address).unwrap();
             connection.set_nodelay(true).unwrap();
-            connection.write_all(b"GET / HTTP/1.1\r\nhost: a\r\n\r\n").unwrap();
+            connection.write_all(b"GET /page HTTP/1.1\r\nhost: a\r\n\r\n").unwrap();
             starts.recv().await.unwrap();
             connections.push(connection);
         }
