@@ -82,7 +82,7 @@ impl ShowingsDocument<'_> {
         seats_left: Option<&BTreeMap<&ShowingId, u64>>,
         as_of: AsOf,
     ) -> Result<PreparedResponse, Problem> {
-        let selected = (!only.includes_all()).then(|| list.select(|it| only.includes(&it.showing)));
+        let selected = (!only.includes_all()).then(|| list.select(only));
         let selected = selected.transpose()?;
         let (showings, version) = (selected.as_ref().unwrap_or(&list.json), &list.version);
         let document = ShowingsDocument { showings, showings_version: version, seats_left, as_of };

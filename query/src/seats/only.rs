@@ -18,6 +18,11 @@ impl ShowingFilter {
         self.0.is_none()
     }
 
+    /// The requested ids, or `None` for all showings.
+    pub(crate) fn ids(&self) -> Option<&BTreeSet<ShowingId>> {
+        self.0.as_ref()
+    }
+
     pub(crate) fn includes(&self, showing: &ShowingId) -> bool {
         self.0.as_ref().is_none_or(|ids| ids.contains(showing))
     }

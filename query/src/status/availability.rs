@@ -1,11 +1,12 @@
 //! The list of showings with the seats left in each. These counts are omitted from the ordinary list of
 //! showings, because they change with every hold, and every waiting page reloads that list when it changes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, OnceLock};
 
 use axum::http::HeaderMap;
 use axum::response::Response;
+use parking_lot::Mutex;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::{SeatKind, Showing};
 use usher_events::states::SeatState;
@@ -23,6 +24,9 @@ use crate::status::showings::{ShowingList, is_on_sale};
 use crate::views::breaker;
 use crate::views::cache::{CACHE_TTL, Cached, Freshness};
 
+/// Limits the memory for cached responses, because callers choose the filters. Further ones are built per request.
+const MAX_FILTERED_RESPONSES: usize = 128;
+
 /// The seats left in each showing, with counts that the next refresh can reuse.
 #[derive(Debug)]
 pub(crate) struct Availability {
@@ -31,6 +35,8 @@ pub(crate) struct Availability {
     seats_left: Vec<u64>,
     as_of: AsOf,
     unfiltered_response: OnceLock<PreparedResponse>,
+    /// Responses by the indices of their showings. A crowd's pages request the same few selections.
+    filtered_responses: Mutex<HashMap<Vec<usize>, Arc<PreparedResponse>>>,
     /// Free seat counts of the showings that have house seats, cached because they require reading a seat
     /// map.
     counts_without_house_seats: BTreeMap<ShowingId, SeatsLeft>,
@@ -48,21 +54,30 @@ impl Availability {
         only: &ShowingFilter,
         headers: &HeaderMap,
     ) -> Result<Option<Response>, Problem> {
-        let ready = || {
-            let left = self
-                .showings
-                .showings
-                .iter()
-                .map(|showing| &showing.showing)
-                .zip(self.seats_left.iter().copied());
-            let left = left.filter(|(showing, _)| only.includes(showing)).collect();
-            ShowingsDocument::prepare(&self.showings, only, Some(&left), self.as_of.clone())
-        };
-        Ok(if only.includes_all() {
-            get_or_try_init(&self.unfiltered_response, ready)?.to_response(headers)
-        } else {
-            ready()?.to_response(headers)
-        })
+        if only.includes_all() {
+            let response = get_or_try_init(&self.unfiltered_response, || self.prepare(only))?;
+            return Ok(response.to_response(headers));
+        }
+        Ok(self.filtered_response(only)?.to_response(headers))
+    }
+
+    fn filtered_response(&self, only: &ShowingFilter) -> Result<Arc<PreparedResponse>, Problem> {
+        let indices = self.showings.indices(only);
+        if let Some(response) = self.filtered_responses.lock().get(&indices) {
+            return Ok(Arc::clone(response));
+        }
+        let response = Arc::new(self.prepare(only)?);
+        let mut responses = self.filtered_responses.lock();
+        if responses.len() < MAX_FILTERED_RESPONSES {
+            responses.insert(indices, Arc::clone(&response));
+        }
+        Ok(response)
+    }
+
+    fn prepare(&self, only: &ShowingFilter) -> Result<PreparedResponse, Problem> {
+        let entry = |index: usize| (&self.showings.showings[index].showing, self.seats_left[index]);
+        let left = self.showings.indices(only).into_iter().map(entry).collect();
+        ShowingsDocument::prepare(&self.showings, only, Some(&left), self.as_of.clone())
     }
 }
 
@@ -119,6 +134,7 @@ impl QueryState {
                 seats_left: left,
                 as_of,
                 unfiltered_response: OnceLock::new(),
+                filtered_responses: Mutex::default(),
                 counts_without_house_seats: counted,
             },
             position,

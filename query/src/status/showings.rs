@@ -6,7 +6,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
-use usher_events::ids::{Hash, OpeningId, PlanName, SeatId};
+use usher_events::ids::{Hash, OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::prices::Prices;
@@ -15,6 +15,7 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use utoipa::ToSchema;
 
+use crate::seats::only::ShowingFilter;
 use crate::state::QueryState;
 
 /// Maximum number of plans that are read concurrently for their halls' names.
@@ -119,6 +120,8 @@ pub(crate) struct ShowingList {
     /// A hash of the serialised list of showings, so that every instance computes the same version.
     pub(crate) version: String,
     hall_names: HashMap<PlanName, String>,
+    /// Each showing's index in `showings`.
+    index_by_id: HashMap<ShowingId, usize>,
 }
 
 impl ShowingList {
@@ -130,16 +133,27 @@ impl ShowingList {
         let without_names = serialise(showings.iter(), &HashMap::new())?;
         let mut version = Hash(Sha256::digest(without_names.get()).into()).to_string();
         version.truncate(16);
-        Ok(Self { showings, json, version, hall_names })
+        let index_by_id = showings.iter().map(|showing| showing.showing.clone()).zip(0..).collect();
+        Ok(Self { showings, json, version, hall_names, index_by_id })
     }
 
     pub(crate) fn document(&self, showing: &Showing) -> ShowingDocument {
         ShowingDocument::new(showing, &self.hall_names)
     }
 
-    /// Serialises the showings that satisfy `is_wanted` as a JSON list.
-    pub(crate) fn select(&self, is_wanted: impl Fn(&Showing) -> bool) -> Result<Box<RawValue>, Problem> {
-        serialise(self.showings.iter().filter(|showing| is_wanted(showing)), &self.hall_names)
+    /// The indices in `showings` that `only` selects, in ascending order. Unknown ids are ignored.
+    pub(crate) fn indices(&self, only: &ShowingFilter) -> Vec<usize> {
+        let Some(ids) = only.ids() else {
+            return (0..self.showings.len()).collect();
+        };
+        let mut indices: Vec<_> = ids.iter().filter_map(|id| self.index_by_id.get(id).copied()).collect();
+        indices.sort_unstable();
+        indices
+    }
+
+    /// Serialises the showings that `only` selects as a JSON list.
+    pub(crate) fn select(&self, only: &ShowingFilter) -> Result<Box<RawValue>, Problem> {
+        serialise(self.indices(only).into_iter().map(|index| &self.showings[index]), &self.hall_names)
     }
 
     pub(crate) fn are_all_cancelled(&self) -> bool {
