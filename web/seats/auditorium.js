@@ -126,13 +126,12 @@ export class Auditorium {
     );
   }
 
-  /** The number of free seats by showing, for at least `showingIds`. Requests all showings unless there are many,
-   * because a URL shared by all visitors caches best.
+  /** The number of free seats by showing, for `showingIds`.
    * @param {string[]} showingIds
    * @returns {Promise<Record<string, number>>} */
   async seatsLeft(showingIds) {
     const url = `${this.session.base}/showings?seats_left=true`;
-    if (this.showings.length <= MAX_SHOWINGS_PER_REQUEST) return (await this.session.request("GET", url)).seats_left;
+    if (showingIds.length === this.showings.length) return (await this.session.request("GET", url)).seats_left;
     const left = {};
     for (let first = 0; first < showingIds.length; first += MAX_SHOWINGS_PER_REQUEST) {
       const only = showingIds.slice(first, first + MAX_SHOWINGS_PER_REQUEST).join(",");
@@ -201,7 +200,7 @@ export class Auditorium {
         else if (this.#hasFailed && !this.hall) void this.#loadHall(feed);
         this.onTrouble(problem);
       },
-      // Waiting visitors poll at the server's interval, which grows with the crowd.
+      // Waiting visitors poll at a multiple of the server's interval, which grows with the crowd.
       every: () => (this.#isChoosingSeats ? 0 : this.#status.poll_after_ms),
     });
     this.#seatFeed = feed;

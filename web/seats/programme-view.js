@@ -14,8 +14,11 @@ import { number } from "../shared/words.js";
 
 /** One event with up to this many showings opens on its first, and has no search. */
 const FEW_SHOWINGS = 8;
-/** How many times are listed at first, and added by each "Show more". One request has the seats left for as many. */
+/** How many times are listed at first, and added by each "Show more". */
 const PAGE_SIZE = 100;
+/** Seats left are requested for whole blocks of this many listed times. Visitors with different screens and scroll
+ * positions then share a few URLs, which a proxy can cache. */
+const BLOCK_SIZE = 20;
 const SEAT_COUNT_POLL_MS = 5_000;
 /** Waiting visitors reload the seats left this many times less often than the status. */
 const WAITING_POLL_FACTOR = 4;
@@ -40,6 +43,17 @@ export class ProgrammeView {
   #renderedFrom = [];
   /** @type {string[]} */
   #listedShowings = [];
+  /** Whether each listed showing's button is in the viewport. @type {Map<string, boolean>} */
+  #isInView = new Map();
+  #observer = new IntersectionObserver((changes) => {
+    for (const { target, isIntersecting } of changes) {
+      const choice = /** @type {HTMLButtonElement} */ (target);
+      if (choice.isConnected) this.#isInView.set(choice.value, isIntersecting);
+    }
+    this.#pollIfUncovered();
+  });
+  /** The showings of the latest poll; empty while polling is stopped. @type {string[]} */
+  #polledShowings = [];
   /** @type {Map<string, number>} */
   #seatsLeft = new Map();
   #pollController = new AbortController();
@@ -51,6 +65,7 @@ export class ProgrammeView {
   constructor(auditorium, onChange) {
     this.auditorium = auditorium;
     this.onChange = onChange;
+    document.addEventListener("visibilitychange", () => this.#pollIfUncovered());
     $("showing").addEventListener("click", () => this.#open());
     $("programme-close").addEventListener("click", () => this.#close());
     for (const id of ["programme-search", "programme-venue"]) $(id).addEventListener("input", () => this.#show());
@@ -83,16 +98,14 @@ export class ProgrammeView {
 
   /** @param {Page} page */
   render(page) {
-    const wasShown = this.#page.isShown;
     // A visitor who browsed while waiting and then held seats is done with the programme.
     if (page.view === "mine") this.#isRequested = false;
     if (page.view === "map" && this.auditorium.hall) this.#hasSeenMap = true;
     this.#page = page;
     $("programme").hidden = !page.isShown;
     document.body.classList.toggle("has-programme", page.isShown);
-    if (!page.isShown) return this.#pollController.abort();
-    this.#renderLists();
-    if (!wasShown) void this.#pollSeatCounts(0);
+    if (page.isShown) this.#renderLists();
+    else this.#polledShowings = [];
   }
 
   get #current() {
@@ -172,7 +185,9 @@ export class ProgrammeView {
     );
     this.#listedShowings = listed.flatMap(({ places }) => places.flat().map(({ showing }) => showing.showing));
     this.#renderSeatCounts();
-    if (!this.#listedShowings.every((showing) => this.#seatsLeft.has(showing))) void this.#pollSeatCounts(DEBOUNCE_MS);
+    this.#observer.disconnect();
+    this.#isInView.clear();
+    for (const choice of $("programme-films").querySelectorAll("button")) this.#observer.observe(choice);
   }
 
   /** Returns the chosen venue, or an empty string for all. @param {Entry[]} offered @param {string} query */
@@ -223,15 +238,32 @@ export class ProgrammeView {
     }
   }
 
-  /** Polls the seats left while the programme is shown. Visitors share these URLs, so a CDN can cache the responses.
-   * @param {number} delayMs */
+  /** The showings of every block that the visitor can see a part of. */
+  get #visibleShowings() {
+    const inView = this.#listedShowings.map((showing) => this.#isInView.get(showing));
+    if (document.hidden || !this.#page.isShown || !inView.includes(true)) return [];
+    const start = Math.floor(inView.indexOf(true) / BLOCK_SIZE);
+    const end = Math.floor(inView.lastIndexOf(true) / BLOCK_SIZE) + 1;
+    return this.#listedShowings.slice(start * BLOCK_SIZE, end * BLOCK_SIZE);
+  }
+
+  /** Restarts polling if a visible showing was not in the latest poll. */
+  #pollIfUncovered() {
+    const polled = this.#polledShowings;
+    if (this.#visibleShowings.every((showing) => polled.includes(showing))) return;
+    void this.#pollSeatCounts(polled.length > 0 ? DEBOUNCE_MS : 0);
+  }
+
+  /** Polls the seats left until no showing is visible. @param {number} delayMs */
   async #pollSeatCounts(delayMs) {
     this.#pollController.abort();
     this.#pollController = new AbortController();
     const { signal } = this.#pollController;
     await pause(delayMs, signal);
-    for (let isFirst = true; !signal.aborted; isFirst = false) {
-      if (isFirst || !document.hidden) await this.#loadSeatCounts(signal);
+    while (!signal.aborted) {
+      this.#polledShowings = this.#visibleShowings;
+      if (this.#polledShowings.length === 0) return;
+      await this.#loadSeatCounts(signal);
       const factor = this.#page.view === "programme" ? 1 : WAITING_POLL_FACTOR;
       await pause(pollIn(Math.max(SEAT_COUNT_POLL_MS, factor * this.auditorium.pollAfterMs)), signal);
     }
@@ -239,12 +271,13 @@ export class ProgrammeView {
 
   /** @param {AbortSignal} signal */
   async #loadSeatCounts(signal) {
-    const left = await this.auditorium.seatsLeft(this.#listedShowings).catch((problem) => {
+    const left = await this.auditorium.seatsLeft(this.#polledShowings).catch((problem) => {
       if (!(problem instanceof Problem)) throw problem;
-      return {};
+      return null;
     });
     if (signal.aborted) return;
-    this.#seatsLeft = new Map(Object.entries(left));
+    // Earlier counts stay, so that scrolling back shows them until they are reloaded. A failure clears all counts.
+    this.#seatsLeft = new Map(left && [...this.#seatsLeft, ...Object.entries(left)]);
     this.#renderSeatCounts();
   }
 }

@@ -7,8 +7,6 @@ import { Problem, pause, spread } from "../shared/session.js";
 const SURE_MS = 30_000;
 const POLL_MS = 2_000;
 const SLOWEST_MS = 15_000;
-/** From this status interval on, the crowd is so large that waiting pages poll seats as rarely as those with events. */
-const CROWDED_MS = 10_000;
 
 export class SeatFeed {
   #stopped = false;
@@ -19,7 +17,7 @@ export class SeatFeed {
   version = -1;
 
   /** `onSeats` gets the ids of the seats that changed, `onTrouble` each
-   * failure and null when well; `every` says how seldom to ask at least. */
+   * failure and null when well; `every` returns the status interval, or 0 while the visitor is choosing seats. */
   constructor(session, feed, showing, { onSeats, onTrouble, every = () => 0 }) {
     Object.assign(this, { session, feed, showing, onSeats, onTrouble, every });
     this.url = `${session.base}/showings/${encodeURIComponent(showing)}/seats`;
@@ -29,6 +27,8 @@ export class SeatFeed {
     this.feed.watch(this.showing, {
       onSeats: (document) => this.#take(document),
       onReset: () => this.#wake.abort(),
+      // Waiting pages keep their timers, because a whole crowd can lose its streams at once.
+      onDisconnect: () => { if (this.every() === 0) this.wake(); },
     });
     this.#poll();
   }
@@ -81,7 +81,7 @@ export class SeatFeed {
   async #poll() {
     let failed = 0;
     while (!this.#stopped) {
-      let wait = this.feed.live || this.every() >= CROWDED_MS ? Math.max(SURE_MS, 4 * this.every()) : Math.max(POLL_MS, this.every());
+      let wait = Math.max(this.feed.live ? SURE_MS : POLL_MS, 4 * this.every());
       this.#wake = new AbortController();
       try {
         await this.refresh();

@@ -47,7 +47,7 @@ export class Feed {
   }
 
   /** Listens, and hears of a showing's seats by the same connection; of none with
-   * null. `onSeats` gets each change, `onReset` that some are missing. */
+   * null. `onSeats` gets each change, `onReset` that some are missing, `onDisconnect` that the stream failed. */
   watch(showing, listeners) {
     this.#watched = showing === null ? null : { showing, ...listeners };
     this.#source?.close();
@@ -80,6 +80,7 @@ export class Feed {
     });
     source.addEventListener("error", () => {
       this.#failures += 1;
+      watched?.onDisconnect();
       if (source.readyState === EventSource.CLOSED || this.#failures >= GIVE_UP_AFTER) {
         source.close();
         if (this.#reliesOnEvents) this.look();

@@ -108,6 +108,7 @@ test("a fan chooses a date and a time, sees ticket types before booking, then th
   assert.equal(await days.count(), 7, "past dates must not be offered");
   await days.nth(1).click();
   assert.equal(await page.locator("#programme article", { hasText: "Long Harbour" }).locator("button").count(), 10);
+  await page.locator("#programme [value=d2-h6-s3]").scrollIntoViewIfNeeded();
   await waitForText(page, "#programme [value=d2-h6-s3]", /6:00.PM –8:00.PM 24 left/);
   await assertAccessibleEverywhere(page, "cinema-times");
   await page.click("#programme [value=d2-h6-s3]");

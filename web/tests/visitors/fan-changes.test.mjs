@@ -193,7 +193,7 @@ test("the programme filters showings, shows availability, and keeps a cancelled 
   const context = await newContext(browser, { ...SMALL_PHONE, locale: "en-US" });
   const page = await openPage(context, `${service.base}/openings/${opening}`);
   await page.fill("#programme-search", "busan");
-  await findShowing(page, "busan-72");
+  await (await findShowing(page, "busan-72")).scrollIntoViewIfNeeded();
   assert.equal(await page.locator("#programme [value^=seoul]").count(), 0);
   await waitForVisibleText(page, "#programme [value=busan-72]", "21 left");
   await service.operate("PATCH", `${opening}/showings/busan-72/seats`, {

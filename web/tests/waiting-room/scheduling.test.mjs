@@ -121,3 +121,12 @@ test("a draw of a million visitors and a pause stay within 20,000 uncacheable re
   const peak = Math.max(...crowd.rates(UNCACHEABLE_KINDS, drawnAt, 30));
   assert.ok(peak <= 20_000, `too many uncacheable requests: ${peak} a second`);
 });
+
+test("in a small crowd, a waiting page without a stream polls the seats every four status intervals", async (t) => {
+  const crowd = await crowdInLobby(t, { size: 15_000 });
+  const since = Date.now();
+  await crowd.run(140);
+  const [perSecond] = crowd.rates(["seats"], since, 140);
+  const intervalMs = (1_000 * crowd.size) / perSecond;
+  assert.equal(Math.round(intervalMs / crowd.status().poll_after_ms), 4);
+});
