@@ -23,7 +23,7 @@ import {
   waitUntil,
 } from "../support/index.mjs";
 
-/** @import { Page } from "playwright-core" */
+/** @import { Page, Route } from "playwright-core" */
 
 const ENGLISH_PHONE = { ...PHONE, locale: "en-US" };
 
@@ -152,9 +152,12 @@ test("a visitor who is choosing seats starts polling them when the stream ends",
   const opening = await service.schedule({ opensInS: 0, halls: oneSmallHall() });
   const context = await newContext(browser, ENGLISH_PHONE);
   await disableLongTimers(context, 20_000);
+  // Delays the first poll until the stream is open, so that the page relies on the stream from its second poll on.
+  await context.route("**/seats", async (/** @type {Route} */ route) => {
+    await waitUntil("the stream is open", () => seatStreams()[0]?.headersSent);
+    await route.continue();
+  });
   const page = await openPage(context, `${proxy.base}/openings/${opening}`);
-  await waitUntil("the stream is open", () => seatStreams()[0]?.headersSent);
-  // After its second poll, the page relies on the stream.
   await waitUntil("the seats are polled twice", () => seatPolls() >= 2);
   await joinAndEnter(page);
   allowsStreams = false;
