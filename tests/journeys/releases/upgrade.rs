@@ -182,6 +182,13 @@ async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_0de062d()
     upgrade_and_roll_back_during_a_sale(&released_binary(&["0de062d", "release"]), "0.4.0").await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "trial: needs the binary of release df24ca8a"]
+async fn sale_continues_during_an_upgrade_from_and_rollback_to_release_df24ca8a() {
+    let _permit = machine::exclusive_permit().await;
+    upgrade_and_roll_back_during_a_sale(&released_binary(&["df24ca8a", "release"]), "0.5.0").await;
+}
+
 /// With a sale in every partition, old and new instances forward every kind of visitor command to each other.
 async fn upgrade_and_roll_back_during_a_sale(old: &str, old_version: &str) {
     let deployment = Deployment::new().await.with_receipt_key();

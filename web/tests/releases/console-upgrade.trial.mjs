@@ -29,7 +29,7 @@ import {
 } from "../support/index.mjs";
 
 const RELEASED_BINARY = process.env.RELEASED_BINARY;
-assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released 0de062d)");
+assert.ok(RELEASED_BINARY, "set RELEASED_BINARY=$(.ci/released df24ca8a release)");
 const browser = await launchBrowser();
 after(() => browser.close());
 
@@ -57,9 +57,14 @@ async function startProxy(t, choose) {
   return Object.assign(proxy, { choose });
 }
 
-const isBundled = (page) => page.locator("script[src^='/web/v-']").waitFor({ state: "attached" });
+/** The `/web/v-HASH/` from which the server's console loads its files. The unbundled console of 0.4.0 has none. */
+const versionPrefix = async (server) =>
+  (await (await fetch(`${server.base}/console`)).text()).match(/\/web\/v-\w+\//)?.[0];
 
-test("an open console reloads after the upgrade, and keeps its draft", async (t) => {
+const waitForBundleOf = async (page, server) =>
+  page.locator(`script[src^='${await versionPrefix(server)}']`).waitFor({ state: "attached" });
+
+test("an open console keeps its draft through the upgrade, and reloads itself if it is not bundled", async (t) => {
   const [old, current] = [await serve(t, RELEASED_BINARY), await serve(t, BINARY)];
   const proxy = await startProxy(t, () => old);
   const context = await newContext(browser, DESKTOP);
@@ -67,10 +72,11 @@ test("an open console reloads after the upgrade, and keeps its draft", async (t)
   await page.fill("[name=en]", "Night Ferry");
   const draftUrl = page.url();
 
-  // The screen's own module still comes from the older release, but the modules that it imports do not.
+  // In 0.4.0, the screen's own module still comes from the older release, but the modules that it imports do not.
   proxy.choose = (path) => (path === "/web/console/keys.js" ? old : current);
   await page.click("#screens [data-screen=keys]");
-  await isBundled(page);
+  if (await versionPrefix(old)) await page.reload();
+  await waitForBundleOf(page, current);
   await page.goto(draftUrl);
   await signIn(page, OPERATOR_KEY);
   assert.equal(await page.inputValue("[name=en]"), "Night Ferry");
@@ -126,11 +132,14 @@ test("a door keeps its offline scans through the upgrade, and then reloads offli
   assert.equal(await scanAtDoor(page, during.reference), "admitted");
 
   proxy.choose = (path) => !path.startsWith("/v1/") && current;
+  // A bundled release may have the same worker as this build, and then only a page load refreshes the cache.
+  if (await versionPrefix(old)) await page.reload();
   const cachedPaths = () =>
     page.evaluate(async () => (await (await caches.open("usher-console")).keys()).map(({ url }) => url));
+  const prefix = await versionPrefix(current);
   await waitUntil("the new worker has replaced the cached files", async () => {
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-    return !(await cachedPaths()).some((url) => url.endsWith("/desk.js"));
+    return (await cachedPaths()).filter((url) => url.includes("/console/")).every((url) => url.includes(prefix));
   });
   // Chromium loses a navigation that arrives just as it stops the older worker, and the door's polling can keep that
   // worker running for minutes. So the tab waits for the handover on a page outside the worker's scope.
@@ -144,7 +153,7 @@ test("a door keeps its offline scans through the upgrade, and then reloads offli
   );
   proxy.choose = () => null;
   await page.goto(doorUrl);
-  await isBundled(page);
+  await waitForBundleOf(page, current);
   await waitForText(page, ".net", "waiting to sync: 2");
   assert.equal(await scanAtDoor(page, before.reference), "already");
 
