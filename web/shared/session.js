@@ -7,6 +7,9 @@
 import { digest, sha256, uuid } from "./digest.js";
 
 const TIMEOUT_MS = 15_000;
+/** A status can be this much older than its `Date`, which nginx renews in cached responses: five seconds in the
+ * proxy's cache, and one in usher's. */
+const MAX_STATUS_AGE_MS = 6_000;
 
 /** An answer that is no success: a problem document, or nobody answered. */
 export class Problem extends Error {
@@ -290,11 +293,11 @@ export class Session {
 
   /** The compact status, and when it was true by the server's clock. One that did not
    * change for a while comes from a cache with its old `server_time`; that it
-   * is still so is as new as the answer, which may be made of what was read a
-   * second before. */
+   * is still so is as new as the answer, which may be made of what was read
+   * some seconds before. */
   async status() {
     let seenAt = 0;
-    const status = await this.request("GET", `${this.base}?compact=true`, { onDate: (date) => { seenAt = date - 1_000; } });
+    const status = await this.request("GET", `${this.base}?compact=true`, { onDate: (date) => { seenAt = date - MAX_STATUS_AGE_MS; } });
     return { status, madeAt: Math.max(Date.parse(status.server_time), seenAt) };
   }
   /** The showings, true of `after`: an address that all have who heard the same. */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checkout } from "../../seats/checkout.js";
 import { Holds } from "../../seats/holds.js";
-import { Problem } from "../../shared/session.js";
+import { Problem, Session } from "../../shared/session.js";
 import { Place } from "../../waiting-room/place.js";
 import { SimulatedCrowd } from "../waiting-room/simulated-crowd.mjs";
 
@@ -52,6 +52,15 @@ test("after a reload, a stalled view does not overwrite the newer state stored o
   assert.equal(reloaded.ticket, null);
   await reloaded.noteState("inside", "3.12");
   assert.deepEqual([reloaded.ticket.state, reloaded.ticket.leave_by], ["inside", "2026-01-01T00:00:00Z"]);
+});
+
+test("a status that a proxy has cached counts as older than a later event, although its Date is new", async (t) => {
+  const cached = { state: "scheduled", server_time: "2026-01-01T19:59:59.900Z" };
+  t.mock.method(globalThis, "fetch", async () =>
+    Response.json(cached, { headers: { date: "Thu, 01 Jan 2026 20:00:04 GMT" } }),
+  );
+  const { madeAt } = await new Session("concert").status();
+  assert.ok(madeAt < Date.parse("2026-01-01T20:00:00Z"));
 });
 
 test("a stored place that the writer does not know is forgotten", async (t) => {
