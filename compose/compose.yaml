@@ -84,6 +84,8 @@ services:
     image: caddy:2.8-alpine
     ports: ["127.0.0.1:8080:8080"]
     volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro"]
+    # Each visitor and each event stream takes a file, and Docker's default can be as low as 1,024.
+    ulimits: {nofile: 65536}
     depends_on: [command, query]
 
   kafka:

@@ -27,6 +27,7 @@ missing_packages() {
   postgres_bin >/dev/null || echo postgresql
   command -v curl >/dev/null || echo curl
   command -v caddy >/dev/null || echo caddy
+  [[ -x /usr/sbin/nginx ]] || command -v nginx >/dev/null || echo nginx
   [[ -x /usr/sbin/pgbouncer ]] || command -v pgbouncer >/dev/null || echo pgbouncer
 }
 
@@ -78,6 +79,7 @@ install_quietly() {
     [[ " $* " != *" redis-server "* ]] || systemctl disable --quiet redis-server.service
     [[ " $* " != *" postgresql "* ]] || systemctl disable --quiet postgresql.service
     [[ " $* " != *" caddy "* ]] || systemctl disable --quiet caddy.service
+    [[ " $* " != *" nginx "* ]] || systemctl disable --quiet nginx.service
     [[ " $* " != *" pgbouncer "* ]] || systemctl disable --quiet pgbouncer.service
   fi
 }

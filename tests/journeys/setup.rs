@@ -4,6 +4,7 @@ pub(crate) mod command_line;
 pub(crate) mod compose;
 pub(crate) mod demo;
 pub(crate) mod modes;
+pub(crate) mod nginx;
 pub(crate) mod operator;
 pub(crate) mod readme;
 pub(crate) mod smoke;

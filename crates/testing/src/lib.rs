@@ -2,7 +2,7 @@
 //!
 //! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
 //! runs the binary and `client.rs` calls its API, whose responses `description.rs` validates. `stack.rs`,
-//! `servers.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects network faults.
+//! `servers.rs`, `nginx.rs` and `postgres_replica.rs` provide real servers, and `tcp_proxy.rs` injects network faults.
 //! `router.rs` calls a router without a socket. `events.rs`, `simulated_sale.rs` and `small_sale.rs` are
 //! fixtures.
 //!
@@ -15,6 +15,8 @@ mod client;
 #[cfg(feature = "client")]
 mod description;
 pub mod events;
+#[cfg(feature = "servers")]
+mod nginx;
 #[cfg(feature = "servers")]
 mod postgres_replica;
 mod process;
@@ -37,5 +39,5 @@ mod wait;
 #[cfg(feature = "client")]
 pub use self::{client::*, description::*, usher::*};
 #[cfg(feature = "servers")]
-pub use self::{postgres_replica::*, servers::*, tcp_proxy::*};
+pub use self::{nginx::*, postgres_replica::*, servers::*, tcp_proxy::*};
 pub use self::{process::*, seeds::*, stack::*, wait::*};
