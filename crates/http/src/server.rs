@@ -112,6 +112,20 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn a_cacheable_response_has_one_vary_header_when_origins_are_allowed() {
+        let file = async || [(header::CACHE_CONTROL, "public, max-age=1"), (header::VARY, "accept-encoding")];
+        let cors = Cors::new(&["https://shop.example".to_owned()]).unwrap();
+        let router =
+            with_middleware(Router::new().route("/", get(file)), REQUEST_TIMEOUT, ApiGate::new(true), &cors);
+        let response = router.oneshot(Request::new(Body::empty())).await.unwrap();
+        let values: Vec<_> = response.headers().get_all(header::VARY).iter().collect();
+        assert!(
+            matches!(values[..], [only] if only.as_bytes().starts_with(b"accept-encoding")),
+            "{values:?}"
+        );
+    }
+
+    #[tokio::test]
     async fn a_panic_is_a_500_that_leaks_nothing() {
         let problem = read_problem(get_uri("/panics").await).await;
         assert_eq!(problem["status"], 500);

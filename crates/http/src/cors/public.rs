@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use axum::extract::{MatchedPath, Request};
-use axum::http::{HeaderValue, Method, header};
+use axum::http::{HeaderMap, HeaderValue, Method, header};
 use axum::response::Response;
 use futures::TryFutureExt;
 use futures::future::{Either, MapOk};
@@ -69,7 +69,19 @@ pub(crate) fn allow_any_origin(mut response: Response) -> Response {
     let headers = response.headers_mut();
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
     headers.insert(header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(EXPOSED_HEADERS));
+    merge_vary(headers);
     response
+}
+
+/// Joins several `Vary` headers into one. The CORS layer appends its own, and nginx before 1.23 reads only the last,
+/// so its cache would send one client's encoding to all.
+fn merge_vary(headers: &mut HeaderMap) {
+    let values: Vec<_> = headers.get_all(header::VARY).iter().map(HeaderValue::as_bytes).collect();
+    if values.len() > 1
+        && let Ok(merged) = HeaderValue::from_bytes(&values.join(&b", "[..]))
+    {
+        headers.insert(header::VARY, merged);
+    }
 }
 
 fn allow_if_cacheable(response: Response) -> Response {
